@@ -157,6 +157,10 @@ export class BinaryConnection implements Connection {
     return this.#state.kind === "open" ? this.#state.result.protocolVersion : 0;
   }
 
+  get serverVersion(): string | undefined {
+    return this.#state.kind === "open" ? this.#state.result.serverVersion : undefined;
+  }
+
   get features(): FeatureFlags {
     return this.#state.kind === "open" ? this.#state.result.features : {};
   }

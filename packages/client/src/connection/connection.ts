@@ -84,6 +84,8 @@ export interface Connection {
   readonly maxMessageSizeBytes: number;
   /** The lower of both sides' protocol versions. */
   readonly protocolVersion: number;
+  /** The version string from CONNECTED, e.g. `Pulsar Server4.0.7`. */
+  readonly serverVersion?: string | undefined;
   /** What the broker says it can do. */
   readonly features: FeatureFlags;
 
