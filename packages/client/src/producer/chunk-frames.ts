@@ -12,6 +12,8 @@ export interface ChunkFramesOptions {
   readonly maxChunkBytes: number;
   /** Most bytes of metadata and payload together in an entry. */
   readonly maxEntryBytes: number;
+  /** As the broker announced it. */
+  readonly serverVersion: string;
   /** Encodes one chunk, and encrypts it if it is to be: each by itself. */
   readonly encodeFrame: FrameEncryption["encodeFrame"];
 }
@@ -29,12 +31,37 @@ export function encodeChunkFrames(options: ChunkFramesOptions): Uint8Array[] | u
   const totalChunkMsgSize = payload.length;
   if (totalChunkMsgSize > INT32_MAX) return undefined;
   const uuid = chunkUuid(producerName, sequenceId);
+  const leading = leadingMetadata(metadata, uuid, options.serverVersion);
   const encode = (chunkId: number, numChunksFromMsg: number, bytes: Uint8Array): Uint8Array =>
-    encodeFrame({ producerId, sequenceId }, { ...metadata, uuid, chunkId, numChunksFromMsg, totalChunkMsgSize }, bytes);
+    encodeFrame(
+      { producerId, sequenceId, isChunk: true },
+      {
+        ...(chunkId === numChunksFromMsg - 1 ? metadata : leading),
+        uuid,
+        chunkId,
+        numChunksFromMsg,
+        totalChunkMsgSize,
+      },
+      bytes,
+    );
   // The whole frame without payload, with the longest numbers: no chunk has a larger head.
   const headBytes = encode(INT32_MAX, INT32_MAX, EMPTY).length;
   const chunkBytes = Math.min(maxChunkBytes, maxEntryBytes - headBytes);
   if (chunkBytes < 1) return undefined;
   const chunks = planChunks(totalChunkMsgSize, chunkBytes);
   return chunks.map(({ chunkId, start, end }) => encode(chunkId, chunks.length, payload.subarray(start, end)));
+}
+
+/**
+ * Returns the metadata for all chunks but the last. When Apache Pulsar loads a topic, it rebuilds its deduplication state
+ * from the producer name and sequence id of every stored entry. A half-stored message would count as complete, and its
+ * last chunk would be dropped, so these chunks carry another name. Consumers take the metadata from the last chunk.
+ */
+function leadingMetadata(metadata: MessageMetadata, uuid: string, serverVersion: string): MessageMetadata {
+  const major = /^Pulsar Server\s*(\d+)/.exec(serverVersion)?.[1];
+  if (major === undefined) return metadata;
+  const renamed = { ...metadata, producerName: `${metadata.producerName} (chunk)` };
+  if (metadata.orderingKey !== undefined || metadata.partitionKey !== undefined) return renamed;
+  // Since 4.0, Key_Shared routes a message without a key by its producer name and sequence id, which form the uuid.
+  return Number(major) >= 4 ? { ...renamed, orderingKey: Buffer.from(uuid) } : metadata;
 }

@@ -311,13 +311,14 @@ export class PartitionProducer<T> implements Producer<T> {
     this.#encoder.producerName = success.producerName;
     const { schemaVersion } = success;
     this.#encoder.schemaVersion = schemaVersion === undefined || schemaVersion.length === 0 ? undefined : schemaVersion;
-    if (this.#isKnownToBroker) {
-      // A broker knows a last sequence id where the topic has deduplication, and nowhere else.
-      if ((success.lastSequenceId ?? -1) < 0) this.#pipeline.giveUpUncertain();
-      return;
+    const lastSequenceId = success.lastSequenceId ?? -1;
+    if (!this.#isKnownToBroker) {
+      const { initialSequenceId } = this.#options;
+      this.#pipeline.sequenceIds.areExplicit = initialSequenceId !== undefined;
+      this.#pipeline.sequenceIds.startAfter(initialSequenceId ?? lastSequenceId);
     }
     this.#isKnownToBroker = true;
-    this.#pipeline.sequenceIds.startAfter(this.#options.initialSequenceId ?? success.lastSequenceId ?? -1);
+    this.#pipeline.onAttached(lastSequenceId);
   }
 
   #onReady(connection: Connection): void {

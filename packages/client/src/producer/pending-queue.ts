@@ -62,6 +62,26 @@ export class PendingQueue<Id> {
   }
 
   /**
+   * Prepares chunked messages for a new connection: each restarts at its first chunk. Its earlier chunks may have expired
+   * or be on another cluster, and Apache Pulsar never dispatches chunks without their first one to a Shared subscription.
+   *
+   * @param lastSequenceId messages up to it are stored. Deduplication drops only a last chunk, so only that is resent.
+   */
+  restartChunkedMessages(lastSequenceId: Int64): void {
+    for (const op of this.takeAll()) {
+      const { chunked } = op;
+      if (chunked !== undefined) {
+        if (op.resolves.length === 0) continue;
+        if (op.sequenceId > lastSequenceId) {
+          chunked.firstId = undefined;
+          for (const chunk of chunked.leading) this.#ops.push(chunk);
+        }
+      }
+      this.#ops.push(op);
+    }
+  }
+
+  /**
    * Matches a receipt with the oldest entry and takes that entry out if it is the one. Receipts come in the order of
    * the sends, so a lower sequence id belongs to an entry that was given up, and a higher one means that a receipt was
    * lost. An entry that is not written yet has no receipt either.

@@ -1,5 +1,5 @@
 import type { CommandSendError, CommandSendReceipt, MessageId, MessageIdData } from "@pulsewire/protocol";
-import { NotConnectedError, type PulsarError, type PulsarErrorContext } from "../errors.ts";
+import { BrokerPersistenceError, NotConnectedError, type PulsarError, type PulsarErrorContext } from "../errors.ts";
 import { fromServerError } from "../server-errors.ts";
 import { batchMemory } from "./batch-memory.ts";
 import type { PendingQueue } from "./pending-queue.ts";
@@ -8,6 +8,7 @@ import { sendErrorAction } from "./send-error-policy.ts";
 import { isIntact } from "./send-frame.ts";
 import type { SendOp } from "./send-op.ts";
 import type { SendOutcomes } from "./send-outcomes.ts";
+import type { SequenceIds } from "./sequence-ids.ts";
 
 /** What the broker's answer to a SEND asks of the producer. */
 export type SendVerdict =
@@ -20,6 +21,8 @@ export interface SendAnswersOptions {
   readonly pending: PendingQueue<MessageId>;
   readonly writer: PendingWriter;
   readonly outcomes: SendOutcomes;
+  readonly sequenceIds: SequenceIds;
+  readonly isPersistent: boolean;
   /** Whether a receipt may overtake others: where some messages were in a transaction. */
   readonly mayOvertake: () => boolean;
   readonly errorContext: () => PulsarErrorContext;
@@ -73,7 +76,9 @@ export class SendAnswers {
         // An entry that was given up meanwhile: whatever became of it, the rest is not concerned.
         if (oldest === undefined || sendError.sequenceId < oldest.sequenceId) return GO_ON;
         const op = pending.findWritten(sendError.sequenceId);
-        if (op !== undefined && !isIntact(op.frame)) {
+        if (op !== undefined) op.wasRejected = true;
+        // Chunks share a sequence id, so the receipts of the later ones would be mistaken for this one's.
+        if (op !== undefined && (op.chunked !== undefined || !isIntact(op.frame))) {
           pending.takeWritten(op.sequenceId);
           outcomes.reject([op], error);
         }
@@ -91,6 +96,16 @@ export class SendAnswers {
   #resolve(op: SendOp<MessageId>, id: MessageIdData | undefined): void {
     const { writer, outcomes } = this.#options;
     if (op.memory !== undefined && op.writes === 1 && writer.hasLeft(op)) batchMemory.giveBack(op.memory);
-    outcomes.resolve(op, id);
+    if ((id !== undefined && id.entryId >= 0) || this.#mayLackPosition(op)) outcomes.resolve(op, id);
+    else {
+      const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but this producer had not published it before; check whether another producer uses the same name`;
+      outcomes.reject([op], new BrokerPersistenceError(message, this.#options.errorContext()));
+    }
+  }
+
+  /** On a persistent topic, a receipt without a position means success only if the entry can have been stored before. */
+  #mayLackPosition(op: SendOp<MessageId>): boolean {
+    const { isPersistent, sequenceIds } = this.#options;
+    return !isPersistent || (op.writes > 1 && op.wasRejected !== true) || sequenceIds.isRepeat(op.highestSequenceId);
   }
 }

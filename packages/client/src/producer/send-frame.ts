@@ -42,7 +42,7 @@ export interface SendFrameOptions {
 
 /**
  * Makes the SEND frames of one producer: compresses, writes the metadata, and refuses what the broker would not take.
- * The three settable fields come from the broker and are known before the first message is let in.
+ * The settable fields come from the broker and are known before the first message is let in.
  */
 export class SendFrameEncoder {
   readonly #options: SendFrameOptions;
@@ -52,6 +52,7 @@ export class SendFrameEncoder {
   producerName = "";
   /** Version of the producer's schema; undefined where there is none. */
   schemaVersion: Uint8Array | undefined;
+  serverVersion = "";
   /** The broker's limit. */
   maxMessageSizeBytes: number = Number.POSITIVE_INFINITY;
 
@@ -223,18 +224,21 @@ export class SendFrameEncoder {
       producerId,
       metadata,
       payload,
+      serverVersion: this.serverVersion,
       maxChunkBytes: chunkMaxBytes,
       maxEntryBytes: this.maxEntryBytes,
       encodeFrame: (send, each, bytes) => this.#encode(message, send, each, bytes),
     });
     if (frames === undefined) throw this.tooBigError(payload.length);
-    const chunked: ChunkedMessage<MessageId> = { firstId: undefined };
+    const chunked: ChunkedMessage<MessageId> = { firstId: undefined, leading: [] };
     const last = frames.length - 1;
-    return frames.map((frame, index) => ({
+    const ops = frames.map((frame, index) => ({
       ...singleOp(frame, message, sequenceId, startedAtMs),
       chunked,
       ...(index === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
     }));
+    chunked.leading = ops.slice(0, last);
+    return ops;
   }
 
   #encodeContainer(batch: Batch): Uint8Array {

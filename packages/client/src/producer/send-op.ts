@@ -10,6 +10,8 @@ export type SendReject = (error: unknown) => void;
 export interface ChunkedMessage<Id> {
   /** Id of the first chunk, once it is stored. */
   firstId: Id | undefined;
+  /** All chunks but the last. They are kept after their receipts, because a resend starts at the first chunk. */
+  leading: readonly SendOp<Id>[];
 }
 
 /**
@@ -47,6 +49,8 @@ export interface SendOp<Id> {
   writtenUpTo: number;
   /** Place in the order of all entries of the producer; given by the pending queue. */
   serial: number;
+  /** Set when the broker has rejected a write, so a resend is not a duplicate. */
+  wasRejected?: true;
   /** The transaction that the entry belongs to. Not there at all outside of one. */
   readonly transaction?: TxnIdBits;
 }

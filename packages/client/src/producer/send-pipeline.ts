@@ -98,7 +98,9 @@ export class SendPipeline {
       errorContext,
     });
     const mayOvertake = (): boolean => this.#batch instanceof TransactionBatches;
-    this.answers = new SendAnswers({ pending, writer, outcomes, mayOvertake, errorContext });
+    const { sequenceIds } = this;
+    const isPersistent = !options.topic.startsWith("non-persistent://");
+    this.answers = new SendAnswers({ pending, writer, outcomes, sequenceIds, isPersistent, mayOvertake, errorContext });
     this.statistics = new ProducerStatisticsRecorder(
       clock,
       () => ({
@@ -151,11 +153,15 @@ export class SendPipeline {
     this.#outcomes.reject(this.#pending.takeUnwrittenIf(isOfIt), error);
   }
 
-  /**
-   * Fails what transactions had on its way when the connection was lost. To be called, before {@link onConnected}, where the broker
-   * does not recognise what it has stored already: sent again it might be there twice, and that is what transactions are to prevent.
-   */
-  giveUpUncertain(): void {
+  /** Call before {@link onConnected}. @param lastSequenceId the broker's; -1 without deduplication */
+  onAttached(lastSequenceId: Int64): void {
+    this.sequenceIds.onAttached(lastSequenceId);
+    if (lastSequenceId < 0) this.#failUncertain();
+    this.#pending.restartChunkedMessages(lastSequenceId);
+  }
+
+  /** Fails unconfirmed transactional sends: without deduplication, a resend could store them twice. */
+  #failUncertain(): void {
     const uncertain = this.#pending.takeIf(({ transaction, writes }) => transaction !== undefined && writes > 0);
     if (uncertain.length === 0) return;
     const message =
@@ -192,6 +198,7 @@ export class SendPipeline {
     this.#writer.attach(connection);
     const shrank = connection.maxMessageSizeBytes < this.#encoder.maxMessageSizeBytes;
     this.#encoder.maxMessageSizeBytes = connection.maxMessageSizeBytes;
+    this.#encoder.serverVersion = connection.serverVersion ?? "";
     this.measureBatches();
     if (shrank) this.#dropOversize();
     this.#writer.write();
@@ -231,6 +238,7 @@ export class SendPipeline {
     }
     if (message.schema !== undefined && this.#waitsForVersion(message, message.schema)) return;
     const { batchingEnabled, batchingMaxBytes } = this.#options;
+    if (message.sequenceId !== undefined) this.sequenceIds.areExplicit = true;
     try {
       message.sequenceId ??= this.sequenceIds.next();
     } catch (error) {

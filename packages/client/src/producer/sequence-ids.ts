@@ -7,6 +7,10 @@ const INT64_MAX = 9223372036854775807n;
 export class SequenceIds {
   #highestUsed: Int64 = -1;
   #lastConfirmed: Int64 = -1;
+  #highestRepeated: Int64 = -1;
+  #lastAtBroker: Int64 = -1;
+  /** Whether the application chooses the ids, so that equal ids mean equal messages. */
+  areExplicit = false;
 
   /** Highest id that the broker has confirmed; -1 before the first. */
   get lastConfirmed(): Int64 {
@@ -17,6 +21,17 @@ export class SequenceIds {
   startAfter(id: Int64): void {
     this.#highestUsed = id;
     this.#lastConfirmed = id;
+  }
+
+  /** Records the broker's last id for this producer name, which another instance may have raised. */
+  onAttached(lastSequenceId: Int64): void {
+    this.#lastAtBroker = lastSequenceId;
+    if (!this.areExplicit && lastSequenceId > this.#highestUsed) this.#highestUsed = lastSequenceId;
+  }
+
+  /** Whether the application may have published a message with this id before. */
+  isRepeat(id: Int64): boolean {
+    return id <= this.#highestRepeated || (this.areExplicit && id <= this.#lastAtBroker);
   }
 
   /**
@@ -33,9 +48,9 @@ export class SequenceIds {
 
   /** Marks an id as used; says whether it repeats or undercuts one, so that the broker may take it for a duplicate. */
   use(id: Int64): boolean {
-    if (id <= this.#highestUsed) return true;
-    this.#highestUsed = id;
-    return false;
+    if (id > this.#highestUsed) this.#highestUsed = id;
+    else if (id > this.#highestRepeated) this.#highestRepeated = id;
+    return this.isRepeat(id);
   }
 
   /** The broker has confirmed everything up to this id. */

@@ -97,18 +97,19 @@ describe("chunking", () => {
     expect(broker.memory.used).toBe(0);
   });
 
-  it("sends the chunks without a receipt again after a reconnect", async () => {
+  it("restarts at the first chunk after a reconnect", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(CHUNKS_OF_4);
     const sent = send(producer, { value: "abcdefghij" });
     broker.connection.receipt(0, 7, 20);
     broker.connection.close();
     const connection = await broker.reconnect();
-    expect(connection.sends().map(({ metadata }) => metadata.chunkId)).toEqual([1, 2]);
+    expect(connection.sends().map(({ metadata }) => metadata.chunkId)).toEqual([0, 1, 2]);
+    connection.receipt(0, 8, 0);
     connection.receipt(0, 8, 1);
     connection.receipt(0, 8, 2);
     const id = await sent;
-    expect([id.ledger, id.entry, id.firstChunkMessageId?.ledger, id.firstChunkMessageId?.entry]).toEqual([8, 2, 7, 20]);
+    expect([id.ledger, id.entry, id.firstChunkMessageId?.ledger, id.firstChunkMessageId?.entry]).toEqual([8, 2, 8, 0]);
   });
 
   it("fails a message as a whole when one of its chunks is refused", async () => {

@@ -96,7 +96,7 @@ describe("a producer that loses its connection", () => {
     expect(second).toMatchObject({ producerName: "standalone-0-1", epoch: 1, userProvidedProducerName: false });
   });
 
-  it("keeps its sequence ids whatever the broker says about them at a reconnect", async () => {
+  it("keeps its sequence ids when the broker reports a lower one after a reconnect", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = { lastSequenceId: 41 };
@@ -143,9 +143,31 @@ describe("a producer that loses its connection", () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sent = send(producer, { value: "a" });
-    broker.connection.receipt(0, -1, -1);
+    broker.connection.close();
+    (await broker.reconnect()).receipt(0, -1, -1);
     const id = await sent;
     expect([id.ledgerId, id.entryId]).toEqual([-1n, -1n]);
+  });
+
+  it("rejects a new message that the broker dropped as a duplicate", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({ batchingEnabled: false });
+    const sent = send(producer, { value: "a" });
+    broker.connection.receipt(0, -1, -1);
+    await expect(sent).rejects.toThrow("had not published it before");
+    expect(producer.lastSequenceId).toBe(-1n);
+  });
+
+  it("skips the sequence ids that another producer of the same name used meanwhile", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({ name: "mine", batchingEnabled: false });
+    broker.prepare = (connection) => {
+      connection.producerAnswer = { lastSequenceId: 41 };
+    };
+    broker.connection.close();
+    const second = await broker.reconnect();
+    void send(producer, { value: "a" });
+    expect(second.sends().map((send) => send.sequenceId)).toEqual([42]);
   });
 
   // B22: a frame above the limit makes a broker close the connection, time and again

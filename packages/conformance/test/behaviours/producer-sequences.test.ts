@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { receive, receiveRest, texts } from "../../src/suite/receiving.ts";
+import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
 const namespace = "public/deduplicated-producers";
 
@@ -45,6 +45,18 @@ onEachBroker("sequence ids of producers", (behaviour) => {
     await Promise.all(ids.map((id) => producer.send({ value: Buffer.from(String(id)), sequenceId: id })));
     expect(texts(await receive(consumer, 8))).toEqual(["1", "2", "3", "4", "5", "6", "7", "8"]);
     expect(await receiveRest(consumer)).toEqual([]);
+  });
+
+  behaviour("a producer that starts over does not batch new messages with stored ones", async (context) => {
+    const topic = await topicOf(context);
+    const client = context.connect();
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    for (const count of [2, 4]) {
+      const producer = await client.createProducer({ topic, name: "p", initialSequenceId: 0 });
+      await sendAll(producer, numbered(count));
+      await producer.close();
+    }
+    expect(texts(await receive(consumer, 4))).toEqual(numbered(4));
   });
 
   behaviour("the first is the one above initialSequenceId", async ({ connect, topic }) => {
