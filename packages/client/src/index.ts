@@ -13,6 +13,7 @@ export type { TokenSource } from "./auth/token-authentication.ts";
 export { TokenAuthentication } from "./auth/token-authentication.ts";
 export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
+export type { BrokerConsumerStats } from "./consumer/broker-consumer-stats.ts";
 // Consuming
 export type {
   Acknowledgeable,
@@ -43,6 +44,7 @@ export type {
   SubscriptionType,
   TopicConsumerOptions,
 } from "./consumer/options/consumer-options.ts";
+export type { MessageLimits } from "./consumer/options/message-limits.ts";
 export type { RegexSubscriptionMode } from "./consumer/options/topic-selection.ts";
 export type { BatchReceivePolicy } from "./consumer/receiving/batch-receive-policy.ts";
 export type { MessageListener } from "./consumer/receiving/message-listener.ts";

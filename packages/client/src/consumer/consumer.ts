@@ -6,6 +6,7 @@ import type { SessionStateName } from "../session/session-types.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { Transaction } from "../transaction/transaction.ts";
 import type { Listener } from "../util/typed-emitter.ts";
+import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";
 
 /** Whether a consumer is attached to a broker, on its way there, or done. */
 export type ConsumerState = SessionStateName;
@@ -168,8 +169,8 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void>;
 
   /**
-   * Acknowledges a message and everything before it in the topic. Rejects like {@link acknowledge}, and with
-   * NotAllowedError for Shared and Key_Shared.
+   * Acknowledges a message and everything before it in the topic, except entries that the consumer skipped as unreadable
+   * and the chunks of later messages. Rejects like {@link acknowledge}, and with NotAllowedError for Shared and Key_Shared.
    */
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void>;
 
@@ -237,6 +238,9 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
 
   /** The last message id of each partition, with its topic; of a topic without partitions the one. */
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
+
+  /** Asks the broker for its statistics on this consumer, such as the backlog. Returns one item per topic or partition. */
+  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
 
   /**
    * Deletes the subscription with its backlog and closes the consumer. Rejects with the broker's error, e.g. when other

@@ -1,4 +1,10 @@
-import type { Int64 } from "@pulsewire/protocol";
+import { compareInt64, type Int64 } from "@pulsewire/protocol";
+import type { EntryPosition } from "./redelivery/negative-acks.ts";
+
+/** Orders entries by their position in the topic. */
+export function compareEntries(a: EntryPosition, b: EntryPosition): number {
+  return compareInt64(a.ledger, b.ledger) || compareInt64(a.entry, b.entry);
+}
 
 /** Values by ledger id and entry id, in the order of their ledgers' and then their own arrival. */
 export class EntryMap<V> {

@@ -10,6 +10,7 @@ import { AcknowledgementCalls } from "./acknowledgement/acknowledgement-calls.ts
 import { diagnosedConsumer } from "./acknowledgement/acknowledgement-diagnostics.ts";
 import { Acknowledger } from "./acknowledgement/acknowledger.ts";
 import { TransactionalAcks } from "./acknowledgement/transactional-acks.ts";
+import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";
 import type {
   Acknowledgeable,
   AcknowledgeOptions,
@@ -245,6 +246,10 @@ export class PartitionConsumer<T> implements Consumer<T> {
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
     return unobserved(this.getLastMessageId(call).then((id) => [id]));
+  }
+
+  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+    return unobserved(untilAborted(call?.signal, async () => [await this.#partition.brokerStats()]));
   }
 
   /** Whether a message comes after what was received: asks the broker unless the answer is known. */

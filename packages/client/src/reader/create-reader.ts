@@ -94,10 +94,7 @@ function toConsumerOptions<T>(
       cryptoFailureAction: options.cryptoFailureAction,
       readCompacted: options.readCompacted,
       startMessageIdInclusive: options.startMessageIdInclusive,
-      maxPendingChunkedMessages: options.maxPendingChunkedMessages,
-      maxPendingChunkedMessagesBytes: options.maxPendingChunkedMessagesBytes,
-      autoAckOldestChunkedMessageOnQueueFull: options.autoAckOldestChunkedMessageOnQueueFull,
-      expireTimeOfIncompleteChunkedMessageMs: options.expireTimeOfIncompleteChunkedMessageMs,
+      ...options.limits,
     },
     context.random,
   );

@@ -1,3 +1,8 @@
+import {
+  type MessageLimits,
+  type ResolvedMessageLimits,
+  readMessageLimits,
+} from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
 import type { CryptoKeyReader } from "../crypto/crypto-key-reader.ts";
@@ -27,7 +32,7 @@ export interface MultiTopicsReaderOptions<T = Uint8Array> extends ReaderSettings
 }
 
 /** Options of every reader. Names and defaults are those of the Java client unless said otherwise. */
-export interface ReaderSettings<T = Uint8Array> {
+export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   /**
    * Where to begin: behind this message, at the first one of the topic, or behind the last. With several partitions or
    * topics an id of one of them does not say where to begin in the others: they begin at `earliest`, at `latest`, or where
@@ -70,14 +75,6 @@ export interface ReaderSettings<T = Uint8Array> {
    * it out as it is: see the option of the same name of a consumer.
    */
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
-  /** Chunked messages that are put together at the same time at most. Default 10, at least 1. */
-  readonly maxPendingChunkedMessages?: number | undefined;
-  /** Bytes that they may hold together, of each partition; the newest one always may. Default 1 GiB, at least 1. */
-  readonly maxPendingChunkedMessagesBytes?: number | undefined;
-  /** Default false. Passes over the oldest incomplete chunked message for good when there are too many. */
-  readonly autoAckOldestChunkedMessageOnQueueFull?: boolean | undefined;
-  /** Milliseconds after which an incomplete chunked message is given up. Default 60 000; 0 never. */
-  readonly expireTimeOfIncompleteChunkedMessageMs?: number | undefined;
 }
 
 /** The options with every default filled in. */
@@ -102,10 +99,7 @@ export interface ResolvedReaderOptions<T> {
   readonly properties: Readonly<Record<string, string>>;
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   readonly cryptoFailureAction: ConsumerCryptoFailureAction;
-  readonly maxPendingChunkedMessages: number;
-  readonly maxPendingChunkedMessagesBytes: number;
-  readonly autoAckOldestChunkedMessageOnQueueFull: boolean;
-  readonly expireTimeOfIncompleteChunkedMessageMs: number;
+  readonly limits: ResolvedMessageLimits;
 }
 
 const SUBSCRIPTION_DIGITS = 10;
@@ -137,13 +131,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     properties: read.properties("properties"),
     cryptoKeyReader: readCryptoKeyReader(read),
     cryptoFailureAction: readCryptoFailureAction(read),
-    maxPendingChunkedMessages: read.integer("maxPendingChunkedMessages", { default: 10, min: 1 }),
-    maxPendingChunkedMessagesBytes: read.integer("maxPendingChunkedMessagesBytes", { default: 1024 ** 3, min: 1 }),
-    autoAckOldestChunkedMessageOnQueueFull: read.boolean("autoAckOldestChunkedMessageOnQueueFull", false),
-    expireTimeOfIncompleteChunkedMessageMs: read.integer("expireTimeOfIncompleteChunkedMessageMs", {
-      default: 60_000,
-      min: 0,
-    }),
+    limits: readMessageLimits(read),
   };
   const topic = isOfList ? read.text("topic") : undefined;
   if (topic !== undefined) read.problem("topic", topic, "left out with topics");

@@ -5,6 +5,14 @@ import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts"
 import { chunk, single } from "./entries.ts";
 
 const PARTS = ["ab", "cd", "e"];
+const OLD = { metadata: { publishTime: 1 } };
+
+function setPositions(broker: FakeConsumerBroker, lastEntry: number, lastAcknowledged = -1): void {
+  broker.connection.answers.set("GET_LAST_MESSAGE_ID", () => ({
+    lastMessageId: { ledgerId: 1, entryId: lastEntry },
+    consumerMarkDeletePosition: { ledgerId: 1, entryId: lastAcknowledged },
+  }));
+}
 
 describe("chunked messages", () => {
   // B65
@@ -55,21 +63,22 @@ describe("chunked messages", () => {
   });
 
   // B66
-  it("that stay incomplete expire: memory is free, their chunks acknowledged, an event tells", async () => {
+  it("expire when the topic has no further chunk", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ expireTimeOfIncompleteChunkedMessageMs: 1000 });
     const events: ChunksDiscarded[] = [];
     consumer.on("chunksDiscarded", (event) => events.push(event));
+    setPositions(broker, 1);
     broker.connection.deliver(chunk(0, "u", 0, PARTS));
     await broker.clock.advance(500);
     broker.connection.deliver(chunk(1, "v", 0, PARTS));
-    await broker.clock.advance(500);
+    await broker.clock.advance(1500);
     expect(events.map((event) => [event.reason, event.messageIds.length, event.isAcknowledged])).toEqual([
       ["expired", 1, true],
     ]);
     await broker.clock.advance(1000);
     expect(events).toHaveLength(2);
-    await broker.clock.advance(100);
+    await broker.clock.advance(1000);
     expect(broker.connection.acked.sort()).toEqual(["1:0", "1:1"]);
     expect(broker.clock.pendingTimers).toBe(0);
   });
@@ -107,14 +116,99 @@ describe("chunked messages", () => {
     expect(values(await takeAll(consumer))).toEqual(["abcdefgh"]);
   });
 
-  it("acknowledge an orphan only when it is too old to be completed", async () => {
+  it.each(["Exclusive", "Shared"] as const)(
+    "do not expire while the broker holds entries back: %s",
+    async (subscriptionType) => {
+      const broker = new FakeConsumerBroker();
+      const consumer = await broker.subscribe({ subscriptionType });
+      setPositions(broker, 2);
+      broker.connection.deliver(chunk(0, "u", 0, PARTS));
+      await broker.clock.advance(600_000);
+      broker.connection.deliver(chunk(1, "u", 1, PARTS), chunk(2, "u", 2, PARTS));
+      expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+      expect(broker.connection.acked).toEqual([]);
+    },
+  );
+
+  it("are offered to the key's next consumer before they expire on Key_Shared", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Key_Shared" });
+    setPositions(broker, 0);
+    for (const round of [0, 1, 2]) {
+      expect([broker.connection.redeliveries.length, broker.connection.acked]).toEqual([round, []]);
+      broker.connection.deliver(chunk(0, "u", 0, PARTS));
+      await broker.clock.advance(600_000);
+    }
+    expect(broker.connection.acked).toEqual(["1:0"]);
+  });
+
+  it("have orphans acknowledged on an ordered subscription", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe();
-    const old = { metadata: { publishTime: broker.clock.now() - 61_000 } };
-    const young = { metadata: { publishTime: broker.clock.now() - 1000 } };
-    broker.connection.deliver(chunk(0, "u", 1, PARTS, old), chunk(1, "v", 1, PARTS, young));
+    broker.connection.deliver(chunk(0, "u", 1, PARTS));
     await broker.clock.advance(100);
     expect(broker.connection.acked).toEqual(["1:0"]);
+  });
+
+  it("have orphans acknowledged on Shared only once all earlier entries are", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Shared" });
+    setPositions(broker, 9, 3);
+    broker.connection.deliver(chunk(4, "u", 1, PARTS, OLD), chunk(7, "v", 1, PARTS, OLD));
+    await broker.clock.advance(200);
+    expect(broker.connection.acked).toEqual(["1:4"]);
+  });
+
+  it.each(["Exclusive", "Shared"] as const)(
+    "are redelivered after an eviction, however old: %s",
+    async (subscriptionType) => {
+      const broker = new FakeConsumerBroker();
+      await broker.subscribe({ subscriptionType, maxPendingChunkedMessages: 1 });
+      setPositions(broker, 9);
+      broker.connection.deliver(chunk(0, "u", 0, PARTS, OLD), chunk(1, "v", 0, PARTS, OLD));
+      await broker.clock.advance(5000);
+      broker.connection.deliver(chunk(2, "u", 1, PARTS, OLD));
+      await broker.clock.advance(61_000);
+      expect(broker.connection.acked).toEqual([]);
+      expect(broker.connection.redeliveries).toHaveLength(1);
+    },
+  );
+
+  it("keep chunks that were in flight when a redelivery was requested", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe();
+    broker.connection.deliver(chunk(0, "u", 0, PARTS, OLD));
+    consumer.redeliverUnacknowledgedMessages();
+    broker.connection.deliver(chunk(1, "u", 1, PARTS, OLD));
+    await broker.clock.advance(100);
+    expect(broker.connection.acked).toEqual([]);
+  });
+
+  it("keep a later attempt when an earlier one is redelivered", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Shared" });
+    broker.connection.deliver(chunk(5, "u", 0, PARTS), chunk(0, "u", 0, PARTS));
+    await broker.clock.advance(100);
+    expect(broker.connection.acked).toEqual([]);
+  });
+
+  it("keep all chunks when one cannot be decrypted", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe();
+    setPositions(broker, 2);
+    const metadata = { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] };
+    broker.connection.deliver(chunk(0, "u", 0, PARTS), chunk(1, "u", 1, PARTS, { metadata }), chunk(2, "u", 2, PARTS));
+    await broker.clock.advance(600_000);
+    expect(broker.connection.acked).toEqual([]);
+  });
+
+  it.each(["Exclusive", "Shared"] as const)("have a repeated last chunk acknowledged: %s", async (subscriptionType) => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType });
+    broker.connection.deliver(...[0, 1, 2, 2].map((id, entry) => chunk(entry, "u", id, PARTS)));
+    await broker.clock.advance(100);
+    expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+    expect(broker.connection.acked).toEqual(["1:3"]);
   });
 
   it("that contradict themselves are acknowledged and dropped", async () => {

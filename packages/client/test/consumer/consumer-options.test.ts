@@ -15,7 +15,7 @@ function problemsOf(options: unknown): readonly string[] {
 }
 
 describe("consumer options", () => {
-  it("have the defaults of the Java client, but for batch index acknowledgement", () => {
+  it("have the defaults of the Java client, except for batch index acknowledgement and message limits", () => {
     const options = resolveConsumerOptions(GIVEN, () => 0.999);
     const { schema, ...resolved } = options;
     expect(schema.info).toBeUndefined();
@@ -58,7 +58,8 @@ describe("consumer options", () => {
       keySharedPolicy: undefined,
       cryptoFailureAction: "FAIL",
       forceTopicCreation: true,
-      maxPendingChunkedMessages: 10,
+      maxDecompressedSizeBytes: 256 * 1024 ** 2,
+      maxPendingChunkedMessages: 1000,
       maxPendingChunkedMessagesBytes: 1024 ** 3,
       autoAckOldestChunkedMessageOnQueueFull: false,
       expireTimeOfIncompleteChunkedMessageMs: 60_000,

@@ -135,7 +135,7 @@ describe("unreadable entries", () => {
       "a size beyond the maximum",
       single(0, "x", { metadata: { compression: 1, uncompressedSize: 2 ** 30 } }),
       "INVALID_MESSAGE",
-      0,
+      undefined,
     ],
     ["an unknown compression", single(0, "x", { metadata: { compression: 9 } }), "INVALID_MESSAGE", undefined],
     [

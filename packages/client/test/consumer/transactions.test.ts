@@ -68,6 +68,15 @@ describe("acknowledging in a transaction", () => {
     expect(await outcome(consumer.acknowledge(nth(messages, 3), { transaction: next }))).toBe("resolved");
   });
 
+  it("sends the other acknowledgements of its batch even without batchIndexAckEnabled", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ batchIndexAckEnabled: false, acknowledgmentGroupTimeMs: 0 });
+    const transaction = openTransaction(broker.clock, new FakeCoordinators());
+    broker.connection.deliver(batch(0, texts("a", 3)));
+    for (const options of [{}, { transaction }, {}]) await consumer.acknowledge(await consumer.receive(), options);
+    expect(broker.connection.acked).toEqual(["1:0[6]", "1:0[5]", "1:0[2]"]);
+  });
+
   it("names all chunks of a message", async () => {
     const { broker, consumer, transaction } = await setUp("Shared");
     broker.connection.deliver(chunk(0, "u", 0, ["x", "y"]), chunk(1, "u", 1, ["x", "y"]));
@@ -135,6 +144,15 @@ describe("after an abort", () => {
     const asked = broker.connection.redeliveries.flatMap(({ messageIds }) => messageIds ?? []);
     expect(asked).toMatchObject([{ entryId: 0 }, { entryId: 2 }]);
     await transaction.commit();
+  });
+
+  it("redelivers a list in which the broker found a conflict", async () => {
+    const { broker, consumer, transaction } = await setUp("Shared");
+    broker.connection.deliver(single(0, "a"), single(1, "b"));
+    broker.connection.answers.set("ACK", () => Promise.reject(new TransactionConflictError("conflict")));
+    expect(await outcome(consumer.acknowledge(await takeAll(consumer), { transaction }))).toBe("TRANSACTION_CONFLICT");
+    await transaction.abort();
+    expect(broker.connection.redeliveries[0]?.messageIds).toMatchObject([{ entryId: 0 }, { entryId: 1 }]);
   });
 
   it("what comes too late for the transaction is asked for at once", async () => {

@@ -146,6 +146,13 @@ export class ChunkedMessageAssembler {
     return discarded;
   }
 
+  /** Forgets one unfinished message, and returns the ids of its chunks. */
+  remove(uuid: string): readonly MessageId[] {
+    const messageIds = this.#pending.get(uuid)?.messageIds ?? [];
+    this.#pending.delete(uuid);
+    return messageIds;
+  }
+
   /** Forgets all unfinished messages: after a seek, a reconnect or a close the broker delivers their chunks again. */
   clear(): void {
     this.#pending.clear();

@@ -3,7 +3,9 @@ import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors
 import type { Clock, Timer } from "../../util/clock.ts";
 import { Deferred } from "../../util/deferred.ts";
 import { EntryMap } from "../entry-map.ts";
+import { unobserved } from "../rejected.ts";
 import { type AckBody, type BatchAcks, PendingAcks } from "./pending-acks.ts";
+import { UnseenEntries } from "./unseen-entries.ts";
 
 /** The way to the broker. */
 export interface AckSender {
@@ -28,6 +30,8 @@ export interface AckTrackerOptions {
    * nothing is acknowledged or taken for a duplicate.
    */
   readonly isPersistent: boolean;
+  /** Whether the subscription allows cumulative acknowledgements. */
+  readonly isOrdered: boolean;
 }
 
 /** What the tracker must know of a received entry; shared by all messages of it. */
@@ -55,6 +59,9 @@ interface SentAcks {
  */
 const MAX_OPEN_BATCHES = 10_000;
 
+/** Entries whose acknowledgements are buffered while disconnected. Twice the broker's default limit per consumer. */
+export const MAX_UNSENT = 100_000;
+
 const DONE: Promise<void> = Promise.resolve();
 
 /**
@@ -64,6 +71,8 @@ const DONE: Promise<void> = Promise.resolve();
  * ACK got lost with its connection, reaches the application again rather than never.
  */
 export class AckTracker {
+  /** Present where cumulative acknowledgements are possible. */
+  readonly unseen: UnseenEntries | undefined;
   readonly #options: AckTrackerOptions;
   /** Batches of which a part is acknowledged. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap();
@@ -73,9 +82,17 @@ export class AckTracker {
   #pending: PendingAcks = new PendingAcks();
   #timer: Timer | undefined;
   #isClosed = false;
+  #sendsBatchIndexes: boolean;
 
   constructor(options: AckTrackerOptions) {
     this.#options = options;
+    this.#sendsBatchIndexes = options.batchIndexAckEnabled;
+    this.unseen = options.isOrdered && options.isPersistent ? new UnseenEntries() : undefined;
+  }
+
+  /** Whether too many acknowledgements are waiting for a connection. */
+  get isFull(): boolean {
+    return this.#pending.size >= MAX_UNSENT && !this.#options.sender.isReady();
   }
 
   /** Acknowledges one message of an entry. */
@@ -90,7 +107,7 @@ export class AckTracker {
     }
     // A broker that has left messages out keeps books on each: it is told when the others are done with, whatever the options say.
     const { ackSet } = entry;
-    if (!this.#options.batchIndexAckEnabled && (ackSet === undefined || batch.set.overlaps(ackSet))) return DONE;
+    if (!this.#sendsBatchIndexes && (ackSet === undefined || batch.set.overlaps(ackSet))) return DONE;
     this.#pending.addBatch(batch);
     return this.#added();
   }
@@ -98,6 +115,7 @@ export class AckTracker {
   /** Acknowledges an entry with everything in it. */
   acknowledgeEntry(ledger: Int64, entry: Int64): Promise<void> {
     if (!this.#options.isPersistent) return DONE;
+    this.unseen?.release(ledger, entry);
     this.#pending.addEntry(ledger, entry);
     return this.#added();
   }
@@ -105,6 +123,18 @@ export class AckTracker {
   /** Acknowledges everything up to a message. Never sent for Shared and Key_Shared: a broker would ignore it. */
   acknowledgeCumulative(entry: AckableEntry, batchIndex: number): Promise<void> {
     if (!this.#options.isPersistent) return DONE;
+    const plan = this.unseen?.plan(entry, batchIndex);
+    if (plan === undefined) return this.#acknowledgeUpTo(entry, batchIndex);
+    const { upTo, individual } = plan;
+    const receipts = [upTo === undefined ? this.#settled() : this.#acknowledgeUpTo(upTo.entry, upTo.batchIndex)];
+    for (const place of individual) {
+      if (place.chunks === undefined) receipts.push(this.acknowledge(place.entry, place.batchIndex));
+      else for (const chunk of place.chunks) receipts.push(this.acknowledgeEntry(chunk.ledger, chunk.entry));
+    }
+    return unobserved(Promise.all(receipts).then(() => {}));
+  }
+
+  #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
     const { ledger, batchSize } = entry;
     const isWhole = batchSize <= 1 || batchIndex < 0 || batchIndex >= batchSize - 1;
     this.#pending.addCumulative(
@@ -121,6 +151,14 @@ export class AckTracker {
    * the consumer is not attached, or not any more: whether the acknowledgement counts is not known then.
    */
   async request(ack: AckBody): Promise<void> {
+    if (!this.#sendsBatchIndexes && ack.messageId?.some((id) => id.ackSet !== undefined) === true) {
+      // Once a transaction has part of a batch, only the broker can tell when that batch is complete.
+      this.#sendsBatchIndexes = true;
+      this.#openBatches.forEach((batch) => {
+        this.#pending.addBatch(batch);
+      });
+      this.flush();
+    }
     const receipt = new Deferred<void>();
     this.#requests.add(receipt);
     this.#options.sender.request(ack).then(
@@ -176,6 +214,7 @@ export class AckTracker {
 
   /** Forgets everything, as the subscription moves elsewhere: call {@link flush} before. */
   reset(): void {
+    this.unseen?.clear();
     this.#openBatches.clear();
     for (const sent of this.#unanswered) sent.isStale = true;
     this.#drop();

@@ -1,17 +1,19 @@
-import { MessageId } from "@pulsewire/protocol";
-import { InvalidMessageError, NotAllowedError } from "../../errors.ts";
+import { type Int64, MessageId } from "@pulsewire/protocol";
+import { InvalidMessageError, NotAllowedError, NotConnectedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Acknowledgeable } from "../consumer.ts";
 import type { DeadLetters } from "../dead-letter/dead-letters.ts";
 import type { ChunkCollector } from "../inbox/chunk-collector.ts";
-import type { EntrySource } from "../inbox/received-entry.ts";
+import type { EntrySource, ReceivedEntry } from "../inbox/received-entry.ts";
 import { ReceivedMessage } from "../inbox/received-message.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
 import type { EntryPosition, NegativeAcks } from "../redelivery/negative-acks.ts";
 import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "../redelivery/redelivery-backoff.ts";
 import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
+import { unobserved } from "../rejected.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
-import type { AckableEntry, AckTracker } from "./ack-tracker.ts";
+import { type AckableEntry, type AckTracker, MAX_UNSENT } from "./ack-tracker.ts";
+import type { CumulativePlan } from "./unseen-entries.ts";
 
 /** What an acknowledger works with. */
 export interface AcknowledgerOptions<T> {
@@ -55,22 +57,25 @@ export class Acknowledger<T> {
     const [first] = settled;
     if (first !== undefined && settled.size === 1) return first;
     // A group may have been sent amid the list.
-    return Promise.all(settled).then(() => {});
+    return unobserved(Promise.all(settled).then(() => {}));
   }
 
   /** @throws InvalidMessageError or NotAllowedError */
   acknowledgeCumulative(message: Message<T> | MessageId): Promise<void> {
-    const { acks } = this.#options;
     this.#requireOrder();
     const entry = this.#ownEntry(message);
     if (entry !== undefined) {
       const batchIndex = ReceivedMessage.batchIndexOf(message as ReceivedMessage<T>);
-      this.#closeBooksUpTo(entry, batchIndex);
-      return acks.acknowledgeCumulative(entry, batchIndex);
+      return this.#acknowledgeUpTo(entry, batchIndex);
     }
     const place = this.#placeOf(message);
-    this.#closeBooksUpTo(place.entry, place.batchIndex);
-    return acks.acknowledgeCumulative(place.entry, place.batchIndex);
+    return this.#acknowledgeUpTo(place.entry, place.batchIndex);
+  }
+
+  #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
+    const acknowledged = this.#options.acks.acknowledgeCumulative(entry, batchIndex);
+    this.#closeBooksUpTo(entry, batchIndex);
+    return acknowledged;
   }
 
   /**
@@ -86,17 +91,21 @@ export class Acknowledger<T> {
       deadLetters?.onAcknowledged(entry.ledger, entry.entry, batchIndex);
       if (batchIndex >= 0) continue;
       if (all !== undefined) chunks.forget(entry.ledger, entry.entry);
-      for (const position of all ?? [entry]) negativeAcks.delete(position.ledger, position.entry);
+      for (const position of all ?? [entry]) {
+        negativeAcks.delete(position.ledger, position.entry);
+        this.#options.acks.unseen?.release(position.ledger, position.entry);
+      }
     }
     return places;
   }
 
   /** As {@link handOver}, for a message and everything before it. @throws InvalidMessageError or NotAllowedError */
-  handOverUpTo(message: Message<T> | MessageId): Place {
+  handOverUpTo(message: Message<T> | MessageId): CumulativePlan {
     this.#requireOrder();
     const place = this.#placeOf(message);
+    const plan = this.#options.acks.unseen?.plan(place.entry, place.batchIndex, true);
     this.#closeBooksUpTo(place.entry, place.batchIndex);
-    return place;
+    return plan ?? { upTo: place, individual: [] };
   }
 
   /** @param givenDelayMs in place of what the options say @throws InvalidMessageError */
@@ -122,6 +131,13 @@ export class Acknowledger<T> {
       deadLetters?.onAcknowledged(own.ledger, own.entry, batchIndex);
       return acks.acknowledge(own, batchIndex);
     }
+    // Received messages are bounded by flow control. Ids from elsewhere are not.
+    if (own === undefined && acks.isFull) {
+      throw new NotConnectedError(
+        `${MAX_UNSENT} acknowledgements are already waiting for a connection`,
+        this.#context(),
+      );
+    }
     const place = this.#placeOf(message);
     unacked?.delete(place.entry.ledger, place.entry.entry, place.batchIndex);
     deadLetters?.onAcknowledged(place.entry.ledger, place.entry.entry, place.batchIndex);
@@ -140,10 +156,11 @@ export class Acknowledger<T> {
 
   /** Nothing up to this message is to come again or to become a dead letter. */
   #closeBooksUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
-    const { negativeAcks, unacked, deadLetters } = this.#options;
-    unacked?.deleteUpTo(ledger, entry, batchIndex);
+    const { acks, negativeAcks, unacked, deadLetters } = this.#options;
+    const isUnseen = (ledger: Int64, entry: Int64): boolean => acks.unseen?.has(ledger, entry) === true;
+    unacked?.deleteUpTo(ledger, entry, batchIndex, isUnseen);
     deadLetters?.onAcknowledgedUpTo(ledger, entry, batchIndex);
-    negativeAcks.deleteUpTo(ledger, entry, batchIndex < 0 || batchIndex >= batchSize - 1);
+    negativeAcks.deleteUpTo(ledger, entry, batchIndex < 0 || batchIndex >= batchSize - 1, isUnseen);
   }
 
   #requireOrder(): void {
@@ -154,7 +171,7 @@ export class Acknowledger<T> {
   }
 
   /** The entry of a message that this very consumer received. */
-  #ownEntry(message: Message<T> | MessageId): (AckableEntry & { readonly redeliveryCount: number }) | undefined {
+  #ownEntry(message: Message<T> | MessageId): ReceivedEntry<T> | undefined {
     if (typeof message !== "object" || message === null) return undefined;
     const entry = ReceivedMessage.entryOf(message as Message<T>);
     return entry?.source === this.#options.source ? entry : undefined;
@@ -179,7 +196,8 @@ export class Acknowledger<T> {
     return {
       entry: { ledger, entry, batchSize: 0, ackSet: undefined, batchAcks: undefined },
       batchIndex: -1,
-      chunks: chunks.positionsOf(ledger, entry) ?? (firstChunkMessageId && [firstChunkMessageId, id]),
+      chunks:
+        own?.chunks?.all ?? chunks.positionsOf(ledger, entry) ?? (firstChunkMessageId && [firstChunkMessageId, id]),
     };
   }
 

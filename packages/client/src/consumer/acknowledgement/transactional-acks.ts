@@ -34,6 +34,7 @@ export class TransactionalAcks<T> {
   readonly #remembered: WeakMap<TransactionWork, EntryPosition[]> = new WeakMap();
   /** What is acknowledged in each pending transaction: what is left of its entries. */
   readonly #acknowledged: Map<TransactionWork, EntryMap<AckSet>> = new Map();
+  #lastCumulative: TransactionWork | undefined;
 
   constructor(options: TransactionalAcksOptions<T>) {
     this.#options = options;
@@ -48,22 +49,31 @@ export class TransactionalAcks<T> {
     const places = this.#options.acknowledger.handOver(messages);
     if (places.length === 0 && work.refusal === undefined) return Promise.resolve();
     if (work.refusal === undefined) this.#requireOnce(work, places);
-    return this.#acknowledge(work, AckType.Individual, places.flatMap(toPositions), () => toIds(places));
+    return this.#acknowledge(work, AckType.Individual, places);
   }
 
   /** @throws as {@link acknowledge}, and NotAllowedError for Shared and Key_Shared */
   acknowledgeCumulative(message: Message<T> | MessageId, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "options of acknowledgeCumulative");
-    const place = this.#options.acknowledger.handOverUpTo(message);
-    return this.#acknowledge(work, AckType.Cumulative, toPositions(place), () => [toCumulativeId(place)]);
+    const { upTo, individual } = this.#options.acknowledger.handOverUpTo(message);
+    if (upTo !== undefined && individual.length === 0) {
+      this.#lastCumulative = work;
+      return this.#acknowledge(work, AckType.Cumulative, [upTo]);
+    }
+    if (upTo === undefined && individual.length > 0 && this.#lastCumulative?.isPending !== true) {
+      return this.#acknowledge(work, AckType.Individual, individual);
+    }
+    // While a cumulative acknowledgement is pending, Apache Pulsar commits no individual ones.
+    const entries = individual.flatMap(toPositions);
+    if (work.refusal === undefined) this.#remember(work, entries);
+    else this.#options.redelivery.entries(entries);
+    const text =
+      "the cumulative acknowledgement would remove a message that was not received; abort the transaction and process the redelivered messages";
+    throw new TransactionConflictError(text, { topic: this.#options.topic });
   }
 
-  #acknowledge(
-    work: TransactionWork,
-    ackType: number,
-    entries: readonly EntryPosition[],
-    toMessageIds: () => readonly MessageIdData[],
-  ): Promise<void> {
+  #acknowledge(work: TransactionWork, ackType: number, places: readonly Place[]): Promise<void> {
+    const entries = places.flatMap(toPositions);
     const { topic, subscription, subscriptionType, acks, redelivery } = this.#options;
     if (work.refusal !== undefined) {
       redelivery.entries(entries);
@@ -72,11 +82,13 @@ export class TransactionalAcks<T> {
     const acknowledge = async (): Promise<void> => {
       try {
         await work.enlistSubscription(topic, subscription);
-        await acks.request({ ackType, messageId: [...toMessageIds()], ...work.bits });
+        const messageId = ackType === AckType.Cumulative ? places.map(toCumulativeId) : toIds(places);
+        await acks.request({ ackType, messageId, ...work.bits });
         if (isOrdered(subscriptionType)) this.#remember(work, entries);
       } catch (error) {
-        // Whoever has acknowledged it is to say whether it comes again.
-        if (!(PulsarError.isPulsarError(error) && error.code === "TRANSACTION_CONFLICT")) this.#remember(work, entries);
+        // A conflicting message belongs to the other transaction. For a list, the broker does not say which one it is.
+        const isConflict = PulsarError.isPulsarError(error) && error.code === "TRANSACTION_CONFLICT";
+        if (!isConflict || places.length > 1) this.#remember(work, entries);
         throw error;
       }
     };

@@ -1,49 +1,75 @@
 import {
-  type ChunkDiscardReason,
   ChunkedMessageAssembler,
+  type CommandGetLastMessageIdResponse,
   type DiscardedChunks,
   type Int64,
   MessageId,
+  type MessageIdData,
   type MessageMetadata,
 } from "@pulsewire/protocol";
 import type { Clock, Timer } from "../../util/clock.ts";
-import { EntryMap } from "../entry-map.ts";
+import type { Discard, DiscardReason } from "../acknowledgement/discard.ts";
+import type { ChunksDiscarded } from "../consumer.ts";
+import { compareEntries, EntryMap } from "../entry-map.ts";
+import type { SubscriptionType } from "../options/consumer-options.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ChunkPositions, EntrySource } from "./received-entry.ts";
 
-/** What a collector works with. */
 export interface ChunkCollectorOptions {
   readonly source: EntrySource<unknown>;
   readonly clock: Clock;
+  readonly subscriptionType: SubscriptionType;
   readonly maxPendingChunkedMessages: number;
   readonly expireTimeOfIncompleteChunkedMessageMs: number;
   readonly autoAckOldestChunkedMessageOnQueueFull: boolean;
   readonly maxPendingChunkedMessagesBytes: number;
-  readonly acknowledge: (ledger: Int64, entry: Int64) => void;
-  /** Has an entry delivered again after a while. */
-  readonly redeliver: (ledger: Int64, entry: Int64) => void;
-  /** Told of messages that will not be completed, after what is to be acknowledged of them was. */
-  readonly onDiscarded: (discarded: DiscardedChunks, isAcknowledged: boolean) => void;
+  readonly discard: Discard;
+  /** Schedules a redelivery, replacing an earlier schedule. The delay defaults to that of a negative acknowledgement. */
+  readonly redeliver: (entry: EntryPosition, delayMs?: number) => void;
+  /** Asks for the end of the topic and the subscription's position. Resolves to undefined on failure. */
+  readonly askBroker: () => Promise<CommandGetLastMessageIdResponse | undefined>;
+  /** The last entry that the consumer has decoded. */
+  readonly lastDecoded: () => MessageIdData | undefined;
+  readonly onDiscarded: (event: ChunksDiscarded) => void;
 }
 
-/** A chunked message that is complete; its payload is still compressed. */
+/** A complete chunked message. Its payload is still compressed. */
 export interface CollectedMessage {
   readonly payload: Buffer;
   readonly positions: ChunkPositions;
 }
 
-/** Messages whose chunk positions are remembered at most, for acknowledging them by id. */
+/** A message whose first chunks are in the assembler. */
+interface Incomplete {
+  readonly first: MessageId;
+  readonly last: MessageId;
+  readonly publishTime: Int64;
+  readonly receivedAtMs: number;
+  isOverdue: boolean;
+  /** The end of the topic after the message became overdue. Any further chunk that was on time lies before it. */
+  topicEnd: MessageIdData | undefined;
+}
+
+/** Bounds each map of past messages. */
 const MAX_REMEMBERED = 10_000;
 
 /**
- * Puts the chunks of one consumer together, gives up what stays incomplete, and remembers which entries a chunked message
- * consists of: whoever acknowledges its id acknowledges them all.
+ * Assembles the chunked messages of one consumer, and decides what happens to chunks that form no message. They are
+ * acknowledged only on evidence that the message cannot be completed. Elapsed time is no evidence: the rest may be held
+ * back by a full queue, a pause or the broker.
  */
 export class ChunkCollector {
   readonly #options: ChunkCollectorOptions;
   readonly #assembler: ChunkedMessageAssembler;
-  /** First chunks of the incomplete messages, oldest first. */
-  readonly #firstChunks: Map<string, MessageId> = new Map();
+  /** By uuid, oldest first. */
+  readonly #incomplete: Map<string, Incomplete> = new Map();
+  /** Chunks that the consumer dropped without acknowledging them, by uuid. */
+  readonly #released: Map<string, readonly MessageId[]> = new Map();
+  /** Messages that need no chunk after `last`, by uuid. A restarted producer reuses uuids, hence the publish time. */
+  readonly #finished: Map<string, Pick<Incomplete, "last" | "publishTime">> = new Map();
+  /** How often a message on a Key_Shared subscription was released as overdue, by the id of its newest chunk. */
+  readonly #stalls: Map<string, number> = new Map();
   readonly #delivered: EntryMap<readonly EntryPosition[]> = new EntryMap();
   #timer: Timer | undefined;
 
@@ -51,65 +77,79 @@ export class ChunkCollector {
     this.#options = options;
     this.#assembler = new ChunkedMessageAssembler({
       maxPendingMessages: options.maxPendingChunkedMessages,
-      expireAfterMs: options.expireTimeOfIncompleteChunkedMessageMs,
+      expireAfterMs: 0,
       maxPendingBytes: options.maxPendingChunkedMessagesBytes,
     });
   }
 
   /** First chunk of the oldest incomplete message. */
   get oldestFirstChunk(): MessageId | undefined {
-    for (const id of this.#firstChunks.values()) return id;
-    return undefined;
+    return this.#incomplete.values().next().value?.first;
   }
 
-  /** Takes a chunk; returns the message that it completes. The permit of any other chunk is free at once. */
+  /** Adds a chunk, and returns the message that it completes. */
   add(ledger: Int64, entry: Int64, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
-    const { source, clock, acknowledge } = this.#options;
-    const uuid = metadata.uuid ?? "";
-    const chunkId = metadata.chunkId ?? -1;
-    const messageId = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
+    const { source, clock, discard } = this.#options;
+    const { uuid = "", chunkId = -1, numChunksFromMsg = -1, totalChunkMsgSize = -1, publishTime } = metadata;
+    const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
+    const finished = this.#finished.get(uuid);
+    if (chunkId === 0) this.#finished.delete(uuid);
+    else if (finished?.publishTime === publishTime && finished.last.isBefore(id)) {
+      void discard("duplicateChunk", id);
+      return undefined;
+    }
+    // Chunks that are redelivered out of order must not count as a restart, which would acknowledge a good attempt.
+    const known = this.#incomplete.get(uuid);
+    if (known !== undefined && (id.isBefore(known.first) || (chunkId === 0 && this.#awaitsRedelivery(uuid, known, id))))
+      this.skip(uuid);
+    const receivedAtMs = clock.monotonicNow();
     const outcome = this.#assembler.add(
-      {
-        uuid,
-        chunkId,
-        numChunks: metadata.numChunksFromMsg ?? -1,
-        totalSizeBytes: metadata.totalChunkMsgSize ?? -1,
-        messageId,
-        payload,
-      },
-      clock.monotonicNow(),
+      { uuid, chunkId, numChunks: numChunksFromMsg, totalSizeBytes: totalChunkMsgSize, messageId: id, payload },
+      receivedAtMs,
     );
-    for (const discarded of outcome.discarded) this.#giveUp(discarded, metadata);
+    for (const discarded of outcome.discarded) this.#onDiscarded(discarded);
     switch (outcome.kind) {
-      case "incomplete":
-        if (chunkId === 0) this.#firstChunks.set(uuid, messageId);
+      case "incomplete": {
+        const first = this.#incomplete.get(uuid)?.first ?? id;
+        const progress = { last: id, receivedAtMs, isOverdue: false, topicEnd: undefined };
+        this.#incomplete.set(uuid, { first, publishTime, ...progress });
         this.#arm();
         return undefined;
+      }
       case "duplicate":
-        if (outcome.acknowledge) acknowledge(ledger, entry);
+        if (outcome.acknowledge) void discard("duplicateChunk", id);
         return undefined;
       case "dropped":
         return undefined;
       case "complete":
-        this.#firstChunks.delete(uuid);
-        return this.#complete(outcome.payload, outcome.chunkMessageIds, messageId);
+        this.#incomplete.delete(uuid);
+        this.#released.delete(uuid);
+        remember(this.#finished, uuid, { last: id, publishTime });
+        return this.#complete(outcome.payload, outcome.chunkMessageIds, id);
     }
   }
 
-  /** The entries of a chunked message that was delivered, by the position of its last chunk. */
+  /** Stops assembling a message, for example because one chunk cannot be decrypted. It stays on the subscription. */
+  skip(uuid: string): void {
+    this.#release({ uuid, reason: "gap", messageIds: this.#assembler.remove(uuid) });
+  }
+
+  /** Returns the entries of a delivered message, given its last chunk. */
   positionsOf(ledger: Int64, entry: Int64): readonly EntryPosition[] | undefined {
     return this.#delivered.get(ledger, entry);
   }
 
-  /** Forgets a delivered message: it was acknowledged. */
+  /** Forgets an acknowledged message. */
   forget(ledger: Int64, entry: Int64): void {
     this.#delivered.delete(ledger, entry);
   }
 
-  /** Forgets what is incomplete: the broker delivers the chunks again, or the consumer is closed. */
-  clear(): void {
+  /** Drops the incomplete messages. @param isAttached whether more of their chunks may still be in flight */
+  clear(isAttached = false): void {
+    if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);
+    else this.#released.clear();
     this.#assembler.clear();
-    this.#firstChunks.clear();
+    this.#incomplete.clear();
     this.#options.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
@@ -124,47 +164,113 @@ export class ChunkCollector {
     };
   }
 
-  /** @param metadata of the chunk that showed it, if one did */
-  #giveUp(discarded: DiscardedChunks, metadata: MessageMetadata | undefined): void {
-    const { acknowledge, redeliver, onDiscarded } = this.#options;
-    this.#firstChunks.delete(discarded.uuid);
-    const isAcknowledged = this.#isLost(discarded.reason, metadata);
-    const settle = isAcknowledged ? acknowledge : redeliver;
-    for (const { ledger, entry } of discarded.messageIds) settle(ledger, entry);
-    onDiscarded(discarded, isAcknowledged);
+  #onDiscarded(chunks: DiscardedChunks): void {
+    const reason = this.#reasonToAcknowledge(chunks);
+    if (reason !== undefined) this.#acknowledge(reason, chunks);
+    else {
+      this.#release(chunks);
+      if (chunks.reason === "gap" && !isOrdered(this.#options.subscriptionType)) void this.#checkOrphans(chunks);
+    }
   }
 
-  #isLost(reason: ChunkDiscardReason, metadata: MessageMetadata | undefined): boolean {
-    const {
-      clock,
-      expireTimeOfIncompleteChunkedMessageMs: expireMs,
-      autoAckOldestChunkedMessageOnQueueFull,
-    } = this.#options;
+  #reasonToAcknowledge({ reason, uuid }: DiscardedChunks): DiscardReason | undefined {
     switch (reason) {
       case "restarted":
-      case "expired":
+        return "duplicateChunk";
       case "invalid":
-        return true;
+        return "corrupt";
+      case "expired":
+        return "expiredChunk";
       case "evicted":
-        return autoAckOldestChunkedMessageOnQueueFull;
+        return this.#options.autoAckOldestChunkedMessageOnQueueFull ? "evictedChunk" : undefined;
       case "gap":
-        // A chunk whose predecessors are gone would come again for ever.
-        return metadata !== undefined && expireMs > 0 && clock.now() - Number(metadata.publishTime) > expireMs;
+        // An ordered subscription would have delivered the missing chunk first.
+        return isOrdered(this.#options.subscriptionType) && !this.#released.has(uuid) ? "orphanedChunk" : undefined;
     }
   }
 
-  /** One timer while anything is incomplete: messages expire also when nothing more arrives. */
+  #acknowledge(why: DiscardReason, { uuid, reason, messageIds }: DiscardedChunks): void {
+    const incomplete = this.#incomplete.get(uuid);
+    if (incomplete !== undefined && reason !== "restarted") remember(this.#finished, uuid, incomplete);
+    this.#incomplete.delete(uuid);
+    for (const id of messageIds) void this.#options.discard(why, id);
+    this.#options.onDiscarded({ messageIds, reason, isAcknowledged: true });
+  }
+
+  /** Leaves chunks on the subscription. Those of one message are redelivered together, so that they arrive in order. */
+  #release({ uuid, reason, messageIds }: DiscardedChunks, delayMs?: number): void {
+    const { subscriptionType, redeliver, onDiscarded } = this.#options;
+    const others = this.#released.get(uuid)?.filter((id) => !messageIds.some((own) => own.equals(id))) ?? [];
+    const all = [...others, ...messageIds].sort(compareEntries);
+    remember(this.#released, uuid, all);
+    this.#incomplete.delete(uuid);
+    // An ordered subscription redelivers everything, which helps only when there may be room by then.
+    if (reason === "evicted" || !isOrdered(subscriptionType)) for (const id of all) redeliver(id, delayMs);
+    if (messageIds.length > 0) onDiscarded({ messageIds, reason, isAcknowledged: false });
+  }
+
+  /** On a shared subscription, another consumer may hold the missing chunk unless all earlier entries are acknowledged. */
+  async #checkOrphans({ uuid, messageIds }: DiscardedChunks): Promise<void> {
+    const acknowledged = (await this.#options.askBroker())?.consumerMarkDeletePosition;
+    if (acknowledged === undefined) return;
+    const isNext = (id: MessageId, index: number): boolean =>
+      id.ledger === acknowledged.ledgerId && id.entryId === BigInt(acknowledged.entryId) + BigInt(index + 1);
+    if (!messageIds.every(isNext) || this.#incomplete.has(uuid) || !this.#released.delete(uuid)) return;
+    this.#acknowledge("orphanedChunk", { uuid, reason: "gap", messageIds });
+  }
+
   #arm(): void {
     const { clock, expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#options;
-    if (expireMs > 0 && this.#assembler.pendingMessages > 0) {
-      this.#timer ??= clock.setTimeout(() => this.#onTimer(), expireMs);
-    }
+    if (expireMs > 0 && this.#incomplete.size > 0) this.#timer ??= clock.setTimeout(() => this.#onTimer(), expireMs);
   }
 
   #onTimer(): void {
+    const { clock, expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#options;
     this.#timer = undefined;
-    for (const discarded of this.#assembler.expire(this.#options.clock.monotonicNow()))
-      this.#giveUp(discarded, undefined);
+    // One more period passes first: an open transaction hides the end of the topic, by default for as long as one period.
+    const overdue = [...this.#incomplete].filter(([, message]) => message.isOverdue);
+    if (overdue.length > 0) void this.#expire(overdue);
+    for (const [uuid, message] of this.#incomplete) {
+      if (clock.monotonicNow() - message.receivedAtMs < expireMs) continue;
+      message.isOverdue = !this.#releaseKey(uuid, message, 1);
+    }
     this.#arm();
   }
+
+  /** Acknowledges the overdue messages for which the consumer has read to the end of the topic without finding a chunk. */
+  async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
+    const answer = await this.#options.askBroker();
+    const decoded = this.#options.lastDecoded();
+    for (const [uuid, message] of overdue) {
+      message.topicEnd ??= answer?.lastMessageId;
+      if (this.#incomplete.get(uuid) !== message || message.topicEnd === undefined || decoded === undefined) continue;
+      if (compareEntries(toPosition(decoded), toPosition(message.topicEnd)) < 0) continue;
+      if (this.#awaitsRedelivery(uuid, message, MessageId.latest) || this.#releaseKey(uuid, message, 2)) continue;
+      this.#onDiscarded({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) });
+    }
+  }
+
+  /** A key may have moved to another consumer, which gets none of its chunks while this one holds the first. */
+  #releaseKey(uuid: string, { last }: Incomplete, maxTimes: number): boolean {
+    const times = this.#stalls.get(last.toString()) ?? 0;
+    if (this.#options.subscriptionType !== "Key_Shared" || times >= maxTimes) return false;
+    remember(this.#stalls, last.toString(), times + 1);
+    this.#release({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) }, 0);
+    return true;
+  }
+
+  /** Whether the consumer itself released a chunk that continues the message. */
+  #awaitsRedelivery(uuid: string, { last }: Incomplete, before: MessageId): boolean {
+    if (isOrdered(this.#options.subscriptionType)) return false;
+    return this.#released.get(uuid)?.some((id) => last.isBefore(id) && id.isBefore(before)) === true;
+  }
+}
+
+function toPosition({ ledgerId, entryId }: MessageIdData): EntryPosition {
+  return { ledger: ledgerId, entry: entryId };
+}
+
+function remember<V>(map: Map<string, V>, key: string, value: V): void {
+  map.set(key, value);
+  if (map.size > MAX_REMEMBERED) map.delete(map.keys().next().value ?? key);
 }

@@ -9,11 +9,13 @@ import {
   decompressPayload,
   type Entry,
   type MessageMetadata,
+  ValidationError,
 } from "@pulsewire/protocol";
 import type { EntryDecryption } from "../../crypto/entry-decryption.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
+import type { Discard } from "../acknowledgement/discard.ts";
 import type { StartFilter } from "../position/start-position.ts";
-import type { ChunkCollector } from "./chunk-collector.ts";
+import type { ChunkCollector, CollectedMessage } from "./chunk-collector.ts";
 import type { ChunkPositions, EntrySource, ReceivedEntry } from "./received-entry.ts";
 import { ReceivedMessage } from "./received-message.ts";
 import { permitsOf, permitsOfBytes, toUndecryptable, toUnreadable, type UnreadableEntry } from "./unreadable-entry.ts";
@@ -22,13 +24,15 @@ import { permitsOf, permitsOfBytes, toUndecryptable, toUnreadable, type Unreadab
 export interface EntrySink<T> {
   /** Messages to be handed out, each holding its permit, and the number of permits of what is not handed out. */
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void;
-  onUnreadable(entry: UnreadableEntry): void;
+  onUnreadable(entry: UnreadableEntry, chunks: ChunkPositions | undefined): void;
 }
 
 /** What a decoder works with. */
 export interface EntryDecoderOptions<T> {
   readonly source: EntrySource<T>;
-  readonly acks: AckTracker;
+  readonly acks: Pick<AckTracker, "isAcknowledged" | "openBatch" | "unseen">;
+  readonly discard: Discard;
+  readonly maxDecompressedSizeBytes: number;
   readonly chunks: ChunkCollector;
   readonly compression: CompressionRegistry;
   readonly decryption: EntryDecryption;
@@ -44,15 +48,6 @@ export interface MessageFrame {
   readonly start: number;
   readonly end: number;
 }
-
-/** What decoding depends on and what changes with the connection or a seek. */
-export interface DecodingContext {
-  readonly filter: StartFilter;
-  readonly maxMessageSizeBytes: number;
-}
-
-/** Chunked messages that are compressed better than this are refused: nobody shall make the client allocate at will. */
-const MAX_CHUNKED_RATIO = 256;
 
 const NOTHING: readonly never[] = [];
 
@@ -71,52 +66,73 @@ export class EntryDecoder<T> {
   /**
    * Decodes one frame and tells the sink.
    *
-   * @returns a promise when the codec, a key or the writer's schema has to be loaded first: call again with the same frame
-   *   when it has resolved, or {@link refuse} when it has rejected
+   * @param loadFailure why the promise of the previous call rejected
+   * @returns a promise when the codec, a key or the writer's schema must be loaded first: call again once it has settled
    */
-  decode(frame: MessageFrame, context: DecodingContext): Promise<unknown> | undefined {
-    const { message } = frame;
+  decode(frame: MessageFrame, filter: StartFilter, loadFailure?: Error): Promise<unknown> | undefined {
+    const { message, buffer, start, end } = frame;
+    const { source, acks, chunks, decryption, compression, sink } = this.#options;
+    let entry: Entry | undefined;
+    let whole: CollectedMessage | undefined;
     try {
-      let entry = decodeEntry(frame.buffer, frame.start, frame.end);
+      entry = decodeEntry(buffer, start, end);
+      if (loadFailure !== undefined) throw loadFailure;
       const permits = permitsOf(entry.metadata, message.ackSet);
       if (this.#isLeftOut(message, entry.metadata, permits)) return undefined;
       // A message's value is there at once when it is asked for: what it takes has to come first.
-      const loading = this.#options.source.writers?.of(entry.metadata.schemaVersion)?.loading;
+      const loading = source.writers?.of(entry.metadata.schemaVersion)?.loading;
       if (loading !== undefined) return loading;
       const { encryptionKeys } = entry.metadata;
       if (encryptionKeys !== undefined && encryptionKeys.length > 0) {
-        const opened = this.#options.decryption.open(entry, encryptionKeys);
+        const opened = decryption.open(entry, encryptionKeys);
         if (opened.kind === "waiting") return opened.until;
         if (opened.kind === "refused") {
-          this.#options.sink.onUnreadable(toUndecryptable(message, opened, permits, this.#options.source.topic));
+          this.#reject(toUndecryptable(message, opened, permits, source.topic), entry, undefined);
           return undefined;
         }
         entry = opened.entry;
       }
       const type = compressionTypeFromWire(entry.metadata.compression ?? 0);
-      const codec = this.#options.compression.get(type);
-      if (codec === undefined) return this.#options.compression.load(type);
-      if (isChunk(entry.metadata)) this.#decodeChunk(message, entry, codec, context);
-      else this.#decodeWhole(message, entry, codec, context, permits);
+      const codec = compression.get(type);
+      if (codec === undefined) return compression.load(type);
+      if (!isChunk(entry.metadata)) {
+        this.#decodeWhole(message, entry, codec, filter, permits);
+        return undefined;
+      }
+      const { ledgerId, entryId } = message.messageId;
+      acks.unseen?.add({ ledger: ledgerId, entry: entryId });
+      whole = chunks.add(ledgerId, entryId, entry.metadata, entry.payload);
+      if (whole === undefined) sink.onDecoded(NOTHING, 1);
+      else this.#decodeWhole(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole.positions);
     } catch (error) {
-      this.refuse(frame, error);
+      const permits = permitsOfBytes(message, buffer, start, end);
+      this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.positions);
     }
     return undefined;
   }
 
-  /** Reports a frame that cannot be read. */
-  refuse(frame: MessageFrame, error: unknown): void {
-    const { message, buffer, start, end } = frame;
-    const permits = permitsOfBytes(message, buffer, start, end);
-    this.#options.sink.onUnreadable(toUnreadable(message, error, permits, this.#options.source.topic));
+  /** Discards an unreadable entry or leaves it on the subscription, along with the other chunks of its message. */
+  #reject(unreadable: UnreadableEntry, decoded: Entry | undefined, positions: ChunkPositions | undefined): void {
+    const { acks, chunks, discard, sink } = this.#options;
+    const { ledger, entry, validationError } = unreadable;
+    if (validationError === undefined) {
+      acks.unseen?.add({ ledger, entry });
+      const uuid = decoded?.metadata.uuid;
+      if (uuid !== undefined && positions === undefined) chunks.skip(uuid);
+    } else {
+      const reason = validationError === ValidationError.DecryptionError ? "undecryptable" : "corrupt";
+      for (const chunk of positions?.all.slice(0, -1) ?? []) void discard(reason, chunk);
+      void discard(reason, unreadable);
+    }
+    sink.onUnreadable(unreadable, positions);
   }
 
   /** Markers, and duplicates of what is being acknowledged. */
   #isLeftOut(message: CommandMessage, metadata: MessageMetadata, permits: number): boolean {
-    const { acks, sink } = this.#options;
+    const { acks, discard, sink } = this.#options;
     const { ledgerId, entryId } = message.messageId;
     if (metadata.markerType !== undefined) {
-      void acks.acknowledgeEntry(ledgerId, entryId);
+      void discard("marker", { ledger: ledgerId, entry: entryId });
       sink.onDecoded(NOTHING, permits);
       return true;
     }
@@ -127,46 +143,29 @@ export class EntryDecoder<T> {
     return false;
   }
 
-  #decodeChunk(message: CommandMessage, entry: Entry, codec: CompressionCodec, context: DecodingContext): void {
-    const { chunks, sink } = this.#options;
-    const { ledgerId, entryId } = message.messageId;
-    const whole = chunks.add(ledgerId, entryId, entry.metadata, entry.payload);
-    if (whole === undefined) {
-      sink.onDecoded(NOTHING, 1);
-      return;
-    }
-    const maxMessageSizeBytes = Math.max(context.maxMessageSizeBytes, whole.payload.length * MAX_CHUNKED_RATIO);
-    const assembled = { ...entry, payload: whole.payload };
-    try {
-      this.#decodeWhole(message, assembled, codec, { ...context, maxMessageSizeBytes }, 1, whole.positions);
-    } catch (error) {
-      // The refusal names the last chunk only.
-      for (const { ledger, entry: id } of whole.positions.all) {
-        if (ledger !== ledgerId || id !== entryId) void this.#options.acks.acknowledgeEntry(ledger, id);
-      }
-      throw error;
-    }
-  }
-
   #decodeWhole(
     message: CommandMessage,
     entry: Entry,
     codec: CompressionCodec,
-    context: DecodingContext,
+    filter: StartFilter,
     permits: number,
     chunks?: ChunkPositions,
   ): void {
-    const { source, acks, sink, acknowledgesSkipped } = this.#options;
+    const { source, acks, discard, sink, acknowledgesSkipped, maxDecompressedSizeBytes: maxSize } = this.#options;
     const { metadata } = entry;
     const { ledgerId, entryId } = message.messageId;
-    const firstIndex = context.filter.firstIndexOf(ledgerId, entryId, metadata.publishTime);
+    const firstIndex = filter.firstIndexOf(ledgerId, entryId, metadata.publishTime);
     if (firstIndex === Number.POSITIVE_INFINITY) {
-      if (acknowledgesSkipped) {
-        const entries = chunks?.all ?? [{ ledger: ledgerId, entry: entryId }];
-        for (const { ledger, entry: id } of entries) void acks.acknowledgeEntry(ledger, id);
+      for (const position of chunks?.all ?? [{ ledger: ledgerId, entry: entryId }]) {
+        if (acknowledgesSkipped) void discard("beforeSeekTarget", position);
+        else acks.unseen?.release(position.ledger, position.entry);
       }
       sink.onDecoded(NOTHING, permits);
       return;
+    }
+    const size = metadata.uncompressedSize ?? 0;
+    if (size > maxSize && codec.type !== "NONE") {
+      throw new RangeError(`its decompressed size of ${size} bytes exceeds maxDecompressedSizeBytes (${maxSize})`);
     }
     const received: ReceivedEntry<T> = {
       source,
@@ -177,9 +176,7 @@ export class EntryDecoder<T> {
       redeliveryCount: message.redeliveryCount ?? 0,
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
-      payload: toBuffer(
-        decompressPayload(codec, entry.payload, metadata.uncompressedSize ?? 0, context.maxMessageSizeBytes),
-      ),
+      payload: toBuffer(decompressPayload(codec, entry.payload, size, maxSize)),
       writer: source.writers?.of(metadata.schemaVersion),
       chunks,
       batchAcks: undefined,
@@ -192,7 +189,7 @@ export class EntryDecoder<T> {
   }
 
   #readBatch(entry: ReceivedEntry<T>, firstIndex: number): ReceivedMessage<T>[] {
-    const { acks, acknowledgesSkipped } = this.#options;
+    const { acks, discard, acknowledgesSkipped } = this.#options;
     const { batchSize, ackSet } = entry;
     const wanted = ackSet === undefined ? undefined : AckSet.fromWords(ackSet, batchSize);
     const open = acks.openBatch(entry.ledger, entry.entry);
@@ -203,7 +200,8 @@ export class EntryDecoder<T> {
       if (wanted !== undefined && !wanted.isUnacknowledged(index)) continue;
       if (open !== undefined && !open.set.isUnacknowledged(index)) continue;
       if (single.compactedOut === true || index < firstIndex) {
-        if (acknowledgesSkipped) void acks.acknowledge(entry, index);
+        const reason = single.compactedOut === true ? "compactedOut" : "beforeSeekTarget";
+        if (acknowledgesSkipped) void discard(reason, { batch: entry, index });
         continue;
       }
       messages.push(new ReceivedMessage(entry, index, single, reader.payloadStart, reader.payloadEnd));

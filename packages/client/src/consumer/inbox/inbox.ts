@@ -3,6 +3,7 @@ import { messageReceived } from "../../diagnostics/channels.ts";
 import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
+import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { DeadLetters } from "../dead-letter/dead-letters.ts";
 import type { EntryMap } from "../entry-map.ts";
 import { StartFilter, type StartPosition } from "../position/start-position.ts";
@@ -16,6 +17,7 @@ import { permitsOfBytes, type UnreadableEntry } from "./unreadable-entry.ts";
 
 /** What an inbox works with. */
 export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
+  readonly acks: AckTracker;
   readonly clock: Clock;
   readonly queueSize: QueueSize;
   /** Whether the topic keeps its messages: otherwise all have the same id, and none is left out for it. */
@@ -53,7 +55,6 @@ export class Inbox<T> {
   #generation = 0;
   #isAttached = false;
   #filter: StartFilter;
-  #maxMessageSizeBytes = 0;
   #epoch = 0;
   #lastTaken: ReceivedMessage<T> | undefined;
   /** The last entry that was decoded: each of its messages was queued or dropped. */
@@ -62,7 +63,7 @@ export class Inbox<T> {
   constructor(options: InboxOptions<T>, start: StartPosition) {
     this.#options = options;
     this.#filter = createFilter(start, options);
-    const { unacked, deadLetters, totals, queueSize } = options;
+    const { acks, unacked, deadLetters, totals, queueSize } = options;
     this.#permits = new Permits(queueSize.messages);
     this.queue = new ReceiveQueue(
       options.clock,
@@ -71,8 +72,13 @@ export class Inbox<T> {
         totals.msgsReceived += 1;
         totals.bytesReceived += message.size;
         if (messageReceived.hasSubscribers) options.onObserved(message);
-        if (options.acknowledgesTaken) this.#acknowledge(message);
-        if (unacked !== undefined) track(unacked, message);
+        const entry = ReceivedMessage.entryOf(message);
+        if (entry !== undefined) {
+          const batchIndex = ReceivedMessage.batchIndexOf(message);
+          acks.unseen?.onReceived(entry, batchIndex);
+          if (options.acknowledgesTaken) void acks.acknowledgeCumulative(entry, batchIndex);
+          unacked?.add(entry, batchIndex);
+        }
         if (deadLetters !== undefined) deadLetters.onTaken(message);
         this.#giveBack(1);
       },
@@ -92,10 +98,9 @@ export class Inbox<T> {
           this.#giveBack(permits + withheld);
           this.#flow(this.#permits.resize(queueSize.messages));
         },
-        onUnreadable: (entry) => {
+        onUnreadable: (entry, chunks) => {
           options.onUnreadable(entry);
-          const { redeliveryCount } = entry;
-          if (redeliveryCount !== undefined) unacked?.add({ ...entry, redeliveryCount, chunks: undefined }, -1);
+          if (entry.validationError === undefined) unacked?.add({ ...entry, chunks }, -1);
           this.#giveBack(entry.permits);
         },
       },
@@ -105,6 +110,10 @@ export class Inbox<T> {
   /** Number of the last redelivery of everything; messages of earlier ones are dropped. */
   get epoch(): number {
     return this.#epoch;
+  }
+
+  get lastDecoded(): MessageIdData | undefined {
+    return this.#lastDecoded;
   }
 
   /** Whether the start was reached: from then on the filter has nothing left to do on a durable subscription. */
@@ -147,7 +156,6 @@ export class Inbox<T> {
   attach(maxMessageSizeBytes: number): number {
     this.#generation += 1;
     this.#isAttached = true;
-    this.#maxMessageSizeBytes = maxMessageSizeBytes;
     const { queueSize, isPersistent } = this.#options;
     // What is not stored is dropped where no permit waits for it: a cautious start would lose the first burst.
     if (isPersistent) queueSize.onAttached(maxMessageSizeBytes);
@@ -225,8 +233,7 @@ export class Inbox<T> {
       this.#giveBack(permitsOfBytes(frame.message, frame.buffer, frame.start, frame.end));
       return true;
     }
-    const context = { filter: this.#filter, maxMessageSizeBytes: this.#maxMessageSizeBytes };
-    const loading = this.#decoder.decode(frame, context);
+    const loading = this.#decoder.decode(frame, this.#filter);
     if (loading === undefined) {
       this.#lastDecoded = frame.message.messageId;
       return true;
@@ -237,7 +244,9 @@ export class Inbox<T> {
       (error: unknown) => {
         if (this.#isOver(generation)) return;
         this.#parked.shift();
-        this.#decoder.refuse(frame, error);
+        // Wrapped, so that no error of a loader counts as corruption.
+        const failure = new Error(error instanceof Error ? error.message : String(error), { cause: error });
+        void this.#decoder.decode(frame, this.#filter, failure);
         this.#lastDecoded = frame.message.messageId;
         this.#resume(generation);
       },
@@ -280,12 +289,6 @@ export class Inbox<T> {
     this.#options.queueSize.onEntry(entry.payload.length, Math.max(1, entry.batchSize), isLast);
   }
 
-  #acknowledge(message: ReceivedMessage<T>): void {
-    const entry = ReceivedMessage.entryOf(message);
-    if (entry !== undefined)
-      void this.#options.acks.acknowledgeCumulative(entry, ReceivedMessage.batchIndexOf(message));
-  }
-
   #giveBack(count: number): void {
     // Without attachment there is nobody to grant them to, and the next one begins with the whole queue anyway.
     if (count === 0 || !this.#isAttached) return;
@@ -296,11 +299,6 @@ export class Inbox<T> {
   #flow(permits: number): void {
     if (permits > 0 && this.#isAttached) this.#options.flow(permits);
   }
-}
-
-function track<T>(unacked: UnackedMessages, message: ReceivedMessage<T>): void {
-  const entry = ReceivedMessage.entryOf(message);
-  if (entry !== undefined) unacked.add(entry, ReceivedMessage.batchIndexOf(message));
 }
 
 function createFilter(

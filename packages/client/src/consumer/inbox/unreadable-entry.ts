@@ -24,19 +24,32 @@ export interface UnreadableEntry {
   readonly validationError: number | undefined;
   /** Permits that the entry took and that come back. */
   readonly permits: number;
-  /** Deliveries before this one, where the ack timeout is to bring the entry again although nobody received it. */
-  readonly redeliveryCount?: number | undefined;
+  readonly redeliveryCount: number;
 }
 
-/** What a ProtocolError of the checksum or of the frame, the decompression or the batch means for its entry. */
+/** The errors that prove an entry corrupt. After any other, it stays on the subscription. */
+const CORRUPTION: Partial<Record<ProtocolErrorCode, number>> = {
+  CHECKSUM_MISMATCH: ValidationError.ChecksumMismatch,
+  FRAME_TRUNCATED: ValidationError.ChecksumMismatch,
+  INVALID_SIZE: ValidationError.ChecksumMismatch,
+  INVALID_MAGIC: ValidationError.ChecksumMismatch,
+  INVALID_PROTOBUF: ValidationError.ChecksumMismatch,
+  MISSING_FIELD: ValidationError.ChecksumMismatch,
+  UNCOMPRESSED_SIZE: ValidationError.UncompressedSizeCorruption,
+  DECOMPRESSION_FAILED: ValidationError.DecompressionError,
+  INVALID_BATCH: ValidationError.BatchDeSerializeError,
+};
+
+/** Describes an entry whose decoding threw. */
 export function toUnreadable(message: CommandMessage, cause: unknown, permits: number, topic: string): UnreadableEntry {
   const { ledgerId: ledger, entryId: entry } = message.messageId;
   const reason = cause instanceof Error ? cause.message : String(cause);
   const text = `entry ${ledger}:${entry} cannot be read: ${reason}`;
   const code = ProtocolError.isProtocolError(cause) ? cause.code : undefined;
-  const validationError = toValidationError(code);
+  const validationError = code && CORRUPTION[code];
   const ErrorClass = code === "CHECKSUM_MISMATCH" ? ChecksumError : InvalidMessageError;
-  return { ledger, entry, error: new ErrorClass(text, { topic, cause }), validationError, permits };
+  const error = new ErrorClass(text, { topic, cause });
+  return { ledger, entry, error, validationError, permits, redeliveryCount: message.redeliveryCount ?? 0 };
 }
 
 /** An entry that cannot be decrypted: acknowledged if it is to be discarded, else left for a consumer with the key. */
@@ -48,9 +61,8 @@ export function toUndecryptable(
 ): UnreadableEntry {
   const { ledgerId: ledger, entryId: entry } = message.messageId;
   const error = new CryptoError(`entry ${ledger}:${entry} cannot be decrypted: ${reason}`, { topic });
-  return isDiscarded
-    ? { ledger, entry, error, validationError: ValidationError.DecryptionError, permits }
-    : { ledger, entry, error, validationError: undefined, permits, redeliveryCount: message.redeliveryCount ?? 0 };
+  const validationError = isDiscarded ? ValidationError.DecryptionError : undefined;
+  return { ledger, entry, error, validationError, permits, redeliveryCount: message.redeliveryCount ?? 0 };
 }
 
 /**
@@ -76,13 +88,6 @@ export function permitsOfBytes(message: CommandMessage, buffer: Uint8Array, star
   } catch {
     return 1;
   }
-}
-
-function toValidationError(code: ProtocolErrorCode | undefined): number | undefined {
-  if (code === "UNSUPPORTED_COMPRESSION") return undefined;
-  if (code === "UNCOMPRESSED_SIZE") return ValidationError.UncompressedSizeCorruption;
-  if (code === "DECOMPRESSION_FAILED") return ValidationError.DecompressionError;
-  return code === "INVALID_BATCH" ? ValidationError.BatchDeSerializeError : ValidationError.ChecksumMismatch;
 }
 
 function countOnes(words: readonly Int64[], limit: number): number {

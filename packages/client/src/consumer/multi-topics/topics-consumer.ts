@@ -11,6 +11,7 @@ import {
 import { refused } from "../../transaction/transaction-work.ts";
 import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
 import { untilAborted } from "../../util/until-aborted.ts";
+import type { BrokerConsumerStats } from "../broker-consumer-stats.ts";
 import type {
   Acknowledgeable,
   AcknowledgeOptions,
@@ -290,6 +291,11 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
     return unobserved(Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))));
+  }
+
+  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+    const stats = Promise.all(this.#set.all.map((partition) => partition.getBrokerConsumerStats(call)));
+    return unobserved(stats.then((each) => each.flat()));
   }
 
   addTopic(topic: string, { signal }: CallOptions = {}): Promise<void> {

@@ -7,6 +7,7 @@ import type { BatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
 import type { RedeliveryBackoff } from "../redelivery/redelivery-backoff.ts";
 import type { KeySharedPolicy } from "../subscription/key-shared-policy.ts";
+import type { MessageLimits } from "./message-limits.ts";
 import type { RegexSubscriptionMode } from "./topic-selection.ts";
 
 /** How the consumers of a subscription share its messages. */
@@ -79,7 +80,7 @@ export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings
 }
 
 /** Options of every consumer. Names and defaults are those of the Java client unless said otherwise. */
-export interface ConsumerSettings<T = Uint8Array> {
+export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   /** Name of the subscription; created if it does not exist. */
   readonly subscription: string;
   /** Default `Exclusive`: one consumer at a time. */
@@ -189,12 +190,4 @@ export interface ConsumerSettings<T = Uint8Array> {
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
   /** Default true: a topic that does not exist is created if the broker's settings allow it. Never for a pattern. */
   readonly forceTopicCreation?: boolean | undefined;
-  /** Chunked messages that are put together at the same time at most. Default 10, at least 1. */
-  readonly maxPendingChunkedMessages?: number | undefined;
-  /** Bytes that they may hold together, of each partition; the newest one always may. Default 1 GiB, at least 1. */
-  readonly maxPendingChunkedMessagesBytes?: number | undefined;
-  /** Default false. Acknowledges, and so loses, the oldest incomplete chunked message when there are too many. */
-  readonly autoAckOldestChunkedMessageOnQueueFull?: boolean | undefined;
-  /** Milliseconds after which an incomplete chunked message is given up. Default 60 000; 0 never. */
-  readonly expireTimeOfIncompleteChunkedMessageMs?: number | undefined;
 }

@@ -15,6 +15,7 @@ import type { MessageListener } from "../receiving/message-listener.ts";
 import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "../redelivery/redelivery-backoff.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE, type KeySharedPolicy } from "../subscription/key-shared-policy.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
+import { readMessageLimits } from "./message-limits.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
 
 /** Options that may be absent: the broker then decides, or delays do not grow. */
@@ -107,13 +108,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     keySharedPolicy: read.value("keySharedPolicy", undefined, isKeySharedPolicy, KEY_SHARED_POLICY_RULE),
     ...readDecryption(read),
     forceTopicCreation: read.boolean("forceTopicCreation", true),
-    maxPendingChunkedMessages: read.integer("maxPendingChunkedMessages", { default: 10, min: 1 }),
-    maxPendingChunkedMessagesBytes: read.integer("maxPendingChunkedMessagesBytes", { default: 1024 ** 3, min: 1 }),
-    autoAckOldestChunkedMessageOnQueueFull: read.boolean("autoAckOldestChunkedMessageOnQueueFull", false),
-    expireTimeOfIncompleteChunkedMessageMs: read.integer("expireTimeOfIncompleteChunkedMessageMs", {
-      default: 60_000,
-      min: 0,
-    }),
+    ...readMessageLimits(read),
   };
   checkCombinations(read, resolved);
   read.finish();

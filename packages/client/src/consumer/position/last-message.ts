@@ -1,21 +1,10 @@
 import { type CommandGetLastMessageIdResponse, compareInt64, MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection, RequestOptions } from "../../connection/connection.ts";
-import { TimeoutError } from "../../errors.ts";
-import type { Session } from "../../session/session.ts";
-import type { Clock } from "../../util/clock.ts";
+import { type RequestTarget, requestWhenAttached } from "../subscription/consumer-request.ts";
 import { isPast, type StartPosition, toStartPosition } from "./start-position.ts";
 
-/** What a lookup of the last message works with. */
-export interface LastMessageOptions {
-  readonly session: Session;
-  readonly consumerId: number;
-  readonly topic: string;
-  readonly consumerName: string;
+export interface LastMessageOptions extends RequestTarget {
   readonly partitionIndex: number;
-  readonly clock: Clock;
-  readonly operationTimeoutMs: number;
-  /** Aborted when the consumer ends. */
-  readonly signal: AbortSignal;
 }
 
 /** Asks the broker for the last message of the topic, and remembers the answer for as long as it tells something. */
@@ -30,7 +19,7 @@ export class LastMessage {
   /** Id of the last message; its entry id is -1 when the topic has none. */
   async getId(): Promise<MessageId> {
     const { partitionIndex, topic } = this.#options;
-    return toLastMessageId(await this.#request(), partitionIndex, topic);
+    return toLastMessageId(await this.request(), partitionIndex, topic);
   }
 
   /** Whether the last message known is behind a position: then the broker need not be asked. */
@@ -40,7 +29,7 @@ export class LastMessage {
 
   /** Asks the broker; then {@link isAfter} compares with the answer. */
   async refresh(): Promise<void> {
-    this.#known = await this.#request();
+    this.#known = await this.request();
   }
 
   /** Whether the topic has a message after a position, by the last answer. */
@@ -53,23 +42,11 @@ export class LastMessage {
     this.#known = undefined;
   }
 
-  async #request(): Promise<CommandGetLastMessageIdResponse> {
-    const { session, consumerId, topic, consumerName, clock, operationTimeoutMs, signal } = this.#options;
-    const deadline = clock.monotonicNow() + operationTimeoutMs;
-    const context = { topic, consumerName };
-    for (;;) {
-      const timeoutMs = deadline - clock.monotonicNow();
-      const connection = await session.whenReady({ timeoutMs });
-      const remainingMs = deadline - clock.monotonicNow();
-      if (remainingMs <= 0) throw new TimeoutError("not connected within the time allowed", context);
-      try {
-        const options = { ...context, timeoutMs: remainingMs, signal };
-        return await connection.request("GET_LAST_MESSAGE_ID", { consumerId }, options);
-      } catch (error) {
-        // A broker that has let go of the consumer meanwhile does not know it: the next one is asked.
-        if (signal.aborted || session.connection === connection || clock.monotonicNow() >= deadline) throw error;
-      }
-    }
+  request(): Promise<CommandGetLastMessageIdResponse> {
+    const { consumerId } = this.#options;
+    return requestWhenAttached(this.#options, (connection, options) =>
+      connection.request("GET_LAST_MESSAGE_ID", { consumerId }, options),
+    );
   }
 }
 

@@ -78,11 +78,16 @@ export class NegativeAcks {
   }
 
   /** Forgets the entries before one, e.g. since all of them were acknowledged. @param isInclusive that one too */
-  deleteUpTo(ledger: Int64, entry: Int64, isInclusive: boolean): void {
+  deleteUpTo(
+    ledger: Int64,
+    entry: Int64,
+    isInclusive: boolean,
+    isKept: (ledger: Int64, entry: Int64) => boolean,
+  ): void {
     if (this.#due.size === 0) return;
     this.#due.deleteWhere((_, otherLedger, otherEntry) => {
       const order = compareInt64(otherLedger, ledger) || compareInt64(otherEntry, entry);
-      return order < 0 || (isInclusive && order === 0);
+      return (order < 0 && !isKept(otherLedger, otherEntry)) || (isInclusive && order === 0);
     });
   }
 

@@ -72,10 +72,10 @@ export class UnackedMessages {
   }
 
   /** Everything up to a message was acknowledged. @param batchIndex -1 for the whole entry */
-  deleteUpTo(ledger: Int64, entry: Int64, batchIndex: number): void {
+  deleteUpTo(ledger: Int64, entry: Int64, batchIndex: number, isKept: (ledger: Int64, entry: Int64) => boolean): void {
     this.#entries.deleteWhere((tracked, otherLedger, otherEntry) => {
       const order = compareInt64(otherLedger, ledger) || compareInt64(otherEntry, entry);
-      if (order !== 0) return order < 0;
+      if (order !== 0) return order < 0 && !isKept(otherLedger, otherEntry);
       for (const index of tracked.due.keys()) if (batchIndex < 0 || index <= batchIndex) tracked.due.delete(index);
       return tracked.due.size === 0;
     });

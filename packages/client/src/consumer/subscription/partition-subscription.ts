@@ -12,6 +12,8 @@ import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { TypedEmitter } from "../../util/typed-emitter.ts";
 import { createAckSender } from "../acknowledgement/ack-requests.ts";
 import { AckTracker } from "../acknowledgement/ack-tracker.ts";
+import { createDiscard } from "../acknowledgement/discard.ts";
+import { type BrokerConsumerStats, toBrokerConsumerStats } from "../broker-consumer-stats.ts";
 import type { ConsumerEvents, ConsumerState, SeekFunction, SeekTarget } from "../consumer.ts";
 import { ChunkCollector } from "../inbox/chunk-collector.ts";
 import { Inbox, type InboxOptions } from "../inbox/inbox.ts";
@@ -28,6 +30,7 @@ import type { StartPosition } from "../position/start-position.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import { Redelivery } from "../redelivery/redelivery.ts";
 import { ConsumerAttachment } from "./consumer-attachment.ts";
+import { type RequestTarget, requestWhenAttached } from "./consumer-request.ts";
 import { isOrdered, type SubscribeState } from "./subscribe-command.ts";
 import { Unsubscriber } from "./unsubscriber.ts";
 
@@ -82,6 +85,7 @@ export class PartitionSubscription<T> {
   readonly #consumerId: number;
   readonly #session: Session;
   readonly #attachment: ConsumerAttachment<T>;
+  readonly #target: RequestTarget;
   readonly #seeker: Seeker;
   readonly #unsubscriber: Unsubscriber;
   readonly #resumePoint: ResumePoint;
@@ -109,7 +113,12 @@ export class PartitionSubscription<T> {
     // Otherwise the topic does not keep its messages: they all have the same id, and none comes again.
     const isPersistent = !topic.startsWith("non-persistent://");
     const isDurable = options.subscriptionMode === "Durable";
-    this.acks = new AckTracker({ ...options, clock, isPersistent, sender: createAckSender(requests) });
+    const sender = createAckSender(requests);
+    const ordered = isOrdered(options.subscriptionType);
+    this.acks = new AckTracker({ ...options, clock, isPersistent, isOrdered: ordered, sender });
+    const discard = createDiscard(this.acks, sender, host.acknowledge, (reason, messageId) =>
+      context.logger.debug("acknowledged by the client", { topic, messageId, reason }),
+    );
     this.redelivery = new Redelivery({
       options,
       context,
@@ -118,11 +127,11 @@ export class PartitionSubscription<T> {
       totals,
       connection: () => (isPersistent ? this.#connection : undefined),
       inbox: () => this.inbox,
-      acknowledge: host.acknowledge,
+      acknowledge: (message) => discard("deadLetter", { message }),
       onRequested:
         interception &&
         ((entries, reason) => interception.onRedelivery(entries.map(idOfEntry(topic, partitionIndex)), reason)),
-      onAll: () => this.chunks.clear(),
+      onAll: () => this.chunks.clear(true),
       signal: this.#ended.signal,
     });
     const { negativeAcks, unacked, deadLetters } = this.redelivery;
@@ -130,17 +139,30 @@ export class PartitionSubscription<T> {
       ...options,
       source: this.source,
       clock,
-      acknowledge: (ledger, entry) => void this.acks.acknowledgeEntry(ledger, entry),
-      // Where the order must hold, everything that the application has would come again with them.
-      redeliver: (ledger, entry) => void (isOrdered(options.subscriptionType) || negativeAcks.add(ledger, entry)),
-      onDiscarded: ({ messageIds, reason }, isAcknowledged) =>
-        host.emitter.emit("chunksDiscarded", { messageIds, reason, isAcknowledged }),
+      discard,
+      redeliver: ({ ledger, entry }, delayMs) => {
+        // A reader cannot go back.
+        if (place.acknowledgesTaken === true) return;
+        negativeAcks.delete(ledger, entry);
+        negativeAcks.add(ledger, entry, delayMs);
+      },
+      askBroker: async () => (isPersistent ? lastMessage.request().catch(() => undefined) : undefined),
+      lastDecoded: () => this.inbox.lastDecoded,
+      onDiscarded: (event) => {
+        const { reason, isAcknowledged } = event;
+        if (reason !== "restarted" && reason !== "gap") {
+          context.logger.warn("dropped an incomplete chunked message", { topic, reason, isAcknowledged });
+        }
+        host.emitter.emit("chunksDiscarded", event);
+      },
     });
     this.inbox = new Inbox(
       {
         source: this.source,
         acks: this.acks,
         chunks: this.chunks,
+        discard,
+        maxDecompressedSizeBytes: options.maxDecompressedSizeBytes,
         compression: compressionRegistry,
         decryption: new EntryDecryption({ ...options, patience: { ...context, signal: this.#ended.signal } }),
         acknowledgesSkipped: isDurable,
@@ -171,11 +193,13 @@ export class PartitionSubscription<T> {
       consumerName,
       signal: this.#ended.signal,
     };
+    this.#target = target;
+    const lastMessage: LastMessage = new LastMessage({ ...target, partitionIndex });
     this.position = new ReadPosition({
       consumerId: this.#consumerId,
       inbox: this.inbox,
       chunks: this.chunks,
-      lastMessage: new LastMessage({ ...target, partitionIndex }),
+      lastMessage,
       resumePoint: this.#resumePoint,
       isDurable,
       isPersistent,
@@ -222,6 +246,13 @@ export class PartitionSubscription<T> {
       this.#release();
       throw error;
     }
+  }
+
+  brokerStats(): Promise<BrokerConsumerStats> {
+    const { consumerId, topic } = this.#target;
+    return requestWhenAttached(this.#target, async (connection, options) =>
+      toBrokerConsumerStats(topic, await connection.request("CONSUMER_STATS", { consumerId }, options)),
+    );
   }
 
   /** Moves it. See {@link Seeker.seek}. */
@@ -364,11 +395,6 @@ export class PartitionSubscription<T> {
 
   #onUnreadable({ ledger, entry, error, validationError }: UnreadableEntry): void {
     const isAcknowledged = validationError !== undefined;
-    if (isAcknowledged) {
-      const messageId = [{ ledgerId: ledger, entryId: entry }];
-      const ack = { consumerId: this.#consumerId, ackType: 0, messageId, validationError };
-      this.#connection?.write(encodeCommand("ACK", ack));
-    }
     const { topic } = this.#options;
     this.#context.logger.warn("a message cannot be read", { topic, error: error.message, isAcknowledged });
     const messageId = new MessageId(ledger, entry, this.source.partitionIndex);

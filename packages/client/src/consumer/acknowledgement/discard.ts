@@ -1,0 +1,55 @@
+import { AckType } from "@pulsewire/protocol";
+import type { Message } from "../../message.ts";
+import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import type { AckableEntry, AckSender, AckTracker } from "./ack-tracker.ts";
+
+/**
+ * Why the client acknowledges something that the application has not: no client could read it, or the user asked for
+ * it. The client's own limits, flow control and failures are never a reason. Listed in docs/delivery-guarantees.md.
+ */
+export type DiscardReason =
+  // No client could read it.
+  | "corrupt"
+  | "marker"
+  | "compactedOut"
+  | "duplicateChunk"
+  | "orphanedChunk"
+  // The user asked for it.
+  | "expiredChunk"
+  | "evictedChunk"
+  | "undecryptable"
+  | "beforeSeekTarget"
+  | "deadLetter";
+
+/** A whole entry, one message of a batch, or a decoded message. */
+type DiscardTarget<T> =
+  | (EntryPosition & { readonly validationError?: number | undefined })
+  | { readonly batch: AckableEntry; readonly index: number }
+  | { readonly message: Message<T> };
+
+/** The only path by which the client acknowledges on its own. */
+export type Discard<T = never> = (reason: DiscardReason, target: DiscardTarget<T>) => Promise<void>;
+
+export function createDiscard<T>(
+  acks: AckTracker,
+  sender: AckSender,
+  acknowledge: (message: Message<T>) => Promise<void>,
+  log: (reason: DiscardReason, messageId: string) => void,
+): Discard<T> {
+  return (reason, target) => {
+    if ("message" in target) {
+      log(reason, target.message.messageId.toString());
+      return acknowledge(target.message);
+    }
+    if ("batch" in target) {
+      log(reason, `${target.batch.ledger}:${target.batch.entry}:${target.index}`);
+      return acks.acknowledge(target.batch, target.index);
+    }
+    const { ledger, entry, validationError } = target;
+    log(reason, `${ledger}:${entry}`);
+    if (validationError === undefined) return acks.acknowledgeEntry(ledger, entry);
+    acks.unseen?.release(ledger, entry);
+    sender.write({ ackType: AckType.Individual, messageId: [{ ledgerId: ledger, entryId: entry }], validationError });
+    return Promise.resolve();
+  };
+}

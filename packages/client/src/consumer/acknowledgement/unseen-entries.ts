@@ -1,0 +1,147 @@
+import type { Int64 } from "@pulsewire/protocol";
+import { compareEntries, EntryMap } from "../entry-map.ts";
+import type { ReceivedEntry } from "../inbox/received-entry.ts";
+import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import type { AckableEntry } from "./ack-tracker.ts";
+import type { Place } from "./acknowledger.ts";
+
+/** Bounds both maps. Exceeding it can cause redeliveries, never a loss. */
+const MAX_TRACKED = 100_000;
+
+/** The acknowledgements to send for one cumulative acknowledgement. */
+export interface CumulativePlan {
+  readonly upTo: Place | undefined;
+  readonly individual: readonly Place[];
+}
+
+/** An entry, and the messages of it that the application has received. */
+interface Received extends Omit<Place, "batchIndex"> {
+  readonly indexes: Set<number>;
+}
+
+/**
+ * Protects entries that the application has not seen from cumulative acknowledgements: skipped entries, and the first
+ * chunks of a message that ends later. Messages behind such an entry are acknowledged individually instead.
+ *
+ * The state outlives a connection, because the application may acknowledge a message from before the reconnect.
+ */
+export class UnseenEntries {
+  readonly #unseen: EntryMap<EntryPosition> = new EntryMap();
+  /** Cached minimum of `#unseen` and `#overflow`. */
+  #earliest: EntryPosition | undefined;
+  /** The earliest entry that did not fit into `#unseen`. */
+  #overflow: EntryPosition | undefined;
+  /** Unacknowledged messages that were received while an entry was unseen. */
+  readonly #received: EntryMap<Received> = new EntryMap();
+  /** The last message that was received while none was, until a cumulative acknowledgement covers it. */
+  #safeEntry: AckableEntry | undefined;
+  #safeIndex = -1;
+  /** Set once a transaction needed individual acknowledgements. It cannot mix the two kinds, so later ones use them too. */
+  #tracksAll = false;
+  #furthestReceived: EntryPosition | undefined;
+
+  add(position: EntryPosition): void {
+    if (this.#unseen.size < MAX_TRACKED) this.#unseen.set(position.ledger, position.entry, position);
+    else this.#overflow = earlier(this.#overflow, position);
+    this.#earliest &&= earlier(this.#earliest, position);
+  }
+
+  has(ledger: Int64, entry: Int64): boolean {
+    return this.#unseen.has(ledger, entry);
+  }
+
+  /** Forgets an entry that is acknowledged or not wanted. */
+  release(ledger: Int64, entry: Int64): void {
+    if (this.#received.size > 0) this.#received.delete(ledger, entry);
+    if (this.#unseen.size === 0 || !this.#unseen.delete(ledger, entry)) return;
+    if (this.#earliest?.ledger === ledger && this.#earliest.entry === entry) this.#earliest = undefined;
+  }
+
+  /** Records a message that is handed to the application. */
+  onReceived(source: ReceivedEntry<unknown>, batchIndex: number): void {
+    const furthest = this.#furthestReceived;
+    if (furthest !== source && (furthest === undefined || compareEntries(furthest, source) <= 0)) {
+      this.#furthestReceived = source;
+    }
+    if (this.#isIdle) {
+      this.#safeEntry = source;
+      this.#safeIndex = batchIndex;
+      return;
+    }
+    const { ledger, entry, batchSize, ackSet, chunks } = source;
+    let received = this.#received.get(ledger, entry);
+    if (received === undefined) {
+      // A copy, so that the payload is not retained.
+      const copy = { ledger, entry, batchSize, ackSet, batchAcks: undefined };
+      received = { entry: copy, chunks: chunks?.all, indexes: new Set() };
+      if (this.#received.size >= MAX_TRACKED) this.#received.deleteOldest();
+      this.#received.set(ledger, entry, received);
+    }
+    received.indexes.add(batchIndex);
+  }
+
+  /** Records a cumulative acknowledgement. Returns what to send instead if it would remove an unseen entry. */
+  plan(entry: AckableEntry, batchIndex: number, isTransactional = false): CumulativePlan | undefined {
+    const safe = this.#safeEntry;
+    if (safe !== undefined && covers(entry, batchIndex, safe, this.#safeIndex)) this.#safeEntry = undefined;
+    if (this.#isIdle && this.#received.size === 0) return undefined;
+    const individual = this.#takeReceived(entry, batchIndex);
+    if (isTransactional && this.#tracksAll && individual.length > 0) return { upTo: undefined, individual };
+    const earliest = this.#findEarliest();
+    if (earliest === undefined || compareEntries(earliest, entry) > 0) return undefined;
+    const isAhead = this.#furthestReceived === undefined || compareEntries(this.#furthestReceived, entry) < 0;
+    if (isAhead || compareEntries(earliest, entry) === 0) {
+      // The application skips to an id that it has not received, or names the unseen entry itself.
+      this.#unseen.deleteWhere((position) => compareEntries(position, entry) <= 0);
+      this.#earliest = undefined;
+      return undefined;
+    }
+    this.#tracksAll ||= isTransactional;
+    if (safe === undefined || compareEntries(safe, earliest) >= 0) return { upTo: undefined, individual };
+    return { upTo: { entry: safe, batchIndex: this.#safeIndex, chunks: undefined }, individual };
+  }
+
+  clear(): void {
+    this.#unseen.clear();
+    this.#received.clear();
+    this.#earliest = this.#overflow = this.#safeEntry = this.#furthestReceived = undefined;
+  }
+
+  get #isIdle(): boolean {
+    return this.#unseen.size === 0 && this.#overflow === undefined && !this.#tracksAll;
+  }
+
+  #takeReceived(last: EntryPosition, lastIndex: number): Place[] {
+    const places: Place[] = [];
+    this.#received.forEach(({ entry, chunks, indexes }) => {
+      for (const batchIndex of indexes) {
+        if (!covers(last, lastIndex, entry, batchIndex)) continue;
+        indexes.delete(batchIndex);
+        places.push({ entry, batchIndex, chunks });
+      }
+      if (!covers(last, lastIndex, entry, entry.batchSize - 1)) return;
+      for (const position of chunks ?? [entry]) this.release(position.ledger, position.entry);
+    });
+    return places;
+  }
+
+  #findEarliest(): EntryPosition | undefined {
+    if (this.#earliest === undefined) {
+      this.#earliest = this.#overflow;
+      this.#unseen.forEach((position) => {
+        this.#earliest = earlier(this.#earliest, position);
+      });
+    }
+    return this.#earliest;
+  }
+}
+
+function earlier(a: EntryPosition | undefined, b: EntryPosition): EntryPosition {
+  return a !== undefined && compareEntries(a, b) <= 0 ? a : b;
+}
+
+/** Whether a cumulative acknowledgement of the first message includes the second. */
+function covers(last: EntryPosition, lastIndex: number, entry: EntryPosition, index: number): boolean {
+  const order = compareEntries(entry, last);
+  return order < 0 || (order === 0 && (lastIndex < 0 || index <= lastIndex));
+}
