@@ -79,16 +79,20 @@ export class TransactionalAcks<T> {
       redelivery.entries(entries);
       return Promise.reject(work.refusal);
     }
+    const request = (messageId: MessageIdData[]): Promise<void> => acks.request({ ackType, messageId, ...work.bits });
     const acknowledge = async (): Promise<void> => {
       try {
         await work.enlistSubscription(topic, subscription);
-        const messageId = ackType === AckType.Cumulative ? places.map(toCumulativeId) : toIds(places);
-        await acks.request({ ackType, messageId, ...work.bits });
+        await request(ackType === AckType.Cumulative ? places.map(toCumulativeId) : toIds(places));
         if (isOrdered(subscriptionType)) this.#remember(work, entries);
       } catch (error) {
         // A conflicting message belongs to the other transaction. For a list, the broker does not say which one it is.
         const isConflict = PulsarError.isPulsarError(error) && error.code === "TRANSACTION_CONFLICT";
         if (!isConflict || places.length > 1) this.#remember(work, entries);
+        if (isConflict && places.length > 1 && !isOrdered(subscriptionType)) {
+          // Apache Pulsar no longer counts the list as delivered, and redelivers only what the aborted transaction holds.
+          await Promise.allSettled(places.map((place) => request(toIds([place]))));
+        }
         throw error;
       }
     };
