@@ -184,6 +184,14 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual([]);
   });
 
+  it("keep a chunk that the broker delivers twice", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe();
+    broker.connection.deliver(...[0, 1, 2, 1].map((id) => chunk(id, "u", id, PARTS)));
+    await broker.clock.advance(100);
+    expect(broker.connection.acked).toEqual([]);
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

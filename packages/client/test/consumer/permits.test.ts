@@ -82,7 +82,7 @@ describe("FLOW", () => {
     ],
     ["a batch compacted away", (entry) => batch(entry, ["x"], { singles: [{ compactedOut: true }] })],
     ["an orphaned chunk", (entry) => chunk(entry, `u${entry}`, 1, ["x", "y"])],
-    ["a message of an old epoch", (entry) => batch(entry, ["x", "y"], { consumerEpoch: 0 })],
+    ["a message of an old epoch", (entry) => batch(entry + 50, ["x", "y"], { consumerEpoch: 0 })],
   ];
   it.each(dropped)("comes back for %s", async (_, entryOf) => {
     const broker = new FakeConsumerBroker();

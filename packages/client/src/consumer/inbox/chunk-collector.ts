@@ -185,8 +185,14 @@ export class ChunkCollector {
         return this.#options.autoAckOldestChunkedMessageOnQueueFull ? "evictedChunk" : undefined;
       case "gap":
         // An ordered subscription would have delivered the missing chunk first.
-        return isOrdered(this.#options.subscriptionType) && !this.#released.has(uuid) ? "orphanedChunk" : undefined;
+        return isOrdered(this.#options.subscriptionType) && !this.#isStillNeeded(uuid) ? "orphanedChunk" : undefined;
     }
+  }
+
+  /** Whether the consumer has seen earlier chunks of a message and left them unacknowledged. */
+  #isStillNeeded(uuid: string): boolean {
+    const last = this.#finished.get(uuid)?.last;
+    return this.#released.has(uuid) || (last !== undefined && this.#delivered.has(last.ledger, last.entry));
   }
 
   #acknowledge(why: DiscardReason, { uuid, reason, messageIds }: DiscardedChunks): void {

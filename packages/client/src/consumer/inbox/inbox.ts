@@ -7,6 +7,7 @@ import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { DeadLetters } from "../dead-letter/dead-letters.ts";
 import type { EntryMap } from "../entry-map.ts";
 import { StartFilter, type StartPosition } from "../position/start-position.ts";
+import { RewindCheck } from "../redelivery/rewind-check.ts";
 import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
 import { EntryDecoder, type EntryDecoderOptions, type MessageFrame } from "./entry-decoder.ts";
 import { Permits } from "./permits.ts";
@@ -26,6 +27,7 @@ export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
   readonly acknowledgesTaken: boolean;
   /** Grants permits to the broker; only called with more than 0. */
   readonly flow: (permits: number) => void;
+  readonly redeliverAll: () => void;
   readonly onUnreadable: (entry: UnreadableEntry) => void;
   /** Where messages are noted that are handed out, for the ack timeout. */
   readonly unacked: UnackedMessages | undefined;
@@ -49,6 +51,7 @@ export class Inbox<T> {
   readonly #options: InboxOptions<T>;
   readonly #decoder: EntryDecoder<T>;
   readonly #permits: Permits;
+  readonly #rewind: RewindCheck;
   /** Frames that wait for a codec or a key to be loaded, and those behind them. */
   readonly #parked: RingQueue<MessageFrame> = new RingQueue();
   /** Raised by each attachment and each drop of the parked frames: what was started before is stale. */
@@ -65,6 +68,8 @@ export class Inbox<T> {
     this.#filter = createFilter(start, options);
     const { acks, unacked, deadLetters, totals, queueSize } = options;
     this.#permits = new Permits(queueSize.messages);
+    const hasPermits = (): boolean => this.#permits.inUse > this.queue.length && this.#parked.length === 0;
+    this.#rewind = new RewindCheck(options.clock, hasPermits, options.redeliverAll);
     this.queue = new ReceiveQueue(
       options.clock,
       (message) => {
@@ -221,6 +226,16 @@ export class Inbox<T> {
   /** A MESSAGE of the present attachment. Once the queue is closed it stays on the subscription. */
   onMessage(message: CommandMessage, buffer: Uint8Array, start: number, end: number): void {
     if (this.queue.closedWith !== undefined) return;
+    const { consumerEpoch: epoch, messageId } = message;
+    if (epoch !== undefined) {
+      if (epoch < this.#epoch) this.#rewind.expect(messageId);
+      else this.#rewind.check(messageId);
+      // The check may have started a new epoch.
+      if (epoch < this.#epoch) {
+        this.#giveBack(permitsOfBytes(message, buffer, start, end));
+        return;
+      }
+    }
     const frame = { message, buffer, start, end };
     if (this.#parked.length > 0) this.#parked.push(frame);
     else if (!this.#decode(frame)) this.#parked.push(frame);
@@ -228,11 +243,6 @@ export class Inbox<T> {
 
   /** Decodes a frame; false when it has to wait for its codec or key. */
   #decode(frame: MessageFrame): boolean {
-    const { consumerEpoch } = frame.message;
-    if (consumerEpoch !== undefined && consumerEpoch < this.#epoch) {
-      this.#giveBack(permitsOfBytes(frame.message, frame.buffer, frame.start, frame.end));
-      return true;
-    }
     const loading = this.#decoder.decode(frame, this.#filter);
     if (loading === undefined) {
       this.#lastDecoded = frame.message.messageId;
@@ -273,6 +283,7 @@ export class Inbox<T> {
   #drop(): number {
     this.#generation += 1;
     this.#lastDecoded = undefined;
+    this.#rewind.clear();
     this.#options.decryption.forgetFailures();
     let permits = this.queue.clear();
     for (const { message, buffer, start, end } of this.#parked.drain()) {

@@ -171,6 +171,7 @@ export class PartitionSubscription<T> {
         clock,
         queueSize: new QueueSize(options),
         flow: (permits) => this.#flow(permits),
+        redeliverAll: () => this.redelivery.all(),
         onUnreadable: (entry) => this.#onUnreadable(entry),
         unacked,
         deadLetters,

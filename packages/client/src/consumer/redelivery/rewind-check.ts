@@ -1,0 +1,58 @@
+import { compareInt64, type MessageIdData } from "@pulsewire/protocol";
+import type { Clock, Timer } from "../../util/clock.ts";
+
+/** How long a consumer with free permits waits for the entry, in case it is the last one in the topic. */
+const TIMEOUT_MS = 5000;
+
+/**
+ * Detects entries that Apache Pulsar skips after a redelivery on Exclusive and Failover subscriptions. A read that was in
+ * flight delivers its entries in the old epoch, and can move the rewound cursor past them (PIP-269). So the last entry of
+ * the old epoch must arrive again before any later one.
+ */
+export class RewindCheck {
+  readonly #clock: Clock;
+  readonly #hasPermits: () => boolean;
+  readonly #redeliver: () => void;
+  #expected: MessageIdData | undefined;
+  #wasIdle = false;
+  #timer: Timer | undefined;
+
+  constructor(clock: Clock, hasPermits: () => boolean, redeliver: () => void) {
+    this.#clock = clock;
+    this.#hasPermits = hasPermits;
+    this.#redeliver = redeliver;
+  }
+
+  /** Records an entry of an old epoch. */
+  expect(id: MessageIdData): void {
+    this.#expected = id;
+    this.#wasIdle = true;
+    this.#arm();
+  }
+
+  /** Checks an entry of the current epoch, and requests another redelivery if the broker has skipped one. */
+  check(id: MessageIdData): void {
+    const expected = this.#expected;
+    if (expected === undefined) return;
+    this.#wasIdle = false;
+    const order = compareInt64(id.ledgerId, expected.ledgerId) || compareInt64(id.entryId, expected.entryId);
+    if (order >= 0) this.clear();
+    if (order > 0) this.#redeliver();
+  }
+
+  clear(): void {
+    this.#expected = undefined;
+    this.#clock.clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #arm(): void {
+    this.#timer ??= this.#clock.setTimeout(() => {
+      this.#timer = undefined;
+      const isStalled = this.#wasIdle && this.#hasPermits();
+      this.#wasIdle = this.#hasPermits();
+      if (isStalled) this.#redeliver();
+      else this.#arm();
+    }, TIMEOUT_MS);
+  }
+}
