@@ -54,7 +54,7 @@ export interface ConsumerConfig {
   cryptoKeyReader?: CryptoKeyReader<EncryptionKeyAnswer> | undefined;
   /** Default FAIL. */
   cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
-  /** Chunked messages that are put together at the same time at most. Default 10. */
+  /** Maximum number of incomplete chunked messages. Default 1000, or 10 with `autoAckOldestChunkedMessageOnQueueFull`. */
   maxPendingChunkedMessage?: number | undefined;
   /**
    * Whether the oldest of them is acknowledged, and so lost, when there is no room for another one. Default false. The official
