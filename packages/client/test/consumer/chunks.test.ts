@@ -167,7 +167,7 @@ describe("chunked messages", () => {
       setPositions(broker, 9);
       broker.connection.deliver(chunk(0, "u", 0, PARTS, OLD), chunk(1, "v", 0, PARTS, OLD));
       await broker.clock.advance(5000);
-      broker.connection.deliver(chunk(2, "u", 1, PARTS, OLD));
+      broker.connection.deliver(chunk(2, "u", 1, PARTS, OLD), chunk(3, "v", 1, PARTS), chunk(4, "v", 2, PARTS));
       await broker.clock.advance(61_000);
       expect(broker.connection.acked).toEqual([]);
       expect(broker.connection.redeliveries).toHaveLength(1);
@@ -190,6 +190,14 @@ describe("chunked messages", () => {
     broker.connection.deliver(...[0, 1, 2, 1].map((id) => chunk(id, "u", id, PARTS)));
     await broker.clock.advance(100);
     expect(broker.connection.acked).toEqual([]);
+  });
+
+  it("do not rewind an ordered subscription before the evicting message is complete", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ maxPendingChunkedMessages: 1, negativeAckRedeliveryDelayMs: 100 });
+    broker.connection.deliver(chunk(0, "u", 0, PARTS), chunk(1, "v", 0, PARTS));
+    await broker.clock.advance(5000);
+    expect(broker.connection.redeliveries).toEqual([]);
   });
 
   it("keep a later attempt when an earlier one is redelivered", async () => {

@@ -71,6 +71,8 @@ export class ChunkCollector {
   /** How often a message on a Key_Shared subscription was released as overdue, by the id of its newest chunk. */
   readonly #stalls: Map<string, number> = new Map();
   readonly #delivered: EntryMap<readonly EntryPosition[]> = new EntryMap();
+  /** A chunk that was evicted on an ordered subscription and is not yet scheduled for redelivery. */
+  #evicted: MessageId | undefined;
   #timer: Timer | undefined;
 
   constructor(options: ChunkCollectorOptions) {
@@ -125,6 +127,7 @@ export class ChunkCollector {
         this.#incomplete.delete(uuid);
         this.#released.delete(uuid);
         remember(this.#finished, uuid, { last: id, publishTime });
+        this.#redeliverEvicted();
         return this.#complete(outcome.payload, outcome.chunkMessageIds, id);
     }
   }
@@ -148,6 +151,7 @@ export class ChunkCollector {
   clear(isAttached = false): void {
     if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);
     else this.#released.clear();
+    this.#evicted = undefined;
     this.#assembler.clear();
     this.#incomplete.clear();
     this.#options.clock.clearTimeout(this.#timer);
@@ -201,6 +205,13 @@ export class ChunkCollector {
     this.#incomplete.delete(uuid);
     for (const id of messageIds) void this.#options.discard(why, id);
     this.#options.onDiscarded({ messageIds, reason, isAcknowledged: true });
+    this.#redeliverEvicted();
+  }
+
+  /** An ordered subscription redelivers everything. Before another message has ended, that would repeat the eviction. */
+  #redeliverEvicted(): void {
+    if (this.#evicted !== undefined) this.#options.redeliver(this.#evicted);
+    this.#evicted = undefined;
   }
 
   /** Leaves chunks on the subscription. Those of one message are redelivered together, so that they arrive in order. */
@@ -210,8 +221,8 @@ export class ChunkCollector {
     const all = [...others, ...messageIds].sort(compareEntries);
     remember(this.#released, uuid, all);
     this.#incomplete.delete(uuid);
-    // An ordered subscription redelivers everything, which helps only when there may be room by then.
-    if (reason === "evicted" || !isOrdered(subscriptionType)) for (const id of all) redeliver(id, delayMs);
+    if (!isOrdered(subscriptionType)) for (const id of all) redeliver(id, delayMs);
+    else if (reason === "evicted") this.#evicted = all[0];
     if (messageIds.length > 0) onDiscarded({ messageIds, reason, isAcknowledged: false });
   }
 
