@@ -24,7 +24,8 @@ export interface CompressionCodec {
    * Restores a payload of exactly `uncompressedSize` bytes, without ever writing more. The caller has checked the size
    * against its maximum: see {@link decompressPayload}.
    *
-   * @throws ProtocolError `DECOMPRESSION_FAILED` for damaged input, `UNCOMPRESSED_SIZE` when it holds another length
+   * @throws ProtocolError `DECOMPRESSION_FAILED` for damaged input, `UNCOMPRESSED_SIZE` when it holds another length.
+   * Any other error, such as a failed allocation, says nothing about the input.
    */
   decompress(input: Uint8Array, uncompressedSize: number): Uint8Array;
 }
@@ -49,7 +50,7 @@ export function compressionTypeFromWire(number: number): CompressionType {
  * Decompresses a received payload. Its claimed size is compared with the maximum before anything is allocated, and with
  * the true size afterwards, also where the codec was plugged in.
  *
- * @param maxUncompressedSize most bytes that the caller takes, e.g. the connection's maximum message size
+ * @param maxUncompressedSize the largest size that the caller accepts
  * @throws ProtocolError `UNCOMPRESSED_SIZE` for a size beyond the maximum or a false one, `DECOMPRESSION_FAILED` for damage
  */
 export function decompressPayload(
@@ -76,7 +77,7 @@ export function decompressPayload(
 }
 
 /** The refusal of a payload whose true length is not the one its metadata claims. */
-export function wrongSize(type: CompressionType, claimed: number, found: number | "more"): ProtocolError {
+export function wrongSize(type: CompressionType, claimed: number, found: number | "more" | "fewer"): ProtocolError {
   return new ProtocolError("UNCOMPRESSED_SIZE", `${type} payload claims ${claimed} bytes but holds ${found}`);
 }
 

@@ -11,7 +11,7 @@ const MAX_RATIO = 255;
  */
 export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array {
   const length = input.length;
-  if (size > length * MAX_RATIO) throw wrongSize("LZ4", size, "more");
+  if (size > length * MAX_RATIO) throw wrongSize("LZ4", size, "fewer");
   const output = Buffer.allocUnsafe(size);
   let at = 0;
   let out = 0;

@@ -1,6 +1,8 @@
 import { constants, deflateSync, inflateSync } from "node:zlib";
 import { type CompressionCodec, damaged, wrongSize } from "./codec.ts";
 
+const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;
+
 /**
  * ZLIB by Node's own library.
  *
@@ -23,10 +25,9 @@ export const zlibCodec: CompressionCodec = {
         chunkSize: Math.min(Math.max(64, uncompressedSize + 1), 1 << 20),
       });
     } catch (cause) {
-      if ((cause as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE") {
-        throw wrongSize("ZLIB", uncompressedSize, "more");
-      }
-      throw damaged("ZLIB", cause instanceof Error ? cause.message : String(cause), undefined, cause);
+      const { code = "", message } = cause as NodeJS.ErrnoException;
+      if (code === "ERR_BUFFER_TOO_LARGE") throw wrongSize("ZLIB", uncompressedSize, "more");
+      throw CORRUPT_DATA.test(code) ? damaged("ZLIB", message, undefined, cause) : cause;
     }
     if (output.length !== uncompressedSize) throw wrongSize("ZLIB", uncompressedSize, output.length);
     return output;

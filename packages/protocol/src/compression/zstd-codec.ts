@@ -1,8 +1,17 @@
 import * as zlib from "node:zlib";
 import { ProtocolError } from "../errors.ts";
 import { type CompressionCodec, damaged, wrongSize } from "./codec.ts";
+import { checkZstdFrames } from "./zstd-frames.ts";
 
 const DEFAULT_LEVEL = 3;
+/** Input and output share the WebAssembly module's 2 GiB of memory. */
+const MAX_WASM_BYTES = 2000 * 1024 * 1024;
+const ONE_BYTE_FRAME = Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x20, 1, 9, 0, 0, 0);
+const WASM_CORRUPT_DATA = "Error during decompression";
+const NODE_CORRUPT_DATA = /^(Z_BUF_ERROR|ZSTD_error_(?!memory_allocation|frameParameter_windowTooLarge))/;
+
+/** The module does not check its allocations: when one fails, it may overwrite its own state and trap. */
+let wasmTrap: Error | undefined;
 
 /** The WebAssembly build of the reference library. */
 interface ZstdModule {
@@ -38,10 +47,41 @@ export async function loadZstdCodec(): Promise<CompressionCodec> {
 function createWasmZstdCodec(module: ZstdModule): CompressionCodec {
   return {
     type: "ZSTD",
-    compress: (input, level = DEFAULT_LEVEL) => module.compress(input, level),
-    decompress: (input, uncompressedSize) =>
-      checked(input, uncompressedSize, () => module.decompress(input, uncompressedSize)),
+    compress: (input, level = DEFAULT_LEVEL) => callWasm(2 * input.length, () => module.compress(input, level)),
+    decompress: (input, size) => {
+      // The module allocates the claimed size up front and never releases memory.
+      checkZstdFrames(input, size);
+      return checked(input, size, () => callWasm(input.length + size, () => decompressWasm(module, input, size)));
+    },
   };
+}
+
+function decompressWasm(module: ZstdModule, input: Uint8Array, size: number): Uint8Array {
+  try {
+    return module.decompress(input, size);
+  } catch (error) {
+    if ((error as Error).message !== WASM_CORRUPT_DATA) throw error;
+    // A failed allocation gives the same error. Only in that case does a valid frame fail with as much memory.
+    try {
+      module.decompress(ONE_BYTE_FRAME, input.length + size);
+    } catch (cause) {
+      throw new RangeError(`the ZSTD codec cannot allocate ${size} bytes`, { cause });
+    }
+    throw error;
+  }
+}
+
+function callWasm(bytes: number, call: () => Uint8Array): Uint8Array {
+  if (bytes > MAX_WASM_BYTES) throw new RangeError(`the ZSTD codec cannot allocate ${bytes} bytes`);
+  if (wasmTrap === undefined) {
+    try {
+      return call();
+    } catch (error) {
+      if ((error as Error).name !== "RuntimeError") throw error;
+      wasmTrap = error as Error;
+    }
+  }
+  throw new RangeError("the ZSTD codec ran out of memory; restart the process", { cause: wasmTrap });
 }
 
 /** A codec over Node's own functions, or undefined where the running Node has none. */
@@ -64,25 +104,10 @@ function checked(input: Uint8Array, uncompressedSize: number, decompress: () => 
   try {
     output = decompress();
   } catch (cause) {
-    if (statedSize(input) !== undefined && statedSize(input) !== uncompressedSize) {
-      throw wrongSize("ZSTD", uncompressedSize, statedSize(input) ?? "more");
-    }
-    throw damaged("ZSTD", cause instanceof Error ? cause.message : String(cause), undefined, cause);
+    const { code = "", message } = cause as NodeJS.ErrnoException;
+    const isCorrupt = message === WASM_CORRUPT_DATA || code === "ERR_BUFFER_TOO_LARGE" || NODE_CORRUPT_DATA.test(code);
+    throw isCorrupt ? damaged("ZSTD", message, undefined, cause) : cause;
   }
   if (output.length !== uncompressedSize) throw wrongSize("ZSTD", uncompressedSize, output.length);
   return output;
-}
-
-/** The content size that a frame's header states, or undefined when it states none or is no frame. */
-function statedSize(frame: Uint8Array): number | undefined {
-  const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  if (frame.length < 6 || view.getUint32(0, true) !== 0xfd2fb528) return undefined;
-  const descriptor = view.getUint8(4);
-  const single = (descriptor >>> 5) & 1;
-  const sizeAt = 5 + (1 - single) + ([0, 1, 2, 4][descriptor & 3] ?? 0);
-  const bytes = [single, 2, 4, 8][descriptor >>> 6] ?? 0;
-  if (bytes === 0 || sizeAt + bytes > frame.length) return undefined;
-  if (bytes === 1) return view.getUint8(sizeAt);
-  if (bytes === 2) return view.getUint16(sizeAt, true) + 256;
-  return bytes === 4 ? view.getUint32(sizeAt, true) : Number(view.getBigUint64(sizeAt, true));
 }

@@ -72,7 +72,8 @@ describe("ZSTD by Node itself", () => {
       constants: { ZSTD_c_compressionLevel: 100 },
       zstdCompressSync: (input, options) => Uint8Array.of(...input, options.params[100] ?? 0),
       zstdDecompressSync: (input, options) => {
-        if (input.length > options.maxOutputLength) throw new RangeError("too large");
+        if (input.length > options.maxOutputLength)
+          throw Object.assign(new RangeError("too large"), { code: "ERR_BUFFER_TOO_LARGE" });
         return input;
       },
     });
