@@ -39,7 +39,8 @@ const BRAND = Symbol.for("pulsewire.ProtocolError");
 
 /**
  * Bytes, text or arguments that break a rule of the protocol. Everything in this package that refuses its input throws
- * this class and nothing else; match on {@link ProtocolError.code}, which is stable, not on the message.
+ * this class, or a RangeError if the input may be valid but is too large to decode.
+ * Match on {@link ProtocolError.code}, which is stable, not on the message.
  */
 export class ProtocolError extends Error {
   override readonly name = "ProtocolError";

@@ -6,6 +6,10 @@ export type { ProtocolErrorCode, ProtocolErrorOptions } from "./errors.ts";
 export { compareInt64, INT64_MAX, toBigInt, toInt64 } from "./int64/int64.ts";
 export type { Int64 } from "./int64/int64.ts";
 
+// Limits on untrusted input
+export { endOfJsonString, parseBoundedJson, parseDefinitionJson } from "./limits/bounded-json.ts";
+export { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "./limits/decoded-size.ts";
+
 // Names and addresses
 export { NamespaceName } from "./topic/namespace-name.ts";
 export { topicListHash } from "./topic/topic-list-hash.ts";

@@ -71,6 +71,7 @@ export interface BuiltInSchemas {
   json<const D extends AvroTypeDefinition>(options: {
     readonly definition: D;
     readonly validator?: undefined;
+    readonly bigints?: boolean | undefined;
   }): Schema<AvroJsonValue<D>>;
   /** Values as JSON, of a type that you name: `Schema.json<Order>({ definition })`. */
   json<T>(options: JsonSchemaOptions & { readonly validator?: undefined }): Schema<T>;

@@ -5,6 +5,10 @@ import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import type { Schema } from "./schema.ts";
 
+// A producer can put any bytes into the schema version of each message. Real versions have eight.
+const MAX_VERSIONS = 1000;
+const MAX_VERSION_BYTES = 256;
+
 /** What messages of one version of a topic's schema are read by. */
 export interface WriterSchema<T> {
   /** Resolves when the decoder is there, or cannot be had; never rejects. Undefined from then on. */
@@ -53,12 +57,14 @@ export class WriterSchemas<T> {
     const hasVersion = version !== undefined && version.length > 0;
     // Some clients never name it, and there is no own schema to fall back on.
     if (!hasVersion && this.#options.schema.info?.type !== "AUTO_CONSUME") return undefined;
+    if (hasVersion && version.length > MAX_VERSION_BYTES) return this.of(version.subarray(0, MAX_VERSION_BYTES));
     const key = hasVersion ? Buffer.from(version).toString("latin1") : "";
     let known = this.#versions.get(key);
     if (known === undefined) {
       // The message's metadata would keep the whole entry in memory.
       const own = hasVersion ? Uint8Array.from(version) : undefined;
       known = new Version(() => this.#load(own));
+      if (this.#versions.size >= MAX_VERSIONS) this.#versions.clear();
       this.#versions.set(key, known);
     }
     known.refresh();

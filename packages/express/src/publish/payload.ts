@@ -4,9 +4,19 @@ import { HttpProblem } from "../http/http-problem.ts";
 /** Bytes and text as they are, everything else as JSON. @throws HttpProblem 422 for what JSON cannot tell */
 export function toPayload(value: unknown): Uint8Array | null {
   if (value === null || value instanceof Uint8Array) return value;
-  const text = typeof value === "string" ? value : JSON.stringify(value);
+  const text = typeof value === "string" ? value : stringify(value);
   if (text === undefined) throw new HttpProblem(422, "INVALID_MESSAGE", "There is nothing to publish.");
   return Buffer.from(text);
+}
+
+function stringify(value: unknown): string | undefined {
+  try {
+    return JSON.stringify(value);
+  } catch (cause) {
+    // Body parsers accept deeper nesting than JSON.stringify can write.
+    if (!(cause instanceof RangeError)) throw cause;
+    throw new HttpProblem(422, "INVALID_MESSAGE", "The body is nested too deeply.", { cause });
+  }
 }
 
 /** The bytes of a value as a schema writes them; rejects with an HttpProblem 422 where it does not. */

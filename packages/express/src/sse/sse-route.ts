@@ -1,4 +1,5 @@
 import type { Logger, Message, PulsarClient } from "@pulsewire/client";
+import { checkDecodedSize } from "@pulsewire/protocol";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import { topicsChooser } from "../broker/chosen-topic.ts";
@@ -169,6 +170,7 @@ interface Stream {
 }
 
 function payloadText({ isNull, data }: Message<Uint8Array>): string {
+  checkDecodedSize("the event", 2 * data.length);
   return isNull ? "null" : data.toString();
 }
 

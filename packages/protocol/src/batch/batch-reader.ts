@@ -1,8 +1,12 @@
 import { ProtocolError } from "../errors.ts";
 import type { SingleMessageMetadata } from "../gen/pulsar-api.js";
+import { checkDecodedSize, HEAP_BYTES } from "../limits/decoded-size.ts";
 import { ProtoReader } from "../protobuf/proto-reader.ts";
 import { readUint32 } from "../protobuf/raw-bytes.ts";
 import { readSingleMessageMetadata } from "./single-message-metadata.ts";
+
+/** An empty property takes six bytes and decodes to an object. */
+const HEAP_BYTES_PER_METADATA_BYTE = 8;
 
 /**
  * Walks over a batch container (drawn at BatchWriter). It copies nothing: a message's payload is the range
@@ -22,6 +26,7 @@ export class BatchReader {
   payloadEnd = 0;
   readonly #numMessages: number;
   readonly #reader = new ProtoReader();
+  #heapBytes: number;
 
   /**
    * @param container the uncompressed payload of the entry
@@ -37,12 +42,14 @@ export class BatchReader {
     this.#reader.reset(container, 0, container.length);
     this.container = this.#reader.buffer;
     this.#numMessages = numMessages;
+    this.#heapBytes = numMessages * HEAP_BYTES.message;
   }
 
   /**
    * Metadata of the next message; undefined after the last.
    *
    * @throws ProtocolError `INVALID_BATCH` when the container ends early or its sizes lie.
+   * @throws RangeError when the messages would not fit in memory.
    */
   next(): SingleMessageMetadata | undefined {
     if (this.index + 1 >= this.#numMessages) return undefined;
@@ -55,6 +62,8 @@ export class BatchReader {
     if (metadataSize > limit - metadataStart) {
       throw this.#invalid(`metadata of ${metadataSize} bytes runs past the end`, start);
     }
+    this.#heapBytes += metadataSize * HEAP_BYTES_PER_METADATA_BYTE;
+    checkDecodedSize("the batch", this.#heapBytes);
     reader.pos = metadataStart;
     reader.end = metadataStart + metadataSize;
     const metadata = this.#readMetadata(metadataStart);

@@ -1,4 +1,5 @@
 import { ProtocolError } from "../errors.ts";
+import { parseDefinitionJson } from "../limits/bounded-json.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 import { isSchemaType, type SchemaType } from "./schema-type.ts";
 
@@ -20,6 +21,8 @@ export interface KeyValueSchema {
 
 const ENCODING_TYPE = "kv.encoding.type";
 const ABSENT = -1;
+/** Each level holds a copy of the properties of all levels below it. */
+const MAX_DEPTH = 8;
 
 /**
  * Joins a key and a value: an INLINE payload, or the definition of a key-value schema.
@@ -92,13 +95,21 @@ export function packKeyValueSchema({ key, value, encodingType }: KeyValueSchema)
  * @throws ProtocolError `INVALID_SCHEMA`
  */
 export function unpackKeyValueSchema(info: SchemaInfo): KeyValueSchema {
+  return unpackAtDepth(info, 1);
+}
+
+function unpackAtDepth(info: SchemaInfo, depth: number): KeyValueSchema {
+  if (depth > MAX_DEPTH)
+    throw new ProtocolError("INVALID_SCHEMA", `key-value schema is nested more than ${MAX_DEPTH} levels deep`);
   if (info.type !== "KEY_VALUE") throw new ProtocolError("INVALID_SCHEMA", `${info.type} is no key-value schema`);
   const { key, value } = unpackKeyValue(info.schemaData);
   const encodingType = info.properties[ENCODING_TYPE] ?? "INLINE";
   if (encodingType !== "INLINE" && encodingType !== "SEPARATED") {
     throw new ProtocolError("INVALID_SCHEMA", `${ENCODING_TYPE} must be INLINE or SEPARATED, got ${encodingType}`);
   }
-  return { key: partOf(info, "key", key), value: partOf(info, "value", value), encodingType };
+  const parts = { key: partOf(info, "key", key), value: partOf(info, "value", value) };
+  for (const part of Object.values(parts)) if (part.type === "KEY_VALUE") unpackAtDepth(part, depth + 1);
+  return { ...parts, encodingType };
 }
 
 function partOf(info: SchemaInfo, part: "key" | "value", schemaData: Uint8Array | null): SchemaInfo {
@@ -124,7 +135,7 @@ function readType(part: string, text = "NONE"): SchemaType {
 
 function readProperties(part: string, text: string): Record<string, string> {
   try {
-    const parsed: unknown = JSON.parse(text);
+    const parsed = parseDefinitionJson(text);
     if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) throw new TypeError("no object");
     return Object.fromEntries(Object.entries(parsed).map(([name, value]) => [name, String(value)]));
   } catch (cause) {

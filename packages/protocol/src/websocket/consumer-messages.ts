@@ -176,7 +176,7 @@ function encryptionContextOf(value: unknown): EncryptionContextJson {
     keys: Object.fromEntries(keys),
     param,
     compressionType: scalarText(compressionType),
-    uncompressedMessageSize: Number(uncompressedMessageSize ?? 0),
+    uncompressedMessageSize: Number(scalarText(uncompressedMessageSize) ?? 0),
     batchSize: typeof batchSize === "number" ? batchSize : null,
   };
 }

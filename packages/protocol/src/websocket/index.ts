@@ -3,6 +3,8 @@
 export { fromBase64, toBase64 } from "../base64/base64.ts";
 export type { ProtocolErrorCode, ProtocolErrorOptions } from "../errors.ts";
 export { ProtocolError } from "../errors.ts";
+export { parseBoundedJson } from "../limits/bounded-json.ts";
+export { checkDecodedSize, HEAP_BYTES } from "../limits/decoded-size.ts";
 export type { MessageIdFields, MessageIdJson } from "../message-id/message-id.ts";
 export { MessageId } from "../message-id/message-id.ts";
 export type { KeyValueBytes } from "../schema-info/key-value-schema.ts";

@@ -1,3 +1,5 @@
+import { parseBoundedJson } from "../limits/bounded-json.ts";
+
 /** A JSON object as parsed, nothing known about its members. */
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -7,7 +9,7 @@ export type JsonObject = Readonly<Record<string, unknown>>;
  */
 export function parseJsonObject(text: string): JsonObject | undefined {
   try {
-    const value: unknown = JSON.parse(text);
+    const value = parseBoundedJson(text);
     return isJsonObject(value) ? value : undefined;
   } catch {
     const end = endOfObject(text);

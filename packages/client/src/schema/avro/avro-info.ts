@@ -1,4 +1,4 @@
-import type { SchemaInfo } from "@pulsewire/protocol";
+import { parseDefinitionJson, type SchemaInfo } from "@pulsewire/protocol";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
@@ -28,11 +28,13 @@ export function definitionOf({ schemaData }: Pick<SchemaInfo, "schemaData">): Av
 
 function parseDefinition(text: string): AvroDefinition {
   try {
-    return JSON.parse(text) as AvroDefinition;
-  } catch {
+    return parseDefinitionJson(text) as AvroDefinition;
+  } catch (error) {
+    const expected =
+      error instanceof RangeError
+        ? `a smaller schema (${error.message})`
+        : "an Avro schema, as an object or as its JSON text";
     const given = text.length > 100 ? `${text.slice(0, 100)}...` : text;
-    throw new InvalidConfigurationError("schema", [
-      { option: "definition", given, expected: "an Avro schema, as an object or as its JSON text" },
-    ]);
+    throw new InvalidConfigurationError("schema", [{ option: "definition", given, expected }]);
   }
 }

@@ -1,3 +1,4 @@
+import { HEAP_BYTES } from "@pulsewire/protocol";
 import type { Type } from "avsc";
 import { dayToText, splitDateTime, textToDay, textToTime, timeToText } from "../primitive/iso-time.ts";
 import { shown } from "../primitive/primitive-schema.ts";
@@ -11,6 +12,8 @@ interface Conversion<V, U> {
   readonly toValue: (underlying: U) => V;
   /** @throws Error for a value that it does not stand for */
   readonly fromValue: (value: V) => U;
+  /** Size of the part of a value that does not come from the payload. */
+  readonly paddingBytes?: number;
 }
 
 const NANOS_PER_DAY = 86_400_000_000_000n;
@@ -57,11 +60,14 @@ export function createLogicalTypes(avro: AvroLibrary): { readonly [name: string]
   const { LogicalType } = avro.types;
   const logical = <V, U>(name: string, conversionOf: (schema: unknown) => Conversion<V, U>): LogicalTypeClass =>
     class extends LogicalType {
+      /** Estimated size of a decoded value. */
+      readonly heapBytes: number;
       readonly #conversion: Conversion<V, U>;
 
       constructor(schema: never, options?: unknown) {
         super(schema, options);
         this.#conversion = conversionOf(schema);
+        this.heapBytes = 2 * HEAP_BYTES.object + (this.#conversion.paddingBytes ?? 0);
       }
 
       protected override _fromValue(underlying: U): V {
@@ -83,6 +89,8 @@ export function createLogicalTypes(avro: AvroLibrary): { readonly [name: string]
       }
     } as LogicalTypeClass;
   return {
+    // A definition may name any logical type, including "constructor".
+    __proto__: null,
     date: logical("date", () => date),
     "time-millis": logical("time-millis", () => timeMillis),
     "time-micros": logical("time-micros", () => timeMicros),
@@ -90,8 +98,10 @@ export function createLogicalTypes(avro: AvroLibrary): { readonly [name: string]
     "local-timestamp-millis": logical("local-timestamp-millis", () => localTimestamp(1_000_000n, "milliseconds")),
     "local-timestamp-micros": logical("local-timestamp-micros", () => localTimestamp(1000n, "microseconds")),
     decimal: logical("decimal", (schema) => {
-      const format = schema as DecimalFormat;
+      const given = schema as DecimalFormat;
+      const format = { ...given, scale: Math.max(0, Number(given.scale) || 0) };
       return {
+        paddingBytes: format.scale,
         toValue: (bytes: Buffer) => decimalToText(bytes, format),
         fromValue: (text: string) => textToDecimal(text, format),
       };

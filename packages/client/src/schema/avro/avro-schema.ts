@@ -2,9 +2,11 @@ import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import type { Type } from "avsc";
 import { shown } from "../primitive/primitive-schema.ts";
 import type { Schema } from "../schema.ts";
+import { explainStackOverflow } from "../stack-overflow.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
 import { avroInfo, definitionOf } from "./avro-info.ts";
 import { loadAvro, requireAvro } from "./avro-library.ts";
+import { createAvroScanner } from "./avro-scanner.ts";
 import { acceptNamesOf, createAvroType } from "./avro-type.ts";
 
 /** A schema whose library has to be loaded before its first use. Producers, consumers and readers do that themselves. */
@@ -20,6 +22,7 @@ export interface LoadableSchema<T> extends Schema<T> {
 export function avroSchema<T>(definition: AvroDefinition): LoadableSchema<T> {
   const info = avroInfo("AVRO", definition);
   let known: Type | undefined;
+  let decoder: SchemaDecoder<T> | undefined;
   const type = (): Type => {
     known ??= createAvroType(requireAvro(), definitionOf(info));
     return known;
@@ -27,7 +30,10 @@ export function avroSchema<T>(definition: AvroDefinition): LoadableSchema<T> {
   return {
     info,
     encode: (value) => encode(type(), value),
-    decode: (data) => type().fromBuffer(toBuffer(data)) as T,
+    decode: (data) => {
+      decoder ??= createDecoder<T>(type());
+      return decoder.decode(data);
+    },
     load: async () => {
       await loadAvro();
       // What is wrong with the definition shows before the first message.
@@ -40,12 +46,26 @@ export function avroSchema<T>(definition: AvroDefinition): LoadableSchema<T> {
 /** Decodes what was written with one definition as values of another, by default of the same. */
 export async function avroDecoder<T>(writer: SchemaInfo, reader: SchemaInfo = writer): Promise<SchemaDecoder<T>> {
   const avro = await loadAvro();
-  const written = createAvroType(avro, definitionOf(writer));
-  if (reader === writer) return { decode: (data) => written.fromBuffer(toBuffer(data)) as T };
+  const written = createAvroType(avro, definitionOf(writer), "writer");
+  if (reader === writer) return createDecoder(written);
   const wanted = createAvroType(avro, definitionOf(reader));
   acceptNamesOf(written, wanted);
-  const resolver = wanted.createResolver(written);
-  return { decode: (data) => wanted.fromBuffer(toBuffer(data), resolver) as T };
+  return createDecoder(written, wanted);
+}
+
+function createDecoder<T>(writer: Type, reader: Type = writer): SchemaDecoder<T> {
+  const resolver = reader === writer ? undefined : reader.createResolver(writer);
+  const scan = createAvroScanner(writer);
+  return {
+    decode: (data) => {
+      try {
+        scan(data);
+        return reader.fromBuffer(toBuffer(data), resolver) as T;
+      } catch (error) {
+        throw explainStackOverflow(error);
+      }
+    },
+  };
 }
 
 function encode(type: Type, value: unknown): Buffer {

@@ -1,9 +1,13 @@
 import type { Type } from "avsc";
-import type { AvroDefinition, AvroTypeDefinition } from "./avro-definition.ts";
+import type { AvroDefinition } from "./avro-definition.ts";
 import type { AvroLibrary } from "./avro-library.ts";
 import { createLogicalTypes } from "./avro-logical-types.ts";
 
 type LongMethods = Parameters<AvroLibrary["types"]["LongType"]["__with"]>[0];
+
+// avsc compiles code for each type and field, and copies a namespace into every name in it.
+const MAX_DECLARATIONS = 30_000;
+const MAX_NAME_LENGTH = 1000;
 
 /** 64 bits as a bigint. */
 const LONG: LongMethods = {
@@ -20,17 +24,29 @@ const LONG: LongMethods = {
 };
 
 /**
- * Makes the type of a definition.
+ * Compiles a definition. A writer's schema loses its defaults and aliases: decoding never uses them, and nested
+ * defaults can expand exponentially.
  *
  * @throws Error saying what is wrong with it
  */
-export function createAvroType(avro: AvroLibrary, definition: AvroDefinition): Type {
+export function createAvroType(
+  avro: AvroLibrary,
+  definition: AvroDefinition,
+  role: "reader" | "writer" = "reader",
+): Type {
   const { Type, types } = avro;
   const long = types.LongType.__with(LONG);
   const logicalTypes = createLogicalTypes(avro);
+  const named = new Map<string | symbol, unknown>([["long", long]]);
   const asked = new Set<unknown>();
-  return Type.forSchema(withJavaNames(definition) as Parameters<typeof Type.forSchema>[0], {
-    registry: { long },
+  return Type.forSchema(normalize(definition, role) as Parameters<typeof Type.forSchema>[0], {
+    // Otherwise avsc retries a failed type without its logical type, which doubles the work at each level.
+    assertLogicalTypes: true,
+    // For that retry it copies the registry at each logical type. Hiding the keys avoids quadratic time.
+    registry: new Proxy(
+      {},
+      { get: (_, name) => named.get(name), set: (_, name, type) => Boolean(named.set(name, type)) },
+    ),
     logicalTypes,
     omitRecordMethods: true,
     // The registry counts for plain names only. A logical type asks a second time, for what is underneath.
@@ -49,20 +65,29 @@ function isLong(schema: unknown): schema is { readonly type: "long"; readonly lo
   return typeof schema === "object" && schema !== null && "type" in schema && schema.type === "long";
 }
 
-/** Older Java clients put a `$` into the names of inner classes, which Avro does not allow. */
-function withJavaNames(definition: AvroDefinition): AvroDefinition {
-  if (!JSON.stringify(definition).includes("$")) return definition;
-  return renamed(definition) as AvroDefinition;
+/** Returns a copy that avsc accepts. @throws RangeError for a definition over a limit */
+function normalize(definition: AvroDefinition, role: "reader" | "writer"): unknown {
+  let declarations = 0;
+  const visit = (part: unknown): unknown => {
+    if (typeof part === "string") {
+      checkLimit(part.length, MAX_NAME_LENGTH, "characters in a name");
+      // Older Java clients put a `$` into the names of inner classes, which Avro does not allow.
+      return part.replaceAll("$", "_");
+    }
+    if (Array.isArray(part)) return part.map(visit);
+    if (typeof part !== "object" || part === null) return part;
+    const copy: Record<string, unknown> = { ...part };
+    checkLimit(++declarations, MAX_DECLARATIONS, "types and fields");
+    for (const key of ["namespace", "name", "type", "items", "values", "fields"]) {
+      if (key in copy) copy[key] = visit(copy[key]);
+    }
+    return role === "reader" ? copy : { ...copy, default: undefined, aliases: undefined };
+  };
+  return visit(definition);
 }
 
-function renamed(part: unknown): unknown {
-  if (typeof part === "string") return part.replaceAll("$", "_");
-  if (Array.isArray(part)) return part.map(renamed);
-  if (typeof part !== "object" || part === null) return part;
-  const { namespace, name, type, items, values, fields, ...rest } = part as AvroTypeDefinition;
-  const names = { namespace, name, type, items, values, fields };
-  const present = Object.entries(names).filter(([, value]) => value !== undefined);
-  return { ...rest, ...Object.fromEntries(present.map(([key, value]) => [key, renamed(value)])) };
+function checkLimit(count: number, limit: number, what: string): void {
+  if (count > limit) throw new RangeError(`the Avro definition has more than ${limit} ${what}`);
 }
 
 /** The parts of a type that may hold others; which there are depends on its kind. */

@@ -1,5 +1,8 @@
 import { shown } from "../primitive/primitive-schema.ts";
 
+/** Conversion takes more than linear time. This size holds the largest PostgreSQL numeric. */
+const MAX_BYTES = 65_536;
+
 /** The attributes of Avro's type `decimal`. */
 export interface DecimalFormat {
   /** Digits in all. */
@@ -11,8 +14,10 @@ export interface DecimalFormat {
 }
 
 /** A decimal as text with all its digits, e.g. `-12.50`. @param bytes two's complement, big-endian */
-export function decimalToText(bytes: Uint8Array, { scale = 0 }: DecimalFormat): string {
-  const unscaled = bytes.length === 0 ? 0n : BigInt.asIntN(bytes.length * 8, BigInt(`0x${hexOf(bytes)}`));
+export function decimalToText(bytes: Buffer, { scale = 0 }: DecimalFormat): string {
+  if (!Buffer.isBuffer(bytes) || bytes.length > MAX_BYTES)
+    throw new RangeError(`expected a decimal of at most ${MAX_BYTES} bytes`);
+  const unscaled = bytes.length === 0 ? 0n : BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString("hex")}`));
   const digits = String(unscaled < 0n ? -unscaled : unscaled).padStart(scale + 1, "0");
   const text = scale === 0 ? digits : `${digits.slice(0, -scale)}.${digits.slice(-scale)}`;
   return unscaled < 0n ? `-${text}` : text;
@@ -31,8 +36,4 @@ export function textToDecimal(text: string, { precision, scale = 0, size }: Deci
   while (size === undefined && BigInt.asIntN(length * 8, unscaled) !== unscaled) length += 1;
   const hex = BigInt.asUintN(length * 8, unscaled).toString(16);
   return Buffer.from(hex.padStart(length * 2, "0"), "hex");
-}
-
-function hexOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("hex");
 }

@@ -1,8 +1,10 @@
+import { parseBoundedJson } from "@pulsewire/protocol";
 import { InvalidConfigurationError } from "../../errors.ts";
 import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { avroInfo } from "../avro/avro-info.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { Schema } from "../schema.ts";
+import { explainStackOverflow } from "../stack-overflow.ts";
 import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
 import { formatJson, parseJson } from "./json-text.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
@@ -19,6 +21,8 @@ export interface JsonSchemaOptions {
    * or of whatever implements https://standardschema.dev. It has to answer at once.
    */
   readonly validator?: StandardValidator | undefined;
+  /** Whether integers beyond 2^53 - 1 decode as bigints. Default true; false rounds them, as `JSON.parse` does. */
+  readonly bigints?: boolean | undefined;
 }
 
 /**
@@ -26,14 +30,19 @@ export interface JsonSchemaOptions {
  *
  * @throws InvalidConfigurationError when there is no definition and the validator cannot give one
  */
-export function jsonSchema<T>({ definition, validator }: JsonSchemaOptions): Schema<T> {
+export function jsonSchema<T>({ definition, validator, bigints = true }: JsonSchemaOptions): Schema<T> {
   const registered = definition ?? definitionOf(validator);
+  const parse = bigints ? parseJson : parseBoundedJson;
   return {
     info: registered === false ? undefined : avroInfo("JSON", registered),
     encode: (value) => Buffer.from(formatJson(validator === undefined ? value : validate(validator, value)), "utf8"),
     decode: (data) => {
-      const value = parseJson(textOf(data));
-      return (validator === undefined ? value : validate(validator, value)) as T;
+      const value = parse(textOf(data));
+      try {
+        return (validator === undefined ? value : validate(validator, value)) as T;
+      } catch (error) {
+        throw explainStackOverflow(error);
+      }
     },
   };
 }

@@ -1,28 +1,56 @@
 // JSON in which whole numbers of any size keep all their digits: Java's long is common in it, and JavaScript's number
 // rounds it beyond 2^53 without a word.
 import { randomBytes } from "node:crypto";
+import { checkDecodedSize, endOfJsonString, HEAP_BYTES, parseBoundedJson } from "@pulsewire/protocol";
 
 /** Digits that may be a number too long for JavaScript; they may as well stand in a text. */
 const MAYBE_LONG = /(?<![\d.])\d{16}/;
-/** A text, or a whole number of at least 16 digits. A text without an end counts too, so that it is looked at only once. */
-const TEXT_OR_LONG = /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<![\d.eE+-])-?\d{16,}(?![\d.eE])/g;
+/** The start of a string, or an integer of at least 16 digits. */
+const QUOTE_OR_LONG = /"|(?<![\d.eE+-])-?[1-9]\d{15}\d*(?![\d.eE]|\s*:)/g;
+/** Converting to a bigint takes more than linear time. */
+const MAX_DIGITS = 150_000;
 /** Begins texts that stand for a number. Nobody else can know it. */
 const MARK = `pulsewire-${randomBytes(12).toString("hex")}:`;
 const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, "g");
 
-/** JSON as a value. A whole number beyond 2^53 - 1 becomes a bigint. @throws SyntaxError */
+/** Parses JSON; an integer beyond 2^53 - 1 becomes a bigint. @throws SyntaxError, or RangeError over a limit */
 export function parseJson(text: string): unknown {
-  if (!MAYBE_LONG.test(text)) return JSON.parse(text);
-  let isMarked = false;
-  const marked = text.replace(TEXT_OR_LONG, (part) => {
-    if (part.startsWith('"') || Number.isSafeInteger(Number(part))) return part;
-    isMarked = true;
-    return `"${MARK}${part}"`;
-  });
-  if (!isMarked) return JSON.parse(text);
-  return JSON.parse(marked, (_, value: unknown) =>
-    typeof value === "string" && value.startsWith(MARK) ? BigInt(value.slice(MARK.length)) : value,
-  );
+  const marked = MAYBE_LONG.test(text) ? markLongs(text) : text;
+  const value = parseBoundedJson(marked);
+  return marked === text ? value : restoreLongs(value);
+}
+
+function markLongs(text: string): string {
+  let marked = "";
+  let copied = 0;
+  let count = 0;
+  QUOTE_OR_LONG.lastIndex = 0;
+  for (let match = QUOTE_OR_LONG.exec(text); match !== null; match = QUOTE_OR_LONG.exec(text)) {
+    const part = match[0];
+    if (part === '"') QUOTE_OR_LONG.lastIndex = endOfJsonString(text, match.index);
+    else if (!Number.isSafeInteger(Number(part))) {
+      if (part.length > MAX_DIGITS) throw new RangeError(`a JSON integer has more than ${MAX_DIGITS} digits`);
+      // Each mark adds several pieces to the string.
+      checkDecodedSize("the JSON value", 2 * text.length + ++count * 4 * HEAP_BYTES.object);
+      marked += `${text.slice(copied, match.index)}"${MARK}${part}"`;
+      copied = match.index + part.length;
+    }
+  }
+  return marked + text.slice(copied);
+}
+
+/** A reviver would recurse, and overflow the stack on deeply nested input. */
+function restoreLongs(value: unknown): unknown {
+  const root = { value };
+  const pending: Record<string, unknown>[] = [root];
+  for (let parent = pending.pop(); parent !== undefined; parent = pending.pop()) {
+    for (const key of Array.isArray(parent) ? parent.keys() : Object.keys(parent)) {
+      const child = parent[key];
+      if (typeof child === "object" && child !== null) pending.push(child as Record<string, unknown>);
+      else if (typeof child === "string" && child.startsWith(MARK)) parent[key] = BigInt(child.slice(MARK.length));
+    }
+  }
+  return root.value;
 }
 
 /** A value as JSON, bigints as whole numbers. @throws TypeError for what JSON has no form for */

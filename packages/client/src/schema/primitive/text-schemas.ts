@@ -1,3 +1,4 @@
+import { checkDecodedSize } from "@pulsewire/protocol";
 import type { Schema } from "../schema.ts";
 import { primitiveInfo, shown } from "./primitive-schema.ts";
 
@@ -21,5 +22,6 @@ export const string: Schema<string> = {
 
 /** Bytes of UTF-8 as text. */
 export function textOf(data: Uint8Array): string {
+  checkDecodedSize("the string", 2 * data.length);
   return Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString("utf8");
 }

@@ -1,4 +1,4 @@
-import type { SchemaInfo } from "@pulsewire/protocol";
+import { parseDefinitionJson, type SchemaInfo } from "@pulsewire/protocol";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { ProtobufNativeOptions } from "./protobuf-schema.ts";
@@ -40,7 +40,7 @@ export function nativeInfo({ fileDescriptorSet, messageType }: ProtobufNativeOpt
 
 /** The other way. @throws SyntaxError, TypeError for a definition that is damaged */
 export function nativeDefinitionOf({ schemaData }: SchemaInfo): NativeDefinition {
-  const definition = JSON.parse(textOf(schemaData)) as { readonly [name: string]: unknown };
+  const definition = parseDefinitionJson(textOf(schemaData)) as { readonly [name: string]: unknown };
   const { fileDescriptorSet, rootMessageTypeName: messageType } = definition;
   if (typeof fileDescriptorSet !== "string" || typeof messageType !== "string") {
     throw new TypeError("the Protobuf definition lacks its descriptors or the name of its message");

@@ -1,0 +1,54 @@
+import fc from "fast-check";
+import protobuf from "protobufjs";
+import { expect, it } from "vitest";
+import { createProtobufScanner } from "../../src/schema/protobuf/protobuf-scanner.ts";
+import { Schema } from "../../src/schema/schema.ts";
+
+async function decodeField(type: unknown, hex: string): Promise<unknown> {
+  const schema = Schema.avro<{ a: unknown }>({ type: "record", name: "R", fields: [{ name: "a", type }] });
+  await schema.load();
+  return schema.decode(Buffer.from(hex, "hex")).a;
+}
+
+it("decodes Avro arrays of several blocks, with and without a size", async () => {
+  expect(await decodeField({ type: "array", items: "int" }, "0306028001" + "0206" + "00")).toEqual([1, 64, 3]);
+});
+
+it("decodes Avro arrays with more items than bytes", async () => {
+  expect(await decodeField({ type: "array", items: "null" }, "80897a00")).toHaveLength(1_000_000);
+});
+
+it("decodes a long Avro linked list", async () => {
+  expect(await decodeField(["null", "R"], `${"02".repeat(3000)}00`)).toHaveProperty("a.a");
+});
+
+it("ignores a logical type that is named like a member of Object", async () => {
+  expect(await decodeField({ type: "int", logicalType: "constructor" }, "02")).toBe(1);
+});
+
+it("leaves the JSON around a bigint unchanged", () => {
+  const schema = Schema.json({ definition: false });
+  const string = fc.string({ unit: fc.constantFrom('"', "\\", ":", "12345678901234567890") });
+  const property = fc.property(fc.dictionary(string, fc.array(string)), (other) => {
+    const value = [other, { ["__proto__"]: -(2n ** 64n) }, other];
+    expect(schema.decode(schema.encode(value))).toEqual(value);
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+it("rounds large JSON integers when bigints is false", () => {
+  expect(Schema.json({ definition: false, bigints: false }).decode(Buffer.from("9007199254740993"))).toBe(2 ** 53);
+});
+
+it("accepts a large Protobuf message with maps, groups and packed fields", () => {
+  const { root } = protobuf.parse(`message M {
+    map<string, M> parts = 1; map<int32, string> names = 2; repeated sint64 ids = 3 [packed = true];
+    repeated group G = 4 { optional M inner = 1; }
+    optional bytes data = 5; }`);
+  const type = root.resolveAll().lookupType("M");
+  const inner = { names: { 1: "a" }, ids: [1, -1] };
+  const message = { parts: { a: inner, b: {} }, g: [{ inner }, {}], data: Buffer.alloc(4_000_000) };
+  const reader = protobuf.Reader.create(type.encode(message).finish());
+  createProtobufScanner(type)(reader);
+  expect(reader.pos).toBe(reader.len);
+});

@@ -1,0 +1,34 @@
+const MIB = 1024 * 1024;
+
+/** Approximate heap bytes of the parts of a decoded value. */
+export const HEAP_BYTES = { slot: 16, string: 24, object: 64, mapEntry: 128, buffer: 128, message: 256 } as const;
+
+interface Host {
+  readonly process?: {
+    getBuiltinModule?(name: "v8"): { getHeapStatistics?(): { readonly heap_size_limit: number } } | undefined;
+  };
+}
+
+let heapShare: number | undefined;
+
+/**
+ * Returns the heap memory that one decoded value may take: a quarter of the heap, from 128 MiB to 1 GiB. The upper bound
+ * keeps arrays and objects below the sizes at which V8 aborts, and applies where the heap size is unknown.
+ */
+export function maxDecodedBytes(): number {
+  if (heapShare === undefined) {
+    // Not an import, because this file also runs in browsers.
+    const heap = (globalThis as Host).process?.getBuiltinModule?.("v8")?.getHeapStatistics?.().heap_size_limit;
+    heapShare = Math.min(1024 * MIB, Math.max(128 * MIB, (heap ?? Number.POSITIVE_INFINITY) / 4));
+  }
+  return heapShare;
+}
+
+/**
+ * Rejects a value by its estimated size before it is built, since running out of heap cannot be caught.
+ *
+ * @throws RangeError, not ProtocolError: the input may be valid, and a process with more memory could decode it
+ */
+export function checkDecodedSize(what: string, bytes: number, limit: number = maxDecodedBytes()): void {
+  if (bytes > limit) throw new RangeError(`${what} needs more than the ${Math.floor(limit / MIB)} MiB memory limit`);
+}
