@@ -199,7 +199,7 @@ function strictIdentity(schema: SchemaInfo): string {
     if (field === undefined) return avroIdentity(avro);
     throw new AvroSchemaError(`Invalid default for field ${field.name}: ${JSON.stringify(field.default)}`, false);
   } catch (error) {
-    if (error instanceof RangeError) throw incompatible("The definition goes too deep to be followed");
+    if (error instanceof RangeError) throw incompatible("The definition is too complex to check");
     if (!(error instanceof AvroSchemaError)) throw error;
     const kind = error.isParseError ? "SchemaParseException" : "AvroTypeException";
     throw new ServerFailure(ServerError.UnknownError, `org.apache.avro.${kind}: ${error.message}`);

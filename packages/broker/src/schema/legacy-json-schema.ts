@@ -1,3 +1,5 @@
+import { parseDefinitionJson } from "@pulsewire/protocol";
+
 const TYPES: ReadonlySet<unknown> = new Set([
   "any",
   "array",
@@ -13,7 +15,7 @@ const TYPES: ReadonlySet<unknown> = new Set([
 export function legacyJsonSchemaId(schemaData: Uint8Array): { readonly id: string | undefined } | undefined {
   let json: unknown;
   try {
-    json = JSON.parse(Buffer.from(schemaData).toString("utf8"));
+    json = parseDefinitionJson(Buffer.from(schemaData).toString("utf8"));
   } catch {
     return undefined;
   }

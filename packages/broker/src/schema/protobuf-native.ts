@@ -1,3 +1,6 @@
+import { parseDefinitionJson } from "@pulsewire/protocol";
+import { StepBudget } from "./step-budget.ts";
+
 /** Length-delimited fields of a protobuf message by number, in order; the others are skipped. */
 type Fields = ReadonlyMap<number, readonly Buffer[]>;
 
@@ -9,6 +12,10 @@ const FILE_MESSAGE = 4;
 const MESSAGE_NAME = 1;
 const MESSAGE_NESTED = 3;
 
+/** Matching the package against the name takes quadratic time. */
+const MAX_NAME_LENGTH = 1000;
+/** Each field is kept as a Buffer, which takes more memory than a step of other checks. */
+const STEPS_PER_FIELD = 4;
 const NONE: readonly Buffer[] = [];
 
 /**
@@ -18,23 +25,28 @@ const NONE: readonly Buffer[] = [];
  * @throws Error saying what is missing or damaged
  */
 export function protobufRootMessage(schemaData: Uint8Array): string {
-  const json: unknown = JSON.parse(Buffer.from(schemaData).toString("utf8"));
+  const json = parseDefinitionJson(Buffer.from(schemaData).toString("utf8"));
   const setText = textOf(json, "fileDescriptorSet");
   const rootFile = textOf(json, "rootFileDescriptorName");
   const rootMessage = textOf(json, "rootMessageTypeName");
+  if (rootMessage.length > MAX_NAME_LENGTH) throw new Error("rootMessageTypeName is too long");
+  const budget = new StepBudget();
   const files = new Map<string, Fields>();
-  for (const bytes of fieldsOf(Buffer.from(setText, "base64")).get(FILE) ?? NONE) {
-    const file = fieldsOf(bytes);
+  for (const bytes of fieldsOf(Buffer.from(setText, "base64"), budget).get(FILE) ?? NONE) {
+    const file = fieldsOf(bytes, budget);
     files.set(text(file, FILE_NAME), file);
   }
   const file = requireFile(files, rootFile);
   const packageName = text(file, FILE_PACKAGE);
+  if (packageName.length > MAX_NAME_LENGTH) throw new Error("the package name is too long");
   // Dots of the package stand for any character, and the next dot goes, wherever it is: so does Pulsar's own reader.
   const inPackage = new RegExp(packageName.replace(/[^\w.]/g, "\\$&"));
   const path = rootMessage.replace(inPackage, "").replace(".", "").split(".");
   let messages = file.get(FILE_MESSAGE) ?? NONE;
   for (const name of path) {
-    const message = messages.map(fieldsOf).find((fields) => text(fields, MESSAGE_NAME) === name);
+    const message = messages
+      .map((bytes) => fieldsOf(bytes, budget))
+      .find((fields) => text(fields, MESSAGE_NAME) === name);
     if (message === undefined) throw new Error(`'${rootFile}' has no message '${path.join(".")}'`);
     messages = message.get(MESSAGE_NESTED) ?? NONE;
   }
@@ -62,7 +74,7 @@ function text(fields: Fields, number: number): string {
   return fields.get(number)?.at(-1)?.toString("utf8") ?? "";
 }
 
-function fieldsOf(bytes: Buffer): Fields {
+function fieldsOf(bytes: Buffer, budget: StepBudget): Fields {
   const fields = new Map<number, Buffer[]>();
   let at = 0;
   const varint = (): number => {
@@ -82,6 +94,7 @@ function fieldsOf(bytes: Buffer): Fields {
     else if (wireType === 1) at += 8;
     else if (wireType === 5) at += 4;
     else if (wireType === 2) {
+      budget.spend(STEPS_PER_FIELD);
       const end = varint() + at;
       if (end > bytes.length) throw new Error("damaged FileDescriptorSet");
       const number = Math.floor(tag / 8);

@@ -4,11 +4,10 @@ import { avroText } from "./avro/avro-text.ts";
 import { canRead } from "./avro/can-read.ts";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
-import { protobufRootMessage } from "./protobuf-native.ts";
 import { incompatible } from "./schema-failure.ts";
 import type { SchemaCompatibilityStrategy } from "./schema-registry.ts";
 import { isAvroDefined, schemaText } from "./schema-text.ts";
-import { keyValueOf } from "./validate-schema-data.ts";
+import { keyValueOf, rootMessageOf } from "./validate-schema-data.ts";
 
 /**
  * Checks a schema against existing ones of the same type, oldest first, as Pulsar's checker for the type does. The strategies
@@ -29,8 +28,6 @@ export function checkCompatible(
     throw incompatible("Schema compatibility strategy is ALWAYS_INCOMPATIBLE");
   }
 }
-
-const MAX_TEXT_LENGTH = 100_000;
 
 /** Which side must be able to read the other, by strategy; nothing for those that have one answer to everything. */
 const DIRECTIONS: { readonly [strategy in SchemaCompatibilityStrategy]?: { forward: boolean; backward: boolean } } = {
@@ -69,7 +66,7 @@ function requireReadable(writer: AvroSchema, reader: AvroSchema, strategy: Schem
   try {
     isReadable = canRead(writer, reader);
   } catch (error) {
-    // A RangeError comes of definitions that go too deep into one another to be followed.
+    // A RangeError means that the definitions are too complex to compare.
     if (!(error instanceof AvroSchemaError || error instanceof RangeError)) throw error;
   }
   if (!isReadable) throw unreadable(writer, reader, strategy);
@@ -77,14 +74,8 @@ function requireReadable(writer: AvroSchema, reader: AvroSchema, strategy: Schem
 
 function unreadable(writer: AvroSchema, reader: AvroSchema, strategy: SchemaCompatibilityStrategy): Error {
   return incompatible(
-    `Error during schema compatibility check with strategy ${strategy}: org.apache.avro.SchemaValidationException: Unable to read schema: \n${shortText(writer)}\nusing schema:\n${shortText(reader)}`,
+    `Error during schema compatibility check with strategy ${strategy}: org.apache.avro.SchemaValidationException: Unable to read schema: \n${avroText(writer)}\nusing schema:\n${avroText(reader)}`,
   );
-}
-
-/** A client must be able to take the answer, however large the definitions are. */
-function shortText(schema: AvroSchema): string {
-  const text = avroText(schema);
-  return text.length <= MAX_TEXT_LENGTH ? text : `${text.slice(0, MAX_TEXT_LENGTH)}...`;
 }
 
 /** Definitions of old clients are JSON Schemas, of which only the id counts. */
@@ -110,8 +101,9 @@ function isAvro(schema: SchemaInfo): boolean {
     parsedAvroSchema(schemaText(schema));
     return true;
   } catch (error) {
-    if (error instanceof AvroSchemaError && error.isParseError) return false;
-    throw error;
+    if (!(error instanceof AvroSchemaError)) throw error;
+    // Invalid Avro is still Avro: the caller parses it again and reports the error.
+    return !error.isParseError;
   }
 }
 
@@ -120,13 +112,13 @@ function checkProtobufNative(
   schema: SchemaInfo,
   strategy: SchemaCompatibilityStrategy,
 ): void {
-  const next = protobufRootMessage(schema.schemaData);
+  const next = rootMessageOf(schema.schemaData);
   for (const old of existing) {
     if (strategy === "ALWAYS_COMPATIBLE") return;
     if (strategy === "ALWAYS_INCOMPATIBLE" || strategy === "UNDEFINED") {
       throw incompatible("Unknown SchemaCompatibilityStrategy.");
     }
-    const former = protobufRootMessage(old.schemaData);
+    const former = rootMessageOf(old.schemaData);
     if (former !== next) {
       throw incompatible(
         `Protobuf root message change is not allowed under the '${strategy}' strategy. Original message name: '${former}', new message name: '${next}'.`,

@@ -10,7 +10,7 @@ import { isAvroDefined, schemaText } from "./schema-text.ts";
 export function validateSchemaData(schema: SchemaInfo): void {
   const { type, schemaData } = schema;
   if (isAvroDefined(schema)) validateStruct(schema);
-  else if (type === "PROTOBUF_NATIVE") validateProtobufNative(schemaData);
+  else if (type === "PROTOBUF_NATIVE") rootMessageOf(schemaData);
   else if (type === "STRING") validateString(schema);
   else if (type === "AUTO_CONSUME") throw invalidSchemaData(`Schema ${type} is a client-side schema type`);
   else if (type === "KEY_VALUE") {
@@ -52,9 +52,10 @@ function validateStruct(schema: SchemaInfo): void {
   }
 }
 
-function validateProtobufNative(schemaData: Uint8Array): void {
+/** Returns the root message of a PROTOBUF_NATIVE definition. @throws ServerFailure if the definition is invalid */
+export function rootMessageOf(schemaData: Uint8Array): string {
   try {
-    protobufRootMessage(schemaData);
+    return protobufRootMessage(schemaData);
   } catch {
     throw invalidSchemaData("deserialize ProtobufNative Schema failed");
   }

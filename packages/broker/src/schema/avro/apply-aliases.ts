@@ -1,3 +1,4 @@
+import { StepBudget } from "../step-budget.ts";
 import { isValidDefault } from "./avro-defaults.ts";
 import { avroIdentity } from "./avro-identity.ts";
 import { type AvroField, type AvroRecord, type AvroSchema, AvroSchemaError, isNamed } from "./avro-schema.ts";
@@ -7,19 +8,21 @@ interface Aliases {
   readonly names: Map<string, string>;
   /** Field by alias, by full name of the record. */
   readonly fields: Map<string, Map<string, string>>;
+  readonly budget: StepBudget;
 }
 
 /** The writer's schema with the names that the reader's schema has for the same things. @throws AvroSchemaError */
 export function applyAliases(writer: AvroSchema, reader: AvroSchema): AvroSchema {
   // A schema always reads itself, whatever its aliases are.
   if (avroIdentity(writer) === avroIdentity(reader)) return writer;
-  const aliases: Aliases = { names: new Map(), fields: new Map() };
+  const aliases: Aliases = { names: new Map(), fields: new Map(), budget: new StepBudget() };
   collect(reader, aliases, new Set());
   if (aliases.names.size === 0 && aliases.fields.size === 0) return writer;
   return rename(writer, aliases, new Map());
 }
 
 function collect(schema: AvroSchema, aliases: Aliases, seen: Set<AvroSchema>): void {
+  if (isNamed(schema)) aliases.budget.spend(schema.aliases.length);
   if (isNamed(schema)) for (const alias of schema.aliases) aliases.names.set(alias, schema.fullName);
   if (schema.type === "array") collect(schema.items, aliases, seen);
   else if (schema.type === "map") collect(schema.values, aliases, seen);
@@ -64,7 +67,7 @@ function renameRecord(record: AvroRecord, aliases: Aliases, seen: Map<AvroSchema
   );
   // Java makes the fields anew, and looks at default values as it does so.
   for (const field of result.fields) {
-    if (field.default !== undefined && !isValidDefault(field.schema, field.default)) {
+    if (field.default !== undefined && !isValidDefault(field.schema, field.default, aliases.budget)) {
       throw new AvroSchemaError(`Invalid default for field ${field.name}: ${JSON.stringify(field.default)}`, false);
     }
   }

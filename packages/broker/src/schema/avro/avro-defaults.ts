@@ -1,18 +1,23 @@
 import type { JsonValue } from "../../storage/storage.ts";
+import { StepBudget } from "../step-budget.ts";
 import type { AvroField, AvroRecord, AvroSchema } from "./avro-schema.ts";
 import { isNamed } from "./avro-schema.ts";
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
-/** What was found of records and values. Without it, a record of two fields of a record of two fields, and so on, takes 2^n. */
-type Checked = Map<AvroRecord, Map<JsonValue, boolean>>;
+interface Checked {
+  /** Results by record and value. Without them, nested records of two fields each take exponential time. */
+  readonly results: Map<AvroRecord, Map<JsonValue, boolean>>;
+  readonly budget: StepBudget;
+}
 
 /** True when a value can stand for a missing field of this schema; for a union only its first branch counts. */
-export function isValidDefault(schema: AvroSchema, value: JsonValue | undefined): boolean {
-  return isValid(schema, value, new Map());
+export function isValidDefault(schema: AvroSchema, value: JsonValue | undefined, budget: StepBudget): boolean {
+  return isValid(schema, value, { results: new Map(), budget });
 }
 
 function isValid(schema: AvroSchema, value: JsonValue | undefined, checked: Checked): boolean {
+  checked.budget.spend();
   if (value === undefined) return false;
   switch (schema.type) {
     case "string":
@@ -43,8 +48,8 @@ function isValid(schema: AvroSchema, value: JsonValue | undefined, checked: Chec
 }
 
 function isValidRecord(record: AvroRecord, value: JsonObject, checked: Checked): boolean {
-  const ofRecord = checked.get(record) ?? new Map<JsonValue, boolean>();
-  checked.set(record, ofRecord);
+  const ofRecord = checked.results.get(record) ?? new Map<JsonValue, boolean>();
+  checked.results.set(record, ofRecord);
   const known = ofRecord.get(value);
   if (known !== undefined) return known;
   const isEach = record.fields.every((field) => isValid(field.schema, value[field.name] ?? field.default, checked));
@@ -53,17 +58,21 @@ function isValidRecord(record: AvroRecord, value: JsonObject, checked: Checked):
 }
 
 /** The first field of all records of a schema whose default is none for its type. */
-export function findInvalidDefault(schema: AvroSchema, seen: Set<AvroSchema> = new Set()): AvroField | undefined {
+export function findInvalidDefault(
+  schema: AvroSchema,
+  seen: Set<AvroSchema> = new Set(),
+  budget: StepBudget = new StepBudget(),
+): AvroField | undefined {
   if (seen.has(schema)) return undefined;
   if (isNamed(schema)) seen.add(schema);
-  if (schema.type === "array") return findInvalidDefault(schema.items, seen);
-  if (schema.type === "map") return findInvalidDefault(schema.values, seen);
-  if (schema.type === "union") return firstOf(schema.types, (branch) => findInvalidDefault(branch, seen));
+  if (schema.type === "array") return findInvalidDefault(schema.items, seen, budget);
+  if (schema.type === "map") return findInvalidDefault(schema.values, seen, budget);
+  if (schema.type === "union") return firstOf(schema.types, (branch) => findInvalidDefault(branch, seen, budget));
   if (schema.type !== "record") return undefined;
   return firstOf(schema.fields, (field) => {
-    const inside = findInvalidDefault(field.schema, seen);
+    const inside = findInvalidDefault(field.schema, seen, budget);
     if (inside !== undefined || field.default === undefined) return inside;
-    return isValidDefault(field.schema, field.default) ? undefined : field;
+    return isValidDefault(field.schema, field.default, budget) ? undefined : field;
   });
 }
 

@@ -1,11 +1,16 @@
 import type { JsonValue } from "../../storage/storage.ts";
 import { type AvroField, type AvroSchema, isNamed } from "./avro-schema.ts";
 
+/** Keeps an error within one frame. Indentation can make the full text hundreds of times larger than the definition. */
+const MAX_LENGTH = 100_000;
+
 type Parts = [string, JsonValue][];
 
 /** A definition as Avro for Java writes it over several lines, for the texts of failures. */
 export function avroText(schema: AvroSchema): string {
-  return pretty(toJson(schema, undefined, new Set()), "");
+  const output = { text: "" };
+  print(toJson(schema, undefined, new Set()), "", output);
+  return output.text.length <= MAX_LENGTH ? output.text : `${output.text.slice(0, MAX_LENGTH)}...`;
 }
 
 /** Objects are kept as lists of pairs, so that their order is that of Java's writer whatever the keys are. */
@@ -82,13 +87,25 @@ function optional(key: string, value: JsonValue | undefined): Parts {
   return value === undefined ? [] : [[key, value]];
 }
 
-function pretty(value: Json, indent: string): string {
-  if (Array.isArray(value)) {
-    return value.length === 0 ? "[ ]" : `[ ${(value as JsonList).map((item) => pretty(item, indent)).join(", ")} ]`;
+function print(value: Json, indent: string, output: { text: string }): void {
+  if (typeof value !== "object" || value === null) {
+    output.text += JSON.stringify(value);
+    return;
   }
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const entries: [string, Json][] = value instanceof JsonObject ? value.parts : Object.entries(value as object);
-  if (entries.length === 0) return "{ }";
-  const inner = `${indent}  `;
-  return `{\n${entries.map(([key, item]) => `${inner}${JSON.stringify(key)} : ${pretty(item, inner)}`).join(",\n")}\n${indent}}`;
+  const isList = Array.isArray(value);
+  const entries: Iterable<[unknown, Json]> = isList
+    ? value.entries()
+    : value instanceof JsonObject
+      ? value.parts
+      : Object.entries(value);
+  const inner = isList ? indent : `${indent}  `;
+  let comma = "";
+  output.text += isList ? "[" : "{";
+  for (const [key, item] of entries) {
+    if (output.text.length > MAX_LENGTH) return;
+    output.text += isList ? `${comma} ` : `${comma}\n${inner}${JSON.stringify(key)} : `;
+    print(item, inner, output);
+    comma = ",";
+  }
+  output.text += isList ? " ]" : comma === "" ? " }" : `\n${indent}}`;
 }

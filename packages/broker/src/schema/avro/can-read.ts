@@ -1,3 +1,4 @@
+import { StepBudget } from "../step-budget.ts";
 import { applyAliases } from "./apply-aliases.ts";
 import { isValidDefault } from "./avro-defaults.ts";
 import type { AvroPrimitiveType, AvroRecord, AvroSchema, AvroUnion } from "./avro-schema.ts";
@@ -29,9 +30,11 @@ export function canRead(writer: AvroSchema, reader: AvroSchema): boolean {
 }
 
 class Resolver {
+  readonly #budget = new StepBudget();
   readonly #records = new Map<AvroRecord, Map<AvroRecord, Resolution>>();
 
   resolve(writer: AvroSchema, reader: AvroSchema): Resolution {
+    this.#budget.spend();
     if (writer.type === "union") return this.#writerUnion(writer, reader);
     if (reader.type === "union" && !isUnion(writer)) return this.#readerUnion(writer, reader);
     if (writer.type === "array" && reader.type === "array") return parts(this.resolve(writer.items, reader.items));
@@ -49,6 +52,7 @@ class Resolver {
     this.#records.set(writer, ofWriter);
     const known = ofWriter.get(reader);
     if (known !== undefined) return known;
+    this.#budget.spend(1 + writer.fields.length + reader.fields.length);
     const result: Resolution = { isError: false, parts: [] };
     // Known before its fields are, as they may contain it.
     ofWriter.set(reader, result);
@@ -59,13 +63,13 @@ class Resolver {
     }
     const written = new Set(writer.fields.map(({ name }) => name));
     result.isError = reader.fields.some(
-      (field) => !written.has(field.name) && !isValidDefault(field.schema, field.default),
+      (field) => !written.has(field.name) && !isValidDefault(field.schema, field.default, this.#budget),
     );
     return result;
   }
 
   #writerUnion(writer: AvroUnion, reader: AvroSchema): Resolution {
-    if (reader.type === "union" && isSameShape(writer, reader, new Map())) return outcome(true);
+    if (reader.type === "union" && isSameShape(writer, reader, new Map(), this.#budget)) return outcome(true);
     return parts(...writer.types.map((branch) => this.resolve(branch, reader)));
   }
 
@@ -76,12 +80,19 @@ class Resolver {
 
   /** The branch of the same type and name; for a record also one that fits, best with the same short name; else a promotion. */
   #matchingBranch(writer: Exclude<AvroSchema, AvroUnion>, branches: readonly AvroSchema[]): AvroSchema | undefined {
+    // Looked up first, so that adding a branch to a large union does not compare every pair of records.
+    this.#budget.spend(branches.length / 100);
+    const same = branches.find(
+      (branch) =>
+        branch.type === writer.type &&
+        (!("fullName" in writer) || !("fullName" in branch) || writer.fullName === branch.fullName),
+    );
+    if (same !== undefined) return same;
     let fitting: AvroSchema | undefined;
     for (const branch of branches) {
-      if (branch.type !== writer.type) continue;
-      if (!("fullName" in writer) || !("fullName" in branch) || writer.fullName === branch.fullName) return branch;
       if (writer.type !== "record" || branch.type !== "record") continue;
       const { isError, parts: fields } = this.#record(writer, branch);
+      this.#budget.spend(1 + fields.length);
       if (isError || fields.some((field) => field.isError)) continue;
       if (fitting === undefined || writer.name === branch.name) fitting = branch;
     }
@@ -98,11 +109,17 @@ function promotes({ type }: AvroSchema, reader: AvroSchema): boolean {
 }
 
 /** Unions of the same shape, short names included, are read branch by branch without a further look. */
-function isSameShape(a: AvroSchema, b: AvroSchema, seen: Map<AvroSchema, Set<AvroSchema>>): boolean {
-  if (a.type === "array" && b.type === "array") return isSameShape(a.items, b.items, seen);
-  if (a.type === "map" && b.type === "map") return isSameShape(a.values, b.values, seen);
+function isSameShape(
+  a: AvroSchema,
+  b: AvroSchema,
+  seen: Map<AvroSchema, Set<AvroSchema>>,
+  budget: StepBudget,
+): boolean {
+  budget.spend(a.type === "enum" ? 1 + a.symbols.length / 100 : 1);
+  if (a.type === "array" && b.type === "array") return isSameShape(a.items, b.items, seen, budget);
+  if (a.type === "map" && b.type === "map") return isSameShape(a.values, b.values, seen, budget);
   if (a.type === "union" && b.type === "union") {
-    return areSame(a.types, b.types, (one, other) => isSameShape(one, other, seen));
+    return areSame(a.types, b.types, (one, other) => isSameShape(one, other, seen, budget));
   }
   if (a.type === "fixed" && b.type === "fixed") return a.name === b.name && a.size === b.size;
   if (a.type === "enum" && b.type === "enum") {
@@ -115,7 +132,11 @@ function isSameShape(a: AvroSchema, b: AvroSchema, seen: Map<AvroSchema, Set<Avr
   against.add(b);
   return (
     a.name === b.name &&
-    areSame(a.fields, b.fields, (one, other) => one.name === other.name && isSameShape(one.schema, other.schema, seen))
+    areSame(
+      a.fields,
+      b.fields,
+      (one, other) => one.name === other.name && isSameShape(one.schema, other.schema, seen, budget),
+    )
   );
 }
 

@@ -1,5 +1,5 @@
 import type { JsonValue } from "../../storage/storage.ts";
-import { type AvroName, AvroNames, checkedName, toAvroName } from "./avro-names.ts";
+import { type AvroName, AvroNames, checkedName } from "./avro-names.ts";
 import {
   AVRO_PRIMITIVES,
   type AvroEnum,
@@ -68,7 +68,7 @@ function parseObject(json: JsonObject, names: AvroNames): AvroSchema {
 /** What is inside of a named schema is in its namespace unless it says otherwise. */
 function inNamespace(json: JsonObject, names: AvroNames, parseNamed: (name: AvroName) => AvroSchema): AvroSchema {
   const outer = names.space;
-  const name = toAvroName(requiredText(json, "name", "No name in schema"), optionalText(json, "namespace") ?? outer);
+  const name = names.qualify(requiredText(json, "name", "No name in schema"), optionalText(json, "namespace") ?? outer);
   names.space = name.space;
   const schema = parseNamed(name);
   names.space = outer;
@@ -76,7 +76,7 @@ function inNamespace(json: JsonObject, names: AvroNames, parseNamed: (name: Avro
 }
 
 function parseRecord(json: JsonObject, names: AvroNames, name: AvroName, isError: boolean): AvroRecord {
-  const record: AvroRecord = { type: "record", ...named(json, name, RESERVED), isError, fields: [] };
+  const record: AvroRecord = { type: "record", ...named(json, names, name, RESERVED), isError, fields: [] };
   names.add(record);
   const fields = json["fields"];
   if (!Array.isArray(fields)) throw new AvroSchemaError(`Record has no fields: ${JSON.stringify(json)}`);
@@ -125,19 +125,20 @@ function defaultOf(json: JsonObject, { type }: AvroSchema): JsonValue | undefine
 function parseEnum(json: JsonObject, names: AvroNames, name: AvroName): AvroEnum {
   const list = json["symbols"];
   if (!Array.isArray(list)) throw new AvroSchemaError(`Enum has no symbols: ${JSON.stringify(json)}`);
-  const symbols: string[] = [];
+  const seen = new Set<string>();
   for (const symbol of list as readonly JsonValue[]) {
     if (typeof symbol !== "string") throw new AvroSchemaError("Null name");
-    if (symbols.includes(checkedName(symbol))) throw new AvroSchemaError(`Duplicate enum symbol: ${symbol}`);
-    symbols.push(symbol);
+    if (seen.has(checkedName(symbol))) throw new AvroSchemaError(`Duplicate enum symbol: ${symbol}`);
+    seen.add(symbol);
   }
+  const symbols = [...seen];
   const defaultSymbol = optionalText(json, "default");
   if (defaultSymbol !== undefined && !symbols.includes(defaultSymbol)) {
     throw new AvroSchemaError(
       `The Enum Default: ${defaultSymbol} is not in the enum symbol set: [${symbols.join(", ")}]`,
     );
   }
-  const schema: AvroEnum = { type: "enum", ...named(json, name, ENUM_RESERVED), symbols, defaultSymbol };
+  const schema: AvroEnum = { type: "enum", ...named(json, names, name, ENUM_RESERVED), symbols, defaultSymbol };
   names.add(schema);
   return schema;
 }
@@ -148,7 +149,7 @@ function parseFixed(json: JsonObject, names: AvroNames, name: AvroName): AvroFix
     throw new AvroSchemaError(`Invalid or no size: ${JSON.stringify(json)}`);
   }
   if (size < 0) throw new AvroSchemaError(`Invalid fixed size: ${size}`, false);
-  const schema: AvroFixed = { type: "fixed", ...named(json, name, RESERVED), size };
+  const schema: AvroFixed = { type: "fixed", ...named(json, names, name, RESERVED), size };
   names.add(schema);
   return schema;
 }
@@ -165,11 +166,16 @@ function parseUnion(list: readonly JsonValue[], names: AvroNames): AvroUnion {
   return { type: "union", types };
 }
 
-function named(json: JsonObject, name: AvroName, reserved: readonly string[]): Omit<AvroFixed, "type" | "size"> {
+function named(
+  json: JsonObject,
+  names: AvroNames,
+  name: AvroName,
+  reserved: readonly string[],
+): Omit<AvroFixed, "type" | "size"> {
   return {
     name: name.name,
     fullName: name.full,
-    aliases: aliasesOf(json).map((alias) => toAvroName(alias, name.space).full),
+    aliases: aliasesOf(json).map((alias) => names.qualify(alias, name.space).full),
     doc: optionalText(json, "doc"),
     props: propsOf(json, reserved),
   };
