@@ -1,0 +1,16 @@
+import { execFile } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+
+const script = fileURLToPath(new URL("fuzz.mjs", import.meta.url));
+
+// A separate process, because running out of memory aborts it and an endless loop cannot be interrupted.
+it.each(["worst-cases", "mutations"])("decoders survive %s with a 256 MB heap", { timeout: 150_000 }, async (mode) => {
+  const failure = await new Promise<string | undefined>((resolve) => {
+    execFile(process.execPath, ["--max-old-space-size=256", script, mode], { timeout: 120_000 }, (error, stdout) => {
+      const last = stdout.trim().split("\n").at(-1);
+      resolve(error === null ? undefined : `${last}: ${error.killed ? "timed out" : error.message}`);
+    });
+  });
+  expect(failure).toBeUndefined();
+});
