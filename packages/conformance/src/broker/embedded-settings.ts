@@ -25,7 +25,10 @@ const renamed: Readonly<Record<string, keyof BrokerConfig>> = {
 };
 
 /** Settings of what the embedded broker does not have. */
-const meaningless: ReadonlySet<string> = new Set(["metadataStoreSessionTimeoutMillis"]);
+const meaningless: ReadonlySet<string> = new Set([
+  "metadataStoreSessionTimeoutMillis",
+  "delayedDeliveryTickTimeMillis",
+]);
 
 /** Settings in Pulsar's words as the embedded broker takes them; it names itself those that it does not know. */
 export function toEmbeddedConfig(settings: Settings): Partial<BrokerConfig> {

@@ -1,0 +1,125 @@
+import fc from "fast-check";
+import type { BrokerName } from "../broker/broker-adapter.ts";
+
+/** The broker's limit. It is low so that payloads around it are cheap. */
+export const MAX_MESSAGE_BYTES = 32_768;
+export const BATCH_BYTES = 8192;
+export const CHUNK_BYTES = 4096;
+const CHUNK_EXPIRY_MS = 300;
+
+type Generated<A> = A extends fc.Arbitrary<infer T> ? T : never;
+export type Program = Generated<typeof anyProgram> & { readonly broker: BrokerName };
+export type Step = Generated<typeof step>;
+export type MessageSpec = Generated<typeof message>;
+export type ProducerSpec = Generated<typeof producer>;
+
+// Every choice shrinks to its first value, so that one is the simplest. Repeating a value makes it more likely.
+const pick = fc.constantFrom;
+const flag = pick(false, true);
+const weighted = <T>(weight: number, arbitrary: fc.Arbitrary<T>) => ({ weight, arbitrary });
+const around = (bytes: number) => fc.integer({ min: bytes - 200, max: bytes + 20 });
+
+const message = fc.record({
+  bytes: fc.oneof(
+    { withCrossShrink: true },
+    weighted(10, pick(10, 0, 1, 300)),
+    ...[CHUNK_BYTES, BATCH_BYTES, MAX_MESSAGE_BYTES, 3 * MAX_MESSAGE_BYTES].map((bytes) => weighted(2, around(bytes))),
+  ),
+  isCompressible: flag,
+  key: pick(null, "a", "b", "c"),
+  delayMs: pick(0, 0, 0, 400),
+  /** Whether the application fails to process it. The consumer's `onFailure` says what happens then. */
+  fails: pick(false, false, false, true),
+});
+
+const producer = fc.record({
+  batching: pick("off", "Default", "KeyBased"),
+  chunking: pick("off", "brokerLimit", "small"),
+  compression: pick("NONE", "NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"),
+  isEncrypted: pick(false, false, true),
+});
+
+const consumer = fc.record({
+  type: pick("Exclusive", "Failover", "Shared", "Key_Shared"),
+  count: pick(1, 2),
+  queueSize: pick(1000, 1000, 10, 3, 2, 1, 0),
+  workMs: pick(0, 0, 10),
+  ack: pick("message", "id", "list", "cumulative", "transaction"),
+  ackReceipt: flag,
+  ackGroupMs: pick(0, 100),
+  batchIndexAck: pick(true, false),
+  /** "deadLetter" fails on every delivery, the others only on the first. */
+  onFailure: pick("none", "none", "nack", "redeliverAll", "ackTimeout", "abort", "retry", "deadLetter"),
+  maxPendingChunked: pick(10, 10, 1),
+  /** Leftover chunks stay in the backlog until they expire, so the default of a minute is too long. */
+  chunkExpiryMs: pick(2000, CHUNK_EXPIRY_MS),
+});
+
+/** Indexes are taken modulo the number of candidates, so that every shrunk program is valid. */
+const index = fc.nat(11);
+const sends = fc.array(fc.record({ producer: index, message }), { minLength: 1, maxLength: 8 });
+
+const step = fc.oneof(
+  weighted(24, fc.record({ op: pick("send"), sends })),
+  weighted(6, fc.record({ op: pick("sendInTransaction"), sends })),
+  weighted(6, fc.record({ op: pick("commit", "abort") })),
+  weighted(9, fc.record({ op: pick("flush", "flush", "drain") })),
+  // "block" stops calling receive(), as a busy application does. "pause" calls pause(). "resume" ends both.
+  weighted(9, fc.record({ op: pick("resume", "block", "pause") })),
+  weighted(6, fc.record({ op: pick("sleep"), ms: pick(20, 5 * CHUNK_EXPIRY_MS) })),
+  weighted(3, fc.record({ op: pick("seek"), to: pick("earliest", "message"), index })),
+  weighted(6, fc.record({ op: pick("unload", "replaceConsumer"), index })),
+  weighted(8, fc.record({ op: pick("cut"), at: pick("now", "SEND", "SEND_RECEIPT", "MESSAGE", "ACK"), index })),
+  weighted(1, fc.record({ op: pick("restart"), sends })),
+);
+
+const anyProgram = fc.record({
+  steps: fc.array(step, { minLength: 1, maxLength: 16, size: "max" }),
+  producers: fc.array(producer, { minLength: 1, maxLength: 3 }),
+  consumer,
+  partitions: pick(0, 0, 2),
+  deduplication: flag,
+  schema: pick("bytes", "string", "json", "avro"),
+  interleavesProducers: flag,
+});
+
+/** Whether the subscription spreads a partition's messages over its consumers. */
+export function isShared({ consumer: { type } }: Program): boolean {
+  return type === "Shared" || type === "Key_Shared";
+}
+
+/** Replaces settings that the API rejects, or with which the application itself would discard messages. */
+function makeValid(program: Program): Program {
+  const valid = { ...program.consumer };
+  if (valid.type === "Exclusive") valid.count = 1;
+  if (valid.ack === "cumulative" && isShared(program)) valid.ack = "message";
+  if (valid.ack === "cumulative" && valid.onFailure !== "retry") valid.onFailure = "none";
+  if (valid.queueSize === 0 && (program.partitions > 0 || valid.onFailure === "retry")) valid.queueSize = 1;
+  return { ...program, consumer: valid };
+}
+
+/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/delivery-guarantees.md. */
+function avoidPulsarFaults(program: Program): Program {
+  if (program.broker !== "apache-pulsar") return program;
+  let { steps } = program;
+  const safe = { ...program.consumer };
+  const acksInTransactions = safe.ack === "transaction" || safe.onFailure === "abort";
+  const hasChunks = program.producers.some(({ chunking }) => chunking !== "off");
+  // The Shared dispatcher stalls when a consumer has fewer permits than a message has chunks.
+  if (safe.type === "Shared" && hasChunks) safe.queueSize = 1000;
+  // An abort can deadlock the broker when transactions both write to a topic and acknowledge on its Shared subscription.
+  if (isShared(program) && acksInTransactions) {
+    steps = steps.map((one) => (one.op === "sendInTransaction" ? { ...one, op: "send" } : one));
+  }
+  // After a cut, the abort can overtake the transaction's acknowledgement, which then stays pending forever.
+  if (acksInTransactions) steps = steps.filter(({ op }) => op !== "cut");
+  // Loading a topic replays committed acknowledgements, which undoes a seek.
+  if (safe.ack === "transaction" && steps.some(({ op }) => op === "unload" || op === "restart")) {
+    steps = steps.filter(({ op }) => op !== "seek");
+  }
+  return { ...program, steps, consumer: safe };
+}
+
+export function programs(broker: BrokerName): fc.Arbitrary<Program> {
+  return anyProgram.map((program) => avoidPulsarFaults(makeValid({ ...program, broker })));
+}

@@ -1,0 +1,289 @@
+import { ok } from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { AdminClient } from "@pulsewire/apache-pulsar";
+import { MessageId, type Producer, PulsarClient, type Transaction } from "@pulsewire/client";
+import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
+import { type FrameAction, type ProxiedFrame, pass } from "../fault-proxy/frame-hook.ts";
+import { interleaveSends } from "../fault-proxy/interleave-sends.ts";
+import type { BehaviourBroker } from "../suite/behaviour-context.ts";
+import { reportTopic } from "../suite/topic-report.ts";
+import { countBacklog, namespaceOf } from "./admin.ts";
+import { Application, type ApplicationContext } from "./application.ts";
+import { consumerOptions, plainConsumerOptions, producerOptions } from "./client-options.ts";
+import { Model, type ModelTransaction } from "./model.ts";
+import type { Program, Step } from "./program.ts";
+import type { RestartBarrier } from "./restart-barrier.ts";
+
+/** A step counts as stuck when no message advances for this long. */
+const STUCK_AFTER_MS = 60_000;
+/** Outlasts any wait for a restart. */
+const NO_TIMEOUT_MS = 3_600_000;
+
+type Sends = Extract<Step, { op: "send" }>["sends"];
+type OpenTransaction = ModelTransaction & { readonly real: Transaction };
+
+const at = <T>(items: readonly T[], index: number): T => items[index % items.length] as T;
+
+/** Runs a program on new topics. Rejects with the broken guarantee, the broker's state and a log of events. */
+export async function runProgram(program: Program, broker: BehaviourBroker, barrier: RestartBarrier): Promise<void> {
+  const proxy = await startFaultProxy({ target: broker.serviceUrl });
+  await new Runner(program, broker.admin, proxy, barrier).run().finally(() => proxy.close());
+}
+
+class Runner implements ApplicationContext {
+  readonly program: Program;
+  readonly model: Model;
+  readonly client: PulsarClient;
+  readonly #admin: AdminClient;
+  readonly #proxy: FaultProxy;
+  readonly #barrier: RestartBarrier;
+  readonly #topic: string;
+  /** The partitions, and the retry or dead letter topic. */
+  readonly #topics: string[];
+  readonly #producers: Producer<unknown>[] = [];
+  readonly #applications: Application[] = [];
+  readonly #sends: Promise<void>[] = [];
+  readonly #events: string[] = [];
+  readonly #failure = new AbortController();
+  #transaction: OpenTransaction | undefined;
+  #cut: { readonly at: string; index: number } | undefined;
+
+  constructor(program: Program, admin: AdminClient, proxy: FaultProxy, barrier: RestartBarrier) {
+    this.program = program;
+    this.model = new Model(program);
+    this.client = new PulsarClient({
+      serviceUrl: proxy.serviceUrl,
+      operationTimeoutMs: NO_TIMEOUT_MS,
+      connectionTimeoutMs: STUCK_AFTER_MS,
+      backoff: { initialMs: 20, maxMs: 1000 },
+    });
+    this.#admin = admin;
+    this.#proxy = proxy;
+    this.#barrier = barrier;
+    const topic = `persistent://${namespaceOf(program.deduplication)}/${randomUUID().slice(-12)}`;
+    this.#topic = topic;
+    this.#topics = Array.from({ length: program.partitions }, (_, index) => `${topic}-partition-${index}`);
+    if (program.partitions === 0) this.#topics.push(topic);
+    if (program.consumer.onFailure === "retry") this.#topics.push(`${topic}-retry`);
+    if (program.consumer.onFailure === "deadLetter") this.#topics.push(`${topic}-dead`);
+    proxy.onFrame((frame) => this.#onFrame(frame));
+    if (program.interleavesProducers) proxy.onFrame(interleaveSends());
+  }
+
+  log(event: string): void {
+    if (!this.#failure.signal.aborted) this.#events.push(`${new Date().toISOString().slice(11, -1)} ${event}`);
+  }
+
+  fail(error: unknown): void {
+    this.#failure.abort(error);
+  }
+
+  async run(): Promise<void> {
+    try {
+      await this.#watch("setup", this.#setUp());
+      for (const step of [...this.program.steps, { op: "drain" } as const]) {
+        this.log(`step ${step.op}`);
+        // A restart waits for the other programs, so it has no deadline.
+        await (step.op === "restart" ? this.#perform(step) : this.#watch(step.op, this.#perform(step)));
+      }
+      await this.#watch(
+        "close",
+        this.#stopApplications().then(() => this.client.close()),
+      );
+    } catch (error) {
+      this.fail(error);
+      const outstanding = this.model.outstanding.map(({ n, send, state }) => `#${n} (${send}, ${state})`);
+      const topics = await Promise.all(this.#topics.map((topic) => reportTopic(this.#admin, topic)));
+      await this.client.close({ drain: false });
+      const report = [
+        String(error),
+        `Outstanding: ${outstanding.join(", ")}`,
+        ...topics,
+        ...this.#events.slice(0, 2000),
+      ];
+      throw new Error(report.join("\n"), { cause: error });
+    }
+    // Frees the broker's memory in a long run.
+    await Promise.allSettled(this.#topics.map((topic) => this.#admin.unloadTopic(topic)));
+  }
+
+  /** Waits for a step, but rejects as soon as it is stuck or anything fails in the background. */
+  async #watch(name: string, step: Promise<unknown>): Promise<void> {
+    const done = new AbortController();
+    void step.then(
+      () => done.abort(),
+      (error: unknown) => this.fail(error),
+    );
+    const signal = AbortSignal.any([done.signal, this.#failure.signal]);
+    for (let progress = -1; progress !== this.model.progress && !signal.aborted; ) {
+      progress = this.model.progress;
+      await sleep(STUCK_AFTER_MS, undefined, { signal }).catch(() => {});
+    }
+    this.#failure.signal.throwIfAborted();
+    ok(done.signal.aborted, `${name} made no progress for ${STUCK_AFTER_MS} ms`);
+  }
+
+  async #setUp(): Promise<void> {
+    const { program, client } = this;
+    if (program.partitions > 0) await this.#admin.createPartitionedTopic(this.#topic, program.partitions);
+    for (const spec of program.producers) {
+      this.#producers.push(await client.createProducer(producerOptions(program, this.#topic, spec)));
+    }
+    while (this.#applications.length < program.consumer.count) await this.#addApplication();
+    if (program.consumer.onFailure !== "deadLetter") return;
+    const deadLetters = await client.subscribe(plainConsumerOptions(program, `${this.#topic}-dead`));
+    (async () => {
+      for await (const message of deadLetters) {
+        this.log(`dead letter #${message.properties["n"]}`);
+        this.model.deadLettered(message);
+        await deadLetters.acknowledge(message);
+      }
+    })().catch((error: unknown) => this.fail(error));
+  }
+
+  async #perform(step: Step): Promise<unknown> {
+    switch (step.op) {
+      case "send":
+        return this.#send(step.sends);
+      case "sendInTransaction":
+        this.#transaction ??= { state: "open", real: await this.client.newTransaction({ timeoutMs: NO_TIMEOUT_MS }) };
+        return this.#send(step.sends, this.#transaction);
+      case "commit":
+      case "abort":
+        return await this.#endTransaction(step.op);
+      case "flush":
+        return await Promise.all(this.#sends);
+      case "drain":
+        return await this.#drain();
+      case "block":
+        return await this.#stopApplications();
+      case "pause":
+        return this.#applications.map(({ consumer }) => consumer.pause());
+      case "resume":
+        return this.#applications.map((application) => application.start());
+      case "sleep":
+        return await sleep(step.ms);
+      case "seek":
+        return await this.#seek(step);
+      case "replaceConsumer":
+        return await this.#replaceConsumer(step.index);
+      case "unload":
+        this.model.fault("disconnect");
+        return await this.#admin.unloadTopic(at(this.#topics, step.index));
+      case "cut":
+        this.#cut = { ...step };
+        if (step.at !== "now") return;
+        this.model.fault("disconnect");
+        return this.#proxy.cutAll();
+      case "restart":
+        return await this.#barrier.restart(() => {
+          this.#send(step.sends);
+          this.model.fault("restart");
+        });
+    }
+  }
+
+  /** Does not wait for receipts, so the following steps meet messages in flight. */
+  #send(sends: Sends, transaction?: OpenTransaction): void {
+    for (const { producer, message } of sends) {
+      const m = this.model.sending(message, at(this.program.producers, producer), transaction);
+      const sent = at(this.#producers, producer).send(
+        { value: m.value, key: message.key ?? undefined, deliverAt: m.deliverAt, properties: { n: String(m.n) } },
+        { transaction: transaction?.real },
+      );
+      const checked = sent.then(
+        (id) => {
+          this.log(`sent #${m.n} as ${id}`);
+          this.model.stored(m, id);
+        },
+        (error: unknown) => this.model.rejected(m, error),
+      );
+      this.#sends.push(checked.catch((error: unknown) => this.fail(error)));
+    }
+  }
+
+  async #endTransaction(how: "commit" | "abort"): Promise<void> {
+    const transaction = this.#transaction;
+    if (transaction === undefined) return;
+    this.#transaction = undefined;
+    transaction.state = how === "commit" ? "committing" : "aborted";
+    if (how === "abort") await transaction.real.abort();
+    else await transaction.real.commit().catch((error: unknown) => this.model.commitFailed(transaction, error));
+  }
+
+  /** Waits until every message is processed and the backlog is zero. */
+  async #drain(): Promise<void> {
+    await this.#endTransaction("commit");
+    await Promise.all(this.#sends);
+    for (const application of this.#applications) application.start();
+    for (let round = 1; ; round++) {
+      await sleep(Math.min(10 * round, 300), undefined, { signal: this.#failure.signal });
+      if (this.model.outstanding.length === 0) {
+        if (await this.#isBacklogEmpty()) return this.model.drained();
+      } else if (round % 10 === 0 && (await this.#isBacklogEmpty())) {
+        // Reporting a loss without waiting for the timeout keeps shrinking fast.
+        const lost = this.model.outstanding.find(({ id }) => id === undefined);
+        ok(lost === undefined, `#${lost?.n} is lost: it never arrived and the backlog is zero`);
+      }
+    }
+  }
+
+  async #isBacklogEmpty(): Promise<boolean> {
+    const { messages, outstanding } = this.model;
+    // Apache Pulsar may leave a transaction's end marker unread, and in the backlog, until the next message is published.
+    const mayEndInMarker =
+      this.program.broker === "apache-pulsar" && outstanding.length === 0 && messages.some((m) => m.transaction);
+    for (const topic of this.#topics) {
+      // The request fails while the topic is being loaded.
+      const backlog = await countBacklog(this.#admin, topic, mayEndInMarker).catch((error: unknown) =>
+        this.log(String(error)),
+      );
+      if (backlog !== 0) return false;
+    }
+    return true;
+  }
+
+  async #seek({ to, index }: Extract<Step, { op: "seek" }>): Promise<void> {
+    await this.#drain();
+    await this.#stopApplications();
+    const ids = this.model.messages.flatMap(({ id }) => id ?? []);
+    const target = to === "message" && ids.length > 0 ? at(ids, index) : undefined;
+    const { consumer } = at(this.#applications, index);
+    await consumer.seek(target ?? ((topic) => (topic.endsWith("-retry") ? undefined : MessageId.earliest)));
+    this.model.rewound(target);
+    for (const application of this.#applications) application.start();
+  }
+
+  async #addApplication(): Promise<void> {
+    const application = new Application(await this.client.subscribe(consumerOptions(this.program, this.#topic)), this);
+    this.#applications.push(application);
+    application.start();
+  }
+
+  async #replaceConsumer(index: number): Promise<void> {
+    const [application] = this.#applications.splice(index % this.#applications.length, 1);
+    await application?.stop();
+    this.model.fault("disconnect");
+    await application?.consumer.close();
+    await this.#addApplication();
+  }
+
+  async #stopApplications(): Promise<void> {
+    await Promise.all(this.#applications.map((application) => application.stop()));
+  }
+
+  #onFrame({ type, command, bytes }: ProxiedFrame): FrameAction {
+    if (process.env["PULSEWIRE_MODEL_FRAMES"] === "1") {
+      this.log(
+        `  ${type} ${JSON.stringify(command.body, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value))}`,
+      );
+    }
+    if (type === "PRODUCER" || type === "SUBSCRIBE") this.model.attaching();
+    if (this.#cut?.at !== type || this.#cut.index-- > 0) return pass;
+    this.#cut = undefined;
+    this.log(`connection cut in ${type}`);
+    this.model.fault("disconnect");
+    return { kind: "cut", bytes: bytes.length >> 1 };
+  }
+}
