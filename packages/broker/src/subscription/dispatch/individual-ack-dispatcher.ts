@@ -41,7 +41,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
       this.#delayed.takeDue((ledgerId, entryId) => this.addReplay(ledgerId, entryId, undefined));
       this.schedule();
     });
-    this.schedule = runOncePerTick(() => this.#run(), host.core.logger);
+    this.schedule = runOncePerTick(() => this.#run(), host.core);
   }
 
   get unackedMessages(): number {

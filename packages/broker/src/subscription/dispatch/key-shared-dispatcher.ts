@@ -1,4 +1,4 @@
-import { ServerError, type StickyKeySource } from "@pulsewire/protocol";
+import { ServerError } from "@pulsewire/protocol";
 import { comparePositions, type Position } from "../../position/position.ts";
 import { ServerFailure } from "../../server-failure.ts";
 import type { Consumer } from "../consumer/consumer.ts";
@@ -86,7 +86,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
   protected override addReplay(ledgerId: number, entryId: number, hash: number | undefined): void {
     if (this.replay.has(ledgerId, entryId)) return;
     super.addReplay(ledgerId, entryId, hash);
-    const known = hash ?? this.#readHash(ledgerId, entryId);
+    const known = hash ?? UNKNOWN_HASH;
     this.#replayHashes.set(ledgerId, entryId, known);
     this.#waiting.set(known, (this.#waiting.get(known) ?? 0) + 1);
     this.#mayReplay = true;
@@ -107,7 +107,12 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     const maxRead = topic.maxReadPosition;
     if (this.#mayReplay) {
       this.#mayReplay = false;
-      this.#dispatchReplay(maxRead, nowMs);
+      try {
+        this.#dispatchReplay(maxRead, nowMs);
+      } catch (error) {
+        this.#mayReplay = true;
+        throw error;
+      }
     }
     this.#dispatchNew(maxRead, nowMs);
     for (const consumer of this.consumers) this.awaitRoom(consumer);
@@ -119,18 +124,14 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     let next = this.replay.firstFrom(-1, 0);
     while (next !== undefined && !this.isBlockedOnUnacked && comparePositions(next, maxRead) <= 0) {
       const { ledgerId, entryId } = next;
-      const hash = this.#replayHashes.get(ledgerId, entryId) ?? UNKNOWN_HASH;
-      if (!this.#blocked.has(hash)) {
+      const hash = this.#replayHash(next);
+      if (hash !== undefined && !this.#blocked.has(hash)) {
         const target = this.#targetOf(hash);
-        const entry = hash === UNKNOWN_HASH || target !== undefined ? this.readReplayed(next) : undefined;
-        if (hash === UNKNOWN_HASH || (target !== undefined && entry === undefined))
+        if (target !== undefined) {
+          const entry = this.readReplayed(next);
           this.removeReplay(ledgerId, entryId);
-        if (target === undefined || entry === undefined) {
-          if (target === undefined && this.#isOrdered) this.#blocked.add(hash);
-        } else {
-          this.removeReplay(ledgerId, entryId);
-          if (!this.delays(entry, nowMs)) this.deliver(target, entry, hash, nowMs);
-        }
+          if (entry !== undefined && !this.delays(entry, nowMs)) this.deliver(target, entry, hash, nowMs);
+        } else if (this.#isOrdered) this.#blocked.add(hash);
       }
       next = this.replay.firstFrom(ledgerId, entryId + 1);
     }
@@ -168,12 +169,16 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     return this.#isOrdered && this.#draining.blocks(hash, consumer) ? undefined : consumer;
   }
 
-  #readHash(ledgerId: number, entryId: number): number {
-    try {
-      const entry = this.host.topic.ledger.read({ ledgerId, entryId });
-      return entry === undefined ? UNKNOWN_HASH : this.#selector.hashOf(entry.metadata as StickyKeySource);
-    } catch {
-      return UNKNOWN_HASH;
-    }
+  /** Returns the hash of an entry in the replay set, reading the entry if needed. Removes one that is no longer deliverable. */
+  #replayHash(position: Position): number | undefined {
+    const { ledgerId, entryId } = position;
+    const known = this.#replayHashes.get(ledgerId, entryId);
+    if (known !== UNKNOWN_HASH) return known;
+    const entry = this.readReplayed(position);
+    this.removeReplay(ledgerId, entryId);
+    if (entry === undefined) return undefined;
+    const hash = this.#selector.hashOf(entry.metadata);
+    this.addReplay(ledgerId, entryId, hash);
+    return hash;
   }
 }

@@ -30,21 +30,24 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     // Chunks whose consumer cannot take them now wait apart, so that the loop does not meet them again.
     let heldBack: Position[] | undefined;
     const maxHeldBack = this.host.core.config.dispatcherMaxReadBatchSize;
-    while (!this.isBlockedOnUnacked && (heldBack === undefined || heldBack.length < maxHeldBack)) {
-      const consumer = this.#nextConsumer();
-      if (consumer === undefined) break;
-      const entry = this.#takeReplayed(maxRead) ?? takeNext(this.host, reader, maxRead);
-      if (entry === undefined) break;
-      if (this.delays(entry, nowMs)) continue;
-      const target =
-        entry.metadata.uuid === undefined ? consumer : this.#chunkTarget(entry, entry.metadata.uuid, consumer);
-      if (target.canTake) this.deliver(target, entry, 0, nowMs);
-      else {
-        heldBack ??= [];
-        heldBack.push(entry.position);
+    try {
+      while (!this.isBlockedOnUnacked && (heldBack === undefined || heldBack.length < maxHeldBack)) {
+        const consumer = this.#nextConsumer();
+        if (consumer === undefined) break;
+        const entry = this.#takeReplayed(maxRead) ?? takeNext(this.host, reader, maxRead);
+        if (entry === undefined) break;
+        if (this.delays(entry, nowMs)) continue;
+        const target =
+          entry.metadata.uuid === undefined ? consumer : this.#chunkTarget(entry, entry.metadata.uuid, consumer);
+        if (target.canTake) this.deliver(target, entry, 0, nowMs);
+        else {
+          heldBack ??= [];
+          heldBack.push(entry.position);
+        }
       }
+    } finally {
+      if (heldBack !== undefined) for (const { ledgerId, entryId } of heldBack) this.addReplay(ledgerId, entryId, 0);
     }
-    if (heldBack !== undefined) for (const { ledgerId, entryId } of heldBack) this.addReplay(ledgerId, entryId, 0);
     for (const consumer of this.consumers) this.awaitRoom(consumer);
   }
 
@@ -52,8 +55,9 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     while (this.replay.size > 0) {
       const first = this.replay.firstFrom(-1, 0);
       if (first === undefined || comparePositions(first, maxRead) > 0) return undefined;
-      this.removeReplay(first.ledgerId, first.entryId);
+      // Read first, so that the entry stays in the replay set if the read fails.
       const entry = this.readReplayed(first);
+      this.removeReplay(first.ledgerId, first.entryId);
       if (entry !== undefined) return entry;
     }
     return undefined;

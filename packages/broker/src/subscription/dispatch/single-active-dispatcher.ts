@@ -35,7 +35,7 @@ export class SingleActiveDispatcher implements Dispatcher {
   constructor(host: DispatchHost, type: "Exclusive" | "Failover") {
     this.#host = host;
     this.type = type;
-    this.schedule = runOncePerTick(() => this.#run(), host.core.logger);
+    this.schedule = runOncePerTick(() => this.#run(), host.core);
   }
 
   get activeConsumer(): Consumer | undefined {
