@@ -2,9 +2,9 @@ import { formatPosition } from "../position/position.ts";
 import type { ManagedLedger } from "../storage/ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { Subscription } from "../subscription/subscription.ts";
+import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { BacklogQuotas } from "./backlog-quota.ts";
 import type { Compaction } from "./compaction.ts";
-import type { CountedTransactions } from "./counted-transactions.ts";
 import type { Deduplication } from "./deduplication.ts";
 import type { TopicPublisher } from "./topic-publisher.ts";
 import { EMPTY_TOPIC_STATS, earliest, sum } from "./topic-stats.ts";
@@ -19,7 +19,7 @@ export interface StatsParts {
   readonly quotas: BacklogQuotas;
   readonly deduplication: Deduplication;
   readonly compaction: Compaction;
-  readonly transactions: CountedTransactions;
+  readonly transactions: TransactionBuffer;
   readonly createdAtMs: number;
   /** Since the topic was loaded. */
   readonly entriesAdded: number;
@@ -46,9 +46,9 @@ export function persistentTopicStats(common: JsonObject, parts: StatsParts): Jso
     ...(oldest === undefined ? {} : { oldestBacklogMessageSubscriptionName: oldest.subscription }),
     publishRateLimitedTimes: publisher.throttle.limitedTimes,
     earliestMsgPublishTimeInBacklogs: earliest(subscriptions.map((each) => each["earliestMsgPublishTimeInBacklog"])),
-    ongoingTxnCount: transactions.ongoing,
-    abortedTxnCount: transactions.aborted,
-    committedTxnCount: transactions.committed,
+    ongoingTxnCount: transactions.open.size,
+    abortedTxnCount: transactions.endCounts.abort,
+    committedTxnCount: transactions.endCounts.commit,
     nonContiguousDeletedMessagesRanges: sum(subscriptions, "nonContiguousDeletedMessagesRanges"),
     delayedMessageIndexSizeInBytes: sum(subscriptions, "delayedMessageIndexSizeInBytes"),
     deduplicationStatus: deduplication.isEnabled ? "Enabled" : "Disabled",

@@ -7,10 +7,10 @@ import type { EntryReader, ManagedLedger } from "../storage/ledger.ts";
 import { openManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsDemand, Subscription } from "../subscription/subscription.ts";
+import { createTransactionBuffer } from "../transaction/create-transaction-buffer.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
 import { BacklogQuotas } from "./backlog-quota.ts";
 import { Compaction } from "./compaction.ts";
-import { CountedTransactions } from "./counted-transactions.ts";
 import { Deduplication } from "./deduplication.ts";
 import { EntryIndex } from "./entry-index.ts";
 import { topicFenced, topicInUse, topicTerminated } from "./java-wording.ts";
@@ -24,11 +24,12 @@ import { TopicHousekeeping } from "./topic-housekeeping.ts";
 import type { ProducerHost, TopicProducer } from "./topic-producer.ts";
 import { TopicProducers } from "./topic-producers.ts";
 import { type PublisherTopic, TopicPublisher } from "./topic-publisher.ts";
-import { replayEntries } from "./topic-recovery.ts";
+import { entriesAfter } from "./topic-recovery.ts";
 import { TopicSchema } from "./topic-schema.ts";
 import { commonTopicStats } from "./topic-stats.ts";
 import { TopicSubscriptions } from "./topic-subscriptions.ts";
 import { TransactionMarkers } from "./transaction-markers.ts";
+import { TransactionSnapshots } from "./transaction-snapshots.ts";
 
 /**
  * Opens a stored topic: what was stored of it is found again, otherwise it begins empty.
@@ -52,7 +53,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   readonly name: TopicName;
   readonly core: BrokerCore;
   readonly ledger: ManagedLedger;
-  readonly transactionBuffer = new CountedTransactions();
+  readonly transactionBuffer = createTransactionBuffer();
   readonly deduplication: Deduplication;
   readonly index: EntryIndex;
   readonly schema: TopicSchema;
@@ -66,7 +67,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   readonly #markers: TransactionMarkers;
   readonly #housekeeping: TopicHousekeeping;
   readonly #createdAtMs: number;
-  readonly #isTransactionKnown = (txn: TxnId): boolean => this.core.transactions.metadata(txn) !== undefined;
+  readonly #transactionSnapshots: TransactionSnapshots;
   #state: "open" | "closed" | "deleted" = "open";
   #lastUsedMs: number;
   #entriesAdded = 0;
@@ -112,7 +113,9 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     );
     this.topicSubscriptions = new TopicSubscriptions(core, this, factories);
     this.#housekeeping = new TopicHousekeeping(core, this);
-    this.#recover();
+    this.#transactionSnapshots = new TransactionSnapshots(this.transactionBuffer, this.ledger, this.#documents);
+    this.#transactionSnapshots.recover((txn) => core.transactions.metadata(txn) !== undefined);
+    this.#applyDeduplication();
     this.topicSubscriptions.load();
     this.#publisher.onPoliciesChanged();
   }
@@ -241,6 +244,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     if (this.#state !== "open") return;
     this.#publisher.rate.update(this.now());
     this.#housekeeping.run();
+    this.#transactionSnapshots.saveIfChanged();
   }
 
   onPoliciesChanged(): void {
@@ -307,7 +311,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   }
 
   onTransactional(): void {
-    if (this.#documents.get("transactions") === undefined) this.#documents.put("transactions", true);
+    this.#transactionSnapshots.enable();
   }
 
   /** What was on its way at the termination of the topic has arrived: only now may consumers hear of the end. */
@@ -318,6 +322,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
 
   onEntryStored(position: Position): void {
     this.#entriesAdded++;
+    this.#transactionSnapshots.onEntryStored();
     this.#housekeeping.onEntryStored(position);
     this.topicSubscriptions.onReadable();
   }
@@ -326,35 +331,18 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     if (this.#state !== "open") throw topicFenced();
   }
 
-  /** Deduplication and transactions are known again from the entries behind what was kept of them. */
-  #recover(): void {
-    const hasTransactions = this.#documents.get("transactions") !== undefined;
-    const isDeduplicated = this.#wantsDeduplication();
-    const replayAfter = isDeduplicated ? this.deduplication.enable() : undefined;
-    replayEntries(
-      this.ledger,
-      this.deduplication,
-      replayAfter,
-      hasTransactions ? this.transactionBuffer : undefined,
-      this.#isTransactionKnown,
-    );
-    if (!isDeduplicated) this.deduplication.disable();
-  }
-
   #applyDeduplication(): void {
-    const isWanted = this.#wantsDeduplication();
-    if (isWanted === this.deduplication.isEnabled) return;
-    if (isWanted)
-      replayEntries(this.ledger, this.deduplication, this.deduplication.enable(), undefined, this.#isTransactionKnown);
-    else this.deduplication.disable();
-  }
-
-  #wantsDeduplication(): boolean {
-    return this.policies.deduplicationEnabled ?? this.core.config.deduplicationEnabled;
+    const { deduplication } = this;
+    const isWanted = this.policies.deduplicationEnabled ?? this.core.config.deduplicationEnabled;
+    if (!isWanted) deduplication.disable();
+    else if (!deduplication.isEnabled) {
+      for (const entry of entriesAfter(this.ledger, deduplication.enable())) deduplication.replay(entry);
+    }
   }
 
   #saveState(): void {
     this.deduplication.takeSnapshot();
+    this.#transactionSnapshots.saveIfChanged();
     this.index.save();
   }
 

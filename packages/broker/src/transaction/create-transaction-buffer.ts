@@ -1,10 +1,5 @@
 import { comparePositions, type Position } from "../position/position.ts";
-import { formatTxnId, type TransactionBuffer, type TxnId } from "./transaction-buffer.ts";
-
-interface Extent {
-  readonly first: Position;
-  last: Position;
-}
+import { formatTxnId, type TransactionBuffer, type TxnExtent, type TxnId } from "./transaction-buffer.ts";
 
 /**
  * Makes the memory of one stored topic's transactions. It holds one small record for each open transaction, and for each
@@ -16,8 +11,9 @@ export function createTransactionBuffer(): TransactionBuffer {
 
 class OpenTransactions implements TransactionBuffer {
   // Entries come in the order of the topic, so the oldest open transaction is the first of the map.
-  readonly #open = new Map<string, Extent>();
-  readonly #aborted = new Map<string, Extent>();
+  readonly open = new Map<string, TxnExtent>();
+  readonly aborted = new Map<string, TxnExtent>();
+  readonly endCounts = { commit: 0, abort: 0 };
   #firstOpenPosition: Position | undefined;
 
   get firstOpenPosition(): Position | undefined {
@@ -27,40 +23,41 @@ class OpenTransactions implements TransactionBuffer {
   onAppended(txn: TxnId, position: Position): void {
     const key = formatTxnId(txn);
     // What follows the abort marker belongs to no transaction that could still be committed: it must not hold up readers.
-    const known = this.#open.get(key) ?? this.#aborted.get(key);
+    const known = this.open.get(key) ?? this.aborted.get(key);
     if (known !== undefined) {
       known.last = position;
       return;
     }
-    this.#open.set(key, { first: position, last: position });
+    this.open.set(key, { txn, first: position, last: position });
     this.#firstOpenPosition ??= position;
   }
 
   onEnded(txn: TxnId, action: "commit" | "abort"): void {
+    this.endCounts[action]++;
     const key = formatTxnId(txn);
-    const extent = this.#open.get(key);
+    const extent = this.open.get(key);
     if (extent === undefined) return;
-    this.#open.delete(key);
-    if (action === "abort") this.#aborted.set(key, extent);
+    this.open.delete(key);
+    if (action === "abort") this.aborted.set(key, extent);
     if (this.#firstOpenPosition === extent.first) this.#firstOpenPosition = this.#oldest();
   }
 
   isAborted(txn: TxnId): boolean {
-    return this.#aborted.size > 0 && this.#aborted.has(formatTxnId(txn));
+    return this.aborted.size > 0 && this.aborted.has(formatTxnId(txn));
   }
 
   isOpen(txn: TxnId): boolean {
-    return this.#open.has(formatTxnId(txn));
+    return this.open.has(formatTxnId(txn));
   }
 
   onTrimmed(firstPosition: Position): void {
-    for (const [key, { last }] of this.#aborted) {
-      if (comparePositions(last, firstPosition) < 0) this.#aborted.delete(key);
+    for (const [key, { last }] of this.aborted) {
+      if (comparePositions(last, firstPosition) < 0) this.aborted.delete(key);
     }
   }
 
   #oldest(): Position | undefined {
-    for (const { first } of this.#open.values()) return first;
+    for (const { first } of this.open.values()) return first;
     return undefined;
   }
 }

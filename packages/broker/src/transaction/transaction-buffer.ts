@@ -11,8 +11,21 @@ export function formatTxnId({ mostBits, leastBits }: TxnId): string {
   return `(${mostBits},${leastBits})`;
 }
 
+/** The first and last entry of a transaction in a topic. */
+export interface TxnExtent {
+  readonly txn: TxnId;
+  readonly first: Position;
+  last: Position;
+}
+
 /** What a stored topic knows of transactions: which are open, from where, and which were aborted. Does no I/O. */
 export interface TransactionBuffer {
+  /** Open transactions by {@link formatTxnId}, oldest first. */
+  readonly open: ReadonlyMap<string, TxnExtent>;
+  /** Aborted transactions that still have stored entries. */
+  readonly aborted: ReadonlyMap<string, TxnExtent>;
+  /** Number of ended transactions, for the topic's stats. */
+  readonly endCounts: Record<"commit" | "abort", number>;
   /** An entry of a transaction was appended (also when a topic is loaded and its entries are read again). */
   onAppended(txn: TxnId, position: Position): void;
   /** A commit or abort marker was stored. */

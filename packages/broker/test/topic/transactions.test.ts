@@ -1,6 +1,7 @@
 import { MarkerType, ServerError } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { AttachedProducer, PersistentTopic } from "../../src/topic/topic.ts";
+import { TopicDocuments } from "../../src/topic/topic-documents.ts";
 import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
 
 const TXN = { mostBits: 0, leastBits: 7 };
@@ -120,5 +121,75 @@ describe("transactions on a topic", () => {
     expect(readable(topic)).toBe(0);
     await topic.endTransaction(TXN, "commit");
     expect(readable(topic)).toBe(2);
+  });
+});
+
+describe("loading a topic that had transactions", () => {
+  async function withAbortedTransaction(before: number, after: number) {
+    const fixture = new TopicFixture();
+    const { topic, producer } = await attach(fixture);
+    for (let id = 0; id < before; id++) publish(producer, id);
+    publishInTxn(producer, before);
+    await topic.endTransaction(TXN, "abort");
+    for (let id = 1; id <= after; id++) publish(producer, before + id);
+    return { fixture, topic };
+  }
+
+  /** Loads the topic, checks its transaction state and returns the number of entries read. */
+  function load(fixture: TopicFixture): number {
+    const read = vi.spyOn(fixture.core.storage.ledgers, "read").mockClear();
+    const topic = fixture.open();
+    const reads = read.mock.calls.length;
+    expect(topic.transactionBuffer.isAborted(TXN)).toBe(true);
+    expect(topic.stats()).toMatchObject({ ongoingTxnCount: 0, abortedTxnCount: 1 });
+    return reads;
+  }
+
+  it("replays nothing after an unload", async () => {
+    const { fixture, topic } = await withAbortedTransaction(10, 2500);
+    await topic.unload();
+    // The entry index reads the last entry.
+    expect(load(fixture)).toBeLessThanOrEqual(1);
+  });
+
+  it.each([
+    [2500, 0],
+    [0, 2500],
+  ])("replays only the tail after a crash (%i entries before, %i after)", async (before, after) => {
+    const { fixture } = await withAbortedTransaction(before, after);
+    expect(load(fixture)).toBeLessThan(1000);
+  });
+
+  it("replays data without a snapshot only once", async () => {
+    const { fixture, topic } = await withAbortedTransaction(10, 10);
+    await topic.unload();
+    new TopicDocuments(() => fixture.core.storage.metadata, fixture.name).put("transactions", true);
+    expect(load(fixture)).toBeGreaterThan(20);
+    expect(load(fixture)).toBeLessThanOrEqual(1);
+  });
+
+  it.each([false, true])("applies a commit that followed the snapshot (trimmed: %s)", async (isTrimmed) => {
+    const fixture = new TopicFixture({ config: { maxEntriesPerLedger: 2, minLedgerRolloverMs: 0 } });
+    const { topic, producer } = await attach(fixture);
+    topic.createSubscription("s", "earliest");
+    publishInTxn(producer, 0);
+    topic.housekeep();
+    await topic.endTransaction(TXN, "commit");
+    publish(producer, 1);
+    if (isTrimmed) topic.ledger.trim(topic.ledger.lastConfirmed, () => true);
+    const { transactionBuffer, ledger } = fixture.open();
+    expect(ledger.entryCount).toBe(isTrimmed ? 1 : 3);
+    expect([transactionBuffer.isOpen(TXN), transactionBuffer.isAborted(TXN)]).toEqual([false, false]);
+  });
+
+  it("ignores a transaction whose first entry was never stored", async () => {
+    const storage = new HeldStorage();
+    const fixture = new TopicFixture({ storage });
+    const { topic, producer } = await attach(fixture);
+    publish(producer, 0);
+    publishInTxn(producer, 1);
+    storage.release(1);
+    topic.housekeep();
+    expect(fixture.open().transactionBuffer.isOpen(TXN)).toBe(false);
   });
 });
