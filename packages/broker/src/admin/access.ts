@@ -1,4 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
+import type { Authorization } from "../auth/authorization.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AdminRequest } from "./http-exchange.ts";
@@ -16,11 +17,24 @@ export function checkAccess(
   access: Access,
   request: AdminRequest,
 ): void {
+  if (access === "anybody" || access === "known") return;
   const { role } = request;
+  // A proxy may forward its client's own credential over HTTP, in which case the header repeats the role.
+  const originalPrincipal = request.originalPrincipal === role ? undefined : request.originalPrincipal;
+  if (!authorization.mayActFor(role, originalPrincipal)) {
+    throw unauthorized("The role and X-Original-Principal do not match proxyRoles");
+  }
+  checkRole(authorization, access, request, role);
+  if (originalPrincipal !== undefined) checkRole(authorization, access, request, originalPrincipal);
+}
+
+function checkRole(
+  authorization: Authorization,
+  access: Exclude<Access, "anybody" | "known">,
+  request: AdminRequest,
+  role: string | undefined,
+): void {
   switch (access) {
-    case "anybody":
-    case "known":
-      return;
     case "superuser":
       if (!authorization.mayAdminister(role, undefined)) {
         throw unauthorized("This operation requires super-user access");

@@ -8,6 +8,8 @@ export interface HttpRequest {
   /** Path and query as they were sent. */
   readonly target: string;
   readonly authorization: string | undefined;
+  /** The X-Original-Principal header, in which a proxy names its client. */
+  readonly originalPrincipal?: string | undefined;
   readonly peer: PeerCertificate;
   readonly body: Buffer;
   /** True when it came over TLS: redirects stay there. */

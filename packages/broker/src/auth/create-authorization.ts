@@ -14,8 +14,10 @@ export function createAuthorization(
   options: AuthorizationOptions | undefined,
   catalog: AuthorizationCatalog,
 ): Authorization {
-  if (options === undefined) return { mayUse: () => true, mayAdminister: () => true };
+  if (options === undefined)
+    return { mayUse: () => true, mayAdminister: () => true, mayActFor: () => true, mayProxy: () => true };
   const superUsers = new Set(options.superUserRoles);
+  const proxyRoles = new Set<string | undefined>(options.proxyRoles);
   const allowsWildcards = options.allowWildcardsMatching ?? false;
 
   const mayAdminister = (role: string | undefined, tenant: string | undefined): boolean => {
@@ -42,7 +44,12 @@ export function createAuthorization(
     return isGranted(role, topic, action);
   };
 
-  return { mayUse, mayAdminister };
+  const mayProxy = (role: string | undefined): boolean => proxyRoles.has(role);
+
+  const mayActFor = (role: string | undefined, originalPrincipal: string | undefined): boolean =>
+    originalPrincipal === undefined ? !mayProxy(role) : mayProxy(role) && !mayProxy(originalPrincipal);
+
+  return { mayUse, mayAdminister, mayActFor, mayProxy };
 }
 
 function grantsAction(grants: Grants, role: string, action: string, allowsWildcards: boolean): boolean {

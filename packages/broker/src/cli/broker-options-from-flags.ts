@@ -12,6 +12,7 @@ const UNITS: Readonly<Record<string, number>> = { "": 1, k: 2 ** 10, m: 2 ** 20,
 /** The broker's options that the flags ask for; the broker itself checks their values. @throws UsageError */
 export function brokerOptionsFromFlags(flags: FlagValues, logger: Logger): BrokerOptions {
   const token = tokenOptions(flags);
+  const { superuser: superUserRoles, "proxy-role": proxyRoles } = flags;
   return {
     host: flags.host,
     advertisedAddress: flags["advertised-address"],
@@ -19,7 +20,7 @@ export function brokerOptionsFromFlags(flags: FlagValues, logger: Logger): Broke
     webServicePort: port(flags, "web-service-port", DEFAULT_PORTS.webServicePort),
     tls: tlsOptions(flags),
     authentication: token === undefined ? undefined : { token },
-    authorization: flags.superuser === undefined ? undefined : { superUserRoles: flags.superuser },
+    authorization: (superUserRoles ?? proxyRoles) === undefined ? undefined : { superUserRoles, proxyRoles },
     dataDir: flags["data-dir"],
     fsync: flags["no-fsync"] !== true,
     maxMemoryBytes: flags["max-memory"] === undefined ? undefined : bytes("--max-memory", flags["max-memory"]),

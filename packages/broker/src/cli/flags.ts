@@ -20,6 +20,7 @@ export interface FlagValues {
   readonly "token-secret"?: string | undefined;
   readonly "token-public-key"?: string | undefined;
   readonly superuser?: readonly string[] | undefined;
+  readonly "proxy-role"?: readonly string[] | undefined;
   readonly partitions?: string | undefined;
   readonly set?: readonly string[] | undefined;
   readonly "log-level"?: string | undefined;
@@ -44,6 +45,7 @@ const FLAGS = {
   "token-secret": { type: "string" },
   "token-public-key": { type: "string" },
   superuser: { type: "string", multiple: true },
+  "proxy-role": { type: "string", multiple: true },
   partitions: { type: "string" },
   set: { type: "string", multiple: true },
   "log-level": { type: "string" },

@@ -26,6 +26,7 @@ Who may connect
   --token-secret KEY       secret key of tokens: a file with its bytes, or data:;base64,TEXT
   --token-public-key FILE  public key of tokens, PEM or DER
   --superuser ROLE         turns authorisation on; may be repeated
+  --proxy-role ROLE        role of a Pulsar proxy; turns authorisation on; may be repeated
 
 How it behaves
   --partitions N           topics that clients create by using them get N partitions

@@ -15,10 +15,7 @@ const REFRESH_CHALLENGE = Buffer.from("PulsarAuthRefresh");
 /** Clients before this version do not know AUTH_CHALLENGE. */
 const AUTH_CHALLENGE_VERSION = 14;
 
-/**
- * CONNECT: checks the credential, agrees on a version, answers CONNECTED. What proxies say of their clients
- * (`original_*`, `proxy_to_broker_url`) is of no concern here. A second CONNECT ends the connection.
- */
+/** CONNECT: checks the credential, agrees on a version and answers CONNECTED. A second CONNECT ends the connection. */
 export function onConnect(session: Session, body: CommandConnect): Promise<void> | undefined {
   if (session.state.kind !== "new") {
     session.connection.close("a second CONNECT");
@@ -59,9 +56,23 @@ export function authenticate(
   }
 }
 
+/** Returns the role that a proxy connects for. @throws ServerFailure AuthorizationError */
+function readOriginalPrincipal({ core }: Session, body: CommandConnect, role: string): string | undefined {
+  const originalPrincipal = body.originalPrincipal?.trim() ? body.originalPrincipal : undefined;
+  if (!core.authorization.mayActFor(role, originalPrincipal)) {
+    core.logger.warn("the role and original_principal do not match proxyRoles", { role, originalPrincipal });
+    throw new ServerFailure(ServerError.AuthorizationError, "Invalid roles.", 401);
+  }
+  if (body.proxyVersion !== undefined && !core.authorization.mayProxy(role)) {
+    throw new ServerFailure(ServerError.AuthorizationError, "proxy_version requires a role in proxyRoles", 401);
+  }
+  return originalPrincipal;
+}
+
 function accept(session: Session, body: CommandConnect, principal: Principal | undefined): void {
   const { core, connection } = session;
   if (session.state.kind !== "authenticating") return;
+  if (principal !== undefined) session.originalPrincipal = readOriginalPrincipal(session, body, principal.role);
   const protocolVersion = Math.min(Math.max(body.protocolVersion ?? 0, 0), PROTOCOL_VERSION);
   const flags = body.featureFlags;
   connection.accept({
@@ -73,7 +84,11 @@ function accept(session: Session, body: CommandConnect, principal: Principal | u
   const refresh = new CredentialRefresh({
     clock: core.clock,
     checkIntervalMs: core.config.authenticationRefreshCheckMs,
-    isSupported: (flags?.supportsAuthRefresh ?? false) && protocolVersion >= AUTH_CHALLENGE_VERSION,
+    // A proxy would forward the challenge to its client, which cannot renew the proxy's credential.
+    isSupported:
+      session.originalPrincipal === undefined &&
+      (flags?.supportsAuthRefresh ?? false) &&
+      protocolVersion >= AUTH_CHALLENGE_VERSION,
     challenge: () =>
       connection.send("AUTH_CHALLENGE", {
         challenge: { authMethodName: body.authMethodName ?? "none", authData: REFRESH_CHALLENGE },

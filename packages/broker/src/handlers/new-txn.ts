@@ -14,7 +14,7 @@ export function onNewTxn(session: Session, body: CommandNewTxn): void {
       `Transaction coordinator with id ${tcId} not found!`,
     );
   }
-  const txn = core.transactions.open(Number(body.txnTtlSeconds ?? 0), connection.role);
+  const txn = core.transactions.open(Number(body.txnTtlSeconds ?? 0), session.clientRole);
   connection.send("NEW_TXN_RESPONSE", {
     requestId: body.requestId,
     txnidLeastBits: txn.leastBits,

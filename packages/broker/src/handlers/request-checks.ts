@@ -5,24 +5,29 @@ import type { Session } from "./session.ts";
 
 /** @throws ServerFailure AuthorizationError */
 export function checkMayUse(session: Session, topic: TopicName, action: TopicAction, subscription?: string): void {
-  const { core, connection } = session;
-  if (core.authorization.mayUse(connection.role, topic, action, subscription)) return;
-  const who = connection.role === undefined ? "an anonymous client" : `role ${connection.role}`;
-  throw new ServerFailure(ServerError.AuthorizationError, `${who} may not ${action} ${topic.toString()}`, 401);
+  for (const role of session.roles) {
+    if (session.core.authorization.mayUse(role, topic, action, subscription)) continue;
+    const who = role === undefined ? "an anonymous client" : `role ${role}`;
+    throw new ServerFailure(ServerError.AuthorizationError, `${who} may not ${action} ${topic.toString()}`, 401);
+  }
 }
 
 /** Whoever may use the topics of a namespace may list them. @throws ServerFailure AuthorizationError */
 export function checkMayList(session: Session, namespace: NamespaceName): void {
-  const { core, connection } = session;
+  const { core, roles } = session;
   // The namespace's grants hold for a topic that has none of its own.
   const anyTopic = TopicName.of("persistent", namespace, "__any");
-  if (core.authorization.mayUse(connection.role, anyTopic, "lookup")) return;
+  if (roles.every((role) => core.authorization.mayUse(role, anyTopic, "lookup"))) return;
   throw new ServerFailure(ServerError.AuthorizationError, `not allowed to list ${namespace.toString()}`, 401);
+}
+
+export function isSuperUser({ core, roles }: Session): boolean {
+  return roles.every((role) => core.authorization.mayAdminister(role, undefined));
 }
 
 /** What only brokers and administrators do. @throws ServerFailure AuthorizationError */
 export function checkSuperUser(session: Session): void {
-  if (session.core.authorization.mayAdminister(session.connection.role, undefined)) return;
+  if (isSuperUser(session)) return;
   throw new ServerFailure(ServerError.AuthorizationError, "only superusers may do this", 401);
 }
 

@@ -61,6 +61,8 @@ export class Session implements ConnectionListener {
   readonly consumers: ConsumerSlots = new ConsumerSlots();
   /** Functions that end the topic list watchers, by watcher id. */
   readonly watchers: Map<Int64, () => void> = new Map();
+  /** Role of the client behind a proxy; undefined on a direct connection. Set by CONNECT. */
+  originalPrincipal: string | undefined;
   #state: SessionState = { kind: "new" };
 
   constructor(core: BrokerCore, connection: Connection, options: SessionOptions) {
@@ -77,6 +79,17 @@ export class Session implements ConnectionListener {
 
   get state(): SessionState {
     return this.#state;
+  }
+
+  /** Role of the client, whether or not it connects through a proxy. */
+  get clientRole(): string | undefined {
+    return this.originalPrincipal ?? this.connection.role;
+  }
+
+  /** Roles that all need the permission for a request: the connection's and, behind a proxy, the client's. */
+  get roles(): readonly (string | undefined)[] {
+    const { role } = this.connection;
+    return this.originalPrincipal === undefined ? [role] : [role, this.originalPrincipal];
   }
 
   /** The one way on: nothing follows `closed`. */

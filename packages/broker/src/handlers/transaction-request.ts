@@ -1,6 +1,7 @@
 import { type Int64, ServerError, TxnAction } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
 import { formatTxnId, type TxnId } from "../transaction/transaction-buffer.ts";
+import { isSuperUser } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
 /** The transaction that a request names. */
@@ -30,10 +31,9 @@ export function checkTransactionOpen({ core }: Session, txn: TxnId): void {
 
 /** Only whoever opened a transaction, or a superuser, may change it. @throws ServerFailure NotAllowedError */
 export function checkOwnsTransaction(session: Session, txn: TxnId): void {
-  const { core, connection } = session;
+  const { core, clientRole } = session;
   if (!core.authentication.isEnabled) return;
   const owner = core.transactions.metadata(txn)?.owner;
-  if (owner === undefined || owner === connection.role) return;
-  if (core.authorization.mayAdminister(connection.role, undefined)) return;
+  if (owner === undefined || owner === clientRole || isSuperUser(session)) return;
   throw new ServerFailure(ServerError.NotAllowedError, "The transaction belongs to another role");
 }

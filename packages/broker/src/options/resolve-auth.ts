@@ -28,9 +28,10 @@ export function readAuthentication(
 export function readAuthorization(options: OptionReader | undefined): AuthorizationOptions | undefined {
   if (options === undefined) return undefined;
   const superUserRoles = options.value("superUserRoles", [], isRoleList, "an array of texts");
+  const proxyRoles = options.value("proxyRoles", [], isRoleList, "an array of non-empty strings");
   const allowWildcardsMatching = options.boolean("allowWildcardsMatching", false);
   options.finish();
-  return { superUserRoles, allowWildcardsMatching };
+  return { superUserRoles, proxyRoles, allowWildcardsMatching };
 }
 
 function readToken(token: OptionReader | undefined): TokenAuthenticationOptions | undefined {

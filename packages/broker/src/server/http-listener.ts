@@ -156,6 +156,7 @@ async function answer(
     method,
     target: url,
     authorization: request.headers.authorization,
+    originalPrincipal: request.headersDistinct["x-original-principal"]?.[0] || undefined,
     peer: peerCertificate(request.socket),
     body: read.body,
     isSecure: tls !== undefined,

@@ -111,3 +111,7 @@ it("logs lines of the level asked for and above", () => {
   expect(lines[0]).toMatch(/^\d{4}-.*Z WARN {2}careful {2}topic="a b" {2}count=2\n$/);
   expect(() => createLineLogger("loud", () => {})).toThrow("--log-level must be one of debug");
 });
+
+it("reads proxy roles", () => {
+  expect(optionsOf("--proxy-role", "a", "--proxy-role", "b").authorization).toEqual({ proxyRoles: ["a", "b"] });
+});

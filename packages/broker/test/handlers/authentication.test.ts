@@ -128,3 +128,16 @@ describe("a client with a token", () => {
     expect(fake.clock.pendingTimers).toBe(0);
   });
 });
+
+it("closes a proxy's connection without a challenge when its token expires", async () => {
+  const { open, fake, nowS, listener } = await startWithTokens();
+  await (await open()).connect({
+    authMethodName: "token",
+    authData: token({ sub: "proxy", exp: nowS + 30 }),
+    originalPrincipal: "alice",
+    featureFlags: { supportsAuthRefresh: true },
+  });
+  const [connection] = listener.connections;
+  fake.clock.advance(CHECK_MS);
+  expect(connection?.isOpen).toBe(false);
+});

@@ -92,7 +92,12 @@ describe("LOOKUP", () => {
   });
 
   it("is refused to a role that may not use the topic", async () => {
-    const authorization = { mayUse: () => false, mayAdminister: () => false };
+    const authorization = {
+      mayUse: () => false,
+      mayAdminister: () => false,
+      mayActFor: () => true,
+      mayProxy: () => true,
+    };
     const { client } = await startFixture({ authorization });
     const asking = await client();
     const error = ServerError.AuthorizationError;

@@ -77,7 +77,12 @@ describe("transactions", () => {
   });
 
   it("are ended on topics by nobody but superusers", async () => {
-    const authorization = { mayUse: () => true, mayAdminister: () => false };
+    const authorization = {
+      mayUse: () => true,
+      mayAdminister: () => false,
+      mayActFor: () => true,
+      mayProxy: () => true,
+    };
     const { client } = await startFixture({ authorization });
     const request = { requestId: 5, txnidLeastBits: 3, txnidMostBits: 0, topic: NAME };
     const answer = await (await client()).request("END_TXN_ON_PARTITION", request, "END_TXN_ON_PARTITION_RESPONSE");
