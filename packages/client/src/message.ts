@@ -40,7 +40,10 @@ export interface Message<T> {
   /** Number that the producer counts its messages by. */
   readonly sequenceId: bigint;
   readonly producerName: string;
-  /** How often the message was delivered before; counted by the broker for Shared and Key_Shared only, otherwise 0. */
+  /**
+   * Redeliveries that consumers requested on a Shared or Key_Shared subscription, otherwise 0. A crash or reconnect is not
+   * counted and may reset the count, so 0 does not mean that this is the first delivery.
+   */
   readonly redeliveryCount: number;
   /** Version of the schema it was written with; undefined where the producer did not say. */
   readonly schemaVersion: Buffer | undefined;

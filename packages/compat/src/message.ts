@@ -40,7 +40,7 @@ export class Message {
     return handles.of(this).eventTime ?? 0;
   }
 
-  /** How often it was delivered before; counted for Shared and KeyShared only. */
+  /** Redeliveries that consumers requested on Shared or KeyShared, otherwise 0. A crash is not counted. */
   getRedeliveryCount(): number {
     return handles.of(this).redeliveryCount;
   }

@@ -3,7 +3,8 @@ import { NotSupportedError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../partitions/topic-partitions.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import type { Consumer } from "./consumer.ts";
-import { deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter/dead-letter-policy.ts";
+import { UNLIMITED_REDELIVERIES } from "./dead-letter/dead-letter-policy.ts";
+import { resolveRetryTopics } from "./dead-letter/retry-topics.ts";
 import { consumerMaker } from "./multi-topics/partition-maker.ts";
 import { TopicsConsumer } from "./multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
@@ -17,6 +18,7 @@ export async function createConsumer<T>(
   signal: AbortSignal,
 ): Promise<Consumer<T>> {
   const { selection } = options;
+  warnOfDeadLetterLoss(options, context);
   await loadSchema(options);
   switch (selection.kind) {
     case "topic":
@@ -33,7 +35,7 @@ export async function createConsumer<T>(
 }
 
 /** A consumer of topics and of their retry letter topic. Its default name, and that of the dead letters, go by the first topic. */
-function createRetryingConsumer<T>(
+async function createRetryingConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   topics: readonly string[],
   context: ClientContext,
@@ -41,12 +43,21 @@ function createRetryingConsumer<T>(
 ): Promise<Consumer<T>> {
   const { subscription, deadLetterPolicy: policy } = options;
   requireQueue(options);
-  const [first] = topics.map((topic) => parseTopic(topic).partitionedTopic.toString());
+  const [first] = topics.map(parseTopic);
   if (first === undefined || policy === undefined) return createTopicsConsumer(options, topics, context, signal);
-  const retryLetterTopic = policy.retryLetterTopic ?? retryLetterTopicOf(first, subscription);
-  const deadLetterTopic = policy.deadLetterTopic ?? deadLetterTopicOf(first, subscription);
-  const deadLetterPolicy = { ...policy, retryLetterTopic, deadLetterTopic };
-  return createTopicsConsumer({ ...options, deadLetterPolicy }, [...topics, retryLetterTopic], context, signal);
+  const deadLetterPolicy = { ...policy, ...(await resolveRetryTopics(first, subscription, policy, context, signal)) };
+  const withRetryTopic = [...topics, deadLetterPolicy.retryLetterTopic];
+  return createTopicsConsumer({ ...options, deadLetterPolicy }, withRetryTopic, context, signal);
+}
+
+function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }: ClientContext): void {
+  const { topic, subscription, deadLetterPolicy: policy } = options;
+  if (policy === undefined || policy.maxRedeliverCount === UNLIMITED_REDELIVERIES) return;
+  if (policy.initialSubscriptionName !== undefined) return;
+  logger.warn(
+    "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
+    { topic, subscription },
+  );
 }
 
 async function createTopicConsumer<T>(

@@ -29,3 +29,10 @@ it("a message that comes again while its dead letter is under way is not handed 
   expect(values(await takeAll(consumer))).toEqual(["b"]);
   expect(connection.permits).toBe(2);
 });
+
+it("rejects useLegacyTopics without retryEnable", async () => {
+  const deadLetterPolicy = { maxRedeliverCount: 1, useLegacyTopics: true };
+  await expect(async () => new FakeConsumerBroker().subscribe({ deadLetterPolicy })).rejects.toThrow(
+    "deadLetterPolicy.useLegacyTopics must be false unless retryEnable is set",
+  );
+});

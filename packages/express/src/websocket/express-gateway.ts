@@ -8,7 +8,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 import { checkOptions, FUNCTION, integerFrom, TEXTS } from "../options/check-options.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { mappedTarget } from "./mapped-target.ts";
-import { type RequestedSession, requestedSession } from "./requested-topics.ts";
+import { type RequestedSession, requestedSessions } from "./requested-topics.ts";
 import { SessionCounts } from "./session-counts.ts";
 
 /** Options of the WebSocket API beside an application: those of the gateway, with another `authorize`, and some more. */
@@ -145,12 +145,13 @@ export class ExpressGateway {
     // The gateway refuses it by itself.
     if (endpoint === undefined) return undefined;
     try {
-      const session = requestedSession(endpoint, request);
       const authorize = this.#authorize;
-      if (session.isOfPattern && (authorize !== undefined || this.#mapTopic !== undefined)) {
-        return { status: 403, reason: "Name the topics: patterns are not served here." };
+      for (const session of requestedSessions(endpoint, request)) {
+        if (session.isOfPattern && (authorize !== undefined || this.#mapTopic !== undefined)) {
+          return { status: 403, reason: "Name the topics: patterns are not served here." };
+        }
+        if (authorize !== undefined) requireAllowed(await authorize(request, session));
       }
-      if (authorize !== undefined) requireAllowed(await authorize(request, session));
       return undefined;
     } catch (error) {
       if (!HttpProblem.isHttpProblem(error)) throw error;

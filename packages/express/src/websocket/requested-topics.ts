@@ -15,8 +15,13 @@ export interface RequestedSession {
 
 type Endpoint = NonNullable<SessionRequest["endpoint"]>;
 
-/** Finds out what a session asks for. @throws HttpProblem 400 for a topic's name that is none */
-export function requestedSession(endpoint: Endpoint, request: IncomingMessage): RequestedSession {
+/**
+ * Returns what must be authorized for a session: the session itself and, as if it were another consumer, the subscription
+ * that it creates on its dead letter topics.
+ *
+ * @throws HttpProblem 400 for an invalid topic name
+ */
+export function requestedSessions(endpoint: Endpoint, request: IncomingMessage): RequestedSession[] {
   // Split as the gateway does it: a URL would end before a `#`.
   const [, ...parameters] = (request.url ?? "/").split("?");
   const query = new URLSearchParams(parameters.join("?"));
@@ -30,12 +35,15 @@ export function requestedSession(endpoint: Endpoint, request: IncomingMessage): 
   // Without a name the client makes one of each topic's.
   const hasLetters = isConsumer && query.has("maxRedeliverCount") && named.length === 0;
   const letters = hasLetters ? consumed.map((topic) => `${topic}-${subscription}-DLQ`) : named;
-  return {
+  const session: RequestedSession = {
     kind: isOfSeveral ? "consumer" : endpoint.kind,
     topics: [...consumed, ...letters].map((topic) => fullTopicName(topicOf(topic))),
     subscription,
     isOfPattern: isOfSeveral && query.has("topicsPattern"),
   };
+  const topics = session.topics.slice(consumed.length);
+  const initialSubscriptions = isConsumer ? query.getAll("initialSubscriptionName") : [];
+  return [session, ...initialSubscriptions.map((name) => ({ ...session, topics, subscription: name }))];
 }
 
 /** The name as the gateway makes it: one of the old form, with a cluster, has four parts and passes no check. */

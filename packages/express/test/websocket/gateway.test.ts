@@ -185,3 +185,12 @@ it("lets the pages of its origins connect, and what is no browser", async () => 
     expect(await connect({ Origin: origin }), origin).toBe(403);
   }
 });
+
+it("asks authorize about the initial subscription of a dead letter topic", async () => {
+  const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>((_, { subscription }) => subscription === "sub");
+  const served = await serveGateway({ authorize });
+  const path = `${CONSUMER}/orders/sub?maxRedeliverCount=1&initialSubscriptionName=`;
+  expect(await open(served, `${path}other`)).toBe(403);
+  expect(authorize.mock.lastCall?.[1].topics).toEqual(["persistent://public/default/orders-sub-DLQ"]);
+  expect(await open(served, `${path}sub`)).toBeInstanceOf(WebSocket);
+});

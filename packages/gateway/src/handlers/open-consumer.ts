@@ -62,8 +62,9 @@ function toSettings(given: ConsumerParameters, { subscription }: OfSubscription)
   };
 }
 
-function toDeadLetterPolicy({ maxRedeliverCount, deadLetterTopic }: ConsumerParameters): DeadLetterPolicy | undefined {
-  return maxRedeliverCount === undefined ? undefined : { maxRedeliverCount, deadLetterTopic };
+function toDeadLetterPolicy(given: ConsumerParameters): DeadLetterPolicy | undefined {
+  const { maxRedeliverCount, deadLetterTopic, initialSubscriptionName } = given;
+  return maxRedeliverCount === undefined ? undefined : { maxRedeliverCount, deadLetterTopic, initialSubscriptionName };
 }
 
 function toDelivery(given: ConsumerParameters): {

@@ -47,6 +47,8 @@ export const CONSUMER_PARAMETERS = {
   priorityLevel: { kind: "integer", min: 0, default: 0 },
   maxRedeliverCount: { kind: "integer", min: 1 },
   deadLetterTopic: { kind: "text", allowsBlank: false },
+  /** Subscription to create on the dead letter topic. An extension of the Pulsewire gateway; needs `maxRedeliverCount`. */
+  initialSubscriptionName: { kind: "text", allowsBlank: false },
   pullMode: { kind: "boolean", default: false },
   negativeAckRedeliveryDelay: { kind: "integer", min: 0, default: 60_000 },
   cryptoFailureAction: { kind: "choice", values: ["FAIL", "DISCARD", "CONSUME"], default: "FAIL" },
@@ -85,15 +87,17 @@ export function parseProducerParameters(query: URLSearchParams): ProducerParamet
 /** @throws ProtocolError `INVALID_WEBSOCKET_URL` naming the parameter: HTTP status 400 */
 export function parseConsumerParameters(query: URLSearchParams): ConsumerParameters {
   const values = parseParameters(CONSUMER_PARAMETERS, cryptoFailureActionOr(query));
-  const { ackTimeoutMillis = 0, deadLetterTopic, maxRedeliverCount } = values;
+  const { ackTimeoutMillis = 0, maxRedeliverCount } = values;
   if (ackTimeoutMillis !== 0 && ackTimeoutMillis < 1000) {
     throw new ProtocolError(
       "INVALID_WEBSOCKET_URL",
       `ackTimeoutMillis must be 0 or at least 1000, got ${ackTimeoutMillis}`,
     );
   }
-  if (deadLetterTopic !== undefined && maxRedeliverCount === undefined) {
-    throw new ProtocolError("INVALID_WEBSOCKET_URL", "deadLetterTopic needs maxRedeliverCount");
+  for (const name of ["deadLetterTopic", "initialSubscriptionName"] as const) {
+    if (values[name] !== undefined && maxRedeliverCount === undefined) {
+      throw new ProtocolError("INVALID_WEBSOCKET_URL", `${name} needs maxRedeliverCount`);
+    }
   }
   return values;
 }

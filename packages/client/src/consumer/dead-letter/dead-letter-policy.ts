@@ -11,17 +11,25 @@ export type LetterProducerOptions = Omit<
 /** What becomes of messages that cannot be processed, as in the Java client. */
 export interface DeadLetterPolicy {
   /**
-   * How often a message is delivered again before it is a dead letter: so it is received once more than that. At least 1.
-   * On Shared and Key_Shared the broker counts. It does not on Exclusive and Failover: there each consumer counts how often it
-   * asked for a message again, and the next consumer begins anew. For {@link Consumer.reconsumeLater} it is the number of
-   * retries, on a subscription of any type.
+   * Redeliveries before a message becomes a dead letter, at least 1. Only redeliveries that a consumer requests are counted,
+   * such as by a negative acknowledgement or an ack timeout. A crash is not counted, and the count is kept in memory: by the
+   * broker for Shared and Key_Shared, by each consumer for Exclusive and Failover. For {@link Consumer.reconsumeLater} it is
+   * the number of retries, which is stored in the message.
    */
   readonly maxRedeliverCount: number;
   /** Topic of the dead letters. Default `<topic>-<subscription>-DLQ`; of a partitioned topic see the README. */
   readonly deadLetterTopic?: string | undefined;
   /** Topic of the messages that are to be consumed later. Default `<topic>-<subscription>-RETRY`. */
   readonly retryLetterTopic?: string | undefined;
-  /** Durable subscription that is made together with the dead letter topic, so that no dead letter is dropped there. */
+  /**
+   * Uses `<subscription>-RETRY` and `<subscription>-DLQ` in the first topic's namespace instead of the default names, each
+   * only if it already exists, as the Java client does. Requires `retryEnable`. Default false.
+   */
+  readonly useLegacyTopics?: boolean | undefined;
+  /**
+   * Durable subscription to create on the dead letter topic before the first dead letter is published. Default none, which
+   * logs a warning: the broker deletes the messages of a topic that has neither a subscription nor retention.
+   */
   readonly initialSubscriptionName?: string | undefined;
   /** Options of the producer of dead letters, in place of its own: no batches, chunks where a message needs them. */
   readonly deadLetterProducer?: LetterProducerOptions | undefined;
@@ -32,18 +40,25 @@ export interface DeadLetterPolicy {
 /** Retries of a consumer that names no number of them, as in the Java client. */
 export const DEFAULT_MAX_RECONSUME_TIMES = 16;
 
+/** The largest `maxRedeliverCount`, which in practice turns automatic dead letters off. */
+export const UNLIMITED_REDELIVERIES = 2_147_483_647;
+
 /** Reads such an option; undefined when it is absent. */
 export function readDeadLetterPolicy(read: OptionReader, name: string): DeadLetterPolicy | undefined {
   if (!read.has(name)) return undefined;
   const nested = read.nested(name);
   const policy: DeadLetterPolicy = {
-    maxRedeliverCount: nested.requiredInteger("maxRedeliverCount", { default: 1, min: 1, max: 2_147_483_647 }),
+    maxRedeliverCount: nested.requiredInteger("maxRedeliverCount", { default: 1, min: 1, max: UNLIMITED_REDELIVERIES }),
     deadLetterTopic: nested.text("deadLetterTopic"),
     retryLetterTopic: nested.text("retryLetterTopic"),
+    useLegacyTopics: nested.boolean("useLegacyTopics", false),
     initialSubscriptionName: nested.text("initialSubscriptionName"),
     deadLetterProducer: nested.value("deadLetterProducer", undefined, isOptions, "an object"),
     retryLetterProducer: nested.value("retryLetterProducer", undefined, isOptions, "an object"),
   };
+  if (policy.useLegacyTopics && !read.boolean("retryEnable", false)) {
+    nested.problem("useLegacyTopics", true, "false unless retryEnable is set");
+  }
   nested.finish();
   return Object.freeze(policy);
 }

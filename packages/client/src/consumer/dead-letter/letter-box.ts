@@ -11,12 +11,13 @@ import { LetterProducer, type LetterProducerSettings } from "./letter-producer.t
  */
 export class LetterBox {
   readonly #producer: LetterProducer;
-  readonly #encrypting: LetterProducer | undefined;
+  readonly #encrypting: LetterProducer;
+  readonly #hasOwnKeys: boolean;
 
   constructor(settings: LetterProducerSettings, dataKeys: DataKeys | undefined) {
     const { options } = settings;
     this.#producer = new LetterProducer(settings);
-    if (options.encryptionKeys !== undefined) return;
+    this.#hasOwnKeys = options.encryptionKeys !== undefined;
     this.#encrypting = new LetterProducer({
       ...settings,
       encryption: new LetterEncryption(dataKeys),
@@ -24,19 +25,23 @@ export class LetterBox {
         ...options,
         name: options.name === undefined ? undefined : `${options.name}-encrypted`,
         batchingEnabled: false,
+        encryptionKeys: undefined,
+        cryptoKeyReader: undefined,
       },
     });
   }
 
   /** Publishes the copy of a message; resolves with its receipt. Rejects as `createProducer` and `send` do. */
   async send<T>(letter: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
-    const entry = message.encryptionContext === undefined ? undefined : ReceivedMessage.entryOf(message);
-    if (entry === undefined || this.#encrypting === undefined) await this.#producer.send(letter);
-    else await this.#encrypting.send(letter, entry);
+    const { encryptionContext } = message;
+    // Ciphertext that this consumer could not decrypt is unreadable without its original data keys.
+    const keepsKeys = encryptionContext !== undefined && (encryptionContext.isDecryptionFailed || !this.#hasOwnKeys);
+    if (keepsKeys) await this.#encrypting.send(letter, ReceivedMessage.entryOf(message));
+    else await this.#producer.send(letter);
   }
 
   /** Closes the producers. @param drain whether letters without a receipt are still waited for */
   async close(drain: boolean): Promise<void> {
-    await Promise.all([this.#producer.close(drain), this.#encrypting?.close(drain)]);
+    await Promise.all([this.#producer.close(drain), this.#encrypting.close(drain)]);
   }
 }

@@ -1,0 +1,32 @@
+import type { TopicName } from "@pulsewire/protocol";
+import type { ClientContext } from "../../client-context.ts";
+import { TopicNotFoundError } from "../../errors.ts";
+import { countPartitions } from "../../partitions/topic-partitions.ts";
+import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
+
+/** Chooses the topics of a consumer with `retryEnable`: the configured name, else an existing legacy topic, else the default. */
+export async function resolveRetryTopics(
+  topic: TopicName,
+  subscription: string,
+  policy: DeadLetterPolicy,
+  context: ClientContext,
+  signal: AbortSignal,
+): Promise<{ readonly retryLetterTopic: string; readonly deadLetterTopic: string }> {
+  const findLegacy = async (suffix: "RETRY" | "DLQ"): Promise<string | undefined> => {
+    if (policy.useLegacyTopics !== true) return undefined;
+    const legacy = `${topic.domain}://${topic.namespace.toString()}/${subscription}-${suffix}`;
+    try {
+      const partitions = await countPartitions(legacy, context, { signal, autoCreate: false });
+      // A non-persistent topic without partitions only exists while it is in use.
+      return topic.isPersistent || partitions > 0 ? legacy : undefined;
+    } catch (error) {
+      if (error instanceof TopicNotFoundError) return undefined;
+      throw error;
+    }
+  };
+  const name = topic.partitionedTopic.toString();
+  return {
+    retryLetterTopic: policy.retryLetterTopic ?? (await findLegacy("RETRY")) ?? retryLetterTopicOf(name, subscription),
+    deadLetterTopic: policy.deadLetterTopic ?? (await findLegacy("DLQ")) ?? deadLetterTopicOf(name, subscription),
+  };
+}
