@@ -1,11 +1,14 @@
 import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError } from "../errors.ts";
-import { toMessageIdText } from "../message-id/message-id-text.ts";
+import { type Place, readPlace, toMessageIdText } from "../message-id/message-id-text.ts";
 import { show } from "../options/option-reader.ts";
 import type { Acknowledgeable } from "./consumer.ts";
-import { ReceivedMessage } from "./message.ts";
+import { type Arrival, type Batch, ReceivedMessage } from "./message.ts";
 
 type Answer = "acknowledge" | "negative-acknowledge";
+
+/** Bounds the batches that are never completed here, such as those redelivered to another consumer. */
+const MAX_BATCHES = 50_000;
 
 /**
  * Sends acknowledgements, for as long as the session lives that their messages came in. Later ones are counted and dropped:
@@ -13,6 +16,8 @@ type Answer = "acknowledge" | "negative-acknowledge";
  */
 export class Acknowledger {
   readonly #send: (text: string) => boolean;
+  /** Decrypted batches of this session that have unacknowledged messages, by entry. */
+  readonly #batches: Map<string, Batch> = new Map();
   /** Number of the present session. */
   epoch = 0;
   sent = 0;
@@ -20,6 +25,22 @@ export class Acknowledger {
 
   constructor(send: (text: string) => boolean) {
     this.#send = send;
+  }
+
+  onDisconnected(): void {
+    this.epoch += 1;
+    this.#batches.clear();
+  }
+
+  /** Holds back the acknowledgement of a decrypted batch until each of its messages is acknowledged. */
+  trackBatch(arrival: Arrival, size: number): void {
+    const { messageId } = arrival.delivery;
+    arrival.batch = { messageId, size, unacknowledged: new Set(Array(size).keys()) };
+    this.#batches.set(entryKey(readPlace(messageId)), arrival.batch);
+    for (const oldest of this.#batches.keys()) {
+      if (this.#batches.size <= MAX_BATCHES) break;
+      this.#batches.delete(oldest);
+    }
   }
 
   /** @throws InvalidMessageError for what is neither a message nor an id; the others of a list are answered nevertheless */
@@ -39,16 +60,42 @@ export class Acknowledger {
     if (message.isAcknowledged) return;
     if (kind === "acknowledge") {
       message.isAcknowledged = true;
-      arrival.open -= 1;
-      // The others of its batch have the same id, which counts for all of them.
-      if (arrival.open > 0) return;
+      if (arrival.batch !== undefined && !this.#acknowledgeInBatch(arrival.batch, message.batchIndex)) return;
     }
-    if (arrival.epoch === this.epoch) this.#answerId(kind, arrival.delivery.messageId);
+    if (arrival.epoch === this.epoch) this.#write(kind, arrival.delivery.messageId);
     else this.dropped += 1;
   }
 
   #answerId(kind: Answer, messageId: string): void {
+    const place = this.#batches.size > 0 ? tryReadPlace(messageId) : undefined;
+    const batch = place && this.#batches.get(entryKey(place));
+    const index = Number(place?.order[2]);
+    if (batch === undefined || index < 0) this.#write(kind, messageId);
+    else if (kind !== "acknowledge" || this.#acknowledgeInBatch(batch, index)) this.#write(kind, batch.messageId);
+  }
+
+  /** Returns true if this was the batch's last unacknowledged message. */
+  #acknowledgeInBatch(batch: Batch, index: number): boolean {
+    if (!batch.unacknowledged.delete(index) || batch.unacknowledged.size > 0) return false;
+    this.#batches.delete(entryKey(readPlace(batch.messageId)));
+    return true;
+  }
+
+  #write(kind: Answer, messageId: string): void {
     if (this.#send(formatConsumerCommand({ kind, messageId }))) this.sent += 1;
     else this.dropped += 1;
+  }
+}
+
+function entryKey({ order }: Place): string {
+  return `${order[0]}:${order[1]}`;
+}
+
+/** An unreadable id belongs to no batch; the service rejects it. */
+function tryReadPlace(messageId: string): Place | undefined {
+  try {
+    return readPlace(messageId);
+  } catch {
+    return undefined;
   }
 }

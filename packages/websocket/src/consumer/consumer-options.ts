@@ -17,10 +17,15 @@ export type CryptoFailureAction = "FAIL" | "DISCARD" | "CONSUME";
 
 /** When and where messages that were delivered too often are put aside. */
 export interface DeadLetterPolicy {
-  /** Deliveries after the first one; then the message goes to the dead letter topic. At least 1. */
+  /** Negative acknowledgements and ack timeouts that still lead to a redelivery, at least 1. A crash is not counted. */
   readonly maxRedeliverCount: number;
   /** Default `<topic>-<subscription>-DLQ`. */
   readonly deadLetterTopic?: string | undefined;
+  /**
+   * Durable subscription to create on the dead letter topic, so that the broker keeps the dead letters. Default none, which
+   * logs a warning. Apache Pulsar's own WebSocket service ignores it: create the subscription yourself there.
+   */
+  readonly initialSubscriptionName?: string | undefined;
 }
 
 /** Options of `client.subscribe`: of one topic, of several, or of all that match a pattern. */
@@ -80,6 +85,7 @@ export interface ConsumerSettings<T = Uint8Array> {
   /**
    * What becomes of a message that cannot be decrypted. Default "FAIL": it is not handed out and stays on the subscription.
    * "DISCARD": it is acknowledged. "CONSUME": it is handed out as it is, with its `encryptionContext`.
+   * A message that was decrypted but cannot be decompressed is never discarded.
    */
   readonly cryptoFailureAction?: CryptoFailureAction | undefined;
 }
@@ -97,6 +103,7 @@ export interface ResolvedConsumerOptions<T> {
   readonly usesPermits: boolean;
   /** Whether messages that were not acknowledged come again after a reconnect. */
   readonly redelivers: boolean;
+  readonly deadLetterPolicy: DeadLetterPolicy | undefined;
   readonly decryption: MessageDecryptor | undefined;
   readonly cryptoFailureAction: CryptoFailureAction;
 }
@@ -117,6 +124,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
   const usesPermits = wantsPermits || ackTimeoutMillis > 0 || decryption !== undefined || !redelivers;
   const consumerName = options.text("consumerName");
   const receiverQueueSize = options.integer("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE);
+  const deadLetterPolicy = readDeadLetterPolicy(options);
   const parameters = {
     ackTimeoutMillis,
     subscriptionType: options.oneOf("subscriptionType", subscriptionType.values, subscriptionType.default),
@@ -129,7 +137,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
     receiverQueueSize,
     consumerName,
     priorityLevel: options.integer("priorityLevel", 0, 0),
-    ...readDeadLetterPolicy(options),
+    ...deadLetterPolicy,
     pullMode: usesPermits,
     negativeAckRedeliveryDelay: options.integer("negativeAckRedeliveryDelayMs", 60_000, 0, LONGEST_MS),
     // Whoever decrypts here needs to see everything.
@@ -151,6 +159,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
     receiverQueueSize,
     usesPermits,
     redelivers,
+    deadLetterPolicy,
     decryption,
     cryptoFailureAction: action,
   });
@@ -173,17 +182,15 @@ function readSelection(options: OptionReader): { readonly topic: Topic | undefin
   return { topic: readTopic(options), selection: "" };
 }
 
-function readDeadLetterPolicy(options: OptionReader): {
-  maxRedeliverCount?: number;
-  deadLetterTopic?: string | undefined;
-} {
-  if (!options.has("deadLetterPolicy")) return {};
+function readDeadLetterPolicy(options: OptionReader): DeadLetterPolicy | undefined {
+  if (!options.has("deadLetterPolicy")) return undefined;
   const policy = options.nested("deadLetterPolicy");
   const maxRedeliverCount = policy.integer("maxRedeliverCount", 1, 1);
   if (!policy.has("maxRedeliverCount")) policy.problem("maxRedeliverCount", "an integer from 1");
   const deadLetterTopic = policy.text("deadLetterTopic");
+  const initialSubscriptionName = policy.text("initialSubscriptionName");
   policy.finish();
-  return { maxRedeliverCount, deadLetterTopic };
+  return { maxRedeliverCount, deadLetterTopic, initialSubscriptionName };
 }
 
 function isTopicList(value: unknown): value is readonly string[] {

@@ -5,6 +5,7 @@ import {
   parseTimestamp,
 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, SchemaSerializationError } from "../errors.ts";
+import { withBatchIndex } from "../message-id/message-id-text.ts";
 import type { Schema } from "../schema/schema.ts";
 
 /** A message as a consumer or reader hands it out. Nothing of it is decoded before it is asked for. */
@@ -29,7 +30,7 @@ export interface Message<T> {
   readonly publishTime: number;
   /** When what it tells of happened: milliseconds since 1970; undefined if the producer said nothing. */
   readonly eventTime: number | undefined;
-  /** How often the message was delivered before; counted by the broker for Shared and Key_Shared only, otherwise 0. */
+  /** Redeliveries that consumers requested on Shared or Key_Shared, otherwise 0. A crash or reconnect is not counted, and may reset it. */
   readonly redeliveryCount: number;
   /** How the payload is encrypted; undefined for one that is not, or that was decrypted. */
   readonly encryptionContext: EncryptionContextJson | undefined;
@@ -44,13 +45,21 @@ export interface DecryptedMessage {
   readonly eventTime?: number | undefined;
 }
 
+/** A batch that was decrypted here. The service knows it as a single message. */
+export interface Batch {
+  readonly messageId: string;
+  readonly size: number;
+  /** Indexes of the messages that are not acknowledged yet. */
+  readonly unacknowledged: Set<number>;
+}
+
 /** What came in one piece, under one id: a message, or an encrypted batch. */
 export class Arrival {
   readonly delivery: DeliveryJson;
   /** Number of the session that it came in. */
   readonly epoch: number;
-  /** Messages of it that are not acknowledged yet. */
-  open = 1;
+  /** Set once it has been decrypted into several messages. */
+  batch: Batch | undefined;
   /** Whether the application has any of it. */
   isTaken = false;
 
@@ -63,13 +72,21 @@ export class Arrival {
 export class ReceivedMessage<T> implements Message<T> {
   readonly topic: string | undefined;
   readonly arrival: Arrival;
+  readonly batchIndex: number;
   isAcknowledged = false;
   readonly #schema: Schema<T>;
   readonly #decrypted: DecryptedMessage | undefined;
   #data: Uint8Array | undefined;
   #value: { readonly of: T } | undefined;
 
-  constructor(arrival: Arrival, topic: string | undefined, schema: Schema<T>, decrypted?: DecryptedMessage) {
+  constructor(
+    arrival: Arrival,
+    topic: string | undefined,
+    schema: Schema<T>,
+    decrypted?: DecryptedMessage,
+    batchIndex = 0,
+  ) {
+    this.batchIndex = batchIndex;
     this.arrival = arrival;
     this.topic = topic;
     this.#schema = schema;
@@ -77,7 +94,8 @@ export class ReceivedMessage<T> implements Message<T> {
   }
 
   get messageId(): string {
-    return this.arrival.delivery.messageId;
+    const { batch, delivery } = this.arrival;
+    return batch === undefined ? delivery.messageId : withBatchIndex(batch.messageId, this.batchIndex, batch.size);
   }
 
   get value(): T {

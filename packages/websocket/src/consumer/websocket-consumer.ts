@@ -9,6 +9,7 @@ import type { Acknowledgeable, Consumer, ConsumerEvents, ConsumerStatistics } fr
 import type { ResolvedConsumerOptions } from "./consumer-options.ts";
 import { EndOfTopicRequests } from "./end-of-topic-requests.ts";
 import { Arrival, type Message, ReceivedMessage } from "./message.ts";
+import { DecompressionError } from "./message-decryptor.ts";
 import { MessageQueue, type ReceiveOptions } from "./message-queue.ts";
 
 /** Opens the session of a consumer. Rejects with the typed error of the last attempt, or the signal's reason. */
@@ -17,6 +18,13 @@ export async function openConsumer<T>(
   environment: SessionEnvironment,
   signal: AbortSignal | undefined,
 ): Promise<Consumer<T>> {
+  const { deadLetterPolicy, subscription, topic } = options;
+  if (deadLetterPolicy !== undefined && deadLetterPolicy.initialSubscriptionName === undefined) {
+    environment.options.logger.warn(
+      "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
+      { topic: topic?.name, subscription },
+    );
+  }
   const consumer = new WebSocketConsumer(options, environment);
   await consumer.session.open(signal);
   return consumer;
@@ -146,7 +154,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   onDisconnected(): void {
-    this.#acknowledger.epoch += 1;
+    this.#acknowledger.onDisconnected();
     // They come again, with ids that the next session can acknowledge.
     if (this.#options.redelivers) this.#queue.clear();
     const reason = "the service ended the session instead of deleting the subscription: others may consume from it";
@@ -181,8 +189,8 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
       const messages = await decryption.decrypt(fromBase64(payload) ?? new Uint8Array(), encryptionContext);
       // Nobody could acknowledge it, and its permit would be lost.
       if (messages.length === 0) throw new CryptoError("there is no message in it");
-      arrival.open = messages.length;
-      this.#deliver(messages.map((message) => new ReceivedMessage(arrival, this.topic, schema, message)));
+      if (messages.length > 1) this.#acknowledger.trackBatch(arrival, messages.length);
+      this.#deliver(messages.map((message, index) => new ReceivedMessage(arrival, this.topic, schema, message, index)));
     } catch (cause) {
       this.#onUnreadable(arrival, cause);
     }
@@ -202,7 +210,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
       this.#deliver([message]);
       return;
     }
-    const isAcknowledged = cryptoFailureAction === "DISCARD";
+    const isAcknowledged = cryptoFailureAction === "DISCARD" && !(cause instanceof DecompressionError);
     if (isAcknowledged) this.#acknowledger.answer("acknowledge", message);
     this.#countPlace(arrival);
     const error = new CryptoError("the message could not be decrypted", { ...this.errorContext, cause });

@@ -1,6 +1,6 @@
 import { type EncryptionContextJson, fromBase64 } from "@pulsewire/protocol/websocket";
 import type { DecryptedMessage } from "../consumer/message.ts";
-import type { MessageDecryptor } from "../consumer/message-decryptor.ts";
+import { DecompressionError, type MessageDecryptor } from "../consumer/message-decryptor.ts";
 import { CryptoError } from "../errors.ts";
 import type { PrivateKeyReader } from "./crypto-key-reader.ts";
 import { inflate } from "./inflate.ts";
@@ -38,7 +38,9 @@ export class MessageDecryption implements MessageDecryptor {
     const iv = fromBase64(context.param);
     if (iv === undefined) throw new CryptoError("the initialisation vector is no base64");
     const plain = await unseal(await this.#dataKey(context), iv, payload);
-    const data = await this.#decompress(plain, context);
+    const data = await this.#decompress(plain, context).catch((cause: unknown) => {
+      throw new DecompressionError(cause instanceof Error ? cause.message : String(cause), { cause });
+    });
     return typeof context.batchSize === "number" ? splitBatch(data, context.batchSize) : [{ payload: data }];
   }
 

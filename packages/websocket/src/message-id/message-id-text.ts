@@ -1,4 +1,4 @@
-import { fromBase64 } from "@pulsewire/protocol/websocket";
+import { fromBase64, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError } from "../errors.ts";
 
 /**
@@ -47,6 +47,22 @@ export function readPlace(text: string): Place {
   if (ledger === undefined || entry === undefined)
     throw new InvalidMessageError(`${JSON.stringify(text)} is no message id`);
   return { order: [ledger, entry, batchIndex], partition: Number(partition) };
+}
+
+/** Returns the id of one message of a batch, given the id of the whole entry. */
+export function withBatchIndex(text: string, batchIndex: number, batchSize: number): string {
+  const { order, partition } = readPlace(text);
+  // Fields 1 to 6 of MessageIdData; an optional one is omitted when it is -1.
+  const fields = [order[0], order[1], partition, batchIndex, -1, batchSize];
+  const bytes: number[] = [];
+  for (const [index, value] of fields.entries()) {
+    if (value === -1) continue;
+    bytes.push((index + 1) << 3);
+    let rest = BigInt.asUintN(64, BigInt(value));
+    for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
+    bytes.push(Number(rest));
+  }
+  return toBase64(Uint8Array.from(bytes));
 }
 
 /** Whether a message was stored in a partition; undefined for the id that the service gives to a copy, which it did not store. */

@@ -1,4 +1,4 @@
-import { MemoryCryptoKeyReader } from "@pulsewire/client";
+import { MemoryCryptoKeyReader, MessageId } from "@pulsewire/client";
 import { type CompressionType, compressionRegistry } from "@pulsewire/protocol";
 import { MessageDecryption, MessageEncryption, Schema } from "@pulsewire/websocket";
 import { expect } from "vitest";
@@ -33,6 +33,76 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
     expect(unread?.value).not.toBe("m-0");
     expect(unread?.encryptionContext).toMatchObject({ keys: { k: {} } });
   });
+
+  behaviour("stays on the subscription until every id of its batch is acknowledged", async (context) => {
+    const { connect, topic, admin } = context;
+    const cryptoKeyReader = createKeyReader();
+    const client = connectWebSocket(context);
+    const options = {
+      topic,
+      subscription,
+      schema,
+      subscriptionType: "Shared",
+      negativeAckRedeliveryDelayMs: 100,
+    } as const;
+    const consumer = await client.subscribe({ ...options, decryption: new MessageDecryption({ cryptoKeyReader }) });
+    const producer = await connect().createProducer({
+      topic,
+      encryptionKeys: ["k"],
+      cryptoKeyReader,
+      batchingMaxMessages: 3,
+      batchingMaxPublishDelayMs: 60_000,
+    });
+    const sent = await Promise.all(numbered(3).map((value) => producer.send({ value: Buffer.from(value) })));
+    const ids = (await take(consumer, 3)).map(({ messageId }) => messageId);
+    const [first = "", second = ""] = ids;
+    await consumer.acknowledge([first, first, first]);
+    expect(consumer.statistics().totalAcksSent).toBe(0);
+    expect(ids.map((id) => MessageId.fromBase64(id).toString())).toEqual(sent.map(String));
+
+    // A consumer that never saw the batch passes the id on, and the service must not take it for the whole entry.
+    const other = await client.subscribe(options);
+    await other.acknowledge(first);
+    await other.close();
+    await expect
+      .poll(() => admin.topicStats(topic), { timeout: 20_000 })
+      .toMatchObject({ subscriptions: { s: { consumers: [{}] } } });
+
+    consumer.negativeAcknowledge(second);
+    const again = await take(consumer, 3);
+    expect(values(again)).toEqual(numbered(3));
+    await consumer.acknowledge([first, MessageId.fromBase64(second), ...again.slice(2)]);
+    await expect
+      .poll(() => admin.topicStats(topic), { timeout: 20_000 })
+      .toMatchObject({ subscriptions: { s: { msgBacklog: 0 } } });
+  });
+
+  for (const [problem, decompress] of [
+    ["is missing", undefined],
+    ["fails to load", () => Promise.reject(new Error("network error"))],
+  ] as const) {
+    behaviour(`is not discarded when its codec ${problem}`, async (context) => {
+      const { connect, topic } = context;
+      const cryptoKeyReader = createKeyReader();
+      const decryption = new MessageDecryption({ cryptoKeyReader, decompress });
+      const consumer = await connectWebSocket(context).subscribe({
+        topic,
+        subscription,
+        decryption,
+        cryptoFailureAction: "DISCARD",
+      });
+      const reported = new Promise((resolve) => consumer.on("unreadableMessage", resolve));
+      const producer = await connect().createProducer({
+        topic,
+        encryptionKeys: ["k"],
+        cryptoKeyReader,
+        compressionType: "LZ4",
+      });
+      await producer.send({ value: Buffer.alloc(10_000) });
+      expect(await reported).toMatchObject({ isAcknowledged: false, error: { code: "CRYPTO" } });
+      expect(consumer.statistics().totalAcksSent).toBe(0);
+    });
+  }
 
   behaviour("is shared with the binary client, also batched and compressed", async (context) => {
     const { connect, topic } = context;
