@@ -11,7 +11,13 @@ export { BrokerError } from "./errors.ts";
 export type { BrokerErrorCode } from "./errors.ts";
 
 // Options
-export type { AdvertisedListener, BrokerOptions, BrokerTlsOptions, Pem } from "./options/broker-options.ts";
+export type {
+  AdvertisedListener,
+  BrokerOptions,
+  BrokerTlsOptions,
+  BrokerWebSocketOptions,
+  Pem,
+} from "./options/broker-options.ts";
 export type { BrokerConfig } from "./options/broker-config.ts";
 export type { AuthenticationOptions, TokenAuthenticationOptions } from "./auth/authentication-options.ts";
 export type { AuthorizationOptions } from "./auth/authorization-options.ts";

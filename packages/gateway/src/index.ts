@@ -9,5 +9,6 @@ export type { CloseGatewayOptions } from "./gateway.ts";
 export { WebSocketGateway } from "./gateway.ts";
 // Options
 export type { Authorize, GatewayOptions, SessionRequest } from "./options/gateway-options.ts";
+export { type KeyFiles, keyReaderFromFiles } from "./options/key-files.ts";
 export type { ConsumerStatistics, ProducerStatistics, TopicStatistics } from "./statistics/session-statistics.ts";
 export type { Refusal } from "./upgrade/refusal.ts";

@@ -29,6 +29,18 @@ export function brokerOptionsFromFlags(flags: FlagValues, logger: Logger): Broke
   };
 }
 
+/** Returns the `webSocket` option. Loads the gateway only when there are key files, to keep startup fast. @throws UsageError */
+export async function webSocketOptionsFromFlags(flags: FlagValues): Promise<BrokerOptions["webSocket"]> {
+  const { "crypto-public-key": publicKeys, "crypto-private-key": privateKeys } = flags;
+  if (publicKeys === undefined && privateKeys === undefined) return undefined;
+  const { keyReaderFromFiles } = await import("@pulsewire/gateway");
+  try {
+    return { cryptoKeyReader: keyReaderFromFiles({ publicKeys, privateKeys }) };
+  } catch (cause) {
+    throw new UsageError((cause as Error).message, { cause });
+  }
+}
+
 function port(
   flags: FlagValues,
   name: "port" | "web-service-port" | "tls-port" | "tls-web-service-port",

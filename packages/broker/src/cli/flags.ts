@@ -23,6 +23,8 @@ export interface FlagValues {
   readonly "proxy-role"?: readonly string[] | undefined;
   readonly partitions?: string | undefined;
   readonly set?: readonly string[] | undefined;
+  readonly "crypto-public-key"?: readonly string[] | undefined;
+  readonly "crypto-private-key"?: readonly string[] | undefined;
   readonly "log-level"?: string | undefined;
   readonly help?: boolean | undefined;
   readonly version?: boolean | undefined;
@@ -48,6 +50,8 @@ const FLAGS = {
   "proxy-role": { type: "string", multiple: true },
   partitions: { type: "string" },
   set: { type: "string", multiple: true },
+  "crypto-public-key": { type: "string", multiple: true },
+  "crypto-private-key": { type: "string", multiple: true },
   "log-level": { type: "string" },
   help: { type: "boolean", short: "h" },
   version: { type: "boolean", short: "v" },

@@ -28,6 +28,10 @@ Who may connect
   --superuser ROLE         turns authorisation on; may be repeated
   --proxy-role ROLE        role of a Pulsar proxy; turns authorisation on; may be repeated
 
+Encryption on behalf of WebSocket clients (PEM; may be repeated; a file without NAME= serves all other names)
+  --crypto-public-key [NAME=]FILE    encrypts for producers that set encryptionKeys=NAME
+  --crypto-private-key [NAME=]FILE   decrypts for all consumers and readers
+
 How it behaves
   --partitions N           topics that clients create by using them get N partitions
   --set NAME=VALUE         a setting of the broker, e.g. deduplicationEnabled=true; may be repeated

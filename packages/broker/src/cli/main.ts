@@ -1,6 +1,6 @@
 import { BrokerError } from "../errors.ts";
 import { banner } from "./banner.ts";
-import { brokerOptionsFromFlags } from "./broker-options-from-flags.ts";
+import { brokerOptionsFromFlags, webSocketOptionsFromFlags } from "./broker-options-from-flags.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
 import { HELP_TEXT } from "./help-text.ts";
 import { createLineLogger } from "./line-logger.ts";
@@ -28,7 +28,7 @@ export async function main(args: readonly string[], version: string): Promise<nu
 async function run(flags: FlagValues, version: string): Promise<void> {
   const startedAt = performance.now();
   const logger = createLineLogger(flags["log-level"] ?? "info", (line) => process.stderr.write(line));
-  const options = brokerOptionsFromFlags(flags, logger);
+  const options = { ...brokerOptionsFromFlags(flags, logger), webSocket: await webSocketOptionsFromFlags(flags) };
   const { dataDir } = options;
   if (dataDir !== undefined) process.stdout.write(`Opening ${dataDir}\n`);
   // Installed before the start, so that a signal during a long recovery ends in an orderly way too.

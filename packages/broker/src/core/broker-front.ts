@@ -78,6 +78,7 @@ export async function startFront(
   const url = (scheme: ServiceUrlScheme, port: number): string =>
     formatServiceUrl({ scheme, hosts: [{ host: options.advertisedAddress, port }] });
   const webSockets = serveWebSocketApi(core, {
+    ...options.webSocket,
     serviceUrl: formatServiceUrl({ scheme: "pulsar", hosts: [{ host: reachable(host), port: plain.port }] }),
     listeners: secureWeb === undefined ? [web] : [web, secureWeb],
   });

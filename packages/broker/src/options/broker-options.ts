@@ -1,3 +1,4 @@
+import type { GatewayOptions } from "@pulsewire/gateway";
 import type { AuthenticationOptions } from "../auth/authentication-options.ts";
 import type { AuthorizationOptions } from "../auth/authorization-options.ts";
 import type { Clock } from "../util/clock.ts";
@@ -31,6 +32,9 @@ export interface AdvertisedListener {
   readonly serviceUrlTls?: string | undefined;
 }
 
+/** Options of the broker's WebSocket service. */
+export type BrokerWebSocketOptions = Pick<GatewayOptions, "cryptoKeyReader">;
+
 /** Options of an embedded broker. All may be left out; durations are milliseconds. */
 export interface BrokerOptions {
   /** Address to listen on. Default `127.0.0.1`: this computer only. `0.0.0.0` for all addresses. */
@@ -57,6 +61,8 @@ export interface BrokerOptions {
   readonly authentication?: AuthenticationOptions | undefined;
   /** What each role may do. Default: everything. Needs `authentication`. */
   readonly authorization?: AuthorizationOptions | undefined;
+  /** Keys with which the WebSocket service encrypts and decrypts for its clients. Default none. */
+  readonly webSocket?: BrokerWebSocketOptions | undefined;
   /** Folder that the broker keeps everything in. Default: memory only, all is gone when it closes. */
   readonly dataDir?: string | undefined;
   /**

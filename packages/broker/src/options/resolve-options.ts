@@ -4,7 +4,7 @@ import type { AuthorizationOptions } from "../auth/authorization-options.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { type Logger, safeLogger, silentLogger } from "../util/logger.ts";
 import type { BrokerConfig } from "./broker-config.ts";
-import type { AdvertisedListener, BrokerOptions, BrokerTlsOptions } from "./broker-options.ts";
+import type { AdvertisedListener, BrokerOptions, BrokerTlsOptions, BrokerWebSocketOptions } from "./broker-options.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readAuthentication, readAuthorization } from "./resolve-auth.ts";
 import { resolveConfig } from "./resolve-config.ts";
@@ -30,6 +30,7 @@ export interface ResolvedBrokerOptions {
   readonly tls: ResolvedTlsOptions | undefined;
   readonly authentication: AuthenticationOptions | undefined;
   readonly authorization: AuthorizationOptions | undefined;
+  readonly webSocket: BrokerWebSocketOptions | undefined;
   readonly dataDir: string | undefined;
   readonly fsync: boolean;
   /** Infinity for no limit. */
@@ -60,6 +61,7 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     tls,
     authentication: readAuthentication(options.nested("authentication"), tls),
     authorization: readAuthorization(options.nested("authorization")),
+    webSocket: readWebSocket(options.nested("webSocket")),
     dataDir,
     fsync: options.boolean("fsync", true),
     maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: LEAST_MEMORY_BYTES }),
@@ -83,6 +85,16 @@ function readHost(options: OptionReader, name: string, byDefault: string): strin
   const isHost = (value: unknown): value is string =>
     typeof value === "string" && (isIP(value) !== 0 || /^[\w.-]+$/.test(value));
   return options.value(name, byDefault, isHost, "a host name or an IP address, without scheme and port");
+}
+
+function readWebSocket(options: OptionReader | undefined): BrokerWebSocketOptions | undefined {
+  if (options === undefined) return undefined;
+  const isKeyReader = (value: unknown): value is BrokerWebSocketOptions["cryptoKeyReader"] =>
+    hasMethods(value, ["getPublicKey", "getPrivateKey"]);
+  const expected = "an object with getPublicKey and getPrivateKey";
+  const cryptoKeyReader = options.value("cryptoKeyReader", undefined, isKeyReader, expected);
+  options.finish();
+  return { cryptoKeyReader };
 }
 
 function readLogger(options: OptionReader): Logger {

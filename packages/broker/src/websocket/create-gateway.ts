@@ -2,15 +2,17 @@ import { passCredentials, type Refusal, type SessionRequest, WebSocketGateway } 
 import { TopicName } from "@pulsewire/protocol";
 import { endpointTopicName } from "@pulsewire/protocol/websocket";
 import type { BrokerCore } from "../core/broker-core.ts";
+import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
 import { peerCertificate } from "../server/http-peer.ts";
 
 const UNAUTHENTICATED: Refusal = { status: 401, reason: "Authentication required" };
 const UNAUTHORIZED: Refusal = { status: 403, reason: "Not authorized" };
 
 /** A gateway to the broker itself, which it reaches as any client does, with the credentials of each session. */
-export function createGateway(core: BrokerCore, serviceUrl: string): WebSocketGateway {
+export function createGateway(core: BrokerCore, serviceUrl: string, options: BrokerWebSocketOptions): WebSocketGateway {
   const { authentication, logger } = core;
   return new WebSocketGateway({
+    ...options,
     client: passCredentials({ serviceUrl, description: "websocket", logger }),
     authorize: authentication.isEnabled ? (session) => authorize(core, session) : undefined,
     logger,

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { WebSocketGateway } from "@pulsewire/gateway";
 import type { BrokerCore } from "../core/broker-core.ts";
+import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
 import type { HttpListener } from "../server/http-listener.ts";
 import { peerCertificate } from "../server/http-peer.ts";
 
@@ -14,17 +15,20 @@ export interface WebSocketApi {
 }
 
 /** What the API is served with. */
-export interface WebSocketApiOptions {
+export interface WebSocketApiOptions extends BrokerWebSocketOptions {
   /** Where the sessions' producers, consumers and readers connect to. */
   readonly serviceUrl: string;
   readonly listeners: readonly HttpListener[];
 }
 
 /** Serves Pulsar's WebSocket API. Its code, which is a client's too, is loaded with the first session. */
-export function serveWebSocketApi(core: BrokerCore, { serviceUrl, listeners }: WebSocketApiOptions): WebSocketApi {
+export function serveWebSocketApi(
+  core: BrokerCore,
+  { serviceUrl, listeners, ...options }: WebSocketApiOptions,
+): WebSocketApi {
   let loading: Promise<WebSocketGateway> | undefined;
   const load = (): Promise<WebSocketGateway> => {
-    loading ??= import("./create-gateway.ts").then(({ createGateway }) => createGateway(core, serviceUrl));
+    loading ??= import("./create-gateway.ts").then(({ createGateway }) => createGateway(core, serviceUrl, options));
     return loading;
   };
   const unmount = listeners.map((listener) =>

@@ -103,6 +103,7 @@ it.each([
   [{ tls: { cert: "c", key: "k", ports: 1 } }, "tls.ports is no option: did you mean tls.port?"],
   [{ somethingElse: 1 }, "somethingElse is no option"],
   [{ port: 6650, webServicePort: 6650 }, "webServicePort must differ from port, both are 6650"],
+  [{ webSocket: { cryptoKeyReader: "key.pem" } }, "webSocket.cryptoKeyReader must be an object with getPublicKey"],
   [{ authorization: {} }, "authorization needs authentication"],
   [{ authentication: {} }, "nobody could connect"],
   [{ authentication: { token: {} } }, "authentication.token.secretKey must be given, or publicKey"],

@@ -15,17 +15,19 @@ const FLAGS = {
   "idle-timeout": { type: "string" },
   "ping-interval": { type: "string" },
   statistics: { type: "boolean" },
+  "crypto-public-key": { type: "string", multiple: true },
+  "crypto-private-key": { type: "string", multiple: true },
   "log-level": { type: "string" },
   help: { type: "boolean", short: "h" },
   version: { type: "boolean", short: "v" },
 } as const;
 
 /** What was given, by flag. */
-export type FlagValues = {
-  readonly [K in keyof typeof FLAGS]?: ((typeof FLAGS)[K]["type"] extends "boolean" ? boolean : string) | undefined;
-};
+export type FlagValues = { readonly [K in keyof typeof FLAGS]?: FlagValue<(typeof FLAGS)[K]> | undefined };
 
-type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics">;
+type FlagValue<F> = F extends { type: "boolean" } ? boolean : F extends { multiple: true } ? string[] : string;
+
+type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics" | `crypto-${string}`>;
 
 /** Reads a command line. @throws UsageError for an unknown flag or a missing value */
 export function readFlags(args: readonly string[]): FlagValues {

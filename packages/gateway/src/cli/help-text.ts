@@ -14,6 +14,10 @@ Where it listens
   --tls-cert FILE          certificate chain for wss://, PEM
   --tls-key FILE           its private key, PEM
 
+Encryption on behalf of WebSocket clients (PEM; may be repeated; a file without NAME= serves all other names)
+  --crypto-public-key [NAME=]FILE    encrypts for producers that set encryptionKeys=NAME
+  --crypto-private-key [NAME=]FILE   decrypts for all consumers and readers
+
 What it allows
   --max-sessions N         sessions at a time (10000)
   --max-text-frame SIZE    bytes of a client's message (1048576)

@@ -1,6 +1,7 @@
 import { type Logger, TokenAuthentication } from "@pulsewire/client";
 import { type PassCredentialsOptions, passCredentials } from "../clients/pass-credentials.ts";
 import type { GatewayOptions } from "../options/gateway-options.ts";
+import { keyReaderFromFiles } from "../options/key-files.ts";
 import { type FlagValues, fileFlag, integerFlag } from "./flags.ts";
 import type { ListenOptions } from "./listen.ts";
 import { UsageError } from "./usage-error.ts";
@@ -24,6 +25,7 @@ export function settingsFromFlags(flags: FlagValues, logger: Logger): Settings {
       maxTextFrameSizeBytes: integerFlag(flags, "max-text-frame", 1, LARGEST),
       sessionIdleTimeoutMs: integerFlag(flags, "idle-timeout", 1, LARGEST),
       pingIntervalMs: integerFlag(flags, "ping-interval", 0, LARGEST),
+      cryptoKeyReader: keyReader(flags),
       servesStatistics: flags.statistics,
       logger,
     },
@@ -33,6 +35,16 @@ export function settingsFromFlags(flags: FlagValues, logger: Logger): Settings {
       tls: cert === undefined ? undefined : { cert: fileFlag(flags, "tls-cert"), key: fileFlag(flags, "tls-key") },
     },
   };
+}
+
+function keyReader(flags: FlagValues): GatewayOptions["cryptoKeyReader"] {
+  const { "crypto-public-key": publicKeys, "crypto-private-key": privateKeys } = flags;
+  if (publicKeys === undefined && privateKeys === undefined) return undefined;
+  try {
+    return keyReaderFromFiles({ publicKeys, privateKeys });
+  } catch (cause) {
+    throw new UsageError((cause as Error).message, { cause });
+  }
 }
 
 function clientOptions(flags: FlagValues, logger: Logger): PassCredentialsOptions {

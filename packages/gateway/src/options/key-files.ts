@@ -1,0 +1,51 @@
+import { readFileSync } from "node:fs";
+import { type CryptoKeyReader, FileCryptoKeyReader } from "@pulsewire/client";
+import { readEncryptionPrivateKey, readEncryptionPublicKey } from "@pulsewire/protocol";
+
+/** PEM files as given on a command line: `NAME=FILE`, or `FILE` for every key name that has no file of its own. */
+export interface KeyFiles {
+  readonly publicKeys?: readonly string[] | undefined;
+  readonly privateKeys?: readonly string[] | undefined;
+}
+
+const KEY_PARSERS = { public: readEncryptionPublicKey, private: readEncryptionPrivateKey } as const;
+
+type KeyKind = keyof typeof KEY_PARSERS;
+
+/**
+ * Creates a key reader and checks every file now: a bad private key would otherwise only show as undelivered messages.
+ *
+ * @throws Error naming the file that is missing, invalid or given twice
+ */
+export function keyReaderFromFiles({ publicKeys = [], privateKeys = [] }: KeyFiles): CryptoKeyReader {
+  const { "": defaultPublicKey, ...publicPaths } = pathsByName("public", publicKeys);
+  const { "": defaultPrivateKey, ...privatePaths } = pathsByName("private", privateKeys);
+  return new FileCryptoKeyReader({
+    publicKeys: publicPaths,
+    privateKeys: privatePaths,
+    defaultPublicKey,
+    defaultPrivateKey,
+  });
+}
+
+/** The default key has the empty name. */
+function pathsByName(kind: KeyKind, files: readonly string[]): Record<string, string> {
+  const paths = new Map<string, string>();
+  for (const file of files) {
+    const [, name = "", path = ""] = /^(?:([^=]+)=)?(?:file:(?:\/\/)?)?(.*)$/s.exec(file) ?? [];
+    if (paths.has(name)) throw new Error(`${kind} key file "${path}" needs a unique name: use NAME=FILE`);
+    checkKeyFile(kind, path);
+    paths.set(name, path);
+  }
+  return Object.fromEntries(paths);
+}
+
+function checkKeyFile(kind: KeyKind, path: string): void {
+  try {
+    KEY_PARSERS[kind](readFileSync(path));
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    const expected = "an RSA or EC key in PEM, without a passphrase";
+    throw new Error(`${kind} key file "${path}" must hold ${expected}: ${reason}`, { cause });
+  }
+}
