@@ -55,7 +55,7 @@ export class PartitionAttacher<T> {
    * Attaches to partitions, all or none; resolves with the topics that had none before.
    *
    * @param signal gives up, also what was just attached
-   * @param isLater whether the consumer was attached to others before
+   * @param isLater whether the partitions were created after the consumer subscribed
    */
   async attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
     const { maker, set, onFailed } = this.#with;

@@ -4,7 +4,7 @@ import { PartitionConsumer, type PartitionConsumerOptions } from "../partition-c
 
 /** How the consumer of one partition is made and attached: a reader has its own way. */
 export interface PartitionMaker<T> {
-  /** @param isLater whether the partition came after the consumer was first attached */
+  /** @param isLater whether the partition was created after the consumer subscribed */
   create(options: PartitionConsumerOptions<T>, isLater: boolean): PartitionConsumer<T>;
   /** Attaches it. Rejects as {@link PartitionConsumer.open}; whoever calls closes it then. */
   open(consumer: PartitionConsumer<T>, signal: AbortSignal | undefined, isLater: boolean): Promise<void>;
@@ -12,7 +12,14 @@ export interface PartitionMaker<T> {
 
 /** The way of a consumer. */
 export function consumerMaker<T>(): PartitionMaker<T> {
-  return { create: (options) => new PartitionConsumer(options), open: (consumer, signal) => consumer.open(signal) };
+  return {
+    // Everything in a later partition was published after subscribe(). Latest would skip what arrived before its discovery.
+    create: (parts, isLater) =>
+      new PartitionConsumer(
+        isLater ? { ...parts, options: { ...parts.options, subscriptionInitialPosition: "Earliest" } } : parts,
+      ),
+    open: (consumer, signal) => consumer.open(signal),
+  };
 }
 
 /** What the options of a consumer are for one of its partitions. */

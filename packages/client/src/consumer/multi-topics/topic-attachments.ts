@@ -71,7 +71,7 @@ export class TopicAttachments<T> {
       const { context, options } = this.#with;
       const how = { signal: this.#either(signal), autoCreate: options.forceTopicCreation };
       const addition = await findPartitions(name, context, how);
-      await this.#addLater(addition, signal, true);
+      await this.#addLater(addition, signal, false);
       this.#watch(addition);
     });
   }
@@ -80,7 +80,7 @@ export class TopicAttachments<T> {
    * Attaches to a partition that a pattern has found. Never rejects: the topic shows it.
    *
    * @param count partitions of its topic that are known
-   * @param isLater whether the consumer was attached to others before
+   * @param isLater whether the partition was created after the consumer subscribed
    */
   async addPartition(
     topic: string,

@@ -12,6 +12,8 @@ export class PatternTopics<T> {
   readonly #adding: Map<string, string> = new Map();
   /** Names that could not be attached to. */
   readonly #failed: Set<string> = new Set();
+  /** Names that have existed since subscribe(). They keep the initial position even if attaching succeeds only later. */
+  #initial: Set<string> = new Set();
 
   constructor(attachments: TopicAttachments<T>) {
     this.#attachments = attachments;
@@ -24,7 +26,8 @@ export class PatternTopics<T> {
    */
   async addFirst(names: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
     this.#want(names);
-    const failures = await Promise.all([...names].map((name) => this.#add(name, false, signal)));
+    this.#initial = new Set(names);
+    const failures = await Promise.all([...names].map((name) => this.#add(name, signal)));
     signal.throwIfAborted();
     const [first] = failures;
     if (first !== undefined && failures.every((failure) => failure !== undefined)) throw first;
@@ -40,15 +43,15 @@ export class PatternTopics<T> {
     }
     for (const name of names) {
       const isUnderWay = this.#adding.has(name) || this.#attachments.has(name);
-      if (!isUnderWay && (triesFailedAgain || !this.#failed.has(name))) void this.#add(name, true, undefined);
+      if (!isUnderWay && (triesFailedAgain || !this.#failed.has(name))) void this.#add(name, undefined);
     }
   }
 
-  async #add(name: string, isLater: boolean, signal: AbortSignal | undefined): Promise<PulsarError | undefined> {
+  async #add(name: string, signal: AbortSignal | undefined): Promise<PulsarError | undefined> {
     const { partitionIndex, partitionedTopic } = TopicName.parse(name);
     const topic = partitionedTopic.toString();
     this.#adding.set(name, topic);
-    const how = { count: this.#partitionCounts.get(topic) ?? 0, isLater, signal };
+    const how = { count: this.#partitionCounts.get(topic) ?? 0, isLater: !this.#initial.has(name), signal };
     const failure = await this.#attachments.addPartition(topic, { topic: name, partitionIndex }, how);
     this.#adding.delete(name);
     if (failure === undefined) this.#failed.delete(name);
@@ -70,6 +73,7 @@ export class PatternTopics<T> {
       const topic = partitionedTopic.toString();
       counts.set(topic, (counts.get(topic) ?? 0) + (isPartition ? 1 : 0));
     }
+    for (const name of this.#initial) if (!names.has(name)) this.#initial.delete(name);
     this.#wanted = names;
     this.#partitionCounts = counts;
   }

@@ -1,4 +1,4 @@
-import { topicListHash } from "@pulsewire/protocol";
+import { InitialPosition, topicListHash } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import {
   AuthorizationError,
@@ -6,6 +6,7 @@ import {
   NotAllowedError,
   NotConnectedError,
   ServiceNotReadyError,
+  UnsupportedVersionError,
 } from "../../../src/errors.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
@@ -228,7 +229,7 @@ describe("a consumer of a pattern", () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const consumer = await fixture.pattern();
     const events = noteEvents(consumer);
-    fixture.forbid("t-a", new AuthorizationError("not any more"));
+    fixture.forbid("t-a", new UnsupportedVersionError("too old"));
     fixture.of("t-a").close();
     await fixture.clock.advance(100);
     expect(consumer.topics.get(full("t-a"))).toBe("failed");
@@ -266,4 +267,21 @@ describe("a consumer of a pattern", () => {
     expect(fixture.attached).toEqual([]);
     expect(fixture.clock.pendingTimers).toBe(0);
   });
+});
+
+it("starts at Earliest only on topics created after subscribe()", async () => {
+  const fixture = new PatternFixture(["t-old", "t-busy", "t-recreated"]);
+  const { prepare } = fixture;
+  fixture.forbid("t-busy", new ConsumerBusyError("busy"));
+  await fixture.pattern();
+  await reactions();
+  fixture.prepare = prepare;
+  fixture.change(["t-old", "t-busy"]);
+  await reactions();
+  const topics = ["t-old", "t-busy", "t-recreated", "t-new"];
+  fixture.change(topics);
+  await fixture.clock.advance(PERIOD_MS);
+  const { Latest, Earliest } = InitialPosition;
+  const positions = topics.map((topic) => fixture.of(topic).subscribes.at(-1)?.initialPosition);
+  expect(positions).toEqual([Latest, Latest, Earliest, Earliest]);
 });
