@@ -14,6 +14,7 @@ import {
   AlreadyClosedError,
   ConnectError,
   NotConnectedError,
+  NotSupportedError,
   type PulsarError,
   type PulsarErrorContext,
   TimeoutError,
@@ -33,6 +34,7 @@ import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
 import { Handshake, type HandshakeResult } from "./handshake.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import { PendingRequests } from "./pending-requests.ts";
+import { GROUPED_ACK_VERSION, isPlainAck, supports, ungroupAcks, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
 import { WriteQueue } from "./write-queue.ts";
@@ -113,7 +115,7 @@ export class BinaryConnection implements Connection {
     const { clock, keepAliveIntervalMs: intervalMs } = options;
     this.#options = options;
     this.#rejected = new RejectedRequests(clock, options.maxNumberOfRejectedRequestPerConnection);
-    this.#pending = new PendingRequests(clock, (error) => this.#onRejected(error));
+    this.#pending = new PendingRequests(clock, (error, type) => this.#onRejected(error, type));
     this.#keepAlive = new KeepAlive({
       intervalMs,
       clock,
@@ -225,7 +227,7 @@ export class BinaryConnection implements Connection {
     this.#state = { kind: "open", transport: state.transport, writes: state.writes, result };
     this.#decoder.maxMessageSizeBytes = result.maxMessageSizeBytes;
     clock.clearTimeout(this.#openTimer);
-    this.#keepAlive.start();
+    if (supports(this, "PING")) this.#keepAlive.start();
     logger.debug("connected", { connection: this.id, remote: this.remote, server: result.serverVersion });
     this.#opened.resolve();
   }
@@ -238,8 +240,15 @@ export class BinaryConnection implements Connection {
     if (this.#state.kind !== "open") return Promise.reject(this.#endOfRequest(options));
     if (options.signal?.aborted) return Promise.reject(options.signal.reason as Error);
     const requestId = this.nextRequestId();
+    const unsupported = whyUnsupported(this, type, body);
     let frame: Uint8Array;
     try {
+      if (unsupported !== undefined) {
+        if (!isPlainAck(type, body)) throw new NotSupportedError(unsupported, options);
+        // Like the Java client, acknowledge without waiting for a receipt.
+        this.write(encodeCommand("ACK", body));
+        return Promise.resolve({ consumerId: body.consumerId } as ResponseBody<T>);
+      }
       frame = encodeCommand(type, { ...body, requestId } as unknown as CommandBodies[T]);
     } catch (error) {
       return Promise.reject(error as Error);
@@ -255,7 +264,8 @@ export class BinaryConnection implements Connection {
 
   write(frame: Uint8Array): boolean {
     const state = this.#state;
-    return "writes" in state ? state.writes.write(frame) : true;
+    if (state.kind !== "open") return true;
+    return state.writes.write(state.result.protocolVersion < GROUPED_ACK_VERSION ? ungroupAcks(frame) : frame);
   }
 
   onceDrained(callback: () => void): void {
@@ -320,8 +330,9 @@ export class BinaryConnection implements Connection {
   // Throws for a command that cannot be decoded; #onData closes the connection then.
   readonly #onFrame = (frame: FrameView): void => {
     if (this.#state.kind === "closed") return;
-    this.#keepAlive.onFrame();
     const command = decodeFrame(frame);
+    // A broker that receives nothing from us still sends PINGs, so they would hide a half-open connection.
+    if (command.type !== "PING") this.#keepAlive.onFrame();
     this.#guard(() => this.#dispatch(command, frame));
   };
 
@@ -338,9 +349,13 @@ export class BinaryConnection implements Connection {
     else this.close(new ConnectError(`${this.#target()} sent ${command.type} before CONNECT`));
   }
 
-  #onRejected(error: PulsarError): void {
-    if (error.code !== "TOO_MANY_REQUESTS" || !this.#rejected.onRejected()) return;
-    this.close(new NotConnectedError(`${this.remote} rejected too many requests`, { cause: error }));
+  #onRejected(error: PulsarError, type: RequestType): void {
+    if (error.code === "SERVICE_NOT_READY" && (type === "LOOKUP" || type === "PARTITIONED_METADATA")) {
+      // The address may be a load balancer, where only a new connection reaches another broker.
+      this.close(new NotConnectedError(`${this.remote} is not ready: ${error.message}`, { cause: error }));
+    } else if (error.code === "TOO_MANY_REQUESTS" && this.#rejected.onRejected()) {
+      this.close(new NotConnectedError(`${this.remote} rejected too many requests`, { cause: error }));
+    }
   }
 
   #onError({ requestId, error, message }: CommandBodies["ERROR"]): void {

@@ -91,7 +91,8 @@ export interface Connection {
 
   /**
    * Sends a request and waits for its answer. Rejects with the typed error of an ERROR (or of an error inside the
-   * answer), TimeoutError, NotConnectedError when the connection closes, or the signal's reason.
+   * answer), TimeoutError, NotConnectedError when the connection closes, NotSupportedError when the broker is too old
+   * for the request, or the signal's reason.
    */
   request<T extends RequestType>(
     type: T,

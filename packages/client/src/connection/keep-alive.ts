@@ -11,8 +11,8 @@ export interface KeepAliveOptions {
 }
 
 /**
- * Asks a silent peer for life: each interval it sends a PING, and gives the peer up when nothing at all has come from it
- * since the PING before. Any frame counts, not only PONG: a peer busy with sending data is alive.
+ * Sends a PING every interval and reports a peer that has not responded since the previous one. Data counts as a
+ * response, because the PONG may be queued behind it.
  */
 export class KeepAlive {
   readonly #options: KeepAliveOptions;
@@ -28,7 +28,7 @@ export class KeepAlive {
     this.#timer = this.#options.clock.setTimeout(this.#tick, this.#options.intervalMs);
   }
 
-  /** Event: a frame came. */
+  /** Call for every received frame except PING. */
   onFrame(): void {
     this.#isAwaitingLife = false;
   }

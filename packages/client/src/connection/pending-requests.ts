@@ -30,10 +30,10 @@ interface Refusal {
 export class PendingRequests {
   readonly #clock: Clock;
   readonly #pending: Map<Int64, Pending> = new Map();
-  readonly #onRejected: (error: PulsarError) => void;
+  readonly #onRejected: (error: PulsarError, type: RequestType) => void;
 
   /** @param onRejected told of each refusal, right after its request has been rejected */
-  constructor(clock: Clock, onRejected: (error: PulsarError) => void = () => {}) {
+  constructor(clock: Clock, onRejected: (error: PulsarError, type: RequestType) => void = () => {}) {
     this.#clock = clock;
     this.#onRejected = onRejected;
   }
@@ -105,7 +105,7 @@ export class PendingRequests {
   #reject(pending: Pending, code: number, message: string | undefined): void {
     const error = fromServerError(code, message, pending.options);
     pending.reject(error);
-    this.#onRejected(error);
+    this.#onRejected(error, pending.type);
   }
 
   /** Removes a request and what belongs to its waiting. */

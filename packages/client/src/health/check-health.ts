@@ -1,5 +1,4 @@
 import type { ClientContext, Closable } from "../client-context.ts";
-import type { Connection } from "../connection/connection.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { findPartitions, parseTopic } from "../partitions/topic-partitions.ts";
@@ -10,8 +9,10 @@ import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, T
 
 // Any broker can say who serves a topic, also one that does not exist: nothing is created by the question.
 const ANY_TOPIC = "persistent://public/default/health-check";
-/** Answers that show a service at work, though not for this topic. */
-const ANSWERS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TOPIC_NOT_FOUND", "BROKER_METADATA"] as const);
+/** Errors that a working broker returns for one topic. */
+const TOPIC_ERRORS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TOPIC_NOT_FOUND"] as const);
+// Brokers also return MetadataError for a namespace that the cluster does not serve, which public/default may be.
+const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted|missing local|does not have any)/;
 
 type Context = Pick<ClientContext, "lookup" | "connector" | "clock" | "backoff" | "random" | "operationTimeoutMs">;
 
@@ -74,11 +75,8 @@ function usedTopics(closables: readonly Closable[]): string[] {
   return [...new Set(names)];
 }
 
-async function checkService({ lookup, clock }: Context, signal: AbortSignal): Promise<HealthCheck> {
-  const check = await measure(clock, signal, () => lookup.lookup(ANY_TOPIC, { signal }));
-  return check.error !== undefined && ANSWERS.has(check.error.code)
-    ? { ...check, isHealthy: true, error: undefined }
-    : check;
+function checkService({ lookup, clock }: Context, signal: AbortSignal): Promise<HealthCheck> {
+  return measure(clock, signal, () => lookup.lookup(ANY_TOPIC, { signal }).catch(ignoreTopicError));
 }
 
 async function checkPartitions(
@@ -100,18 +98,15 @@ async function checkTopic(topic: string, context: Context, signal: AbortSignal):
   const check = await measure(context.clock, signal, async () => {
     const connection = await context.connector.connect(topic, { signal });
     broker = connection.remote;
-    await requireLife(connection, topic, signal);
+    // An open socket does not prove that the broker responds.
+    await connection.request("LOOKUP", { topic, authoritative: false }, { topic, signal }).catch(ignoreTopicError);
   });
   return { ...check, topic, broker };
 }
 
-/** An open socket may lead nowhere: only an answer shows life, an error as well as any other. */
-async function requireLife(connection: Connection, topic: string, signal: AbortSignal): Promise<void> {
-  try {
-    await connection.request("LOOKUP", { topic, authoritative: false }, { topic, signal });
-  } catch (error) {
-    if (!PulsarError.isPulsarError(error) || error.serverError === undefined) throw error;
-  }
+function ignoreTopicError(error: unknown): void {
+  if (!PulsarError.isPulsarError(error)) throw error;
+  if (!TOPIC_ERRORS.has(error.code) && !NAMESPACE_NOT_SERVED.test(error.message)) throw error;
 }
 
 function attachmentOf({ topic, name, subscription, state }: Closable): AttachmentHealth {

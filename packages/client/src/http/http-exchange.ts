@@ -40,7 +40,11 @@ export async function exchange(request: HttpRequest): Promise<HttpAnswer> {
   const isSecure = url.protocol === "https:";
   const secured = isSecure ? await tls.connectionOptions(url.hostname.replace(/^\[|\]$/g, ""), signal) : {};
   return new Promise((resolve, reject) => {
-    const onAnswer = (answer: IncomingMessage): void => void readAnswer(answer, request).then(resolve, reject);
+    const onAnswer = (answer: IncomingMessage): void => {
+      // Behind a load balancer, reusing the connection would send the retry to the same failing server.
+      if ((answer.statusCode ?? 0) >= 500) sent.shouldKeepAlive = false;
+      readAnswer(answer, request).then(resolve, reject);
+    };
     const sent = isSecure
       ? requestHttps(url, { ...options, ...secured, agent: agents?.https ?? false }, onAnswer)
       : requestHttp(url, { ...options, agent: agents?.http ?? false }, onAnswer);

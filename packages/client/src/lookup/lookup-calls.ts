@@ -31,8 +31,16 @@ export interface LookupCall {
   host: HostPort;
 }
 
-// The host could not be asked at all: the next one is tried at once, each once.
-const HOST_FAILED: ReadonlySet<PulsarErrorCode> = new Set(["CONNECT", "NOT_CONNECTED", "TIMEOUT", "TLS"] as const);
+// The host is unreachable or broken (LOOKUP includes HTTP 500): try each of the others once, without a delay.
+const HOST_FAILED: ReadonlySet<PulsarErrorCode> = new Set([
+  "CONNECT",
+  "NOT_CONNECTED",
+  "TIMEOUT",
+  "TLS",
+  "BROKER_METADATA",
+  "LOOKUP",
+  "UNKNOWN_SERVER_ERROR",
+] as const);
 // The host is overloaded or not up yet: later, and elsewhere if there is more than one.
 const HOST_BUSY: ReadonlySet<PulsarErrorCode> = new Set(["TOO_MANY_REQUESTS", "SERVICE_NOT_READY"] as const);
 

@@ -1,6 +1,7 @@
 import type { CommandBodies } from "@pulsewire/protocol";
 import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
+import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import { NotAllowedError, PulsarError } from "../errors.ts";
 import { waitFor } from "../util/wait-for.ts";
@@ -23,9 +24,6 @@ export interface CoordinatorCall {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
 }
-
-// Older brokers do not know the command, and need no introduction.
-const FIRST_VERSION_WITH_CONNECT = 19;
 
 /**
  * One transaction coordinator, wherever it is at the moment. It is looked up and told of this client at the first request, and
@@ -70,7 +68,7 @@ export class TransactionCoordinator {
   async #connect(): Promise<Connection> {
     const { id: tcId, topic, context, closing: signal } = this.#options;
     const connection = await context.connector.connect(topic, { signal });
-    if (connection.protocolVersion >= FIRST_VERSION_WITH_CONNECT) {
+    if (supports(connection, "TC_CLIENT_CONNECT_REQUEST")) {
       try {
         await connection.request("TC_CLIENT_CONNECT_REQUEST", { tcId }, { signal });
       } catch (cause) {

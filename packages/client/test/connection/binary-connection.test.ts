@@ -293,7 +293,15 @@ describe("keep-alive", () => {
     expect(ends[0]).toMatchObject({ code: "NOT_CONNECTED", message: /silent/ });
   });
 
-  it("takes any frame for life", async () => {
+  it("closes a half-open connection on which only PINGs arrive", async () => {
+    const { broker, clock, ends } = await ConnectionFixture.open();
+    await clock.advance(30_000);
+    broker.peer.send("PING", {});
+    await clock.advance(30_000);
+    expect(ends).toMatchObject([{ code: "NOT_CONNECTED" }]);
+  });
+
+  it("stays open while other frames arrive", async () => {
     const { broker, clock, ends } = await ConnectionFixture.open();
     for (let round = 0; round < 5; round++) {
       await clock.advance(30_000);
@@ -366,7 +374,7 @@ describe("a broker that rejects too many requests", () => {
     const fixture = await ConnectionFixture.open();
     for (let round = 0; round < 6; round++) {
       await reject(fixture, ServerError.TooManyRequests);
-      await reject(fixture, ServerError.ServiceNotReady);
+      await reject(fixture, ServerError.MetadataError);
       const { broker, clock } = fixture;
       for (let waited = 0; waited < 60_000; waited += 20_000) {
         await clock.advance(20_000);

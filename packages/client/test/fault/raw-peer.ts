@@ -58,7 +58,11 @@ export function afterHandshake(socket: Socket, onCommand: (command: Command) => 
 }
 
 /** The frame of a plain CONNECTED. */
-export const CONNECTED: Uint8Array = encodeCommand("CONNECTED", { serverVersion: "raw", protocolVersion: 21 });
+export const CONNECTED: Uint8Array = encodeCommand("CONNECTED", {
+  serverVersion: "raw",
+  protocolVersion: 21,
+  featureFlags: { supportsTopicWatchers: true },
+});
 
 /** A connection to the peer over real sockets, with short times. */
 export class RawClient {

@@ -1,8 +1,10 @@
+import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import type { ClientContext, Closable } from "../../src/client-context.ts";
 import { AuthorizationError, ConnectError, PulsarError, TopicNotFoundError } from "../../src/errors.ts";
 import { checkHealth } from "../../src/health/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "../../src/health/health-report.ts";
+import { fromServerError } from "../../src/server-errors.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { outcome } from "../consumer/consumer-fixture.ts";
 import { FakeConsumerConnection } from "../consumer/fake-consumer-connection.ts";
@@ -113,4 +115,25 @@ it("rejects when it is given up, and for options that cannot be used", async () 
   expect(fixture.clock.pendingTimers).toBe(0);
   expect(await outcome(fixture.check({ timeoutMs: 0 }))).toBe("INVALID_CONFIGURATION");
   expect(await outcome(fixture.check({ topics: ["a/b"] }))).toBe("INVALID_TOPIC_NAME");
+});
+
+it.each(["MetadataError", "ServiceNotReady", "UnknownError"] as const)(
+  "reports %s as unhealthy",
+  async (serverError) => {
+    const fixture = new HealthFixture();
+    fixture.lookup = () => Promise.reject(fromServerError(ServerError[serverError], "the metadata store is down"));
+    fixture.connection.answers.set("LOOKUP", fixture.lookup);
+    const unhealthy = { isHealthy: false, error: { serverError } };
+    expect(await fixture.check({ topics: ["t"] })).toMatchObject({ service: unhealthy, topics: [unhealthy] });
+  },
+);
+
+it.each([
+  "Policies not found for public/default namespace",
+  "Namespace does not have any clusters configured",
+  "Namespace missing local cluster name in clusters list",
+])("stays healthy on a cluster that does not serve public/default: %s", async (message) => {
+  const fixture = new HealthFixture();
+  fixture.lookup = () => Promise.reject(fromServerError(ServerError.MetadataError, message));
+  expect(await fixture.check()).toMatchObject({ isHealthy: true });
 });

@@ -248,6 +248,7 @@ describe("partitions", () => {
     fixture.broker.peer.close();
     fixture.broker.connected = {
       serverVersion: "new",
+      protocolVersion: 21,
       featureFlags: { supportsGetPartitionedMetadataWithoutAutoCreation: true },
     };
     await fixture.lookup.partitions(TOPIC, { autoCreate: false });

@@ -262,3 +262,16 @@ describe("over https", () => {
     expect(requests).toHaveLength(1);
   });
 });
+
+it.each([500, 502, 504])("tries the next host after HTTP %i", async (status) => {
+  answer = (_, response) => void response.writeHead(requests.length === 1 ? status : 200).end(JSON.stringify(OWNER));
+  expect(await lookupWith({ ports: [port(), port()] }).lookup(TOPIC)).toMatchObject({ logical: { host: "b1" } });
+});
+
+it.each([500, 503])("does not reuse a connection that answered HTTP %i", async (status) => {
+  answer = ({ socket }, response) =>
+    void response.writeHead(socket === requests[0]?.socket ? status : 200).end(JSON.stringify(OWNER));
+  const lookup = lookupWith();
+  await expect(lookup.lookup(TOPIC)).rejects.toThrow(`HTTP ${status}`);
+  expect(await lookup.lookup(TOPIC)).toMatchObject({ logical: { host: "b1" } });
+});

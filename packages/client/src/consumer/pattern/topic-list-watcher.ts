@@ -1,7 +1,7 @@
 import type { CommandWatchTopicListSuccess, CommandWatchTopicUpdate } from "@pulsewire/protocol";
 import type { ClientContext } from "../../client-context.ts";
 import type { Connection, TopicListHandler } from "../../connection/connection.ts";
-import { NotSupportedError, type PulsarError } from "../../errors.ts";
+import type { PulsarError } from "../../errors.ts";
 import { Session } from "../../session/session.ts";
 import type { AttachAttempt, Attachment, TopicConnector } from "../../session/session-types.ts";
 
@@ -62,9 +62,6 @@ export class TopicListWatcher implements Attachment {
 
   async attach(connection: Connection, { timeoutMs, signal }: AttachAttempt): Promise<void> {
     const { namespace, pattern: topicsPattern, knownHash } = this.#options;
-    if (connection.features.supportsTopicWatchers !== true) {
-      throw new NotSupportedError("the broker has no watchers of topic lists", { topic: namespace });
-    }
     this.#connection = connection;
     this.#answer = undefined;
     this.#early = [];

@@ -1,7 +1,7 @@
 import type { CommandWatchTopicList } from "@pulsewire/protocol";
 import { topicListHash } from "@pulsewire/protocol";
 import type { TopicListHandler } from "../../../src/connection/connection.ts";
-import type { NotConnectedError } from "../../../src/errors.ts";
+import { type NotConnectedError, NotSupportedError } from "../../../src/errors.ts";
 import { FakeConsumerConnection } from "../fake-consumer-connection.ts";
 
 /** A connection of a broker that watches topic lists, and answers as it does. */
@@ -15,6 +15,7 @@ export class FakeServiceConnection extends FakeConsumerConnection {
     super();
     this.features = { supportsTopicWatchers };
     this.answers.set("WATCH_TOPIC_LIST", (body) => {
+      if (!supportsTopicWatchers) return Promise.reject(new NotSupportedError("no topic watchers"));
       const watch = body as CommandWatchTopicList;
       this.watches.push(watch);
       const topicsHash = topicListHash(topics());
