@@ -105,10 +105,10 @@ export class PulsarClient {
       onForgotten: (closable) => this.#forget(closable),
     });
     this.#transactions = new Transactions(this.#runtime.context);
-    const { logger, serviceUrlProvider, statsIntervalMs } = this.#options;
+    const { defaults, logger, serviceUrlProvider, statsIntervalMs } = this.#options;
     this.#reports = new StatisticsReports(this.#runtime.context.clock, statsIntervalMs, () => this.#reportStatistics());
     this.#reports.start();
-    serviceUrlProvider?.start({ logger, update: (service) => this.#switchTo(service) });
+    serviceUrlProvider?.start({ logger, tls: defaults.tls, update: (service) => this.#switchTo(service) });
   }
 
   /** `open` until {@link PulsarClient.close} is called. */
@@ -223,7 +223,8 @@ export class PulsarClient {
 
   /**
    * Leads the client to another cluster. All connections are closed; producers, consumers and readers look their topics
-   * up there and go on, with what is pending: messages without a receipt are sent again, to the new cluster.
+   * up there and go on, with what is pending: messages without a receipt are sent again, to the new cluster. Open
+   * transactions fail with TransactionNotFoundError, unless the two URLs share a host and port.
    *
    * @param credentials in place of those in the client's options
    * @throws InvalidServiceUrlError; AlreadyClosedError
@@ -305,8 +306,11 @@ export class PulsarClient {
     const { defaults, logger } = this.#options;
     const target = toServiceTarget(service, defaults);
     logger.info("going to another service URL", { serviceUrl: formatServiceUrl(target) });
-    this.#transactions.onMoved();
-    this.#runtime.clusters.switchTo(target);
+    const { clusters } = this.#runtime;
+    const isSameCluster = clusters.isCurrentCluster(target);
+    clusters.switchTo(target);
+    // After the switch, because only a disconnected producer can drop messages that it has already written.
+    this.#transactions.onMoved(isSameCluster);
   }
 
   async #closeProvider(): Promise<void> {

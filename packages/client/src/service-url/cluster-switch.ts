@@ -48,6 +48,11 @@ export class ClusterSwitch {
     return this.#current.serviceConnector === undefined ? undefined : this.#serviceConnector;
   }
 
+  /** Whether a target shares an address with the current one. The protocol has no other way to identify a cluster. */
+  isCurrentCluster({ hosts }: ServiceTarget): boolean {
+    return hosts.some(({ host, port }) => this.#target.hosts.some((own) => own.host === host && own.port === port));
+  }
+
   /** Goes to another cluster, or to the same with other credentials: every connection is closed and made anew. */
   switchTo(target: ServiceTarget): void {
     if (this.#isClosed) return;

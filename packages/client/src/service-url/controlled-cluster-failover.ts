@@ -22,8 +22,9 @@ export interface ControlledClusterFailoverOptions {
   /** Between requests. Default 30 000, at least 1. */
   readonly checkIntervalMs?: number | undefined;
   /**
-   * Reads the answer, parsed as JSON. Default as for the Java client: `serviceUrl`, and credentials as `authPluginClassName`
-   * and `authParamsString` describe them, see createAuthentication. What it throws is logged, and changes nothing.
+   * Converts the controller's parsed JSON response. The default reads the Java client's fields: `serviceUrl`,
+   * `tlsTrustCertsFilePath` (replaces the client's `tls.ca`), and `authPluginClassName` with `authParamsString` (see
+   * createAuthentication). If it throws, the error is logged and the client stays on its cluster.
    */
   readonly readAnswer?: ((answer: unknown) => ServiceInfo) | undefined;
 }
@@ -55,7 +56,8 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     const headers = reader.properties("urlProviderHeaders");
     this.#tls = readTlsOptions(reader.nested("urlProviderTls"));
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: LONGEST_MS });
-    this.#readAnswer = reader.value("readAnswer", readJavaAnswer, isFunction, "a function");
+    const readDefault = (answer: unknown): ServiceInfo => readJavaAnswer(answer, this.#client?.tls);
+    this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
     this.#requester = new NodeHttpRequester({
@@ -116,12 +118,18 @@ function parse(answer: string): unknown {
   }
 }
 
-function readJavaAnswer(answer: unknown): ServiceInfo {
+function readJavaAnswer(answer: unknown, tls: TlsOptions | undefined): ServiceInfo {
   if (typeof answer !== "object" || answer === null) throw new TypeError("the answer must be a JSON object");
-  const { serviceUrl, authPluginClassName, authParamsString } = answer as Readonly<Record<string, unknown>>;
+  const {
+    serviceUrl,
+    tlsTrustCertsFilePath: ca,
+    authPluginClassName,
+    authParamsString,
+  } = answer as Readonly<Record<string, unknown>>;
   if (typeof serviceUrl !== "string" || serviceUrl === "") throw new TypeError("the answer must have a serviceUrl");
-  if (typeof authPluginClassName !== "string" || typeof authParamsString !== "string") return { serviceUrl };
-  return { serviceUrl, authentication: createAuthentication(authPluginClassName, authParamsString) };
+  const service = typeof ca === "string" && ca.trim() !== "" ? { serviceUrl, tls: { ...tls, ca } } : { serviceUrl };
+  if (typeof authPluginClassName !== "string" || typeof authParamsString !== "string") return service;
+  return { ...service, authentication: createAuthentication(authPluginClassName, authParamsString) };
 }
 
 function isWebAddress(value: unknown): value is string {

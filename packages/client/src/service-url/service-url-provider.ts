@@ -1,3 +1,4 @@
+import type { TlsOptions } from "../options/tls-options.ts";
 import type { Logger } from "../util/logger.ts";
 import type { ServiceInfo } from "./service-target.ts";
 
@@ -6,6 +7,8 @@ export interface ServiceUrlClient {
   /** Leads the client to another service: see PulsarClient.updateServiceUrl. Does nothing once the client is closed. */
   update(service: ServiceInfo): void;
   readonly logger: Logger;
+  /** The client's TLS options, for a provider that overrides only some of them. */
+  readonly tls?: TlsOptions | undefined;
 }
 
 /**

@@ -59,6 +59,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   #mayBeCommitted = false;
   /** The client has gone to another service URL, where perhaps nobody has ever known of it. */
   #hasMoved = false;
+  #abandonedWith: PulsarError | undefined;
   #isReleased = false;
 
   constructor(options: ClientTransactionOptions) {
@@ -146,6 +147,13 @@ export class ClientTransaction implements Transaction, TransactionWork {
     this.#hasMoved = true;
   }
 
+  /** Drops unsent messages and rejects further work. The coordinator is out of reach and aborts it at its timeout. */
+  abandon(error: PulsarError): void {
+    this.#abandonedWith = error;
+    if (this.#state.kind === "OPEN") this.#abortByItself("TIME_OUT");
+    else for (const participant of this.#participants.values()) participant.giveUp?.(error);
+  }
+
   /** Lets go of it, whatever its state: what is left to be done is up to the coordinator. */
   release(): void {
     this.#isReleased = true;
@@ -227,7 +235,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     await this.#underWay();
     const message = `transaction ${this.id.toString()} was not committed: it had timed out after ${timeoutMs} ms`;
     const Class = hasCode(error, "TRANSACTION_NOT_FOUND") ? TransactionNotFoundError : InvalidTransactionStatusError;
-    return new Class(message, { cause: error });
+    return this.#abandonedWith ?? new Class(message, { cause: error });
   }
 
   async #abort(outcome: "ABORTED" | "TIME_OUT"): Promise<void> {
@@ -279,7 +287,8 @@ export class ClientTransaction implements Transaction, TransactionWork {
     if (outcome !== "COMMITTED") for (const participant of participants) participant.onAborted?.();
   }
 
-  #invalidStatus(consequence: string): InvalidTransactionStatusError {
+  #invalidStatus(consequence: string): PulsarError {
+    if (this.#abandonedWith !== undefined) return this.#abandonedWith;
     const { kind } = this.#state;
     const status = kind === "TIME_OUT" ? `has timed out after ${this.#options.timeoutMs} ms` : `is ${kind}`;
     return new InvalidTransactionStatusError(`transaction ${this.id.toString()} ${status}: ${consequence}`);

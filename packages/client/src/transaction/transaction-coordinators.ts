@@ -77,8 +77,8 @@ export class TransactionCoordinators {
   }
 
   /** Gives up everything that is being asked. Nothing can be asked afterwards. */
-  close(): void {
-    this.#closing.abort(new AlreadyClosedError("the client is closed"));
+  close(error: PulsarError = new AlreadyClosedError("the client is closed")): void {
+    this.#closing.abort(error);
   }
 
   #ask<T extends CoordinatorRequest>(

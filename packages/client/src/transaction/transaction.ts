@@ -2,7 +2,7 @@ import type { TransactionId } from "./transaction-id.ts";
 
 /**
  * What has become of a transaction, in the Java client's words. `ERROR`: the coordinator does not know it any more, and how it
- * ended is not known here.
+ * ended is not known here. `TIME_OUT` includes a transaction left behind when the client switched to another cluster.
  */
 export type TransactionState = "OPEN" | "COMMITTING" | "ABORTING" | "COMMITTED" | "ABORTED" | "ERROR" | "TIME_OUT";
 

@@ -1,4 +1,5 @@
 import type { ClientContext } from "../client-context.ts";
+import { TransactionNotFoundError } from "../errors.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { ClientTransaction } from "./client-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction.ts";
@@ -13,7 +14,7 @@ const MAX_TIMEOUT_MS = 2_147_483_647;
 /** The transactions of one client. Nothing is asked of any coordinator before the first one. */
 export class Transactions {
   readonly #context: TransactionsContext;
-  readonly #coordinators: TransactionCoordinators;
+  #coordinators: TransactionCoordinators;
   /** Those whose end is not settled. */
   readonly #running: Set<ClientTransaction> = new Set();
 
@@ -28,21 +29,36 @@ export class Transactions {
     const timeoutMs = options.integer("timeoutMs", { default: 60_000, min: 1, max: MAX_TIMEOUT_MS });
     options.finish();
     const startedAtMs = this.#context.clock.monotonicNow();
+    const coordinators = this.#coordinators;
+    const [opened] = await Promise.allSettled([coordinators.open(timeoutMs, signal)]);
+    // The client switched to another cluster meanwhile.
+    if (coordinators !== this.#coordinators) return this.open(given, signal);
+    if (opened.status === "rejected") throw opened.reason;
     const transaction = new ClientTransaction({
       ...this.#context,
-      bits: await this.#coordinators.open(timeoutMs, signal),
+      bits: opened.value,
       timeoutMs,
       startedAtMs,
-      coordinators: this.#coordinators,
+      coordinators,
       onEnded: (ended) => this.#running.delete(ended),
     });
     this.#running.add(transaction);
     return transaction;
   }
 
-  /** Event: the client goes to another service URL. */
-  onMoved(): void {
+  /**
+   * Call after the service URL has changed. Each cluster numbers its own transactions, so an old id may belong to an
+   * unrelated transaction on the new cluster and must never be sent there.
+   */
+  onMoved(isSameCluster: boolean): void {
     for (const transaction of this.#running) transaction.onMoved();
+    if (isSameCluster) return;
+    const error = new TransactionNotFoundError(
+      "the client switched to another cluster after the transaction was opened",
+    );
+    this.#coordinators.close(error);
+    this.#coordinators = new TransactionCoordinators(this.#context);
+    for (const transaction of this.#running) transaction.abandon(error);
   }
 
   /** Aborts what is open and waits for commits under way. Never rejects: what cannot be aborted times out. */

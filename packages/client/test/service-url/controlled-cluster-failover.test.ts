@@ -1,6 +1,7 @@
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { PulsarClient } from "../../src/client.ts";
 import {
   ControlledClusterFailover,
   type ControlledClusterFailoverOptions,
@@ -117,4 +118,17 @@ it.each([
   } catch (error) {
     expect((error as { problems: { option: string }[] }).problems.map(({ option }) => option)).toEqual(names);
   }
+});
+
+it("trusts tlsTrustCertsFilePath and keeps the client's other TLS options", async () => {
+  answer.body = JSON.stringify({ serviceUrl: "pulsar+ssl://blue", tlsTrustCertsFilePath: "blue-ca.pem" });
+  const serviceUrlProvider = new ControlledClusterFailover({
+    defaultService: { serviceUrl: "pulsar+ssl://first" },
+    urlProvider: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+  });
+  const tls = { ca: "first-ca.pem", cert: "client.pem", key: "client.key" };
+  const client = new PulsarClient({ serviceUrlProvider, tls });
+  await expect.poll(() => serviceUrlProvider.current.serviceUrl, { timeout: 5000 }).toBe("pulsar+ssl://blue");
+  await client.close();
+  expect(serviceUrlProvider.current.tls).toMatchObject({ ...tls, ca: "blue-ca.pem" });
 });

@@ -35,18 +35,21 @@ function setUp(clock: ManualClock, onLost: () => void): Transactions {
   });
 }
 
-it("does not take a cluster that never knew a transaction for one that has committed it", async () => {
-  const clock = new ManualClock();
-  const transactions = setUp(clock, () => transactions.onMoved());
-  const transaction = await transactions.open({}, new AbortController().signal);
-  const committed = expect(transaction.commit()).rejects.toMatchObject({
-    code: "TRANSACTION_NOT_FOUND",
-    message: /not known whether .* another service URL/,
-  });
-  await clock.advance(1000);
-  await committed;
-  expect(transaction.state).toBe("ERROR");
-});
+it.each([true, false])(
+  "reports an unknown outcome when the URL changes during a commit (same cluster: %s)",
+  async (isSame) => {
+    const clock = new ManualClock();
+    const transactions = setUp(clock, () => transactions.onMoved(isSame));
+    const transaction = await transactions.open({}, new AbortController().signal);
+    const committed = expect(transaction.commit()).rejects.toMatchObject({
+      code: "TRANSACTION_NOT_FOUND",
+      message: /not known whether .* another service URL/,
+    });
+    await clock.advance(1000);
+    await committed;
+    expect(transaction.state).toBe("ERROR");
+  },
+);
 
 it("takes the same cluster for one that has", async () => {
   const clock = new ManualClock();
