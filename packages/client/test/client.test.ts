@@ -386,3 +386,10 @@ describe("statistics", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 });
+
+it("registers producers with txn_enabled", async () => {
+  const { client, broker } = new ClientFixture();
+  await client.createProducer({ topic: "t" });
+  expect(broker.peer.last("PRODUCER").txnEnabled).toBe(true);
+  await client.close();
+});

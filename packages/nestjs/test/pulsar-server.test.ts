@@ -56,9 +56,9 @@ it("tells that a consumer cannot go on", async () => {
   server.status.subscribe((state) => states.push(state));
   await app.listen();
   const failed = new Promise<PulsarServerEvents["consumerFailed"]>((resolve) => server.on("consumerFailed", resolve));
-  const refusal = pulsar.faults.incoming("SUBSCRIBE", { topic }).refuse("AuthorizationError");
+  const refusal = pulsar.faults.incoming("SUBSCRIBE", { topic }).refuse("TopicNotFound");
   pulsar.faults.dropConnections();
-  expect(await failed).toMatchObject({ topic, subscription: "s", error: { code: "AUTHORIZATION" } });
+  expect(await failed).toMatchObject({ topic, subscription: "s", error: { code: "TOPIC_NOT_FOUND" } });
   expect(states.at(-1)).toBe("failed");
   refusal.remove();
   await app.close();

@@ -67,13 +67,13 @@ it("tells @nestjs/terminus whether messages can be handled, and whether a restar
   expect(await ask("ready")).toEqual([503, "error", { status: "down", problems: expect.any(Array) as unknown }]);
   expect(await ask("live")).toEqual([200, "ok", "nothing wrong"]);
 
-  // Its consumer is not allowed any more: it will never come back by itself.
-  const forbidden = pulsar.broker.faults.incoming("SUBSCRIBE").refuse("AuthorizationError");
+  // The topic was deleted, so the consumer cannot recover.
+  const deleted = pulsar.broker.faults.incoming("SUBSCRIBE").refuse("TopicNotFound");
   const failed = new Promise((resolve) => server.on("consumerFailed", resolve));
   refusal.remove();
   await failed;
   const problem = "persistent://public/default/orders, billing: failed";
   expect(await ask("live")).toEqual([503, "error", { status: "down", problems: [problem] }]);
-  forbidden.remove();
+  deleted.remove();
   await app.close();
 });

@@ -102,6 +102,7 @@ export class PartitionProducer<T> implements Producer<T> {
       onAttached: (success) => this.#onAttached(success),
       onReady: (connection) => this.#onReady(connection),
       onDisconnected: (error) => this.#onDisconnected(error),
+      onQuotaExceeded: (error) => this.#pipeline.failPending(error),
       onFailed: (error) => this.#onFailed(error),
       onSendReceipt: (connection, receipt) => {
         if (this.#session.connection !== connection) return;

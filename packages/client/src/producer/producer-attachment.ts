@@ -22,6 +22,7 @@ export interface AttachmentHost {
   onAttached(success: CommandProducerSuccess): void;
   onReady(connection: Connection): void;
   onDisconnected(error: PulsarError): void;
+  onQuotaExceeded(error: PulsarError): void;
   onFailed(error: PulsarError): void;
   onSendReceipt(connection: Connection, receipt: CommandSendReceipt): void;
   onSendError(connection: Connection, error: CommandSendError): void;
@@ -71,6 +72,9 @@ export class ProducerAttachment implements Attachment {
         userProvidedProducerName: name !== undefined,
         producerAccessMode: ProducerAccessMode[accessMode],
         topicEpoch: this.#topicEpoch,
+        // Any producer may send in a transaction later. Without the flag, brokers before 3.2 take no snapshot of the
+        // transaction buffer and can deliver aborted messages once the topic is reloaded.
+        txnEnabled: true,
         initialSubscriptionName,
       },
       {
@@ -104,6 +108,11 @@ export class ProducerAttachment implements Attachment {
     // The next broker may be another one: nothing from this connection concerns the producer any more.
     if (this.#attachedTo !== undefined) this.#unlink(this.#attachedTo);
     this.#host.onDisconnected(error);
+  }
+
+  onAttemptFailed(error: PulsarError): void {
+    // The producer_exception policy. With producer_request_hold (ProducerBlockedQuotaExceededError) messages keep waiting.
+    if (error.serverError === "ProducerBlockedQuotaExceededException") this.#host.onQuotaExceeded(error);
   }
 
   onFailed(error: PulsarError): void {

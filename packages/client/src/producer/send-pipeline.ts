@@ -219,9 +219,14 @@ export class SendPipeline {
   stop(error: unknown): void {
     this.#timeouts.stop();
     this.#writer.detach();
+    this.failPending(error);
+    this.#early = undefined;
+  }
+
+  /** Rejects every pending and waiting message. Call while disconnected; later messages are still accepted. */
+  failPending(error: unknown): void {
     const waiting = this.#admission.takeAll();
     const early = this.#early;
-    this.#early = undefined;
     for (const { reject, sizeBytes } of early?.takeAll() ?? []) this.#outcomes.refuse([reject], sizeBytes, error);
     early?.notifyLeft();
     this.#flushBatch();

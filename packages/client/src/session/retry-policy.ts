@@ -1,11 +1,17 @@
 import { PulsarError, type PulsarErrorCode } from "../errors.ts";
 
-// Whoever has been attached may meet its own ghost after a reconnect, or a token or certificate that is just being renewed.
+// After a successful attach these are usually temporary: the broker still holds the previous registration, credentials
+// are being rotated, or the broker cannot load permissions, policies or schemas.
 const RETRIED_ONCE_ATTACHED: ReadonlySet<PulsarErrorCode> = new Set([
   "PRODUCER_BUSY",
   "CONSUMER_BUSY",
   "AUTHENTICATION",
   "TLS",
+  "AUTHORIZATION",
+  "NOT_ALLOWED",
+  "CONSUMER_ASSIGN",
+  "INCOMPATIBLE_SCHEMA",
+  "SUBSCRIPTION_NOT_FOUND",
 ] as const);
 
 /**

@@ -35,6 +35,8 @@ export interface Attachment {
   onReady(connection: Connection): void;
   /** The session was ready and is not any more; it reconnects by itself. */
   onDisconnected(error: PulsarError): void;
+  /** An attempt to attach failed with an error that is retried. */
+  onAttemptFailed?(error: PulsarError): void;
   /** The session has failed for good. Not called after close, nor when open() rejects. */
   onFailed(error: PulsarError): void;
   /** Told of every change of the public state, right after it. */

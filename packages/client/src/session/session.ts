@@ -340,6 +340,7 @@ export class Session {
       return;
     }
     this.#retry(error as PulsarError, undefined);
+    this.#tell(() => this.#options.attachment.onAttemptFailed?.(error as PulsarError));
   }
 
   /** Replaces the current attempt by the next one. One that is not over is aborted, and undone when it settles. */
@@ -362,7 +363,9 @@ export class Session {
       delayMs = Math.min(delayMs, Math.ceil(remainingMs / 2));
     }
     const { topic, kind, logger } = this.#options;
-    logger.info("attaching failed, trying again", { topic, kind, delayMs, error: error.message });
+    // An error such as a revoked permission may need an operator.
+    const level = error.retryable ? "info" : "warn";
+    logger[level]("attaching failed, trying again", { topic, kind, delayMs, code: error.code, error: error.message });
     this.#startAttempt(delayMs, redirect);
   }
 

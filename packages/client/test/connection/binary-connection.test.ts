@@ -378,7 +378,7 @@ describe("a broker that rejects too many requests", () => {
       const { broker, clock } = fixture;
       for (let waited = 0; waited < 60_000; waited += 20_000) {
         await clock.advance(20_000);
-        broker.peer.send("PING", {});
+        broker.peer.send("PONG", {});
       }
     }
     expect(fixture.connection.isOpen).toBe(true);

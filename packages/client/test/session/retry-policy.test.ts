@@ -7,18 +7,22 @@ import { isFinal } from "../../src/session/retry-policy.ts";
 type Name = keyof typeof ServerError;
 
 const FINAL: readonly Name[] = [
-  "AuthorizationError",
-  "IncompatibleSchema",
   "TopicNotFound",
-  "SubscriptionNotFound",
   "InvalidTopicName",
-  "NotAllowedError",
-  "ConsumerAssignError",
   "TransactionConflict",
   "ProducerFenced",
   "TopicTerminatedError",
 ];
-const FINAL_AT_FIRST: readonly Name[] = ["ProducerBusy", "ConsumerBusy", "AuthenticationError"];
+const FINAL_AT_FIRST: readonly Name[] = [
+  "ProducerBusy",
+  "ConsumerBusy",
+  "AuthenticationError",
+  "AuthorizationError",
+  "IncompatibleSchema",
+  "SubscriptionNotFound",
+  "NotAllowedError",
+  "ConsumerAssignError",
+];
 const RETRIED: readonly Name[] = [
   "ServiceNotReady",
   "MetadataError",

@@ -86,7 +86,7 @@ it("bears it when there is no consumer any more to give a message back by", asyn
   const { url, topic, pull } = await servePull({}, { attachTimeoutMs: 1000 });
   await post(`${url}/publish`, ["work"]);
   const [held] = await pull();
-  const refused = broker.faults.incoming("SUBSCRIBE", { topic }).refuse("AuthorizationError");
+  const refused = broker.faults.incoming("SUBSCRIBE", { topic }).refuse("TopicNotFound");
   broker.faults.closeConsumers(topic);
   await refused.hit();
   const stuck = broker.faults.incoming("SUBSCRIBE", { topic }).swallow();

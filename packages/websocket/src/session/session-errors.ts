@@ -93,8 +93,16 @@ export function exceptionIn(text: string): string | undefined {
   return /\b(?:[a-z]\w*\.)+(?:\w+\$)?(\w+(?:Exception|Error))\b/.exec(text)?.[1];
 }
 
-// Whoever has been connected may meet its own ghost after a reconnect, or a token that is just being renewed.
-const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set(["PRODUCER_BUSY", "CONSUMER_BUSY", "AUTHENTICATION"]);
+// After a successful connect these are usually temporary: the broker still holds the previous session, a token is being
+// rotated, or the broker cannot load permissions, policies or schemas.
+const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set([
+  "PRODUCER_BUSY",
+  "CONSUMER_BUSY",
+  "AUTHENTICATION",
+  "AUTHORIZATION",
+  "NOT_ALLOWED",
+  "INCOMPATIBLE_SCHEMA",
+]);
 
 /** Whether a failed attempt ends the session: what time does not heal, except what only a first attempt can believe. */
 export function isFinal(error: PulsarError, isFirst: boolean): boolean {

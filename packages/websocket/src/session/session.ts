@@ -251,7 +251,9 @@ export class Session {
     const state = this.#state;
     if (!this.#isCurrent(attempt) || state.kind === "closing") return;
     const { clock, options } = this.#environment;
-    options.logger.info("disconnected", { ...this.#link.errorContext, error: error.message });
+    // An error such as a revoked permission may need an operator.
+    const level = this.#hasBeenReady && !error.retryable ? "warn" : "info";
+    options.logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
     this.#lastError = error;
     if (state.kind === "ready") {
       // A service that only accepts and closes, again and again, must not see the shortest delay each time.

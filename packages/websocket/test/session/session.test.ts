@@ -106,10 +106,28 @@ it("fails for good when its permission is gone", async () => {
   producer.on("stateChange", (change) => changes.push(change));
   await (await service.next()).finish();
   await service.clock.advance(100);
-  await (await service.next()).refuse(403);
-  expect(changes).toMatchObject([{ state: "reconnecting" }, { state: "failed", error: { code: "AUTHORIZATION" } }]);
-  await expect(producer.send({ value: new Uint8Array() })).rejects.toMatchObject({ code: "AUTHORIZATION" });
+  await (await service.next()).refuse(404);
+  expect(changes).toMatchObject([{ state: "reconnecting" }, { state: "failed", error: { code: "TOPIC_NOT_FOUND" } }]);
+  await expect(producer.send({ value: new Uint8Array() })).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
   expect(service.clock.pendingTimers).toBe(0);
+});
+
+it.each([
+  [400, "not allowed"],
+  [403, "Not authorized"],
+  [409, "IncompatibleSchemaException"],
+  [412, "not allowed"],
+  [500, "Subscription does not exist"],
+])("keeps reconnecting after status %i (%s)", async (status, reason) => {
+  const service = new FakeService();
+  const producer = await service.accepted(service.client().createProducer({ topic }));
+  await (await service.next()).finish();
+  await service.clock.advance(100);
+  await (await service.next()).refuse(status, reason);
+  expect(producer.state).toBe("reconnecting");
+  await service.clock.advance(1000);
+  await (await service.next()).accept();
+  expect(producer.state).toBe("ready");
 });
 
 it("gives up after maxReconnects failures in a row", async () => {

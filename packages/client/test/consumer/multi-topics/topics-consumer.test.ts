@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { MultiTopicsConsumer } from "../../../src/consumer/multi-topics/multi-topics-consumer.ts";
-import { AuthorizationError, BrokerMetadataError, ConsumerBusyError } from "../../../src/errors.ts";
+import { AuthorizationError, BrokerMetadataError, ConsumerBusyError, TopicNotFoundError } from "../../../src/errors.ts";
 import { Deferred } from "../../../src/util/deferred.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
@@ -192,10 +192,10 @@ describe("a consumer of several topics", () => {
     const { fixture, consumer } = await open();
     const events = noteEvents(consumer);
     const { prepare } = fixture;
-    fixture.forbid("b-partition-1", new AuthorizationError("not any more"));
+    fixture.forbid("b-partition-1", new TopicNotFoundError("not any more"));
     fixture.of("b-partition-1").close();
     await fixture.clock.advance(100);
-    expect(events).toEqual(["stateChange reconnecting", "topicFailed b AUTHORIZATION", "stateChange ready"]);
+    expect(events).toEqual(["stateChange reconnecting", "topicFailed b TOPIC_NOT_FOUND", "stateChange ready"]);
     expect([...consumer.topics]).toEqual([
       [full("a"), "ready"],
       [full("b"), "failed"],
@@ -203,7 +203,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.attached).toEqual(["a"]);
     fixture.of("a").deliver(single(0, "x"));
     expect((await consumer.receive()).value).toBe("x");
-    expect(await outcome(consumer.addTopic("b"))).toBe("AUTHORIZATION");
+    expect(await outcome(consumer.addTopic("b"))).toBe("TOPIC_NOT_FOUND");
     expect(consumer.topics.get(full("b"))).toBe("failed");
     fixture.prepare = prepare;
     await consumer.addTopic("b");
@@ -214,13 +214,13 @@ describe("a consumer of several topics", () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
     const waits = consumer.receive();
     for (const topic of ["a", "b"]) {
-      fixture.forbid(topic, new AuthorizationError(`no more of ${topic}`));
+      fixture.forbid(topic, new TopicNotFoundError(`no more of ${topic}`));
       fixture.of(topic).close();
       await fixture.clock.advance(100);
     }
     expect(consumer.state).toBe("failed");
-    expect(await outcome(waits)).toBe("AUTHORIZATION");
-    expect(await outcome(consumer.addTopic("a"))).toBe("AUTHORIZATION");
+    expect(await outcome(waits)).toBe("TOPIC_NOT_FOUND");
+    expect(await outcome(consumer.addTopic("a"))).toBe("TOPIC_NOT_FOUND");
     expect(fixture.broker.closedConsumers).toBe(1);
   });
 
