@@ -66,16 +66,18 @@ export class EmbeddedInstance implements OwnBroker {
       tls: authenticate,
       ...(users === undefined ? {} : { basic: { users } }),
     };
+    const { proxyRoles, ...settings } = config ?? {};
+    const roles = { superUserRoles: ["admin"], proxyRoles: proxyRoles?.toString().split(",") };
     const instance = new EmbeddedInstance(folder, secret, files, hasTokens, {
       dataDir: join(folder, "data"),
       fsync: false,
-      config: toEmbeddedConfig(config ?? {}),
+      config: toEmbeddedConfig(settings),
       advertisedListeners: Object.fromEntries(
         Object.entries(advertisedListeners).map(([name, serviceUrl]) => [name, { serviceUrl }]),
       ),
       ...(files === undefined ? {} : { tls: { ...(await tlsOptions(files)), requireClientCertificate } }),
       ...(hasTokens ? { authentication } : {}),
-      ...(authorization === true ? { authorization: { superUserRoles: ["admin"] } } : {}),
+      ...(authorization === true ? { authorization: roles } : {}),
     });
     await instance.start();
     return instance;
