@@ -200,6 +200,32 @@ describe("chunked messages", () => {
     expect(broker.connection.redeliveries).toEqual([]);
   });
 
+  it("keep their progress when a shared subscription delivers a chunk too early", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType: "Key_Shared" });
+    broker.connection.deliver(...[0, 2, 1].map((id) => chunk(id, "u", id, PARTS)));
+    await broker.clock.advance(400);
+    expect(broker.connection.redeliveries).toMatchObject([{ messageIds: [{ entryId: 2 }] }]);
+    broker.connection.deliver(chunk(2, "u", 2, PARTS));
+    expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+  });
+
+  it("survive a resend whose chunks arrive out of order", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType: "Key_Shared" });
+    const stored = [0, 1, 0, 1, 2].map((id, entry) => chunk(entry, "u", id, PARTS));
+    broker.connection.deliver(...[0, 1, 3, 2, 4].map((entry) => nth(stored, entry)));
+    expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+  });
+
+  it("do not evict a message that is redelivered after an eviction", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType: "Shared", maxPendingChunkedMessages: 1 });
+    const firstChunks = [chunk(0, "u", 0, PARTS), chunk(1, "v", 0, PARTS)];
+    broker.connection.deliver(...firstChunks, ...firstChunks, chunk(2, "u", 1, PARTS), chunk(4, "u", 2, PARTS));
+    expect(values(await takeAll(consumer))).toEqual(["abcde"]);
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

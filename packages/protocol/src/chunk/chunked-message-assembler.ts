@@ -86,6 +86,8 @@ export class ChunkedMessageAssembler {
   readonly #maxTotal: number;
   /** By uuid, oldest first. */
   readonly #pending = new Map<string, PartialMessage>();
+  /** The uuid of a message that is never evicted, even if that exceeds the limits. */
+  pinned: string | undefined;
 
   /** @throws ProtocolError `INVALID_ARGUMENT` naming the option */
   constructor(options: ChunkedMessageAssemblerOptions = {}) {
@@ -171,6 +173,7 @@ export class ChunkedMessageAssembler {
     }
     if (this.#maxPending > 0 && this.#pending.size >= this.#maxPending) {
       for (const oldest of this.#pending.values()) {
+        if (oldest.uuid === this.pinned) continue;
         discarded.push(this.#discard(oldest, "evicted"));
         break;
       }
@@ -187,7 +190,7 @@ export class ChunkedMessageAssembler {
     let bytes = this.pendingBytes;
     for (const message of this.#pending.values()) {
       if (bytes <= this.#maxPendingBytes) break;
-      if (message === newest) continue;
+      if (message === newest || message.uuid === this.pinned) continue;
       bytes -= message.heldBytes;
       discarded.push(this.#discard(message, "evicted"));
     }

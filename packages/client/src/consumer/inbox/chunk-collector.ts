@@ -12,7 +12,7 @@ import type { Discard, DiscardReason } from "../acknowledgement/discard.ts";
 import type { ChunksDiscarded } from "../consumer.ts";
 import { compareEntries, EntryMap } from "../entry-map.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import type { EntryPosition, NegativeAcks } from "../redelivery/negative-acks.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ChunkPositions, EntrySource } from "./received-entry.ts";
 
@@ -25,8 +25,8 @@ export interface ChunkCollectorOptions {
   readonly autoAckOldestChunkedMessageOnQueueFull: boolean;
   readonly maxPendingChunkedMessagesBytes: number;
   readonly discard: Discard;
-  /** Schedules a redelivery, replacing an earlier schedule. The delay defaults to that of a negative acknowledgement. */
-  readonly redeliver: (entry: EntryPosition, delayMs?: number) => void;
+  /** Undefined for a reader, which cannot go back. */
+  readonly negativeAcks: NegativeAcks | undefined;
   /** Asks for the end of the topic and the subscription's position. Resolves to undefined on failure. */
   readonly askBroker: () => Promise<CommandGetLastMessageIdResponse | undefined>;
   /** The last entry that the consumer has decoded. */
@@ -46,6 +46,9 @@ interface Incomplete {
   readonly last: MessageId;
   readonly publishTime: Int64;
   readonly receivedAtMs: number;
+  readonly nextChunkId: number;
+  /** Chunk ids that arrived too early and are being redelivered. */
+  readonly early: Set<number>;
   isOverdue: boolean;
   /** The end of the topic after the message became overdue. Any further chunk that was on time lies before it. */
   topicEnd: MessageIdData | undefined;
@@ -94,16 +97,10 @@ export class ChunkCollector {
     const { source, clock, discard } = this.#options;
     const { uuid = "", chunkId = -1, numChunksFromMsg = -1, totalChunkMsgSize = -1, publishTime } = metadata;
     const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
-    const finished = this.#finished.get(uuid);
-    if (chunkId === 0) this.#finished.delete(uuid);
-    else if (finished?.publishTime === publishTime && finished.last.isBefore(id)) {
-      void discard("duplicateChunk", id);
-      return undefined;
-    }
-    // Chunks that are redelivered out of order must not count as a restart, which would acknowledge a good attempt.
-    const known = this.#incomplete.get(uuid);
-    if (known !== undefined && (id.isBefore(known.first) || (chunkId === 0 && this.#awaitsRedelivery(uuid, known, id))))
-      this.skip(uuid);
+    this.#options.negativeAcks?.delete(ledger, entry);
+    if (!this.#admit(id, metadata)) return undefined;
+    // Otherwise two messages could evict each other on every redelivery.
+    if (this.#released.has(uuid) && !this.#incomplete.has(this.#assembler.pinned ?? "")) this.#assembler.pinned = uuid;
     const receivedAtMs = clock.monotonicNow();
     const outcome = this.#assembler.add(
       { uuid, chunkId, numChunks: numChunksFromMsg, totalSizeBytes: totalChunkMsgSize, messageId: id, payload },
@@ -112,9 +109,9 @@ export class ChunkCollector {
     for (const discarded of outcome.discarded) this.#onDiscarded(discarded);
     switch (outcome.kind) {
       case "incomplete": {
-        const first = this.#incomplete.get(uuid)?.first ?? id;
-        const progress = { last: id, receivedAtMs, isOverdue: false, topicEnd: undefined };
-        this.#incomplete.set(uuid, { first, publishTime, ...progress });
+        const { first, early } = this.#incomplete.get(uuid) ?? { first: id, early: new Set<number>() };
+        const progress = { last: id, nextChunkId: chunkId + 1, receivedAtMs, isOverdue: false, topicEnd: undefined };
+        this.#incomplete.set(uuid, { first, early, publishTime, ...progress });
         this.#arm();
         return undefined;
       }
@@ -156,6 +153,44 @@ export class ChunkCollector {
     this.#incomplete.clear();
     this.#options.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
+  }
+
+  /** Handles repeated chunks, and those that a shared subscription delivers out of order. Returns whether to assemble it. */
+  #admit(id: MessageId, { uuid = "", chunkId = -1, publishTime }: MessageMetadata): boolean {
+    const { discard, subscriptionType } = this.#options;
+    const finished = this.#finished.get(uuid);
+    if (chunkId === 0) this.#finished.delete(uuid);
+    else if (finished?.publishTime === publishTime && finished.last.isBefore(id)) {
+      void discard("duplicateChunk", id);
+      return false;
+    }
+    const known = this.#incomplete.get(uuid);
+    if (known === undefined || id.equals(known.first)) return true;
+    if (chunkId === 0 && id.isBefore(known.first)) {
+      // An earlier attempt must not count as a restart, which would acknowledge the later one.
+      this.skip(uuid);
+      return true;
+    }
+    if (isOrdered(subscriptionType)) return true;
+    if (chunkId > known.nextChunkId) {
+      known.early.add(chunkId);
+      this.#redeliver(id, known.isOverdue ? undefined : 0);
+      return false;
+    }
+    if (chunkId > 0) return true;
+    // A resend continues the first attempt, because some of its chunks may already be acknowledged as duplicates.
+    if (publishTime === known.publishTime) {
+      void discard("duplicateChunk", id);
+      return false;
+    }
+    if (this.#awaitsRedelivery(uuid, known, id)) this.skip(uuid);
+    return true;
+  }
+
+  /** Replaces an earlier schedule. The delay defaults to that of a negative acknowledgement. */
+  #redeliver({ ledger, entry }: EntryPosition, delayMs?: number): void {
+    this.#options.negativeAcks?.delete(ledger, entry);
+    this.#options.negativeAcks?.add(ledger, entry, delayMs);
   }
 
   #complete(payload: Uint8Array, ids: readonly MessageId[], last: MessageId): CollectedMessage {
@@ -210,18 +245,18 @@ export class ChunkCollector {
 
   /** An ordered subscription redelivers everything. Before another message has ended, that would repeat the eviction. */
   #redeliverEvicted(): void {
-    if (this.#evicted !== undefined) this.#options.redeliver(this.#evicted);
+    if (this.#evicted !== undefined) this.#redeliver(this.#evicted);
     this.#evicted = undefined;
   }
 
   /** Leaves chunks on the subscription. Those of one message are redelivered together, so that they arrive in order. */
   #release({ uuid, reason, messageIds }: DiscardedChunks, delayMs?: number): void {
-    const { subscriptionType, redeliver, onDiscarded } = this.#options;
+    const { subscriptionType, onDiscarded } = this.#options;
     const others = this.#released.get(uuid)?.filter((id) => !messageIds.some((own) => own.equals(id))) ?? [];
     const all = [...others, ...messageIds].sort(compareEntries);
     remember(this.#released, uuid, all);
     this.#incomplete.delete(uuid);
-    if (!isOrdered(subscriptionType)) for (const id of all) redeliver(id, delayMs);
+    if (!isOrdered(subscriptionType)) for (const id of all) this.#redeliver(id, delayMs);
     else if (reason === "evicted") this.#evicted = all[0];
     if (messageIds.length > 0) onDiscarded({ messageIds, reason, isAcknowledged: false });
   }
@@ -277,8 +312,9 @@ export class ChunkCollector {
   }
 
   /** Whether the consumer itself released a chunk that continues the message. */
-  #awaitsRedelivery(uuid: string, { last }: Incomplete, before: MessageId): boolean {
+  #awaitsRedelivery(uuid: string, { last, early, nextChunkId }: Incomplete, before: MessageId): boolean {
     if (isOrdered(this.#options.subscriptionType)) return false;
+    if (early.has(nextChunkId)) return true;
     return this.#released.get(uuid)?.some((id) => last.isBefore(id) && id.isBefore(before)) === true;
   }
 }

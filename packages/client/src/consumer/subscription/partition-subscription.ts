@@ -140,12 +140,7 @@ export class PartitionSubscription<T> {
       source: this.source,
       clock,
       discard,
-      redeliver: ({ ledger, entry }, delayMs) => {
-        // A reader cannot go back.
-        if (place.acknowledgesTaken === true) return;
-        negativeAcks.delete(ledger, entry);
-        negativeAcks.add(ledger, entry, delayMs);
-      },
+      negativeAcks: place.acknowledgesTaken === true ? undefined : negativeAcks,
       askBroker: async () => (isPersistent ? lastMessage.request().catch(() => undefined) : undefined),
       lastDecoded: () => this.inbox.lastDecoded,
       onDiscarded: (event) => {
