@@ -17,3 +17,13 @@ it.each([
   await broker.clock.advance(60_000);
   expect(broker.connection.redeliveries).toHaveLength(redeliveries);
 });
+
+it("expects the furthest entry of several old epochs", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  consumer.redeliverUnacknowledgedMessages();
+  consumer.redeliverUnacknowledgedMessages();
+  broker.connection.deliver(single(3, "3", { consumerEpoch: 0 }), single(0, "0", { consumerEpoch: 1 }));
+  broker.connection.deliver(single(0, "0", { consumerEpoch: 2 }), single(4, "4", { consumerEpoch: 2 }));
+  expect(broker.connection.redeliveries).toHaveLength(3);
+});

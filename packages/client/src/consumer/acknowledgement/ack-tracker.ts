@@ -3,6 +3,7 @@ import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors
 import type { Clock, Timer } from "../../util/clock.ts";
 import { Deferred } from "../../util/deferred.ts";
 import { EntryMap } from "../entry-map.ts";
+import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import { unobserved } from "../rejected.ts";
 import { type AckBody, type BatchAcks, PendingAcks } from "./pending-acks.ts";
 import { UnseenEntries } from "./unseen-entries.ts";
@@ -120,6 +121,19 @@ export class AckTracker {
     return this.#added();
   }
 
+  /**
+   * Acknowledges the chunks of a message in one command, so that a lost connection cannot leave some behind. On Apache
+   * Pulsar, a chunk whose first chunk is acknowledged blocks a Shared subscription.
+   */
+  acknowledgeChunks(chunks: readonly EntryPosition[]): Promise<void> {
+    if (!this.#options.isPersistent) return DONE;
+    for (const { ledger, entry } of chunks) {
+      this.unseen?.release(ledger, entry);
+      this.#pending.addEntry(ledger, entry);
+    }
+    return this.#added();
+  }
+
   /** Acknowledges everything up to a message. Never sent for Shared and Key_Shared: a broker would ignore it. */
   acknowledgeCumulative(entry: AckableEntry, batchIndex: number): Promise<void> {
     if (!this.#options.isPersistent) return DONE;
@@ -129,7 +143,7 @@ export class AckTracker {
     const receipts = [upTo === undefined ? this.#settled() : this.#acknowledgeUpTo(upTo.entry, upTo.batchIndex)];
     for (const place of individual) {
       if (place.chunks === undefined) receipts.push(this.acknowledge(place.entry, place.batchIndex));
-      else for (const chunk of place.chunks) receipts.push(this.acknowledgeEntry(chunk.ledger, chunk.entry));
+      else receipts.push(this.acknowledgeChunks(place.chunks));
     }
     return unobserved(Promise.all(receipts).then(() => {}));
   }

@@ -145,10 +145,8 @@ export class Acknowledger<T> {
     const { ledger, entry } = place.entry;
     if (place.chunks !== undefined) {
       chunks.forget(ledger, entry);
-      for (const chunk of place.chunks) {
-        if (chunk.ledger !== ledger || chunk.entry !== entry) void acks.acknowledgeEntry(chunk.ledger, chunk.entry);
-        negativeAcks.delete(chunk.ledger, chunk.entry);
-      }
+      for (const chunk of place.chunks) negativeAcks.delete(chunk.ledger, chunk.entry);
+      return acks.acknowledgeChunks(place.chunks);
     }
     negativeAcks.delete(ledger, entry);
     return acks.acknowledgeEntry(ledger, entry);
@@ -156,7 +154,8 @@ export class Acknowledger<T> {
 
   /** Nothing up to this message is to come again or to become a dead letter. */
   #closeBooksUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
-    const { acks, negativeAcks, unacked, deadLetters } = this.#options;
+    const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
+    chunks.forgetUpTo(ledger, entry);
     const isUnseen = (ledger: Int64, entry: Int64): boolean => acks.unseen?.has(ledger, entry) === true;
     unacked?.deleteUpTo(ledger, entry, batchIndex, isUnseen);
     deadLetters?.onAcknowledgedUpTo(ledger, entry, batchIndex);

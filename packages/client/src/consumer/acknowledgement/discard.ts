@@ -21,10 +21,11 @@ export type DiscardReason =
   | "beforeSeekTarget"
   | "deadLetter";
 
-/** A whole entry, one message of a batch, or a decoded message. */
+/** A whole entry, one message of a batch, the chunks of a message, or a decoded message. */
 type DiscardTarget<T> =
   | (EntryPosition & { readonly validationError?: number | undefined })
   | { readonly batch: AckableEntry; readonly index: number }
+  | { readonly chunks: readonly EntryPosition[] }
   | { readonly message: Message<T> };
 
 /** The only path by which the client acknowledges on its own. */
@@ -40,6 +41,10 @@ export function createDiscard<T>(
     if ("message" in target) {
       log(reason, target.message.messageId.toString());
       return acknowledge(target.message);
+    }
+    if ("chunks" in target) {
+      for (const { ledger, entry } of target.chunks) log(reason, `${ledger}:${entry}`);
+      return acks.acknowledgeChunks(target.chunks);
     }
     if ("batch" in target) {
       log(reason, `${target.batch.ledger}:${target.batch.entry}:${target.index}`);

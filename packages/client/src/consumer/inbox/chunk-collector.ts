@@ -144,6 +144,13 @@ export class ChunkCollector {
     this.#delivered.delete(ledger, entry);
   }
 
+  /** Forgets the messages that a cumulative acknowledgement covers. */
+  forgetUpTo(ledger: Int64, entry: Int64): void {
+    if (this.#delivered.size === 0) return;
+    const last = { ledger, entry };
+    this.#delivered.deleteWhere((_, ledger, entry) => compareEntries({ ledger, entry }, last) <= 0);
+  }
+
   /** Drops the incomplete messages. @param isAttached whether more of their chunks may still be in flight */
   clear(isAttached = false): void {
     if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);
@@ -238,7 +245,7 @@ export class ChunkCollector {
     const incomplete = this.#incomplete.get(uuid);
     if (incomplete !== undefined && reason !== "restarted") remember(this.#finished, uuid, incomplete);
     this.#incomplete.delete(uuid);
-    for (const id of messageIds) void this.#options.discard(why, id);
+    void this.#options.discard(why, { chunks: messageIds });
     this.#options.onDiscarded({ messageIds, reason, isAcknowledged: true });
     this.#redeliverEvicted();
   }

@@ -25,7 +25,7 @@ export class RewindCheck {
 
   /** Records an entry of an old epoch. */
   expect(id: MessageIdData): void {
-    this.#expected = id;
+    if (this.#expected === undefined || compare(id, this.#expected) > 0) this.#expected = id;
     this.#wasIdle = true;
     this.#arm();
   }
@@ -35,7 +35,7 @@ export class RewindCheck {
     const expected = this.#expected;
     if (expected === undefined) return;
     this.#wasIdle = false;
-    const order = compareInt64(id.ledgerId, expected.ledgerId) || compareInt64(id.entryId, expected.entryId);
+    const order = compare(id, expected);
     if (order >= 0) this.clear();
     if (order > 0) this.#redeliver();
   }
@@ -55,4 +55,8 @@ export class RewindCheck {
       else this.#arm();
     }, TIMEOUT_MS);
   }
+}
+
+function compare(a: MessageIdData, b: MessageIdData): number {
+  return compareInt64(a.ledgerId, b.ledgerId) || compareInt64(a.entryId, b.entryId);
 }
