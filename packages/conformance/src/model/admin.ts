@@ -17,15 +17,15 @@ export async function createNamespaces(admin: AdminClient): Promise<void> {
   }
 }
 
-/** Counts unacknowledged entries. With `mayEndInMarker`, a last entry that the broker has not read is left out. */
-export async function countBacklog(admin: AdminClient, topic: string, mayEndInMarker: boolean): Promise<number> {
-  const stats = await admin.request("GET", `/admin/v2/${topic.replace("://", "/")}/stats?getPreciseBacklog=true`);
-  const { msgBacklog } = (stats as { subscriptions: BySubscription<{ msgBacklog: number }> }).subscriptions[
-    SUBSCRIPTION
-  ];
-  if (msgBacklog !== 1 || !mayEndInMarker) return msgBacklog;
-  const { cursors, lastConfirmedEntry } = await admin.topicInternalStats(topic);
-  return (cursors as BySubscription<{ readPosition: string }>)[SUBSCRIPTION].readPosition === lastConfirmedEntry
-    ? 0
-    : 1;
+/** Whether everything is acknowledged, optionally except for entries that the transaction buffer still hides. */
+export async function isBacklogEmpty(admin: AdminClient, topic: string, ignoresHidden: boolean): Promise<boolean> {
+  const name = topic.replace("persistent://", "");
+  const stats = await admin.request("GET", `/admin/v2/persistent/${name}/stats?getPreciseBacklog=true`);
+  if ((stats as { subscriptions: BySubscription<{ msgBacklog: number }> }).subscriptions[SUBSCRIPTION].msgBacklog === 0)
+    return true;
+  if (!ignoresHidden) return false;
+  const { cursors } = await admin.topicInternalStats(topic);
+  const { markDeletePosition } = (cursors as BySubscription<{ markDeletePosition: string }>)[SUBSCRIPTION];
+  const buffer = await admin.request("GET", `/admin/v3/transactions/transactionBufferStats/${name}`);
+  return markDeletePosition === (buffer as { maxReadPosition: string }).maxReadPosition;
 }

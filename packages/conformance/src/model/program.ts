@@ -105,18 +105,24 @@ function avoidPulsarFaults(program: Program): Program {
   const safe = { ...program.consumer };
   const acksInTransactions = safe.ack === "transaction" || safe.onFailure === "abort";
   const hasChunks = program.producers.some(({ chunking }) => chunking !== "off");
-  // The Shared dispatcher stalls when a consumer has fewer permits than a message has chunks.
-  if (safe.type === "Shared" && hasChunks) safe.queueSize = 1000;
+  const omit = (...ops: Step["op"][]): void => {
+    steps = steps.filter(({ op }) => !ops.includes(op));
+  };
+  if (safe.type === "Shared" && hasChunks) {
+    // The dispatcher stalls when a consumer has very few permits.
+    safe.queueSize = 1000;
+    // It keeps assigning a half-delivered message to a consumer that has left, and never gets past a chunk whose first
+    // chunk is acknowledged, as after a seek.
+    omit("cut", "replaceConsumer", "seek");
+  }
   // An abort can deadlock the broker when transactions both write to a topic and acknowledge on its Shared subscription.
   if (isShared(program) && acksInTransactions) {
     steps = steps.map((one) => (one.op === "sendInTransaction" ? { ...one, op: "send" } : one));
   }
   // After a cut, the abort can overtake the transaction's acknowledgement, which then stays pending forever.
-  if (acksInTransactions) steps = steps.filter(({ op }) => op !== "cut");
+  if (acksInTransactions) omit("cut");
   // Loading a topic replays committed acknowledgements, which undoes a seek.
-  if (safe.ack === "transaction" && steps.some(({ op }) => op === "unload" || op === "restart")) {
-    steps = steps.filter(({ op }) => op !== "seek");
-  }
+  if (safe.ack === "transaction" && steps.some(({ op }) => op === "unload" || op === "restart")) omit("seek");
   return { ...program, steps, consumer: safe };
 }
 

@@ -8,7 +8,7 @@ import { type FrameAction, type ProxiedFrame, pass } from "../fault-proxy/frame-
 import { interleaveSends } from "../fault-proxy/interleave-sends.ts";
 import type { BehaviourBroker } from "../suite/behaviour-context.ts";
 import { reportTopic } from "../suite/topic-report.ts";
-import { countBacklog, namespaceOf } from "./admin.ts";
+import { isBacklogEmpty, namespaceOf } from "./admin.ts";
 import { Application, type ApplicationContext } from "./application.ts";
 import { consumerOptions, plainConsumerOptions, producerOptions } from "./client-options.ts";
 import { Model, type ModelTransaction } from "./model.ts";
@@ -231,15 +231,12 @@ class Runner implements ApplicationContext {
 
   async #isBacklogEmpty(): Promise<boolean> {
     const { messages, outstanding } = this.model;
-    // Apache Pulsar may leave a transaction's end marker unread, and in the backlog, until the next message is published.
-    const mayEndInMarker =
-      this.program.broker === "apache-pulsar" && outstanding.length === 0 && messages.some((m) => m.transaction);
+    // Apache Pulsar can store a transaction's messages after its abort marker. They stay until the next publish.
+    const hasAborted = messages.some((m) => m.transaction?.state === "aborted");
+    const ignoresHidden = this.program.broker === "apache-pulsar" && hasAborted && outstanding.length === 0;
     for (const topic of this.#topics) {
       // The request fails while the topic is being loaded.
-      const backlog = await countBacklog(this.#admin, topic, mayEndInMarker).catch((error: unknown) =>
-        this.log(String(error)),
-      );
-      if (backlog !== 0) return false;
+      if (!(await isBacklogEmpty(this.#admin, topic, ignoresHidden).catch(() => false))) return false;
     }
     return true;
   }
