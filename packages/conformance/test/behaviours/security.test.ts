@@ -3,6 +3,7 @@ import { certificates } from "./security/certificates.ts";
 import { expiry } from "./security/expiry.ts";
 import { oauth2 } from "./security/oauth2.ts";
 import { passwords } from "./security/passwords.ts";
+import { proxies } from "./security/proxies.ts";
 import { pulsarClient } from "./security/pulsar-client.ts";
 import { sessions } from "./security/sessions.ts";
 import { tls } from "./security/tls.ts";
@@ -13,13 +14,13 @@ const secured = {
   auth: true,
   authorization: true,
   users: { admin: "open sesame", otto: "hunter2" },
-  // Also the time that a client has for its answer.
-  config: { authenticationRefreshCheckSeconds: 2 },
+  // The refresh interval is also the time a client has to answer a challenge.
+  config: { authenticationRefreshCheckSeconds: 2, proxyRoles: "proxy" },
 } as const;
 
 // One broker for all of them: a start takes longer than most behaviours.
 onOwnBroker("a broker with TLS, tokens, certificates and passwords", secured, (behaviour) => {
-  for (const declare of [tls, certificates, tokens, expiry, oauth2, passwords, sessions, pulsarClient]) {
+  for (const declare of [tls, certificates, tokens, expiry, oauth2, passwords, proxies, sessions, pulsarClient]) {
     declare(behaviour);
   }
 });

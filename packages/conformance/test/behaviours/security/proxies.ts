@@ -1,0 +1,78 @@
+import type { CommandConnect } from "@pulsewire/protocol";
+import { expect } from "vitest";
+import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
+import { createProducer } from "../../../src/raw/raw-producer.ts";
+import { refusal } from "../../../src/raw/refusal.ts";
+import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
+
+function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string): CommandConnect {
+  return {
+    clientVersion: "proxy",
+    protocolVersion: 21,
+    authMethodName: "token",
+    authData: Buffer.from(broker.token(role)),
+    originalPrincipal,
+  };
+}
+
+/** Creates a topic on which these roles may produce. */
+async function createTopicFor(broker: OwnBroker, topic: string, roles: readonly string[]): Promise<void> {
+  const url = new URL(`admin/v2/${topic.replace("://", "/")}`, broker.adminUrl);
+  const headers = { Authorization: `Bearer ${broker.token("admin")}`, "Content-Type": "application/json" };
+  expect((await fetch(url, { method: "PUT", headers })).status).toBe(204);
+  for (const role of roles) {
+    const response = await fetch(`${url}/permissions/${role}`, { method: "POST", headers, body: '["produce"]' });
+    expect(response.status).toBe(204);
+  }
+}
+
+/** Requests that a proxy makes for its clients. The broker has `proxyRoles=proxy`. */
+export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
+  behaviour("requires a permission of both a proxy and its client", async (context) => {
+    const { broker, topic, connectRaw } = context;
+    const withoutProxy = context.newTopic();
+    await createTopicFor(broker, topic, ["proxy", "alice"]);
+    await createTopicFor(broker, withoutProxy, ["alice"]);
+    const alice = await connectRaw(connectAs(broker, "proxy", "alice"));
+    const bob = await connectRaw({ ...connectAs(broker, "proxy", "bob"), proxyVersion: "1" });
+    await (await createProducer(alice, topic)).send("a");
+    expect(await refusal(bob.request("LOOKUP", { topic }))).toBe("AuthorizationError");
+    expect(await refusal(bob.request("PRODUCER", { topic, producerId: 9 }))).toBe("AuthorizationError");
+    expect(await refusal(alice.request("PRODUCER", { topic: withoutProxy, producerId: 9 }))).toBe("AuthorizationError");
+  });
+
+  behaviour("rejects a CONNECT whose proxy fields do not match its role", async ({ broker, openRaw }) => {
+    for (const connect of [
+      connectAs(broker, "proxy"),
+      connectAs(broker, "proxy", " "),
+      connectAs(broker, "proxy", "proxy"),
+      connectAs(broker, "admin", "alice"),
+      connectAs(broker, "alice", "alice"),
+      { ...connectAs(broker, "alice"), proxyVersion: "1" },
+    ]) {
+      const client = await openRaw();
+      client.send("CONNECT", connect);
+      expect(await refusal(client.next())).toBe("AuthorizationError");
+      await client.untilClosed();
+    }
+  });
+
+  behaviour("checks the X-Original-Principal header of a proxy", async ({ broker, topic }) => {
+    await createTopicFor(broker, topic, ["proxy", "alice"]);
+    const lookup = `lookup/v2/topic/${topic.replace("://", "/")}`;
+    for (const [path, role, original, expected] of [
+      [lookup, "proxy", "alice", 200],
+      [lookup, "alice", "alice", 200],
+      [lookup, "proxy", "bob", 401],
+      [lookup, "proxy", "proxy", 401],
+      [lookup, "proxy", undefined, 401],
+      [lookup, "admin", "alice", 401],
+      ["admin/v2/tenants", "proxy", "admin", 401],
+    ] as const) {
+      const headers = new Headers({ Authorization: `Bearer ${broker.token(role)}` });
+      if (original !== undefined) headers.set("X-Original-Principal", original);
+      const { status } = await fetch(new URL(path, broker.adminUrl), { headers });
+      expect(status, `${role} for ${original}: ${path}`).toBe(expected);
+    }
+  });
+}
