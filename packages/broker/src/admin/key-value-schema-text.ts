@@ -1,4 +1,4 @@
-import { packKeyValue, type SchemaInfo, unpackKeyValue } from "@pulsewire/protocol";
+import { packKeyValue, parseDefinitionJson, type SchemaInfo, unpackKeyValue } from "@pulsewire/protocol";
 import type { JsonValue } from "../storage/storage.ts";
 import { refusal } from "./refusal.ts";
 import { isObject } from "./request-body.ts";
@@ -29,7 +29,7 @@ function bytesOf(definition: JsonValue | undefined): Uint8Array {
 
 function parse(text: string): JsonValue | undefined {
   try {
-    return JSON.parse(text) as JsonValue;
+    return parseDefinitionJson(text) as JsonValue;
   } catch {
     return undefined;
   }

@@ -1,12 +1,11 @@
 import {
-  compressionRegistry,
   compressionTypeFromWire,
   decodeBrokerEntryMetadata,
-  decompressPayload,
   type MessageMetadata,
   readPayloadPart,
 } from "@pulsewire/protocol";
 import { formatPosition } from "../position/position.ts";
+import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { HttpResponse } from "./http-exchange.ts";
@@ -15,11 +14,7 @@ import type { HttpResponse } from "./http-exchange.ts";
 const BROKER_ENTRY_METADATA_HEADER_BYTES = 6;
 
 /** A stored entry as `peek` and its like answer it: metadata in headers, the payload uncompressed as body. */
-export async function messageResponse(
-  entry: Entry,
-  transactions: TransactionBuffer,
-  maxBytes: number,
-): Promise<HttpResponse> {
+export async function messageResponse(entry: Entry, transactions: TransactionBuffer): Promise<HttpResponse> {
   const headers = new Map<string, string>();
   const add: Add = (name, value) => {
     if (value !== undefined) headers.set(`X-Pulsar-${name}`, headerText(String(value)));
@@ -40,7 +35,7 @@ export async function messageResponse(
   addMetadata(metadata, add);
   addTransaction(metadata, transactions, add);
   const payload = entry.bytes.subarray(part.metadataEnd, part.end);
-  return { status: 200, headers: Object.fromEntries(headers), body: await uncompressed(metadata, payload, maxBytes) };
+  return { status: 200, headers: Object.fromEntries(headers), body: await uncompressed(metadata, payload) };
 }
 
 type Add = (name: string, value: string | number | bigint | boolean | undefined) => void;
@@ -89,10 +84,9 @@ function addTransaction(metadata: MessageMetadata, transactions: TransactionBuff
 }
 
 /** What is encrypted cannot be opened here and stays as it is. */
-async function uncompressed(metadata: MessageMetadata, payload: Buffer, maxBytes: number): Promise<Uint8Array> {
+async function uncompressed(metadata: MessageMetadata, payload: Buffer): Promise<Uint8Array> {
   if ((metadata.encryptionKeys?.length ?? 0) > 0) return payload;
-  const codec = await compressionRegistry.load(compressionTypeFromWire(metadata.compression ?? 0));
-  return decompressPayload(codec, payload, metadata.uncompressedSize ?? 0, maxBytes);
+  return await decompressEntry(metadata, payload);
 }
 
 function storedBytes({ bytes, brokerEntryMetadata }: Entry): number {

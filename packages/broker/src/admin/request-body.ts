@@ -1,3 +1,4 @@
+import { parseDefinitionJson } from "@pulsewire/protocol";
 import type { JsonValue } from "../storage/storage.ts";
 import type { AdminRequest } from "./http-exchange.ts";
 import { refusal } from "./refusal.ts";
@@ -9,8 +10,9 @@ export function readJson(request: AdminRequest): JsonValue | undefined {
   const text = request.body.toString("utf8").trim();
   if (text === "") return undefined;
   try {
-    return JSON.parse(text) as JsonValue;
-  } catch {
+    return parseDefinitionJson(text) as JsonValue;
+  } catch (error) {
+    if (error instanceof RangeError) throw refusal(400, `The body is over a limit: ${error.message}`);
     throw refusal(400, `The body is not JSON: ${JSON.stringify(text.slice(0, 80))}`);
   }
 }

@@ -1,4 +1,4 @@
-import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
+import { isSchemaType, parseDefinitionJson, type SchemaInfo, TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy, StoredSchema } from "../schema/schema-registry.ts";
 import { ServerFailure } from "../server-failure.ts";
@@ -98,7 +98,7 @@ function readSchema(request: AdminRequest, topic: string): SchemaInfo {
 
 function checkDefinition(text: string): void {
   try {
-    JSON.parse(text);
+    parseDefinitionJson(text);
   } catch {
     throw new ServerFailure(18, "The schema is no JSON", 422);
   }

@@ -37,7 +37,7 @@ function peek(core: BrokerCore, request: AdminRequest): Promise<HttpResponse> {
     topic.subscriptions.get(subscriptionName) ?? topic.createSubscription(subscriptionName, "earliest");
   const entry = nthUnacknowledged(topic, subscription, nth);
   if (entry === undefined) throw refusal(404, "Message not found");
-  return respond(core, topic, entry);
+  return respond(topic, entry);
 }
 
 function nthUnacknowledged(topic: PersistentTopic, subscription: Subscription, nth: number): Entry | undefined {
@@ -83,7 +83,7 @@ function readById(core: BrokerCore, request: AdminRequest): Promise<HttpResponse
   const topic = existingPersistentTopic(core, name);
   const entry = topic.ledger.read({ ledgerId, entryId });
   if (entry === undefined) throw refusal(404, "Message id not found");
-  return respond(core, topic, entry);
+  return respond(topic, entry);
 }
 
 function examine(core: BrokerCore, request: AdminRequest): Promise<HttpResponse> {
@@ -105,7 +105,7 @@ function examine(core: BrokerCore, request: AdminRequest): Promise<HttpResponse>
   }
   const entry = topic.ledger.readFrom(position);
   if (entry === undefined) throw refusal(404, "Message not found");
-  return respond(core, topic, entry);
+  return respond(topic, entry);
 }
 
 function findByTime(core: BrokerCore, request: AdminRequest): HttpResponse {
@@ -138,6 +138,6 @@ function lastMessageId(core: BrokerCore, request: AdminRequest): HttpResponse {
   return json({ ...id, batchIndex: last.batchIndex, outstandingAcksInSameBatch: 0, originalBatchSize: 0 });
 }
 
-function respond({ config }: BrokerCore, topic: PersistentTopic, entry: Entry): Promise<HttpResponse> {
-  return messageResponse(entry, topic.transactionBuffer, config.maxMessageSizeBytes);
+function respond(topic: PersistentTopic, entry: Entry): Promise<HttpResponse> {
+  return messageResponse(entry, topic.transactionBuffer);
 }

@@ -1,9 +1,6 @@
 import {
   BatchReader,
-  compressionRegistry,
-  compressionTypeFromWire,
   decodeEntry,
-  decompressPayload,
   isMarker,
   MessageId,
   type MessageMetadata,
@@ -11,6 +8,7 @@ import {
   type TopicName,
   toBigInt,
 } from "@pulsewire/protocol";
+import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { InspectedMessage } from "./inspected-message.ts";
 
@@ -34,7 +32,7 @@ export async function decodeMessages(topic: TopicName, entry: Entry): Promise<In
   const isEncrypted = (metadata.encryptionKeys?.length ?? 0) > 0;
   const isChunk = (metadata.numChunksFromMsg ?? 1) > 1;
   // A chunk is a piece of the compressed whole; what is encrypted was compressed before.
-  const readable = isEncrypted || isChunk ? payload : await decompressed(metadata, payload);
+  const readable = isEncrypted || isChunk ? payload : asBuffer(await decompressEntry(metadata, payload));
   const size = metadata.numMessagesInBatch;
   if (size === undefined || isEncrypted) {
     return [toMessage(topic, entry, metadata, metadata, readable, { isEncrypted, batchIndex: -1, batchSize: 0 })];
@@ -47,12 +45,6 @@ export async function decodeMessages(topic: TopicName, entry: Entry): Promise<In
     messages.push(toMessage(topic, entry, metadata, single, batch.payload(), place));
   }
   return messages;
-}
-
-async function decompressed(metadata: MessageMetadata, payload: Buffer): Promise<Buffer> {
-  const codec = await compressionRegistry.load(compressionTypeFromWire(metadata.compression ?? 0));
-  const size = metadata.uncompressedSize ?? 0;
-  return asBuffer(decompressPayload(codec, payload, size, size));
 }
 
 function toMessage(

@@ -4,11 +4,11 @@ import {
   type CompressionCodec,
   compressionRegistry,
   compressionTypeFromWire,
-  decompressPayload,
   type MessageMetadata,
   readPayloadPart,
 } from "@pulsewire/protocol";
 import { formatPosition } from "../position/position.ts";
+import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import { encodePayloadPart } from "./payload-part-encoder.ts";
 
@@ -93,9 +93,8 @@ function idInBatch({ position }: Entry, index: number): string {
 async function openBatch(entry: Entry): Promise<BatchReader> {
   const { bytes, metadata } = entry;
   const part = readPayloadPart(bytes, 0, bytes.length);
-  const size = metadata.uncompressedSize ?? 0;
   const payload = bytes.subarray(part.metadataEnd, part.end);
-  const container = decompressPayload(await codecOf(metadata), payload, size, size);
+  const container = await decompressEntry(metadata, payload);
   return new BatchReader(container, metadata.numMessagesInBatch ?? 0);
 }
 

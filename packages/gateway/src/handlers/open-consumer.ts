@@ -8,6 +8,7 @@ import {
   parseConsumerParameters,
   parseTopicSelection,
 } from "@pulsewire/protocol/websocket";
+import { MAX_DECOMPRESSED_BYTES } from "../delivery/message-limits.ts";
 import { RefusedError } from "../upgrade/refusal.ts";
 import { ConsumerHandler } from "./consumer-handler.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
@@ -23,7 +24,10 @@ export async function openConsumer(
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
   const settings = { ...toSettings(parameters, endpoint), cryptoKeyReader };
-  const consumer = await client.subscribe({ ...settings, topic: endpointTopicName(endpoint) }, { signal });
+  const consumer = await client.subscribe(
+    { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, topic: endpointTopicName(endpoint) },
+    { signal },
+  );
   return new ConsumerHandler({ ...toDelivery(parameters), consumer, isOfSeveralTopics: false });
 }
 
@@ -40,7 +44,10 @@ export async function openMultiTopicConsumer(
   const selection = parseTopicSelection(query);
   if (selection === undefined) throw new ProtocolError("INVALID_WEBSOCKET_URL", "a topic without a name");
   const selected = selection.kind === "topics" ? { topics: selection.topics } : { topicsPattern: selection.pattern };
-  const consumer = await client.subscribe({ ...settings, ...selected }, { signal });
+  const consumer = await client.subscribe(
+    { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, ...selected },
+    { signal },
+  );
   return new ConsumerHandler({ ...toDelivery(parameters), consumer, isOfSeveralTopics: true });
 }
 

@@ -6,6 +6,7 @@ import {
   MAX_RECEIVER_QUEUE_SIZE,
   parseReaderParameters,
 } from "@pulsewire/protocol/websocket";
+import { MAX_DECOMPRESSED_BYTES } from "../delivery/message-limits.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ReaderHandler } from "./reader-handler.ts";
 
@@ -24,6 +25,7 @@ export async function openReader(
   // As the client would name it, but known here.
   const subscriptionName = `reader-${randomBytes(5).toString("hex")}`;
   const options = {
+    maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES,
     subscriptionName,
     topic: endpointTopicName(endpoint),
     startMessageId: toStart(messageId),

@@ -1,5 +1,10 @@
 import { CryptoError } from "../errors.ts";
 
+/** Deflate cannot compress better than this. */
+const MAX_RATIO = 1032;
+/** Java ends a stream with an empty block (a sync flush) instead of a final block and a checksum. */
+const EMPTY_BLOCK = [0, 0, 0, 0xff, 0xff];
+
 /** The part of the host's streams that is used. */
 interface InflateStream {
   readonly readable: {
@@ -14,14 +19,19 @@ interface StreamHost {
 
 /** Decompresses ZLIB with the host's own decoder, never to more than the size that was told. */
 export async function inflate(data: Uint8Array, uncompressedSize: number): Promise<Uint8Array> {
+  if (uncompressedSize > data.length * MAX_RATIO)
+    throw new CryptoError(`${data.length} bytes cannot decompress to ${uncompressedSize}`);
   const { readable, writable } = new (globalThis as unknown as StreamHost).DecompressionStream("deflate");
   const writer = writable.getWriter();
-  // A defect is told by the reading end as well.
-  Promise.all([writer.write(data), writer.close()]).catch(() => {});
+  const isUnterminated = data.subarray(-4).join() === EMPTY_BLOCK.slice(1).join();
+  // Closing an unterminated stream fails and drops unread output. A second write waits until that has been read.
+  const chunks = isUnterminated ? [data, Uint8Array.from(EMPTY_BLOCK)] : [data];
+  // The reader reports any error as well.
+  Promise.all([...chunks.map((chunk) => writer.write(chunk)), writer.close()]).catch(() => {});
   const reader = readable.getReader();
   const result = new Uint8Array(uncompressedSize);
   let size = 0;
-  for (;;) {
+  while (!isUnterminated || size < uncompressedSize) {
     const { done, value } = await reader.read();
     if (done || value === undefined) break;
     if (size + value.length > uncompressedSize) {

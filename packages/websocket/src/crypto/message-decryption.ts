@@ -22,6 +22,7 @@ export interface MessageDecryptionOptions {
 
 /** Data keys that are kept; producers renew theirs every few hours. */
 const MAX_DATA_KEYS = 100;
+const MAX_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 
 /** Decrypts the messages of a consumer, whichever Pulsar client encrypted them with an RSA key. */
 export class MessageDecryption implements MessageDecryptor {
@@ -66,6 +67,10 @@ export class MessageDecryption implements MessageDecryptor {
   async #decompress(data: Uint8Array, context: EncryptionContextJson): Promise<Uint8Array> {
     const { compressionType = "NONE", uncompressedMessageSize = 0 } = context;
     if (compressionType === "NONE") return data;
+    if (!(uncompressedMessageSize >= 0 && uncompressedMessageSize <= MAX_DECOMPRESSED_BYTES))
+      throw new CryptoError(
+        `the decompressed size must be from 0 to ${MAX_DECOMPRESSED_BYTES} bytes, got ${uncompressedMessageSize}`,
+      );
     const { decompress } = this.#options;
     if (decompress !== undefined) return await decompress(compressionType, data, uncompressedMessageSize);
     if (compressionType === "ZLIB") return await inflate(data, uncompressedMessageSize);

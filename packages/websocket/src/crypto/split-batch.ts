@@ -1,3 +1,4 @@
+import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol/websocket";
 import type { DecryptedMessage } from "../consumer/message.ts";
 import { CryptoError } from "../errors.ts";
 
@@ -25,11 +26,14 @@ export function splitBatch(bytes: Uint8Array, count: number): readonly Decrypted
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const messages: DecryptedMessage[] = [];
   let pos = 0;
+  let heapBytes = 0;
   for (let index = 0; index < count; index++) {
     if (pos + 4 > bytes.length) throw malformed();
     const start = pos + 4;
     const end = start + view.getUint32(pos);
     if (end > bytes.length) throw malformed();
+    heapBytes += HEAP_BYTES.message + (end - start) * HEAP_BYTES.slot;
+    checkDecodedSize("the batch", heapBytes);
     const { payloadSize, ...metadata } = readSingleMetadata({ bytes, pos: start, end });
     pos = end + payloadSize;
     if (pos > bytes.length) throw malformed();
@@ -66,7 +70,8 @@ function readTexts(cursor: Cursor): string[] {
   const texts: string[] = [];
   while (cursor.pos < cursor.end) {
     const field = readVarint(cursor) >> 3;
-    texts[field - 1] = decoder.decode(readSlice(cursor));
+    const bytes = readSlice(cursor);
+    if (field === 1 || field === 2) texts[field - 1] = decoder.decode(bytes);
   }
   return texts;
 }
@@ -88,7 +93,7 @@ function readBytes(cursor: Cursor): Cursor {
 /** Exact up to 2^53, which is far beyond every size and time. */
 function readVarint(cursor: Cursor): number {
   let value = 0;
-  for (let scale = 1; cursor.pos < cursor.end; scale *= 128) {
+  for (let scale = 1; cursor.pos < cursor.end && scale < 2 ** 70; scale *= 128) {
     const byte = cursor.bytes[cursor.pos++] ?? 0;
     value += (byte & 127) * scale;
     if (byte < 128) return value;

@@ -1,4 +1,4 @@
-import type { Schema as SchemaOf } from "@pulsewire/protocol/websocket";
+import { parseBoundedJson, type Schema as SchemaOf } from "@pulsewire/protocol/websocket";
 import type { OptionReader } from "../options/option-reader.ts";
 
 /**
@@ -42,7 +42,7 @@ function json<T>(): Schema<T> {
   return {
     info: undefined,
     encode: (value) => string.encode(JSON.stringify(value)),
-    decode: (data) => JSON.parse(string.decode(data)) as T,
+    decode: (data) => parseBoundedJson(string.decode(data)) as T,
   };
 }
 
