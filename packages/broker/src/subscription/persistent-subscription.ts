@@ -344,6 +344,10 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   #commitAck({ ledgerId, entryId }: Position, ackSet: AckWords): void {
     if (ackSet.length === 0) this.cursor.acknowledge(ledgerId, entryId);
     else this.cursor.acknowledgeBatch(ledgerId, entryId, ackSet);
+    // A batch that was acknowledged in parts is still pending with its consumer, which blocks its key on Key_Shared.
+    if (this.cursor.isAcknowledged(ledgerId, entryId)) {
+      this.#dispatcher?.onAcknowledged(undefined, ledgerId, entryId, 0, true);
+    }
   }
 
   #checkOpen(): void {

@@ -295,3 +295,31 @@ describe("a reader's subscription", () => {
     expect(topic.storage.metadata.list("/cursors")).toEqual([]);
   });
 });
+
+it("moves keys to a new Key_Shared consumer once transactions have acknowledged their batches", async () => {
+  const topic = new TopicFixture();
+  const subscription = durable(topic);
+  const [first, second] = [new FakeConnection(), new FakeConnection()];
+  const consumer = await subscription.addConsumer(subscribeRequest(first, "Key_Shared"));
+  consumer.flow(1000);
+  const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
+  const batches = keys.map((partitionKey) => topic.publish("batch", { partitionKey, numMessagesInBatch: 2 }));
+  await settle();
+  (await subscription.addConsumer(subscribeRequest(second, "Key_Shared"))).flow(1000);
+  for (const partitionKey of keys) topic.publish("later", { partitionKey });
+  await settle();
+  for (const [leastBits, word] of [0b10, 0b01].entries()) {
+    const messageId = batches.map((position) => ({ ...position, ackSet: [word] }));
+    await consumer.acknowledge({
+      consumerId: 1,
+      ackType: AckType.Individual,
+      messageId,
+      txnidMostBits: 0,
+      txnidLeastBits: leastBits,
+    });
+    subscription.endTransaction({ mostBits: 0, leastBits }, "commit");
+  }
+  await settle();
+  expect(second.texts).toContain("later");
+  expect(first.texts.length + second.texts.length).toBe(2 * keys.length);
+});

@@ -26,7 +26,13 @@ export interface Dispatcher {
   /** Permits came, or room in a socket. */
   onFlow(consumer: Consumer): void;
   /** Messages of an entry were acknowledged; `isDone` when none of it is left. */
-  onAcknowledged(consumer: Consumer, ledgerId: number, entryId: number, messages: number, isDone: boolean): void;
+  onAcknowledged(
+    consumer: Consumer | undefined,
+    ledgerId: number,
+    entryId: number,
+    messages: number,
+    isDone: boolean,
+  ): void;
   /** The mark-delete position has jumped over entries that were not acknowledged one by one. */
   onMarkDeleteJump(markDelete: Position): void;
   redeliverAll(consumer: Consumer, epoch: number | bigint | undefined): void;

@@ -98,7 +98,13 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.schedule();
   }
 
-  onAcknowledged(consumer: Consumer, ledgerId: number, entryId: number, messages: number, isDone: boolean): void {
+  onAcknowledged(
+    consumer: Consumer | undefined,
+    ledgerId: number,
+    entryId: number,
+    messages: number,
+    isDone: boolean,
+  ): void {
     const owner = this.#ownerOf(consumer, ledgerId, entryId);
     if (isDone) {
       if (this.#redeliveryCounts.size > 0) this.#redeliveryCounts.delete(ledgerId, entryId);
