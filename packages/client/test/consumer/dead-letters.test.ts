@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { TimeoutError } from "../../src/errors.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
-import { single } from "./entries.ts";
+import { batch, single } from "./entries.ts";
 
 it("a message that comes again while its dead letter is under way is not handed out, or it would have two", async () => {
   const broker = new FakeConsumerBroker();
@@ -35,4 +36,26 @@ it("rejects useLegacyTopics without retryEnable", async () => {
   await expect(async () => new FakeConsumerBroker().subscribe({ deadLetterPolicy })).rejects.toThrow(
     "deadLetterPolicy.useLegacyTopics must be false unless retryEnable is set",
   );
+});
+
+it("a cumulative acknowledgement leaves out withheld messages whose dead letters are not stored", async () => {
+  const broker = new FakeConsumerBroker();
+  Object.assign(broker.context.lookup, { schema: () => Promise.reject(new TimeoutError("timed out")) });
+  const consumer = await broker.subscribe({
+    deadLetterPolicy: { maxRedeliverCount: 1 },
+    negativeAckRedeliveryDelayMs: 100,
+    acknowledgmentGroupTimeMs: 0,
+  });
+  const { connection } = broker;
+  const metadata = { schemaVersion: new Uint8Array(8) };
+  for (const consumerEpoch of [0, 1]) {
+    connection.deliver(batch(0, ["bad", "never received"], { metadata, consumerEpoch }));
+    consumer.negativeAcknowledge(await consumer.receive());
+    await broker.clock.advance(1000);
+  }
+  expect(connection.redeliveries).toHaveLength(2);
+  connection.deliver(batch(0, ["bad", "never received"], { metadata, consumerEpoch: 2 }));
+  connection.deliver(single(1, "next", { consumerEpoch: 2 }));
+  await consumer.acknowledgeCumulative(await consumer.receive());
+  expect(connection.acked).toEqual(["1:1"]);
 });

@@ -241,7 +241,7 @@ export class DeadLetters<T> {
 }
 
 /** All entries of a message: one, or those of its chunks. */
-function positionsOf<T>(message: ReceivedMessage<T>): readonly EntryPosition[] {
+export function positionsOf<T>(message: ReceivedMessage<T>): readonly EntryPosition[] {
   const entry = ReceivedMessage.entryOf(message);
   return entry === undefined ? [] : (entry.chunks?.all ?? [{ ledger: entry.ledger, entry: entry.entry }]);
 }

@@ -4,7 +4,7 @@ import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
-import type { DeadLetters } from "../dead-letter/dead-letters.ts";
+import { type DeadLetters, positionsOf } from "../dead-letter/dead-letters.ts";
 import type { EntryMap } from "../entry-map.ts";
 import { StartFilter, type StartPosition } from "../position/start-position.ts";
 import { RewindCheck } from "../redelivery/rewind-check.ts";
@@ -97,8 +97,11 @@ export class Inbox<T> {
           if (messages[0] !== undefined) this.#measure(messages[0], messages.length + permits);
           let withheld = 0;
           for (const message of messages) {
-            if (deadLetters?.withholds(message) === true) withheld += 1;
-            else this.queue.push(message);
+            if (deadLetters?.withholds(message) === true) {
+              withheld += 1;
+              // Its dead letter may still fail, so a cumulative acknowledgement must not remove it.
+              for (const position of positionsOf(message)) acks.unseen?.add(position);
+            } else this.queue.push(message);
           }
           this.#giveBack(permits + withheld);
           this.#flow(this.#permits.resize(queueSize.messages));
