@@ -283,3 +283,14 @@ function compressedBy(
   const metadata = { compression: 4, uncompressedSize: text.length };
   return single(entry, Buffer.from(codec.compress(Buffer.from(text))).toString("latin1"), { metadata });
 }
+
+it("decompresses at most 64 MiB ahead of the application", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  const large = single(0, "x".repeat(16 << 20), { compression: "ZLIB" });
+  for (let entryId = 0; entryId < 6; entryId++) {
+    broker.connection.deliver({ ...large, message: { ...large.message, messageId: { ledgerId: 1, entryId } } });
+  }
+  expect(consumer.queuedMessages).toBe(4);
+  for (let entry = 0; entry < 6; entry++) expect((await consumer.receive()).messageId.entry).toBe(entry);
+});

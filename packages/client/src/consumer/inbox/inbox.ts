@@ -41,6 +41,9 @@ export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
   readonly totals: Pick<ConsumerTotals, "msgsReceived" | "bytesReceived">;
 }
 
+/** Permits count messages, so a few small frames could expand to gigabytes. Past this, frames wait until the queue is empty. */
+const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
+
 /**
  * Everything between the connection and the application: frames of the present attachment are decoded in their order, the
  * messages queued, and each permit given back when its message is taken or dropped. It also knows how far the
@@ -52,13 +55,16 @@ export class Inbox<T> {
   readonly #decoder: EntryDecoder<T>;
   readonly #permits: Permits;
   readonly #rewind: RewindCheck;
-  /** Frames that wait for a codec or a key to be loaded, and those behind them. */
+  /** Frames that wait for a codec, a key or room in the queue, and those behind them. */
   readonly #parked: RingQueue<MessageFrame> = new RingQueue();
   /** Raised by each attachment and each drop of the parked frames: what was started before is stale. */
   #generation = 0;
   #isAttached = false;
   #filter: StartFilter;
   #epoch = 0;
+  /** Bytes decompressed since the queue was last empty. */
+  #decompressedBytes = 0;
+  #waitsForRoom = false;
   #lastTaken: ReceivedMessage<T> | undefined;
   /** The last entry that was decoded: each of its messages was queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
@@ -86,6 +92,7 @@ export class Inbox<T> {
         }
         if (deadLetters !== undefined) deadLetters.onTaken(message);
         this.#giveBack(1);
+        if (this.#waitsForRoom) this.#resumeIfEmpty();
       },
       () => this.onWaiting(),
       options.onQueued,
@@ -224,6 +231,7 @@ export class Inbox<T> {
       return entry !== undefined && entries.has(entry.ledger, entry.entry);
     });
     this.#giveBack(count);
+    if (this.#waitsForRoom) this.#resumeIfEmpty();
   }
 
   /** A MESSAGE of the present attachment. Once the queue is closed it stays on the subscription. */
@@ -244,8 +252,11 @@ export class Inbox<T> {
     else if (!this.#decode(frame)) this.#parked.push(frame);
   }
 
-  /** Decodes a frame; false when it has to wait for its codec or key. */
+  /** Decodes a frame; false when it has to wait. */
   #decode(frame: MessageFrame): boolean {
+    if (this.queue.length === 0) this.#decompressedBytes = 0;
+    this.#waitsForRoom = this.#decompressedBytes >= MAX_DECOMPRESSED_AHEAD_BYTES;
+    if (this.#waitsForRoom) return false;
     const loading = this.#decoder.decode(frame, this.#filter);
     if (loading === undefined) {
       this.#lastDecoded = frame.message.messageId;
@@ -265,6 +276,14 @@ export class Inbox<T> {
       },
     );
     return false;
+  }
+
+  #resumeIfEmpty(): void {
+    if (this.queue.length > 0) return;
+    this.#waitsForRoom = false;
+    const generation = this.#generation;
+    // Deferred, so that the next messages cannot overtake the one being received.
+    queueMicrotask(() => this.#resume(generation));
   }
 
   /** Goes on with the parked frames until one waits again. */
@@ -287,6 +306,7 @@ export class Inbox<T> {
     this.#generation += 1;
     this.#lastDecoded = undefined;
     this.#rewind.clear();
+    this.#waitsForRoom = false;
     this.#options.decryption.forgetFailures();
     let permits = this.queue.clear();
     for (const { message, buffer, start, end } of this.#parked.drain()) {
@@ -299,6 +319,7 @@ export class Inbox<T> {
   #measure(first: ReceivedMessage<T>, permits: number): void {
     const entry = ReceivedMessage.entryOf(first);
     if (entry === undefined) return;
+    if (entry.metadata.compression) this.#decompressedBytes += entry.payload.length;
     const isLast = this.#permits.inUse - this.queue.length <= permits;
     this.#options.queueSize.onEntry(entry.payload.length, Math.max(1, entry.batchSize), isLast);
   }
