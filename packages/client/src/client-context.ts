@@ -24,6 +24,8 @@ export interface ClientContext {
   readonly operationTimeoutMs: number;
   /** Bytes of payload held by all producers of the client together. */
   readonly memoryLimiter: Limiter;
+  /** Changes when the client switches to another cluster, where the same message ids mean other messages. */
+  readonly clusterEpoch?: () => number;
   /** An id for a producer, unique within the client and so on every connection of it. */
   nextProducerId(): number;
   /** An id for a consumer, unique within the client and so on every connection of it. */

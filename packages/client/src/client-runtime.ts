@@ -76,6 +76,7 @@ export function createClientRuntime(
     attemptPace: createAttemptPace(clock),
     operationTimeoutMs,
     memoryLimiter: new Limiter(options.memoryLimitBytes),
+    clusterEpoch: () => clusters.epoch,
     nextProducerId: () => producerId++,
     nextConsumerId: () => consumerId++,
     onClosed: events.onForgotten,

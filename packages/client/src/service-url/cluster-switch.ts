@@ -20,6 +20,8 @@ export class ClusterSwitch {
   readonly #heardAt: WeakMap<BrokerUrls, number> = new WeakMap();
   #switches = 0;
   #isClosed = false;
+  /** Counts the switches to a different cluster. */
+  epoch = 0;
   readonly lookup: LookupService = {
     lookup: (topic, options) => this.#current.lookup.lookup(topic, options),
     partitions: (topic, options) => this.#current.lookup.partitions(topic, options),
@@ -57,6 +59,7 @@ export class ClusterSwitch {
   switchTo(target: ServiceTarget): void {
     if (this.#isClosed) return;
     const previous = this.#current;
+    if (!this.isCurrentCluster(target)) this.epoch += 1;
     this.#target = target;
     this.#switches += 1;
     this.#current = createClusterLink(target, this.#options);

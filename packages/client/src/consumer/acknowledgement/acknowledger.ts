@@ -64,6 +64,7 @@ export class Acknowledger<T> {
   acknowledgeCumulative(message: Message<T> | MessageId): Promise<void> {
     this.#requireOrder();
     const entry = this.#ownEntry(message);
+    if (this.#isFromOtherCluster(entry)) return Promise.resolve();
     if (entry !== undefined) {
       const batchIndex = ReceivedMessage.batchIndexOf(message as ReceivedMessage<T>);
       return this.#acknowledgeUpTo(entry, batchIndex);
@@ -112,6 +113,7 @@ export class Acknowledger<T> {
   negativeAcknowledge(messages: Acknowledgeable<T>, givenDelayMs: number | undefined): void {
     const { negativeAcks, negativeAckRedeliveryBackoff: backoff, unacked } = this.#options;
     for (const message of isList(messages) ? messages : [messages]) {
+      if (this.#isFromOtherCluster(this.#ownEntry(message))) continue;
       const { entry, chunks } = this.#placeOf(message, false);
       const count = this.#ownEntry(message)?.redeliveryCount ?? 0;
       const delayMs = givenDelayMs ?? (backoff === undefined ? undefined : redeliveryDelayMs(backoff, count));
@@ -125,6 +127,7 @@ export class Acknowledger<T> {
   #acknowledgeOne(message: Message<T> | MessageId): Promise<void> {
     const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
     const own = this.#ownEntry(message);
+    if (this.#isFromOtherCluster(own)) return Promise.resolve();
     if (own !== undefined && own.batchSize > 1) {
       const batchIndex = ReceivedMessage.batchIndexOf(message as ReceivedMessage<T>);
       unacked?.delete(own.ledger, own.entry, batchIndex);
@@ -169,6 +172,11 @@ export class Acknowledger<T> {
     throw new NotAllowedError(text, this.#context());
   }
 
+  /** Acknowledging such an entry would remove an unrelated message with the same id. */
+  #isFromOtherCluster(entry: ReceivedEntry<T> | undefined): boolean {
+    return entry !== undefined && entry.clusterEpoch !== entry.source.clusterEpoch;
+  }
+
   /** The entry of a message that this very consumer received. */
   #ownEntry(message: Message<T> | MessageId): ReceivedEntry<T> | undefined {
     if (typeof message !== "object" || message === null) return undefined;
@@ -182,6 +190,9 @@ export class Acknowledger<T> {
     const { acks, chunks } = this.#options;
     const { ledger, entry, batchIndex, batchSize, firstChunkMessageId } = id;
     const own = this.#ownEntry(message);
+    if (this.#isFromOtherCluster(own)) {
+      throw new InvalidMessageError("the message was received before the switch to another cluster", this.#context());
+    }
     if (own !== undefined && batchSize > 0) return { entry: own, batchIndex, chunks: undefined };
     if (batchIndex >= 0 && batchSize !== 1) {
       const batchAcks = acks.openBatch(ledger, entry);

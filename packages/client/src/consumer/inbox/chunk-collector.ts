@@ -151,6 +151,12 @@ export class ChunkCollector {
     this.#delivered.deleteWhere((_, ledger, entry) => compareEntries({ ledger, entry }, last) <= 0);
   }
 
+  /** Forgets past messages, whose positions mean nothing on another cluster. */
+  forgetPositions(): void {
+    this.#finished.clear();
+    this.#delivered.clear();
+  }
+
   /** Drops the incomplete messages. @param isAttached whether more of their chunks may still be in flight */
   clear(isAttached = false): void {
     if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);

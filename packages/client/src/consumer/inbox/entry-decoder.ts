@@ -169,6 +169,7 @@ export class EntryDecoder<T> {
     }
     const received: ReceivedEntry<T> = {
       source,
+      clusterEpoch: source.clusterEpoch,
       ledger: ledgerId,
       entry: entryId,
       batchSize: metadata.numMessagesInBatch ?? 0,

@@ -13,6 +13,8 @@ export interface EntrySource<T> {
   readonly schema: Schema<T>;
   /** Present where the schema reads each message by the one that it was written with. */
   readonly writers: WriterSchemas<T> | undefined;
+  /** Identifies the cluster that the consumer last attached to. */
+  clusterEpoch: number;
 }
 
 /** Where the chunks of a message are that arrived as several entries. */
@@ -24,6 +26,7 @@ export interface ChunkPositions {
 /** One entry that has arrived: what all its messages share, held once. */
 export interface ReceivedEntry<T> extends AckableEntry {
   readonly source: EntrySource<T>;
+  readonly clusterEpoch: number;
   readonly ledger: Int64;
   readonly entry: Int64;
   readonly batchSize: number;

@@ -107,7 +107,7 @@ export class PartitionSubscription<T> {
     this.#consumerId = context.nextConsumerId();
     this.#resumePoint = new ResumePoint(place.start, place.startMessageRollbackDurationSec);
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.#ended.signal });
-    this.source = { topic, partitionIndex, schema, writers };
+    this.source = { topic, partitionIndex, schema, writers, clusterEpoch: 0 };
     const connection = (): Connection | undefined => this.#connection;
     const requests = { consumerId: this.#consumerId, connection, totals, errorContext: this.#errorContext };
     // Otherwise the topic does not keep its messages: they all have the same id, and none comes again.
@@ -335,6 +335,13 @@ export class PartitionSubscription<T> {
   }
 
   #onReady(connection: Connection): void {
+    const clusterEpoch = this.#context.clusterEpoch?.() ?? 0;
+    if (clusterEpoch !== this.source.clusterEpoch) {
+      this.source.clusterEpoch = clusterEpoch;
+      this.acks.reset();
+      this.redelivery.startAnew();
+      this.chunks.forgetPositions();
+    }
     this.#connection = connection;
     const permits = this.inbox.attach(connection.maxMessageSizeBytes);
     // Before the FLOW, so that less of what is acknowledged comes again.
