@@ -61,8 +61,8 @@ export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings
    * than 50 characters (the broker's `subscriptionPatternMaxLength`). Else it looks through all topics of the namespace,
    * every `patternAutoDiscoveryPeriodMs`.
    *
-   * A topic that is found later has its subscription made then, at `subscriptionInitialPosition` like the others: with
-   * `Earliest` nothing is missed that was published before. A topic that is deleted is left and not created again.
+   * A topic created after `subscribe()` is read from its first message, regardless of `subscriptionInitialPosition`. A deleted
+   * topic is dropped and not created again.
    */
   readonly topicsPattern: RegExp | string;
   /**
@@ -109,7 +109,7 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly autoScaledReceiverQueueSizeEnabled?: boolean | undefined;
   /** Messages fetched ahead from all partitions of a topic, shared out evenly. Default 50 000, at least 1. */
   readonly maxTotalReceiverQueueSizeAcrossPartitions?: number | undefined;
-  /** Default true: partitions that are added to the topic later are consumed too, from `subscriptionInitialPosition`. */
+  /** Default true: partitions added to the topic later are consumed too, from their first message. */
   readonly autoUpdatePartitions?: boolean | undefined;
   /** Milliseconds between two looks for them. Default 60 000, at least 1. */
   readonly autoUpdatePartitionsIntervalMs?: number | undefined;
