@@ -18,12 +18,12 @@ it.each([
   expect(broker.connection.redeliveries).toHaveLength(redeliveries);
 });
 
-it("expects the furthest entry of several old epochs", async () => {
+it.each([[[0, 4]], [[3]]])("expects every entry of several old epochs, not just %j", async (entries) => {
   const broker = new FakeConsumerBroker();
   const consumer = await broker.subscribe();
   consumer.redeliverUnacknowledgedMessages();
   consumer.redeliverUnacknowledgedMessages();
   broker.connection.deliver(single(3, "3", { consumerEpoch: 0 }), single(0, "0", { consumerEpoch: 1 }));
-  broker.connection.deliver(single(0, "0", { consumerEpoch: 2 }), single(4, "4", { consumerEpoch: 2 }));
+  broker.connection.deliver(...entries.map((entry) => single(entry, "", { consumerEpoch: 2 })));
   expect(broker.connection.redeliveries).toHaveLength(3);
 });

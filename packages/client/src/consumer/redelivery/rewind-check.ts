@@ -6,14 +6,15 @@ const TIMEOUT_MS = 5000;
 
 /**
  * Detects entries that Apache Pulsar skips after a redelivery on Exclusive and Failover subscriptions. A read that was in
- * flight delivers its entries in the old epoch, and can move the rewound cursor past them (PIP-269). So the last entry of
- * the old epoch must arrive again before any later one.
+ * flight delivers its entries in the old epoch, and can move the rewound cursor past them (PIP-269). So every entry of
+ * an old epoch must arrive again before any later one.
  */
 export class RewindCheck {
   readonly #clock: Clock;
   readonly #hasPermits: () => boolean;
   readonly #redeliver: () => void;
-  #expected: MessageIdData | undefined;
+  /** In topic order. */
+  #expected: MessageIdData[] = [];
   #wasIdle = false;
   #timer: Timer | undefined;
 
@@ -25,23 +26,26 @@ export class RewindCheck {
 
   /** Records an entry of an old epoch. */
   expect(id: MessageIdData): void {
-    if (this.#expected === undefined || compare(id, this.#expected) > 0) this.#expected = id;
+    const index = this.#expected.findLastIndex((other) => compare(other, id) < 0) + 1;
+    const next = this.#expected[index];
+    if (next === undefined || compare(next, id) > 0) this.#expected.splice(index, 0, id);
     this.#wasIdle = true;
     this.#arm();
   }
 
   /** Checks an entry of the current epoch, and requests another redelivery if the broker has skipped one. */
   check(id: MessageIdData): void {
-    const expected = this.#expected;
+    const expected = this.#expected[0];
     if (expected === undefined) return;
     this.#wasIdle = false;
     const order = compare(id, expected);
-    if (order >= 0) this.clear();
+    if (order === 0) this.#expected.shift();
+    if (order > 0 || this.#expected.length === 0) this.clear();
     if (order > 0) this.#redeliver();
   }
 
   clear(): void {
-    this.#expected = undefined;
+    this.#expected = [];
     this.#clock.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
