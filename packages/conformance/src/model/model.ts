@@ -203,6 +203,8 @@ export class Model {
     if (this.#hasReleasedChunks && a.id?.firstChunkMessageId !== undefined) return false;
     const hasSameKey = a.spec.key === b.spec.key;
     if (!isShared(this.#program)) return hasSameKey || a.producer.batching !== "KeyBased";
+    // Apache Pulsar can reorder a key when one of several consumers leaves during a read.
+    if (this.#program.broker === "apache-pulsar" && this.#program.consumer.count > 1 && this.#hadFault) return false;
     // Key_Shared routes a default batch by its first key, and does not wait for delayed messages.
     const isRoutedByKey = hasSameKey && a.spec.key !== null && a.producer.batching !== "Default";
     return this.#program.consumer.type === "Key_Shared" && isRoutedByKey && a.deliverAt === undefined;

@@ -116,7 +116,11 @@ function avoidPulsarFaults(program: Program): Program {
     omit("cut", "replaceConsumer", "seek");
   }
   // An abort can deadlock the broker when transactions both write to a topic and acknowledge on its Shared subscription.
-  if (isShared(program) && acksInTransactions) {
+  const mayDeadlock = isShared(program) && acksInTransactions;
+  // Exclusive and Failover can skip entries when they rewind during a read. The client detects that from the entries
+  // of that read, but it never sees transaction markers or aborted messages.
+  const rewinds = !["none", "retry"].includes(safe.onFailure) || (hasChunks && safe.maxPendingChunked === 1);
+  if (mayDeadlock || (!isShared(program) && rewinds)) {
     steps = steps.map((one) => (one.op === "sendInTransaction" ? { ...one, op: "send" } : one));
   }
   // After a cut, the abort can overtake the transaction's acknowledgement, which then stays pending forever.
