@@ -4,12 +4,15 @@ import { type ClientSettings, PulsarClient } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
 import { RawClient } from "../raw/raw-client.ts";
+import { reportLog } from "./log-report.ts";
 import { reportTopic } from "./topic-report.ts";
 
 /** Where a behaviour runs. */
 export interface BehaviourBroker {
   readonly serviceUrl: string;
   readonly admin: AdminClient;
+  /** Set for an Apache Pulsar instance that the test file started. */
+  readonly logFile?: string;
 }
 
 /** What each behaviour gets: a topic of its own, and things that are closed for it at its end. */
@@ -72,11 +75,12 @@ export class BehaviourContext<B extends BehaviourBroker> {
     this.#closing.push(action);
   }
 
-  /** Adds to a failure what the broker knows of the topics; to be called before {@link end}, which closes their consumers. */
+  /** Appends the broker's state of each topic to a failure's message. Call before {@link end}, which closes the consumers. */
   async explain(failure: unknown): Promise<void> {
-    if (!(failure instanceof Error)) return;
+    if (typeof failure !== "object" || failure === null || !("message" in failure)) return;
     const reports = await Promise.all(this.#topics.map((topic) => reportTopic(this.admin, topic)));
-    failure.message += `\n\nWhat the broker knew then, ${new Date().toISOString()}:\n${reports.join("\n")}`;
+    if (this.broker.logFile !== undefined) reports.push(await reportLog(this.broker.logFile));
+    failure.message += `\n\nBroker state at ${new Date().toISOString()}:\n${reports.join("\n")}`;
   }
 
   /** Does what is left to be done at the end; fails with the first failure, after all was tried. */

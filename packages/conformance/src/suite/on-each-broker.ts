@@ -1,5 +1,5 @@
 import type { StartOptions } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, describe, inject, it } from "vitest";
+import { afterAll, beforeAll, describe, inject, it, type TestContext } from "vitest";
 import type {
   BrokerAdapter,
   BrokerName,
@@ -120,20 +120,18 @@ function declarer<B extends BehaviourBroker>(
   adapter: BrokerAdapter,
   broker: () => B,
 ): DeclareBehaviour<B> {
-  return (name, show, timeoutMs) => {
+  return (name, show, timeoutMs = 60_000) => {
     const failure = knownFailure(adapter.name, title, name);
-    const run = async ({ signal }: { readonly signal: AbortSignal }): Promise<void> => {
+    const run = async ({ signal, onTestFinished }: TestContext): Promise<void> => {
       const context = new BehaviourContext(broker(), signal);
-      try {
-        await show(context);
-      } catch (error) {
-        if (failure === undefined) await context.explain(error);
-        throw error;
-      } finally {
+      // Unlike a `finally`, this also runs after a timeout, when `show` is still pending.
+      onTestFinished(async ({ task }) => {
+        if (failure === undefined) await context.explain(task.result?.errors?.[0]);
         await context.end();
-      }
+      }, timeoutMs);
+      await show(context);
     };
-    if (failure === undefined) it(name, { timeout: timeoutMs ?? 60_000 }, run);
-    else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs ?? 60_000 }, run);
+    if (failure === undefined) it(name, { timeout: timeoutMs }, run);
+    else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs }, run);
   };
 }

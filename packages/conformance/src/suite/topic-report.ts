@@ -2,12 +2,20 @@ import type { AdminClient } from "@pulsewire/apache-pulsar";
 
 type Json = Readonly<Record<string, unknown>>;
 
-const subscriptionFields = ["type", "msgBacklog", "msgOutCounter", "unackedMessages", "msgDelayed"] as const;
+const subscriptionFields = [
+  "type",
+  "msgBacklog",
+  "msgOutCounter",
+  "unackedMessages",
+  "msgDelayed",
+  "msgInReplay",
+] as const;
 const consumerFields = [
   "availablePermits",
   "msgOutCounter",
   "unackedMessages",
   "blockedConsumerOnUnackedMsgs",
+  "drainingHashesCount",
 ] as const;
 const cursorFields = [
   "markDeletePosition",
