@@ -18,3 +18,8 @@ export async function nextState(of: Stateful, wanted: "ready" | "reconnecting" |
     });
   });
 }
+
+/** Resolves once a producer, consumer or reader is ready, which may be now. */
+export async function untilReady(of: Stateful & { readonly state: string }): Promise<void> {
+  if (of.state !== "ready") await nextState(of, "ready");
+}

@@ -5,7 +5,7 @@ import type { FaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { nextState } from "../../src/suite/state-changes.ts";
+import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
 /** Milliseconds in which all are back once their broker is, beside the work of attaching them. */
 const BACK_MS = 5000;
@@ -63,7 +63,7 @@ async function cut(proxy: FaultProxy, all: readonly (Producer<Uint8Array> | Cons
 }
 
 async function allReadyAgain(all: readonly (Producer<Uint8Array> | Consumer<Uint8Array>)[]): Promise<void> {
-  await Promise.all(all.map(async (one) => (one.state === "ready" ? undefined : nextState(one, "ready"))));
+  await Promise.all(all.map(untilReady));
 }
 
 onEachBroker("a thousand or more producers and consumers of one client", (behaviour) => {

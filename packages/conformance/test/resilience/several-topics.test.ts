@@ -2,7 +2,7 @@ import { MessageId, type Producer } from "@pulsewire/client";
 import { expect } from "vitest";
 import { onEachBroker, onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
-import { nextState } from "../../src/suite/state-changes.ts";
+import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
 const patientMs = 180_000;
 
@@ -40,6 +40,8 @@ onOwnBroker("several topics on a broker that goes away", {}, (behaviour) => {
       await broker.start();
       await publish(500);
       await collect();
+      // A partition without messages may still be waiting for its next reconnect attempt.
+      await untilReady(consumer);
       expect(consumer.state).toBe("ready");
     },
     patientMs,

@@ -4,6 +4,7 @@ import type { RawClient } from "../../src/raw/raw-client.ts";
 import { subscribe } from "../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
 import { connectCoordinator, openTransaction, RawTransaction, type TxnIdBits } from "../../src/raw/raw-transaction.ts";
+import { eventually } from "../../src/suite/eventually.ts";
 import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
@@ -18,7 +19,7 @@ async function continued(client: RawClient, id: TxnIdBits): Promise<RawTransacti
 onOwnBroker("transactions of a broker that is killed and started again", {}, (behaviour, brokerName) => {
   behaviour(
     "end as they had, or go on",
-    async ({ broker, connectRaw, newTopic, topic }) => {
+    async ({ admin, broker, connectRaw, newTopic, topic }) => {
       const acknowledged = newTopic();
       const before = await connectRaw();
       const producer = await createProducer(before, topic, { txnEnabled: true });
@@ -46,6 +47,13 @@ onOwnBroker("transactions of a broker that is killed and started again", {}, (be
 
       await broker.kill();
       await broker.start();
+      // Apache Pulsar recovers a topic on first use, which can fail temporarily after a kill. The raw client never retries,
+      // so wait until both topics are loaded.
+      if (brokerName === "apache-pulsar") {
+        await eventually(async () => {
+          for (const name of [topic, acknowledged]) await admin.topicStats(name);
+        }, patientMs / 2);
+      }
       const after = await connectRaw();
       const messages = await subscribe(after, topic);
       messages.flow(10);
