@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { FaultProxy } from "../fault-proxy/fault-proxy.ts";
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
+import { cutConsumer } from "./cut-consumer.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../test/resilience/nest-instance.mjs", import.meta.url));
 
@@ -30,7 +31,7 @@ export class NestInstances {
   /** Starts them; they are ended with the behaviour. @param poisonEvery numbers that this divides can never be handled */
   static async start(
     context: BehaviourContext<BehaviourBroker>,
-    count: number,
+    proxies: readonly FaultProxy[],
     poisonEvery: number,
   ): Promise<NestInstances> {
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-nest-"));
@@ -41,16 +42,16 @@ export class NestInstances {
     context.onEnd(async () => {
       for (const { process } of instances.#instances) await end(process);
     });
-    const proxies = await Promise.all(Array.from({ length: count }, () => context.startProxy()));
     await Promise.all(
       proxies.map(async (proxy) => instances.#instances.push({ proxy, process: await instances.#run(proxy) })),
     );
     return instances;
   }
 
-  /** Breaks all connections of an instance. */
-  cut(index: number, reset: boolean): void {
-    this.#instances[index]?.proxy.cutAll({ reset });
+  /** Cuts all connections of an instance and resolves once it has subscribed again. */
+  async cut(index: number, reset: boolean): Promise<void> {
+    const instance = this.#instances[index];
+    if (instance !== undefined) await cutConsumer(instance.proxy, reset);
   }
 
   /** Kills an instance at once, and starts another in its place. */

@@ -9,6 +9,7 @@ import { seededRandom } from "../../src/fault-proxy/random-faults.ts";
 import { NestInstances } from "../../src/suite/nest-instances.ts";
 import { connectNestClient, startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 
 const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
 const SEED = Number(process.env["PULSEWIRE_SEED"] ?? randomInt(2 ** 31));
@@ -27,7 +28,9 @@ onEachBroker("a Nest service under load", (behaviour) => {
     `handles each of ${EVENTS} events on 3 instances that are killed and cut off (PULSEWIRE_SEED=${SEED})`,
     async (context) => {
       const { topic } = context;
-      const instances = await NestInstances.start(context, 3, POISON);
+      const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()];
+      const reorderedByBroker = watchReorderedKeys(context.broker, proxies);
+      const instances = await NestInstances.start(context, proxies, POISON);
       const client = connectNestClient(context, { producer: { batchingType: "KeyBased" } });
       const publishing = (async () => {
         for (let first = 0; first < EVENTS; first += 1000) {
@@ -49,7 +52,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
         troubles += 1;
         const index = Math.floor(random() * 3);
         if (troubles % 3 === 0) await instances.replace(index);
-        else instances.cut(index, random() < 0.5);
+        else await instances.cut(index, random() < 0.5);
       }
       await publishing;
 
@@ -72,7 +75,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
       const misplaced = [...distinct].filter((n) => {
         const before = last.get(n % KEYS) ?? -1;
         last.set(n % KEYS, n);
-        return n < before;
+        return n < before && !reorderedByBroker.has(`k${n % KEYS}`);
       });
       expect(misplaced).toEqual([]);
     },

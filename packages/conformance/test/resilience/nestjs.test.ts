@@ -4,11 +4,14 @@ import { Payload } from "@nestjs/microservices";
 import { PulsarEvent, PulsarRecord, PulsarRequest } from "@pulsewire/nestjs";
 import { firstValueFrom, lastValueFrom } from "rxjs";
 import { expect } from "vitest";
+import { cutConsumer } from "../../src/suite/cut-consumer.ts";
 import { connectNestClient, startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 
 const EVENTS = 6000;
 const KEYS = 50;
+const EVENTS_PER_CUT = 500;
 
 interface Numbered {
   readonly key: string;
@@ -23,33 +26,49 @@ onEachBroker("instances of a Nest service whose connections are cut", (behaviour
       /** By key, the numbers in the order in which they were first handled. */
       const firsts = new Map<string, number[]>();
       let handled = 0;
+      /** Holds the handlers while a cut waits for the previous one, so that every cut meets a backlog. */
+      let gate = Promise.resolve();
       let onProgress = (): void => {};
 
       @Controller()
       class Orders {
         @PulsarEvent(topic, { ordering: "key" })
         async handle(@Payload() { key, n }: Numbered): Promise<void> {
+          await gate;
           await nextTurn();
           const numbers = firsts.get(key) ?? [];
           firsts.set(key, numbers);
           if (!numbers.includes(n)) {
             numbers.push(n);
             handled += 1;
+            onProgress();
           }
-          onProgress();
         }
       }
-      const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()];
+      const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()] as const;
+      const reorderedByBroker = watchReorderedKeys(context.broker, proxies);
       const start = (serviceUrl: string) => startNestService(context, [Orders], { client: { serviceUrl } });
       const [first] = await Promise.all(proxies.map(({ serviceUrl }) => start(serviceUrl)));
 
       let cuts = 0;
-      let replaced: Promise<unknown> | undefined;
+      let closed: Promise<void> | undefined;
+      const cutNext = async (): Promise<void> => {
+        const proxy = proxies[cuts++ % proxies.length] ?? proxies[0];
+        const reattached = cutConsumer(proxy, cuts % 2 === 0);
+        if (cuts * EVENTS_PER_CUT === EVENTS / 2) {
+          closed = first?.app.close();
+          await start(proxies[0].serviceUrl);
+        }
+        await reattached;
+      };
+      let lastCut = Promise.resolve();
       const done = new Promise<void>((resolve) => {
         onProgress = () => {
-          if (handled >= (cuts + 1) * 500) proxies[cuts++ % proxies.length]?.cutAll({ reset: cuts % 2 === 0 });
-          if (handled >= EVENTS / 2) replaced ??= Promise.all([first?.app.close(), start(context.broker.serviceUrl)]);
           if (handled === EVENTS) resolve();
+          else if (handled % EVENTS_PER_CUT === 0) {
+            gate = lastCut;
+            lastCut = lastCut.then(cutNext);
+          }
         };
       });
       const client = connectNestClient(context, { producer: { batchingType: "KeyBased" } });
@@ -61,8 +80,9 @@ onEachBroker("instances of a Nest service whose connections are cut", (behaviour
         ),
       );
       await done;
-      await replaced;
-      expect(cuts).toBeGreaterThan(5);
+      await Promise.all([lastCut, closed]);
+      expect(cuts).toBe(EVENTS / EVENTS_PER_CUT - 1);
+      for (const key of reorderedByBroker) firsts.delete(key);
       for (const numbers of firsts.values()) expect(numbers).toEqual([...numbers].sort((a, b) => a - b));
     },
   );
@@ -80,6 +100,10 @@ onEachBroker("instances of a Nest service whose connections are cut", (behaviour
     }
     const proxies = [await context.startProxy(), await context.startProxy()];
     for (const { serviceUrl } of proxies) await startNestService(context, [Squares], { client: { serviceUrl } });
+    // Receives nothing, but keeps the subscription from losing all its consumers: see `cutConsumer`.
+    await context
+      .connect()
+      .subscribe({ topic, subscription: "service", subscriptionType: "Shared", startPaused: true });
     const client = connectNestClient(context);
     const ask = async (value: number): Promise<number> => {
       const answer = await lastValueFrom(client.send<number>(topic, value));

@@ -4,6 +4,7 @@ import { expect } from "vitest";
 import { randomFault, seededRandom } from "../../src/fault-proxy/random-faults.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 
 const ROUNDS = 200;
 const MESSAGES = 50_000;
@@ -136,6 +137,7 @@ onEachBroker("a connection with random faults", (behaviour) => {
     async (context) => {
       const namespace = await deduplicatingNamespace(context);
       const proxy = await context.startProxy();
+      const reorderedByBroker = watchReorderedKeys(context.broker, [proxy]);
       const client = context.connect({ serviceUrl: proxy.serviceUrl });
       const all = await streams(context, client, namespace);
       const random = seededRandom(SEED);
@@ -157,7 +159,8 @@ onEachBroker("a connection with random faults", (behaviour) => {
       const [plain, partitioned, , keyShared] = all;
       expect(outOfOrder(plain?.arrivals ?? [], () => 0)).toEqual([]);
       // A key has its partition, and there its order.
-      for (const { arrivals = [] } of [partitioned ?? {}, keyShared ?? {}]) {
+      const sentInOrder = keyShared?.arrivals.filter((number) => !reorderedByBroker.has(`k${number % KEYS}`));
+      for (const arrivals of [partitioned?.arrivals ?? [], sentInOrder ?? []]) {
         expect(outOfOrder(arrivals, (number) => number % KEYS)).toEqual([]);
       }
     },
