@@ -110,18 +110,19 @@ const keys = { k: { keyValue: "AA==", metadata: { a: "b" } } };
 const message = { messageId: "CAEQAg==", payload: "AA==", properties: { a: "b" }, eventTime: "2024-02-29T10:00:00Z" };
 const encryptionContext = { keys, param: "AA==", compressionType: "ZLIB", uncompressedMessageSize: 1, batchSize: 1 };
 const ofText = (parse) => (data) => parse(data.toString());
+const ofSchema = (schema) => (data) => schema.decode(data);
 
 /** By name: a valid input, the decoder, and the name of the only error it may throw (default: any). */
 export const decoders = {
-  Avro: [avroData, avro.decode],
-  "Avro with skipped fields": [avroData, skipping.decode],
-  "Avro with a resolver": [avroData, resolving.decode],
+  Avro: [avroData, ofSchema(avro)],
+  "Avro with skipped fields": [avroData, ofSchema(skipping)],
+  "Avro with a resolver": [avroData, ofSchema(resolving)],
   "Avro definition": [text, (data) => consume(info("AVRO", data), avroData)],
   "Avro definition with a resolver": [text, (data) => consume(info("AVRO", data), avroData, avro)],
-  JSON: [Buffer.from('{"a":[12345678901234567890,{"b":"\\"1"}],"c":-1.5e3}'), Schema.json({ definition }).decode],
-  Protobuf: [protoData, proto.decode],
+  JSON: [Buffer.from('{"a":[12345678901234567890,{"b":"\\"1"}],"c":-1.5e3}'), ofSchema(Schema.json({ definition }))],
+  Protobuf: [protoData, ofSchema(proto)],
   "Protobuf definition": [protoSet, (data) => consume(nativeInfo(data), protoData)],
-  "key/value": [pairData, pair.decode],
+  "key/value": [pairData, ofSchema(pair)],
   "key/value definition": [pair.info.schemaData, (schemaData) => consume({ ...pair.info, schemaData }, pairData)],
   "registry, Avro": [text, (data) => register(avro.info, info("AVRO", data)), "ServerFailure"],
   "registry, JSON": [text, (data) => register(info("JSON", data), info("JSON", text)), "ServerFailure"],

@@ -44,7 +44,7 @@ function scan(text: string, maxBytes: number, maxDepth: number): void {
   // The text, and the strings copied from it.
   let bytes = 3 * text.length;
   for (let at = 0; at < text.length && bytes <= maxBytes; at++) {
-    switch (text[at]) {
+    switch (text.charAt(at)) {
       case '"':
         at = endOfJsonString(text, at) - 1;
         break;
