@@ -398,3 +398,11 @@ describe("acknowledgement receipts", () => {
     expect(values(await takeAll(consumer))).toEqual(["a0", "a1"]);
   });
 });
+
+it("acknowledges the rest of a partly delivered batch by id, even without batch index acknowledgement", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe({ batchIndexAckEnabled: false, acknowledgmentGroupTimeMs: 0 });
+  broker.connection.deliver(batch(0, ["a", "b"], { ackSet: [2] }));
+  await consumer.acknowledge((await consumer.receive()).messageId);
+  expect(broker.connection.acked).toEqual(["1:0[1]"]);
+});

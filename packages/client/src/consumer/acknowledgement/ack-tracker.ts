@@ -41,8 +41,6 @@ export interface AckableEntry {
   readonly entry: Int64;
   /** Messages in the batch; 0 outside of one. */
   readonly batchSize: number;
-  /** The words of `ack_set` with which the entry came. */
-  readonly ackSet: readonly Int64[] | undefined;
   /** Belongs to the tracker: saves looking it up for each message. */
   batchAcks: BatchAcks | undefined;
 }
@@ -106,9 +104,7 @@ export class AckTracker {
       this.#openBatches.delete(batch.ledger, batch.entry);
       return this.acknowledgeEntry(batch.ledger, batch.entry);
     }
-    // A broker that has left messages out keeps books on each: it is told when the others are done with, whatever the options say.
-    const { ackSet } = entry;
-    if (!this.#sendsBatchIndexes && (ackSet === undefined || batch.set.overlaps(ackSet))) return DONE;
+    if (!this.#sendsBatchIndexes) return DONE;
     this.#pending.addBatch(batch);
     return this.#added();
   }
@@ -165,14 +161,7 @@ export class AckTracker {
    * the consumer is not attached, or not any more: whether the acknowledgement counts is not known then.
    */
   async request(ack: AckBody): Promise<void> {
-    if (!this.#sendsBatchIndexes && ack.messageId?.some((id) => id.ackSet !== undefined) === true) {
-      // Once a transaction has part of a batch, only the broker can tell when that batch is complete.
-      this.#sendsBatchIndexes = true;
-      this.#openBatches.forEach((batch) => {
-        this.#pending.addBatch(batch);
-      });
-      this.flush();
-    }
+    if (ack.messageId?.some((id) => id.ackSet !== undefined) === true) this.sendBatchIndexes();
     const receipt = new Deferred<void>();
     this.#requests.add(receipt);
     this.#options.sender.request(ack).then(
@@ -184,6 +173,19 @@ export class AckTracker {
     } finally {
       this.#requests.delete(receipt);
     }
+  }
+
+  /**
+   * Overrides `batchIndexAckEnabled: false`. Once a transaction, a seek or another consumer has acknowledged part of a
+   * batch, only the broker can tell when that batch is complete.
+   */
+  sendBatchIndexes(): void {
+    if (this.#sendsBatchIndexes) return;
+    this.#sendsBatchIndexes = true;
+    this.#openBatches.forEach((batch) => {
+      this.#pending.addBatch(batch);
+    });
+    this.flush();
   }
 
   /** Whether an entry that has just arrived waits as a whole to be acknowledged: it is a duplicate. */

@@ -201,10 +201,10 @@ export class Acknowledger<T> {
         const text = `message id ${id.toString()} does not say how many messages its batch has, or too few`;
         throw new InvalidMessageError(text, this.#context());
       }
-      return { entry: { ledger, entry, batchSize: size, ackSet: undefined, batchAcks }, batchIndex, chunks: undefined };
+      return { entry: { ledger, entry, batchSize: size, batchAcks }, batchIndex, chunks: undefined };
     }
     return {
-      entry: { ledger, entry, batchSize: 0, ackSet: undefined, batchAcks: undefined },
+      entry: { ledger, entry, batchSize: 0, batchAcks: undefined },
       batchIndex: -1,
       chunks:
         own?.chunks?.all ?? chunks.positionsOf(ledger, entry) ?? (firstChunkMessageId && [firstChunkMessageId, id]),

@@ -68,11 +68,11 @@ export class UnseenEntries {
       this.#safeIndex = batchIndex;
       return;
     }
-    const { ledger, entry, batchSize, ackSet, chunks } = source;
+    const { ledger, entry, batchSize, chunks } = source;
     let received = this.#received.get(ledger, entry);
     if (received === undefined) {
       // A copy, so that the payload is not retained.
-      const copy = { ledger, entry, batchSize, ackSet, batchAcks: undefined };
+      const copy = { ledger, entry, batchSize, batchAcks: undefined };
       received = { entry: copy, chunks: chunks?.all, indexes: new Set() };
       if (this.#received.size >= MAX_TRACKED) this.#received.deleteOldest();
       this.#received.set(ledger, entry, received);

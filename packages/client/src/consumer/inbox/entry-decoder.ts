@@ -30,7 +30,7 @@ export interface EntrySink<T> {
 /** What a decoder works with. */
 export interface EntryDecoderOptions<T> {
   readonly source: EntrySource<T>;
-  readonly acks: Pick<AckTracker, "isAcknowledged" | "openBatch" | "unseen">;
+  readonly acks: Pick<AckTracker, "isAcknowledged" | "openBatch" | "sendBatchIndexes" | "unseen">;
   readonly discard: Discard;
   readonly maxDecompressedSizeBytes: number;
   readonly chunks: ChunkCollector;
@@ -167,6 +167,7 @@ export class EntryDecoder<T> {
     if (size > maxSize && codec.type !== "NONE") {
       throw new RangeError(`its decompressed size of ${size} bytes exceeds maxDecompressedSizeBytes (${maxSize})`);
     }
+    if (message.ackSet !== undefined && message.ackSet.length > 0) acks.sendBatchIndexes();
     const received: ReceivedEntry<T> = {
       source,
       clusterEpoch: source.clusterEpoch,
