@@ -45,6 +45,7 @@ class Runner implements ApplicationContext {
   readonly #applications: Application[] = [];
   readonly #sends: Promise<void>[] = [];
   readonly #events: string[] = [];
+  readonly #deliveredEntries = new Set<string>();
   readonly #failure = new AbortController();
   #transaction: OpenTransaction | undefined;
   #cut: { readonly at: string; index: number } | undefined;
@@ -108,6 +109,10 @@ class Runner implements ApplicationContext {
     await Promise.allSettled(this.#topics.map((topic) => this.#admin.unloadTopic(topic)));
   }
 
+  get #progress(): number {
+    return this.model.progress + this.#deliveredEntries.size;
+  }
+
   /** Waits for a step, but rejects as soon as it is stuck or anything fails in the background. */
   async #watch(name: string, step: Promise<unknown>): Promise<void> {
     const done = new AbortController();
@@ -116,8 +121,8 @@ class Runner implements ApplicationContext {
       (error: unknown) => this.fail(error),
     );
     const signal = AbortSignal.any([done.signal, this.#failure.signal]);
-    for (let progress = -1; progress !== this.model.progress && !signal.aborted; ) {
-      progress = this.model.progress;
+    for (let progress = -1; progress !== this.#progress && !signal.aborted; ) {
+      progress = this.#progress;
       await sleep(STUCK_AFTER_MS, undefined, { signal }).catch(() => {});
     }
     this.#failure.signal.throwIfAborted();
@@ -276,6 +281,7 @@ class Runner implements ApplicationContext {
         `  ${type} ${JSON.stringify(command.body, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value))}`,
       );
     }
+    if (command.type === "MESSAGE") this.#deliveredEntries.add(MessageId.fromData(command.body.messageId).toString());
     if (type === "PRODUCER" || type === "SUBSCRIBE") this.model.attaching();
     if (this.#cut?.at !== type || this.#cut.index-- > 0) return pass;
     this.#cut = undefined;
