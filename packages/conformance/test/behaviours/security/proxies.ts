@@ -21,7 +21,7 @@ async function createTopicFor(broker: OwnBroker, topic: string, roles: readonly 
   const headers = { Authorization: `Bearer ${broker.token("admin")}`, "Content-Type": "application/json" };
   expect((await fetch(url, { method: "PUT", headers })).status).toBe(204);
   for (const role of roles) {
-    const response = await fetch(`${url}/permissions/${role}`, { method: "POST", headers, body: '["produce"]' });
+    const response = await fetch(`${url.href}/permissions/${role}`, { method: "POST", headers, body: '["produce"]' });
     expect(response.status).toBe(204);
   }
 }
