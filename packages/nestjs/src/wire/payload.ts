@@ -1,5 +1,8 @@
-import type { Message } from "@pulsewire/client";
+import { type Message, Schema } from "@pulsewire/client";
 import { PROPERTIES } from "./properties.ts";
+
+/** Unlike JSON.parse, rejects a value that would not fit in memory. */
+const json = Schema.json<unknown>({ definition: false, bigints: false });
 
 /** A value as it travels: its bytes, and what says how to read them. */
 export interface Payload {
@@ -20,5 +23,5 @@ export function decodePayload(message: Message<unknown>): unknown {
   if (message.isNull) return null;
   const content = message.properties[PROPERTIES.content];
   if (content === "none") return undefined;
-  return content === "bytes" ? message.data : JSON.parse(message.data.toString("utf8"));
+  return content === "bytes" ? message.data : json.decode(message.data);
 }
