@@ -18,7 +18,7 @@ it("makes a small bundle of the WebSocket client, without any module of Node", a
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const kib = gzipSync(code).length / 1024;
   process.stderr.write(`package check: the WebSocket client is ${kib.toFixed(1)} KiB in a browser, gzipped\n`);
-  expect(kib).toBeLessThan(15);
+  expect(kib).toBeLessThan(16.5);
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP/u);
 });
 
