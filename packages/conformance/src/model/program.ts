@@ -66,7 +66,9 @@ const step = fc.oneof(
   weighted(9, fc.record({ op: pick("flush", "flush", "drain") })),
   // "block" stops calling receive(), as a busy application does. "pause" calls pause(). "resume" ends both.
   weighted(9, fc.record({ op: pick("resume", "block", "pause") })),
-  weighted(6, fc.record({ op: pick("sleep"), ms: pick(20, 5 * CHUNK_EXPIRY_MS) })),
+  weighted(4, fc.record({ op: pick("sleep"), ms: pick(20, 200) })),
+  // Lets the receiver queue fill up, and leaves it full for longer than the short chunk expiry.
+  weighted(5, fc.record({ op: pick("fallBehind"), how: pick("block", "pause"), sends, ms: pick(5 * CHUNK_EXPIRY_MS) })),
   weighted(3, fc.record({ op: pick("seek"), to: pick("earliest", "message"), index })),
   weighted(6, fc.record({ op: pick("unload", "replaceConsumer"), index })),
   weighted(8, fc.record({ op: pick("cut"), at: pick("now", "SEND", "SEND_RECEIPT", "MESSAGE", "ACK"), index })),

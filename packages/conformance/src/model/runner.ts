@@ -169,6 +169,12 @@ class Runner implements ApplicationContext {
         return this.#applications.map((application) => application.start());
       case "sleep":
         return await sleep(step.ms);
+      case "fallBehind":
+        await this.#perform({ op: step.how });
+        this.#send(step.sends);
+        await Promise.all(this.#sends);
+        await sleep(step.ms);
+        return await this.#perform({ op: "resume" });
       case "seek":
         return await this.#seek(step);
       case "replaceConsumer":

@@ -29,32 +29,38 @@ onOwnBroker("generated programs", { config }, (behaviour, brokerName) => {
     async ({ broker }) => {
       await createNamespaces(broker.admin);
       const barrier = new RestartBarrier(broker, WORKERS);
-      const property = fc.asyncProperty(programs(brokerName), (program) => runProgram(program, broker, barrier));
       const seeds = chooseSeeds(FIXED_SEEDS[brokerName]);
       const failures: string[] = [];
+      let shrinking: { readonly seed: number; readonly until: number } | undefined;
       let passed = 0;
+      const check = async (seed: number): Promise<void> => {
+        const property = fc.asyncProperty(programs(brokerName), async (program) => {
+          // Only the first failure is shrunk. A candidate that is not run counts as passing.
+          if (shrinking !== undefined && (shrinking.seed !== seed || Date.now() > shrinking.until)) return;
+          await runProgram(program, broker, barrier).catch((error: unknown) => {
+            shrinking ??= { seed, until: Date.now() + SHRINK_MS };
+            throw error;
+          });
+        });
+        const { failed, numShrinks, counterexample, errorInstance } = await fc.check(property, {
+          seed,
+          numRuns: 1,
+          unbiased: true,
+        });
+        const title = `PULSEWIRE_MODEL_SEEDS=${seed}, shrunk ${numShrinks} times`;
+        if (!failed) passed += 1;
+        else if (shrinking?.seed !== seed) failures.push(`${title}: ${String(errorInstance).split("\n")[0]}`);
+        else failures.unshift(`${title}:\n${JSON.stringify(counterexample?.[0])}\n${String(errorInstance)}`);
+      };
       const work = async (): Promise<void> => {
         for (const seed of seeds) {
-          const result = await fc.check(property, {
-            seed,
-            numRuns: 1,
-            unbiased: true,
-            skipAllAfterTimeLimit: SHRINK_MS,
-          });
-          if (result.failed) {
-            const program = JSON.stringify(result.counterexample?.[0]);
-            failures.push(
-              `PULSEWIRE_MODEL_SEEDS=${seed}, shrunk ${result.numShrinks} times:\n${program}\n${String(result.errorInstance)}`,
-            );
-            // Leaving the loop closes the shared generator, which stops the other workers too.
-            return;
-          }
-          passed += 1;
+          if (shrinking !== undefined) return;
+          await check(seed);
         }
       };
       await Promise.all(Array.from({ length: WORKERS }, () => work().finally(() => barrier.leave())));
       report(`${passed} generated programs passed on ${brokerName}`);
-      if (failures.length > 0) throw new Error(failures.join("\n\n"));
+      if (failures.length > 0) throw new Error(failures.join("\n"));
     },
     RANDOM_MS + 600_000,
   );
