@@ -55,7 +55,7 @@ export class Application {
       // On a loaded machine, any message can run into the timeout.
       if (onFailure === "ackTimeout") for (const { messageId } of messages) model.redeliveryRequested(messageId);
       const deliveries = messages.map((message) => {
-        this.#context.log(`${consumer.name} received #${message.properties["n"]} as ${message.messageId}`);
+        this.#context.log(`${consumer.name} received #${message.properties["n"]} as ${message.messageId.toString()}`);
         return { message, m: model.received(message) };
       });
       if (workMs > 0) await sleep(workMs);
@@ -101,8 +101,9 @@ export class Application {
     if (onFailure === "redeliverAll") consumer.redeliverUnacknowledgedMessages();
     else if (onFailure === "nack" || onFailure === "deadLetter") consumer.negativeAcknowledge(message);
     else if (onFailure === "abort") {
-      const transaction = await client.newTransaction();
-      await consumer.acknowledge(message, { transaction }).finally(() => transaction.abort());
+      // Leaving the block aborts the transaction.
+      await using transaction = await client.newTransaction();
+      await consumer.acknowledge(message, { transaction });
     }
   }
 

@@ -97,7 +97,7 @@ export class Model {
       return m;
     }
     m.id ??= id;
-    ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id} and ${id}`);
+    ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
       ok(later === undefined, `#${m.n} arrived after #${later?.n}`);
@@ -178,7 +178,7 @@ export class Model {
 
   #identify(message: Message<unknown>): Tracked {
     const m = this.messages[Number(message.properties["n"])];
-    ok(m !== undefined, `${message.messageId} was never sent`);
+    ok(m !== undefined, `${message.messageId.toString()} was never sent`);
     ok(isVisible(m), `#${m.n} arrived although it is ${m.send}, with transaction ${m.transaction?.state}`);
     // Avro records are instances of a generated class.
     const value = this.#program.schema === "avro" ? structuredClone(message.value) : message.value;

@@ -27,8 +27,8 @@ const at = <T>(items: readonly T[], index: number): T => items[index % items.len
 
 /** Runs a program on new topics. Rejects with the broken guarantee, the broker's state and a log of events. */
 export async function runProgram(program: Program, broker: BehaviourBroker, barrier: RestartBarrier): Promise<void> {
-  const proxy = await startFaultProxy({ target: broker.serviceUrl });
-  await new Runner(program, broker.admin, proxy, barrier).run().finally(() => proxy.close());
+  await using proxy = await startFaultProxy({ target: broker.serviceUrl });
+  await new Runner(program, broker.admin, proxy, barrier).run();
 }
 
 class Runner implements ApplicationContext {
@@ -205,7 +205,7 @@ class Runner implements ApplicationContext {
       );
       const checked = sent.then(
         (id) => {
-          this.log(`sent #${m.n} as ${id}`);
+          this.log(`sent #${m.n} as ${id.toString()}`);
           this.model.stored(m, id);
         },
         (error: unknown) => this.model.rejected(m, error),
