@@ -287,7 +287,10 @@ class Runner implements ApplicationContext {
         `  ${type} ${JSON.stringify(command.body, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value))}`,
       );
     }
-    if (command.type === "MESSAGE") this.#deliveredEntries.add(MessageId.fromData(command.body.messageId).toString());
+    if (command.type === "MESSAGE") {
+      const { ledgerId, entryId } = command.body.messageId;
+      this.#deliveredEntries.add(`${ledgerId}:${entryId}`);
+    }
     if (type === "PRODUCER" || type === "SUBSCRIBE") this.model.attaching();
     if (this.#cut?.at !== type || this.#cut.index-- > 0) return pass;
     this.#cut = undefined;

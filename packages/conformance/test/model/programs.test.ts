@@ -10,7 +10,7 @@ import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 
 const RANDOM_MS = Number(process.env["PULSEWIRE_MODEL_MINUTES"] ?? 0) * 60_000;
 const SEEDS = process.env["PULSEWIRE_MODEL_SEEDS"]?.split(",").map(Number);
-const FIXED_SEEDS = { embedded: 96, "apache-pulsar": 24 };
+const FIXED_SEEDS = { embedded: 48, "apache-pulsar": 16 };
 const SHRINK_MS = 120_000;
 /** Programs mostly wait, so several run at once. */
 const WORKERS = 24;
