@@ -226,6 +226,19 @@ describe("chunked messages", () => {
     expect(values(await takeAll(consumer))).toEqual(["abcde"]);
   });
 
+  it("expire on a busy topic once the consumer has passed everything that a transaction could hide", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe();
+    setPositions(broker, 0);
+    broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 3 }));
+    for (const entry of [chunk(0, "u", 0, PARTS), single(1, "a"), single(2, "b")]) {
+      expect(broker.connection.acked).toEqual([]);
+      broker.connection.deliver(entry);
+      await broker.clock.advance(600_000);
+    }
+    expect(broker.connection.acked).toEqual(["1:0"]);
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

@@ -98,6 +98,25 @@ onEachBroker("chunked messages", (behaviour) => {
     expect(texts(await receive(consumer, values.length))).toEqual(values);
   });
 
+  behaviour("do not expire behind an open transaction", async ({ connect, connectRaw, topic }) => {
+    const client = connect();
+    const producer = await createProducer(await connectRaw(), topic);
+    const consumer = await client.subscribe({
+      topic,
+      subscription: "s",
+      expireTimeOfIncompleteChunkedMessageMs: 100,
+      startPaused: true,
+    });
+    const transaction = await client.newTransaction();
+    await producer.send("a", half("u", 0));
+    await (await client.createProducer({ topic })).send({ value: Buffer.from("between") }, { transaction });
+    await producer.send("b", half("u", 1));
+    consumer.resume();
+    await sleep(600);
+    await transaction.commit();
+    expect(texts(await receive(consumer, 2))).toEqual(["between", "ab"]);
+  });
+
   for (const subscriptionType of ["Exclusive", "Shared", "Key_Shared"] as const) {
     behaviour(
       `expire when their producer has given up: ${subscriptionType}`,

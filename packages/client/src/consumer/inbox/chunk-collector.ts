@@ -29,6 +29,8 @@ export interface ChunkCollectorOptions {
   readonly negativeAcks: NegativeAcks | undefined;
   /** Asks for the end of the topic and the subscription's position. Resolves to undefined on failure. */
   readonly askBroker: () => Promise<CommandGetLastMessageIdResponse | undefined>;
+  /** Asks for the number of unacknowledged entries. Resolves to undefined on failure. */
+  readonly askBacklog: () => Promise<number | undefined>;
   /** The last entry that the consumer has decoded. */
   readonly lastDecoded: () => MessageIdData | undefined;
   readonly onDiscarded: (event: ChunksDiscarded) => void;
@@ -50,8 +52,10 @@ interface Incomplete {
   /** Chunk ids that arrived too early and are being redelivered. */
   readonly early: Set<number>;
   isOverdue: boolean;
-  /** The end of the topic after the message became overdue. Any further chunk that was on time lies before it. */
-  topicEnd: MessageIdData | undefined;
+  /** The visible end of the topic after the message became overdue. */
+  topicEnd?: MessageIdData | undefined;
+  /** An upper bound on the entries behind `topicEnd` that an open transaction hid at that time. */
+  hiddenEntries?: number;
 }
 
 /** Bounds each map of past messages. */
@@ -110,7 +114,7 @@ export class ChunkCollector {
     switch (outcome.kind) {
       case "incomplete": {
         const { first, early } = this.#incomplete.get(uuid) ?? { first: id, early: new Set<number>() };
-        const progress = { last: id, nextChunkId: chunkId + 1, receivedAtMs, isOverdue: false, topicEnd: undefined };
+        const progress = { last: id, nextChunkId: chunkId + 1, receivedAtMs, isOverdue: false };
         this.#incomplete.set(uuid, { first, early, publishTime, ...progress });
         this.#arm();
         return undefined;
@@ -292,7 +296,6 @@ export class ChunkCollector {
   #onTimer(): void {
     const { clock, expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#options;
     this.#timer = undefined;
-    // One more period passes first: an open transaction hides the end of the topic, by default for as long as one period.
     const overdue = [...this.#incomplete].filter(([, message]) => message.isOverdue);
     if (overdue.length > 0) void this.#expire(overdue);
     for (const [uuid, message] of this.#incomplete) {
@@ -304,15 +307,28 @@ export class ChunkCollector {
 
   /** Acknowledges the overdue messages for which the consumer has read to the end of the topic without finding a chunk. */
   async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
-    const answer = await this.#options.askBroker();
-    const decoded = this.#options.lastDecoded();
+    const { askBroker, askBacklog, lastDecoded } = this.#options;
+    const heldBefore = this.#heldChunks;
+    const [backlog, answer] = await Promise.all([askBacklog(), askBroker()]);
+    const decoded = lastDecoded();
+    if (backlog === undefined || answer === undefined || decoded === undefined) return;
+    const otherEntries = Math.max(0, backlog - Math.min(heldBefore, this.#heldChunks));
     for (const [uuid, message] of overdue) {
-      message.topicEnd ??= answer?.lastMessageId;
-      if (this.#incomplete.get(uuid) !== message || message.topicEnd === undefined || decoded === undefined) continue;
-      if (compareEntries(toPosition(decoded), toPosition(message.topicEnd)) < 0) continue;
+      if (this.#incomplete.get(uuid) !== message) continue;
+      message.topicEnd ??= answer.lastMessageId;
+      message.hiddenEntries ??= otherEntries;
+      if (entriesPast(message.topicEnd, decoded) < (otherEntries === 0 ? 0 : message.hiddenEntries)) continue;
       if (this.#awaitsRedelivery(uuid, message, MessageId.latest) || this.#releaseKey(uuid, message, 2)) continue;
       this.#onDiscarded({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) });
     }
+  }
+
+  get #heldChunks(): number {
+    let count = 0;
+    for (const { nextChunkId, early } of this.#incomplete.values()) {
+      count += nextChunkId + [...early].filter((chunkId) => chunkId >= nextChunkId).length;
+    }
+    return count;
   }
 
   /** A key may have moved to another consumer, which gets none of its chunks while this one holds the first. */
@@ -332,8 +348,10 @@ export class ChunkCollector {
   }
 }
 
-function toPosition({ ledgerId, entryId }: MessageIdData): EntryPosition {
-  return { ledger: ledgerId, entry: entryId };
+/** Returns a lower bound on the number of entries from `start` to `end`, or a negative number if `end` is earlier. */
+function entriesPast(start: MessageIdData, end: MessageIdData): number {
+  if (end.ledgerId === start.ledgerId) return Number(BigInt(end.entryId) - BigInt(start.entryId));
+  return end.ledgerId > start.ledgerId ? Number(end.entryId) + 1 : -1;
 }
 
 function remember<V>(map: Map<string, V>, key: string, value: V): void {

@@ -142,6 +142,7 @@ export class PartitionSubscription<T> {
       discard,
       negativeAcks: place.acknowledgesTaken === true ? undefined : negativeAcks,
       askBroker: async () => (isPersistent ? lastMessage.request().catch(() => undefined) : undefined),
+      askBacklog: async () => (await this.brokerStats().catch(() => undefined))?.msgBacklog,
       lastDecoded: () => this.inbox.lastDecoded,
       onDiscarded: (event) => {
         const { reason, isAcknowledged } = event;
