@@ -239,6 +239,17 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
+  it("are released every time that Key_Shared withholds their rest", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Key_Shared" });
+    setPositions(broker, 2);
+    for (let round = 1; round <= 4; round++) {
+      broker.connection.deliver(chunk(0, "u", 0, PARTS));
+      await broker.clock.advance(600_000);
+      expect([broker.connection.redeliveries.length, broker.connection.acked]).toEqual([round, []]);
+    }
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

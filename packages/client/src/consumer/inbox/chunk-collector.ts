@@ -166,6 +166,7 @@ export class ChunkCollector {
     if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);
     else this.#released.clear();
     this.#evicted = undefined;
+    this.#stalls.clear();
     this.#assembler.clear();
     this.#incomplete.clear();
     this.#options.clock.clearTimeout(this.#timer);
@@ -315,9 +316,13 @@ export class ChunkCollector {
     const otherEntries = Math.max(0, backlog - Math.min(heldBefore, this.#heldChunks));
     for (const [uuid, message] of overdue) {
       if (this.#incomplete.get(uuid) !== message) continue;
+      const isFirstCheck = message.topicEnd === undefined;
       message.topicEnd ??= answer.lastMessageId;
       message.hiddenEntries ??= otherEntries;
-      if (entriesPast(message.topicEnd, decoded) < (otherEntries === 0 ? 0 : message.hiddenEntries)) continue;
+      if (entriesPast(message.topicEnd, decoded) < (otherEntries === 0 ? 0 : message.hiddenEntries)) {
+        if (!isFirstCheck && this.#options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
+        continue;
+      }
       if (this.#awaitsRedelivery(uuid, message, MessageId.latest) || this.#releaseKey(uuid, message, 2)) continue;
       this.#onDiscarded({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) });
     }
@@ -336,8 +341,12 @@ export class ChunkCollector {
     const times = this.#stalls.get(last.toString()) ?? 0;
     if (this.#options.subscriptionType !== "Key_Shared" || times >= maxTimes) return false;
     remember(this.#stalls, last.toString(), times + 1);
-    this.#release({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) }, 0);
+    this.#releaseOverdue(uuid);
     return true;
+  }
+
+  #releaseOverdue(uuid: string): void {
+    this.#release({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) }, 0);
   }
 
   /** Whether the consumer itself released a chunk that continues the message. */
