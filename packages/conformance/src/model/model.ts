@@ -13,7 +13,7 @@ export interface ModelTransaction {
   state: "open" | "committing" | "aborted";
 }
 
-/** What the model knows about one message. */
+/** The state of one message in the model. */
 export interface Tracked {
   readonly n: number;
   readonly spec: MessageSpec;

@@ -128,10 +128,10 @@ function avoidPulsarFaults(program: Program): Program {
   // After a cut, the abort can overtake the transaction's acknowledgement, which then stays pending forever.
   if (acksInTransactions) omit("cut");
   // After an abort, a batch whose key has moved to another consumer waits forever for its previous owner.
-  if (acksInTransactions && safe.type === "Key_Shared" && safe.count > 1)
-    omit("replaceConsumer", "seek", "unload", "restart");
-  // Loading a topic replays committed acknowledgements, which undoes a seek.
-  if (safe.ack === "transaction" && steps.some(({ op }) => op === "unload" || op === "restart")) omit("seek");
+  if (acksInTransactions && safe.type === "Key_Shared" && safe.count > 1) omit("replaceConsumer", "seek");
+  // Loading a topic replays its transactional acknowledgements. That undoes a seek, and can spin forever and block every
+  // subscription of the broker (apache/pulsar#26368).
+  if (acksInTransactions) omit("unload", "restart");
   return { ...program, steps, consumer: safe };
 }
 
