@@ -250,6 +250,16 @@ describe("chunked messages", () => {
     }
   });
 
+  it("expire when they are the whole backlog, although later entries went to other consumers", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Shared" });
+    setPositions(broker, 9);
+    broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 1 }));
+    broker.connection.deliver(chunk(0, "u", 0, PARTS));
+    await broker.clock.advance(600_000);
+    expect(broker.connection.acked).toEqual(["1:0"]);
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

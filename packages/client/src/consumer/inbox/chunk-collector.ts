@@ -306,20 +306,20 @@ export class ChunkCollector {
     this.#arm();
   }
 
-  /** Acknowledges the overdue messages for which the consumer has read to the end of the topic without finding a chunk. */
+  /** Acknowledges overdue messages if the backlog holds nothing else, or the consumer has read past any further chunk. */
   async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
     const { askBroker, askBacklog, lastDecoded } = this.#options;
     const heldBefore = this.#heldChunks;
     const [backlog, answer] = await Promise.all([askBacklog(), askBroker()]);
     const decoded = lastDecoded();
     if (backlog === undefined || answer === undefined || decoded === undefined) return;
-    const otherEntries = Math.max(0, backlog - Math.min(heldBefore, this.#heldChunks));
+    const otherEntries = backlog - Math.min(heldBefore, this.#heldChunks);
     for (const [uuid, message] of overdue) {
       if (this.#incomplete.get(uuid) !== message) continue;
       const isFirstCheck = message.topicEnd === undefined;
       message.topicEnd ??= answer.lastMessageId;
-      message.hiddenEntries ??= otherEntries;
-      if (entriesPast(message.topicEnd, decoded) < (otherEntries === 0 ? 0 : message.hiddenEntries)) {
+      message.hiddenEntries ??= Math.max(0, otherEntries);
+      if (otherEntries !== 0 && entriesPast(message.topicEnd, decoded) < message.hiddenEntries) {
         if (!isFirstCheck && this.#options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
         continue;
       }
