@@ -37,6 +37,8 @@ export class Model {
   readonly #program: Program;
   /** Redeliveries requested since the backlog was last zero. Undefined requests everything. */
   #requests: (MessageId | undefined)[] = [];
+  /** Requests for a message that may already be acknowledged. Their delay can end after the backlog has reached zero. */
+  readonly #lateRequests: MessageId[] = [];
   #hadFault = false;
   #hasReleasedChunks = false;
 
@@ -118,6 +120,7 @@ export class Model {
     const m = this.#identify(message);
     ok(m.mayBeRedelivered, `acknowledging #${m.n} failed: ${String(error)}`);
     this.redeliveryRequested(message.messageId);
+    this.#lateRequests.push(message.messageId);
   }
 
   deadLettered(message: Message<unknown>): void {
@@ -161,7 +164,7 @@ export class Model {
 
   drained(): void {
     for (const m of this.messages) if (m.state === "processed") m.state = "settled";
-    this.#requests = [];
+    this.#requests = [...this.#lateRequests];
   }
 
   /** One partition was moved back to `target`, or all of them to the start. */

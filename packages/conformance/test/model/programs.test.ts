@@ -49,7 +49,8 @@ onOwnBroker("generated programs", { config }, (behaviour, brokerName) => {
         });
         const title = `PULSEWIRE_MODEL_SEEDS=${seed}, shrunk ${numShrinks} times`;
         if (!failed) passed += 1;
-        else if (shrinking?.seed !== seed) failures.push(`${title}: ${String(errorInstance).split("\n")[0]}`);
+        else if (shrinking?.seed !== seed)
+          failures.push(`${title}: ${String(errorInstance).split("\n", 12).join("\n")}`);
         else failures.unshift(`${title}:\n${JSON.stringify(counterexample?.[0])}\n${String(errorInstance)}`);
       };
       const work = async (): Promise<void> => {
