@@ -106,7 +106,8 @@ function avoidPulsarFaults(program: Program): Program {
   let { steps } = program;
   const safe = { ...program.consumer };
   const acksInTransactions = safe.ack === "transaction" || safe.onFailure === "abort";
-  const hasChunks = program.producers.some(({ chunking }) => chunking !== "off");
+  // A retry copy is uncompressed, so it may need chunks although the original did not.
+  const hasChunks = safe.onFailure === "retry" || program.producers.some(({ chunking }) => chunking !== "off");
   const omit = (...ops: Step["op"][]): void => {
     steps = steps.filter(({ op }) => !ops.includes(op));
   };
