@@ -99,6 +99,9 @@ export class Model {
       return m;
     }
     m.id ??= id;
+    // Apache Pulsar can dispatch a delayed message twice on Key_Shared.
+    const { broker, consumer } = this.#program;
+    m.mayBeRedelivered ||= broker === "apache-pulsar" && consumer.type === "Key_Shared" && m.deliverAt !== undefined;
     ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
