@@ -219,6 +219,8 @@ export class ClientTransaction implements Transaction, TransactionWork {
   /** What a refused commit means; undefined when it is committed after all. */
   async #whyNotCommitted(error: unknown): Promise<unknown> {
     if (!isGone(error)) return error;
+    // A resent commit can race with the first one. Only the text names the status, and a commit that has begun is final.
+    if (error instanceof Error && /but it is in COMMITT(ING|ED) status/.test(error.message)) return undefined;
     const { clock, startedAtMs, timeoutMs } = this.#options;
     // Only the end of a transaction makes a coordinator forget it; that of another cluster has nothing to forget.
     if (this.#mayBeCommitted && hasCode(error, "TRANSACTION_NOT_FOUND")) {

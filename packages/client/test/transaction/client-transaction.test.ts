@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { NotConnectedError, PulsarError } from "../../src/errors.ts";
+import { InvalidTransactionStatusError, NotConnectedError, PulsarError } from "../../src/errors.ts";
 import type { ClientTransaction } from "../../src/transaction/client-transaction.ts";
 import { Deferred } from "../../src/util/deferred.ts";
 import { outcome } from "../producer/producer-fixture.ts";
@@ -86,6 +86,12 @@ describe("commit", () => {
     await expect(committed).rejects.toMatchObject({ code: "TRANSACTION_NOT_FOUND", message: /not known/ });
     // Whatever is still to be delivered may come.
     expect([transaction.state, heard.at(-1)]).toEqual(["ERROR", "aborted"]);
+  });
+
+  it("succeeds when the coordinator is already committing", async () => {
+    const text = "Expect Txn `(0,5)` to be in OPEN status but it is in COMMITTING status";
+    coordinators.end = () => Promise.reject(new InvalidTransactionStatusError(text));
+    expect([await outcome(transaction.commit()), transaction.state]).toEqual(["resolved", "COMMITTED"]);
   });
 
   it.each(["TransactionNotFound", "InvalidTxnStatus"] as const)("fails after the timeout, by %s", async (answer) => {
