@@ -1,4 +1,4 @@
-import type { Consumer, Producer, PulsarClient, Transaction } from "@pulsewire/client";
+import type { Consumer, Message, Producer, PulsarClient, Transaction } from "@pulsewire/client";
 import { expect } from "vitest";
 import type { BehaviourBroker } from "../../src/suite/behaviour-context.ts";
 import { eventually } from "../../src/suite/eventually.ts";
@@ -292,8 +292,12 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
     const aborted = await client.newTransaction();
     await consumer.acknowledge(await receive(consumer, 40), { transaction: aborted });
     await aborted.abort();
-    const again = await receive(consumer, 40);
-    await client.transaction((transaction) => consumer.acknowledge(again, { transaction }));
+    // After an abort both Apache Pulsar and the client rewind, so a message can arrive twice.
+    const again = new Map<string, Message<Uint8Array>>();
+    while (again.size < 40) {
+      for (const message of await receive(consumer, 1)) again.set(`${message.topic} ${message.key}`, message);
+    }
+    await client.transaction((transaction) => consumer.acknowledge([...again.values()], { transaction }));
     await consumer.close();
     expect(texts(await receiveRest(await client.subscribe(options)))).toEqual([]);
   });
