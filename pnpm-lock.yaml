@@ -536,7 +536,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
       jose:
-        specifier: 5.10.0
+        specifier: ^5.10.0
         version: 5.10.0
     devDependencies:
       '@pulsewire/client':
@@ -549,7 +549,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
       protobufjs:
-        specifier: 8.8.1
+        specifier: ^8.8.1
         version: 8.8.1
     devDependencies:
       '@opentelemetry/api':
@@ -583,7 +583,7 @@ importers:
         specifier: workspace:*
         version: link:../client
       protobufjs:
-        specifier: 8.8.1
+        specifier: ^8.8.1
         version: 8.8.1
 
   packages/conformance:
@@ -729,7 +729,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
       ws:
-        specifier: 8.23.2
+        specifier: ^8.23.2
         version: 8.23.2
     devDependencies:
       '@types/ws':
@@ -779,7 +779,7 @@ importers:
         specifier: 1.0.1
         version: 1.0.1
       protobufjs:
-        specifier: 8.8.1
+        specifier: ^8.8.1
         version: 8.8.1
     devDependencies:
       protobufjs-cli:
@@ -795,7 +795,7 @@ importers:
         specifier: workspace:*
         version: link:../protocol
       ws:
-        specifier: 8.23.2
+        specifier: ^8.23.2
         version: 8.23.2
     devDependencies:
       '@types/ws':
