@@ -62,12 +62,12 @@ export class PendingQueue<Id> {
   }
 
   /**
-   * Prepares chunked messages for a new connection: each restarts at its first chunk. Its earlier chunks may have expired
+   * Prepares entries for a new connection. A chunked message restarts at its first chunk: its earlier chunks may have expired
    * or be on another cluster, and Apache Pulsar never dispatches chunks without their first one to a Shared subscription.
    *
    * @param lastSequenceId messages up to it are stored. Deduplication drops only a last chunk, so only that is resent.
    */
-  restartChunkedMessages(lastSequenceId: Int64): void {
+  prepareResend(lastSequenceId: Int64): void {
     for (const op of this.takeAll()) {
       const { chunked } = op;
       if (chunked !== undefined) {
@@ -77,6 +77,7 @@ export class PendingQueue<Id> {
           for (const chunk of chunked.leading) this.#ops.push(chunk);
         }
       }
+      if (lastSequenceId < 0 && op.transaction !== undefined && op.writes > 0) op.mayBeInTransactionTwice = true;
       this.#ops.push(op);
     }
   }

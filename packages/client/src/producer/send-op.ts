@@ -51,6 +51,11 @@ export interface SendOp<Id> {
   serial: number;
   /** Set when the broker has rejected a write, so a resend is not a duplicate. */
   wasRejected?: true;
+  /**
+   * Set when it is resent in a transaction without deduplication. The send fails, but only at its receipt: an earlier
+   * failure would let the abort overtake the first copy.
+   */
+  mayBeInTransactionTwice?: true;
   /** The transaction that the entry belongs to. Not there at all outside of one. */
   readonly transaction?: TxnIdBits;
 }

@@ -1,6 +1,6 @@
 import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
 import type { Connection } from "../connection/connection.ts";
-import { InvalidMessageError, NotConnectedError, PulsarError, type PulsarErrorContext } from "../errors.ts";
+import { InvalidMessageError, PulsarError, type PulsarErrorContext } from "../errors.ts";
 import { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import type { Clock, Timer } from "../util/clock.ts";
@@ -141,8 +141,8 @@ export class SendPipeline {
     this.submit(message, waitsForRoom);
   }
 
-  /** Takes back what a transaction has in the line for room or not on its way: after its end it must not reach the topic. */
-  giveUp(transaction: TxnIdBits, error: unknown): void {
+  /** Rejects a transaction's messages that are not in flight. `resends` keeps those written to an earlier connection. */
+  giveUp(transaction: TxnIdBits, error: unknown, resends: boolean): void {
     const isOfIt = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
     for (const message of this.#admission.takeIf(isOfIt)) message.reject(error);
     for (const { reject, sizeBytes } of this.#early?.takeIf(isOfIt) ?? []) {
@@ -150,23 +150,17 @@ export class SendPipeline {
     }
     this.#early?.notifyLeft();
     this.#flushBatch();
-    this.#outcomes.reject(this.#pending.takeUnwrittenIf(isOfIt), error);
+    const isKept = (op: SendOp<MessageId>): boolean => resends && (op.chunked?.leading[0] ?? op).writes > 0;
+    this.#outcomes.reject(
+      this.#pending.takeUnwrittenIf((op) => isOfIt(op) && !isKept(op)),
+      error,
+    );
   }
 
   /** Call before {@link onConnected}. @param lastSequenceId the broker's; -1 without deduplication */
   onAttached(lastSequenceId: Int64): void {
     this.sequenceIds.onAttached(lastSequenceId);
-    if (lastSequenceId < 0) this.#failUncertain();
-    this.#pending.restartChunkedMessages(lastSequenceId);
-  }
-
-  /** Fails unconfirmed transactional sends: without deduplication, a resend could store them twice. */
-  #failUncertain(): void {
-    const uncertain = this.#pending.takeIf(({ transaction, writes }) => transaction !== undefined && writes > 0);
-    if (uncertain.length === 0) return;
-    const message =
-      "the connection was lost before the receipt, and sent again the message might be in its transaction twice";
-    this.#outcomes.reject(uncertain, new NotConnectedError(message, this.#context()));
+    this.#pending.prepareResend(lastSequenceId);
   }
 
   /** Changes the bound of messages without a receipt; 0 for none. */

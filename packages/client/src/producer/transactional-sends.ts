@@ -1,5 +1,4 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { PulsarError } from "../errors.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { SendPipeline } from "./send-pipeline.ts";
@@ -39,7 +38,10 @@ export class TransactionalSends {
     work.track(sent);
     work.join(this, () => ({
       flush: () => this.whenLeft(() => pipeline.flush(() => {})),
-      giveUp: (error) => this.#giveUp(work, error),
+      giveUp: (error, resends) => {
+        this.#release(work, ({ reject }) => reject(error));
+        pipeline.giveUp(work.bits, error, resends);
+      },
     }));
     const held = this.#held.get(work);
     const enlisting = held === undefined ? work.enlistTopic(topic) : undefined;
@@ -82,11 +84,6 @@ export class TransactionalSends {
   /** Rejects everything that waits here. */
   stop(error: unknown): void {
     for (const work of this.#held.keys()) this.#release(work, ({ reject }) => reject(error));
-  }
-
-  #giveUp(work: TransactionWork, error: PulsarError): void {
-    this.#release(work, ({ reject }) => reject(error));
-    this.#options.pipeline.giveUp(work.bits, error);
   }
 
   #release(work: TransactionWork, dealWith: (message: OutgoingMessage) => void): void {

@@ -151,7 +151,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   abandon(error: PulsarError): void {
     this.#abandonedWith = error;
     if (this.#state.kind === "OPEN") this.#abortByItself("TIME_OUT");
-    else for (const participant of this.#participants.values()) participant.giveUp?.(error);
+    else this.#giveUp(error, false);
   }
 
   /** Lets go of it, whatever its state: what is left to be done is up to the coordinator. */
@@ -241,14 +241,24 @@ export class ClientTransaction implements Transaction, TransactionWork {
   }
 
   async #abort(outcome: "ABORTED" | "TIME_OUT"): Promise<void> {
-    const { clock, operationTimeoutMs: timeoutMs, logger } = this.#options;
-    const error = this.#invalidStatus("what was not sent yet is not sent any more");
-    for (const participant of this.#participants.values()) participant.giveUp?.(error);
-    // A message that a topic stored after the end of its transaction would hold up all who read there.
-    const settled = waitFor(this.#operations.settled(), { clock, timeoutMs, onTimeout: () => error });
-    await settled.catch(() => logger.warn("aborting with messages on their way", { transaction: this.id.toString() }));
+    const { clock, operationTimeoutMs, logger } = this.#options;
+    const error = this.#invalidStatus("unsent messages are dropped");
+    // On Apache Pulsar, a message stored after the abort can block all consumers of its topic. So messages whose receipt
+    // was lost are resent and confirmed first, but only while the coordinator cannot have aborted by itself.
+    const remainingMs = this.#options.startedAtMs + this.#options.timeoutMs - clock.monotonicNow();
+    const resends = outcome === "ABORTED" && remainingMs > 0 && this.#abandonedWith === undefined;
+    this.#giveUp(error, resends);
+    const timeoutMs = resends ? Math.min(operationTimeoutMs, remainingMs) : operationTimeoutMs;
+    await waitFor(this.#operations.settled(), { clock, timeoutMs, onTimeout: () => error }).catch(() => {
+      logger.warn("aborting with unconfirmed messages", { transaction: this.id.toString() });
+      this.#giveUp(error, false);
+    });
     await this.#askToAbort();
     this.#end(outcome);
+  }
+
+  #giveUp(error: PulsarError, resends: boolean): void {
+    for (const participant of this.#participants.values()) participant.giveUp?.(error, resends);
   }
 
   async #askToAbort(): Promise<void> {

@@ -6,8 +6,8 @@ import type { TxnIdBits } from "./transaction-id.ts";
 export interface TransactionParticipant {
   /** It is about to be committed: what is collected for it is to go out now. */
   flush?(): void;
-  /** It will not be committed: what has not gone out for it must never do so. */
-  giveUp?(error: PulsarError): void;
+  /** Drops unsent work, since there will be no commit. With `resends`, messages that lack a receipt are still resent. */
+  giveUp?(error: PulsarError, resends: boolean): void;
   /** It is undone everywhere. */
   onAborted?(): void;
 }

@@ -94,7 +94,31 @@ it("sends nothing any more of a transaction that ends while there is no connecti
   expect(producer.statistics()).toMatchObject({ pendingQueueSize: 0, pendingQueueBytes: 0, waitingMessages: 0 });
 });
 
-it("sends what was on its way when the connection was lost again only where the topic has deduplication", async () => {
+it.each([false, true])(
+  "resends an unconfirmed message and awaits its receipt before an abort (chunked: %s)",
+  async (chunkingEnabled) => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({
+      batchingEnabled: false,
+      chunkingEnabled,
+      chunkMaxMessageSizeBytes: chunkingEnabled ? 2 : undefined,
+    });
+    const { coordinators, transaction } = begin(broker);
+    await transaction.enlistTopic(TOPIC);
+    void send(producer, { value: "abcd" }, { transaction });
+    broker.connection.close();
+    void sendAll(producer, "x", transaction);
+    const aborted = transaction.abort();
+    const second = await broker.reconnect();
+    expect(second.texts().join("")).toBe("abcd");
+    expect(coordinators.calls).not.toContain("ABORT");
+    second.receiptAll();
+    await aborted;
+    expect(coordinators.calls).toContain("ABORT");
+  },
+);
+
+it("fails a resent message unless the topic has deduplication", async () => {
   for (const lastSequenceId of [-1, 0]) {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
@@ -109,7 +133,7 @@ it("sends what was on its way when the connection was lost again only where the 
       connection.producerAnswer = { lastSequenceId };
     };
     const second = await broker.reconnect();
-    expect(second.texts()).toEqual(lastSequenceId < 0 ? ["p", "c"] : ["b", "p", "c"]);
+    expect(second.texts()).toEqual(["b", "p", "c"]);
     second.receiptAll();
     const expected = lastSequenceId < 0 ? "NOT_CONNECTED" : "sent";
     expect(await outcomes([first, lost, ...plain, ...later].flatMap((sent) => sent ?? []))).toEqual([

@@ -134,6 +134,17 @@ describe("abort", () => {
     expect(coordinators.calls).toEqual(["ABORT"]);
   });
 
+  it("stops resending when the coordinator's own timeout is due", async () => {
+    const calls: boolean[] = [];
+    transaction.join({}, () => ({ giveUp: (_, resends) => calls.push(resends) }));
+    transaction.track(new Promise(() => {}));
+    await clock.advance(59_000);
+    const aborted = transaction.abort();
+    await clock.advance(1000);
+    await aborted;
+    expect(calls).toEqual([true, false]);
+  });
+
   it("joins a coordinator that aborts at the same moment", async () => {
     coordinators.answersItself = false;
     const aborted = transaction.abort();

@@ -59,7 +59,7 @@ async function reportOne(admin: AdminClient, topic: string): Promise<string> {
       ...consumers.map((consumer) => `    consumer: ${pick(consumer, consumerFields)}`),
     ].join("\n");
   });
-  const head = `${topic}: ${pick(stats, ["msgInCounter"])}, ${pick(internal, ["lastConfirmedEntry", "state"])}`;
+  const head = `${topic}: ${pick(stats, ["msgInCounter", "ongoingTxnCount"])}, ${pick(internal, ["lastConfirmedEntry", "state"])}`;
   return [head, ...subscriptions].join("\n");
 }
 

@@ -1,11 +1,14 @@
+import { randomUUID } from "node:crypto";
 import type { Consumer, Message, Producer, PulsarClient, Transaction } from "@pulsewire/client";
 import { expect } from "vitest";
+import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import type { BehaviourBroker } from "../../src/suite/behaviour-context.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 import { createBatchProducer, sendBatch } from "../../src/suite/sending.ts";
+import { nextState } from "../../src/suite/state-changes.ts";
 
 type Behaviour = DeclareBehaviour<BehaviourBroker>;
 
@@ -45,6 +48,34 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     await send(producer, "after");
     expect(texts(await receive(consumer, 1))).toEqual(["after"]);
     expect(texts(await receiveRest(consumer))).toEqual([]);
+  });
+
+  behaviour("do not block the topic when it is aborted after a connection cut", async (context) => {
+    // Apache Pulsar delays a topic's first transactional message for a snapshot, which is slowest in a new namespace.
+    const namespace = `public/${randomUUID()}`;
+    await context.admin.createNamespace(namespace);
+    const topic = context.newTopic(namespace);
+    const consumer = await subscribe(context.connect(), topic);
+    const proxy = await context.startProxy();
+    const client = context.connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 1 } });
+    const producer = await client.createProducer({ topic });
+    // An older open transaction keeps the broker from cleaning up by its low watermark.
+    await client.newTransaction();
+    const transaction = await client.newTransaction();
+    const sent = send(producer, "aborted", transaction).catch(() => {});
+    const remove = proxy.onFrame(({ type }) => {
+      if (type === "SEND") {
+        remove();
+        setTimeout(() => proxy.cutAll());
+      }
+      return pass;
+    });
+    await nextState(producer, "reconnecting");
+    await transaction.abort();
+    await sent;
+    // Receipts of transactional messages keep their order, so the aborted message is stored by now.
+    await client.transaction((next) => send(producer, "after", next));
+    expect(texts(await receive(consumer, 1))).toEqual(["after"]);
   });
 
   behaviour("stay unseen when the topic is loaded anew", async ({ connect, topic, admin }) => {
