@@ -808,6 +808,36 @@ importers:
         specifier: 4.23.15
         version: 4.23.15
 
+  tools/compatibility:
+    devDependencies:
+      '@pulsewire/broker':
+        specifier: workspace:*
+        version: link:../../packages/broker
+      '@pulsewire/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@pulsewire/express':
+        specifier: workspace:*
+        version: link:../../packages/express
+      '@pulsewire/gateway':
+        specifier: workspace:*
+        version: link:../../packages/gateway
+      '@pulsewire/nestjs':
+        specifier: workspace:*
+        version: link:../../packages/nestjs
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
+      '@pulsewire/pulsar-client':
+        specifier: workspace:*
+        version: link:../../packages/compat
+      '@pulsewire/websocket':
+        specifier: workspace:*
+        version: link:../../packages/websocket
+      typescript-5.9:
+        specifier: npm:typescript@5.9.3
+        version: typescript@5.9.3
+
   tools/go-client-suite:
     dependencies:
       '@pulsewire/broker':

@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { root } from "./packages.ts";
+
+/** The content of a release's `api.json`. */
+export interface RuntimeApi {
+  /** Exported values by entry point. */
+  exports: Record<string, string[]>;
+  /** Flags by command, such as `--port N`. */
+  flags: Record<string, string[]>;
+  /** The broker's HTTP methods by path pattern. */
+  routes: Record<string, string[]>;
+}
+
+export const releases = readdirSync(path.join(root, "releases")).filter((name) => !name.startsWith("."));
+
+export function releaseFile(release: string, file: string): string {
+  return path.join(root, "releases", release, file);
+}
+
+export function readRelease<T>(release: string, file: string): T {
+  return JSON.parse(readFileSync(releaseFile(release, file), "utf8"));
+}
