@@ -1,4 +1,5 @@
 export { AdminClient, type AdminClientOptions, type TopicOwner } from "./admin/admin-client.ts";
+export { quickStart } from "./broker-config/jvm-arguments.ts";
 export type { Settings } from "./broker-config/properties-text.ts";
 export { type Cluster, startCluster } from "./cluster/cluster.ts";
 export type { ClusterOptions } from "./cluster/cluster-options.ts";
@@ -9,6 +10,7 @@ export type { BrokerHandle } from "./instance/broker-handle.ts";
 export type { InstanceAccess } from "./instance/instance-access.ts";
 export type { ServiceHandle } from "./instance/service-handle.ts";
 export { type Distribution, type PrepareOptions, prepare } from "./prepare.ts";
+export { reservePort } from "./process/free-ports.ts";
 export { checkRequirements, type Requirement, type Requirements } from "./requirements/check-requirements.ts";
 export { acquireShared, type SharedPulsar } from "./shared.ts";
 export { type Standalone, startStandalone } from "./standalone/standalone.ts";

@@ -1,11 +1,8 @@
-import { AdminClient, startCluster, startStandalone } from "@pulsewire/apache-pulsar";
+import { AdminClient, quickStart, startCluster, startStandalone } from "@pulsewire/apache-pulsar";
 import type { BrokerAdapter, BrokerUnderTest, Capability } from "./broker-adapter.ts";
 import type { SharedBrokerState } from "./shared-broker.ts";
 
 const name = "apache-pulsar";
-
-/** A start after a kill takes 7 s instead of 12 on two cores: what serves a few behaviours ends before the second compiler pays. */
-const jvmArgs = ["-XX:TieredStopAtLevel=1"];
 
 /** Apache Pulsar, the shared one as the global setup left it. */
 export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapter {
@@ -13,8 +10,8 @@ export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapt
     name,
     shared: sharedBroker(state),
     missing: (capability) => missing(state, capability),
-    startOwn: async (options) => await startStandalone({ jvmArgs, ...options }),
-    startCluster: async (options) => await startCluster({ jvmArgs, ...options }),
+    startOwn: async (options) => await startStandalone({ ...quickStart, ...options }),
+    startCluster: async (options) => await startCluster({ ...quickStart, ...options }),
   };
 }
 

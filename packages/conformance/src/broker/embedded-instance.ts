@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { AdminClient, createTlsFiles, type TlsFiles, type TokenOptions } from "@pulsewire/apache-pulsar";
+import { AdminClient, createTlsFiles, reservePort, type TlsFiles, type TokenOptions } from "@pulsewire/apache-pulsar";
 import type { BrokerOptions } from "@pulsewire/broker";
 import type { OwnBroker, OwnBrokerOptions } from "./broker-adapter.ts";
 import { toEmbeddedConfig } from "./embedded-settings.ts";
@@ -29,7 +29,7 @@ export class EmbeddedInstance implements OwnBroker {
   readonly #folder: string;
   readonly #secret: Buffer;
   readonly #hasTokens: boolean;
-  #options: BrokerOptions;
+  readonly #options: BrokerOptions;
   #state: State = { kind: "stopped" };
   #listening: Listening | undefined;
 
@@ -71,6 +71,7 @@ export class EmbeddedInstance implements OwnBroker {
     const instance = new EmbeddedInstance(folder, secret, files, hasTokens, {
       dataDir: join(folder, "data"),
       fsync: false,
+      ...(await reservePorts()),
       config: toEmbeddedConfig(settings),
       advertisedListeners: Object.fromEntries(
         Object.entries(advertisedListeners).map(([name, serviceUrl]) => [name, { serviceUrl }]),
@@ -130,7 +131,6 @@ export class EmbeddedInstance implements OwnBroker {
       child.once("message", (message) => resolve(message as Listening));
       void ended.then(() => reject(new Error("the embedded broker ended while it started")));
     });
-    this.#options = withPorts(this.#options, this.#listening);
   }
 
   async stop(): Promise<void> {
@@ -169,21 +169,11 @@ async function tlsOptions({ server, caFile }: TlsFiles): Promise<NonNullable<Bro
   const [cert, key, ca] = await Promise.all(
     [server.certFile, server.keyFile, caFile].map(async (file) => await readFile(file, "utf8")),
   );
-  return { cert: cert ?? "", key: key ?? "", ca };
+  return { cert: cert ?? "", key: key ?? "", ca, ...(await reservePorts()) };
 }
 
-/** The options with the ports that were taken, so that the next start takes the same. */
-function withPorts(options: BrokerOptions, listening: Listening): BrokerOptions {
-  const { serviceUrl, serviceUrlTls, webServiceUrl, webServiceUrlTls } = listening;
-  const tls =
-    options.tls === undefined || serviceUrlTls === undefined || webServiceUrlTls === undefined
-      ? options.tls
-      : { ...options.tls, port: portOf(serviceUrlTls), webServicePort: portOf(webServiceUrlTls) };
-  return { ...options, port: portOf(serviceUrl), webServicePort: portOf(webServiceUrl), tls };
-}
-
-function portOf(url: string): number {
-  return Number(new URL(url).port);
+async function reservePorts(): Promise<{ readonly port: number; readonly webServicePort: number }> {
+  return { port: await reservePort(), webServicePort: await reservePort() };
 }
 
 function encodePart(part: object): string {

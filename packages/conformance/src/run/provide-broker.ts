@@ -1,4 +1,4 @@
-import { acquireShared, checkRequirements } from "@pulsewire/apache-pulsar";
+import { acquireShared, checkRequirements, quickStart } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
@@ -40,7 +40,7 @@ async function provideApachePulsar(): Promise<ProvidedBroker> {
     }
   }
   report(isExternal ? `using the broker at ${process.env["PULSAR_SERVICE_URL"]}` : "starting Apache Pulsar");
-  const pulsar = await acquireShared();
+  const pulsar = await acquireShared(quickStart);
   const { serviceUrl, adminUrl } = pulsar;
   const kind = pulsar.isExternal ? "external" : "started";
   return { state: { kind, name, serviceUrl, adminUrl }, close: () => pulsar.close() };

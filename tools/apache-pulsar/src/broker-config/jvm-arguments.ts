@@ -12,6 +12,9 @@ const opened = [
   "jdk.management/com.sun.management.internal",
 ];
 
+/** Start options for short-lived brokers. Without the optimizing compiler, a start takes half the CPU time. */
+export const quickStart: { readonly jvmArgs: readonly string[] } = { jvmArgs: ["-XX:TieredStopAtLevel=1"] };
+
 /** What the JVM arguments depend on. */
 export interface JvmArgumentOptions {
   /** Largest heap in MiB. */

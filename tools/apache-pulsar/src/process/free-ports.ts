@@ -1,35 +1,43 @@
+import { randomInt } from "node:crypto";
+import { createSocket } from "node:dgram";
 import { once } from "node:events";
-import { type AddressInfo, createServer, type Server } from "node:net";
+import { createServer, type Server } from "node:net";
 import { LauncherError } from "../errors.ts";
 
-/** Ports given out by this process, so that two instances that start at once never get the same one. */
-const givenOut = new Set<number>();
-
 /**
- * Completes a table of wanted ports: 0 becomes a port that the system had free a moment ago, a number is kept if it is
- * free now. Throws `INVALID_OPTION` naming the first wanted port that is not.
+ * Returns a free TCP port that stays free while its server restarts. It is below the range that the system assigns to
+ * other sockets, and a UDP socket on the same number keeps other callers away until this process exits.
  */
+export async function reservePort(): Promise<number> {
+  for (let attempt = 1; ; attempt++) {
+    const port = randomInt(20_000, 32_768);
+    const lock = createSocket("udp4").bind(port, "127.0.0.1").unref();
+    try {
+      await once(lock, "listening");
+      await once((await listen("number", port)).close(), "close");
+      return port;
+    } catch (error) {
+      lock.close();
+      if (attempt === 100) throw error;
+    }
+  }
+}
+
+/** Replaces each 0 with a reserved port. Throws `INVALID_OPTION` for any other port that is not free. */
 export async function choosePorts<Name extends string>(
   wanted: Readonly<Record<Name, number>>,
 ): Promise<Record<Name, number>> {
   const servers: Server[] = [];
-  const chosen: Partial<Record<Name, number>> = {};
+  const chosen: Record<Name, number> = { ...wanted };
   try {
     for (const name of Object.keys(wanted) as Name[]) {
-      const port = wanted[name];
-      let free = 0;
-      do {
-        const server = await listen(name, port);
-        servers.push(server);
-        free = (server.address() as AddressInfo).port;
-      } while (port === 0 && givenOut.has(free));
-      givenOut.add(free);
-      chosen[name] = free;
+      if (wanted[name] === 0) chosen[name] = await reservePort();
+      else servers.push(await listen(name, wanted[name]));
     }
   } finally {
     await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   }
-  return chosen as Record<Name, number>;
+  return chosen;
 }
 
 async function listen(name: string, port: number): Promise<Server> {

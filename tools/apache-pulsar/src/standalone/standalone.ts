@@ -61,7 +61,8 @@ export async function startStandalone(options: StandaloneOptions = {}): Promise<
     await folder.writeMemory({ ports, tokenSecret: security.tokenSecret?.toString("base64"), tls: security.tls });
     const access = createAccess(security);
     const close = async (): Promise<void> => {
-      await service.stop();
+      // A graceful stop takes three seconds, and only matters for data that is kept.
+      await (options.dir === undefined && options.keep !== true ? service.kill() : service.stop());
       await folder.close();
     };
     return Object.assign(new Broker(service, ports, access.adminToken), access, {

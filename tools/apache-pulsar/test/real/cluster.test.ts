@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { type BrokerHandle, type Cluster, startCluster } from "../../src/index.ts";
+import { type BrokerHandle, type Cluster, quickStart, startCluster } from "../../src/index.ts";
 import { peek, publish } from "./messages.ts";
 
 const topics = Array.from({ length: 8 }, (_, index) => `topic-${index}`);
@@ -7,7 +7,7 @@ let cluster: Cluster;
 let first: BrokerHandle;
 let second: BrokerHandle;
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 2 });
+  cluster = await startCluster({ ...quickStart, brokers: 2 });
   const [a, b] = cluster.brokers;
   if (a === undefined || b === undefined) throw new Error("there are not two brokers");
   [first, second] = [a, b];

@@ -10,8 +10,8 @@ import { packageFolder } from "../../src/package-folder.ts";
 const script = `
   import { register } from "tsx/esm/api";
   register();
-  const { startStandalone } = await import("./src/index.ts");
-  const { pid, dir } = await startStandalone();
+  const { quickStart, startStandalone } = await import("./src/index.ts");
+  const { pid, dir } = await startStandalone(quickStart);
   console.log(JSON.stringify({ pid, dir }));
   setInterval(() => {}, 1000);
 `;

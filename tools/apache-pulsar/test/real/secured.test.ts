@@ -3,11 +3,11 @@ import { readFile } from "node:fs/promises";
 import { get } from "node:https";
 import { connect } from "node:tls";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { AdminClient, type Standalone, startStandalone } from "../../src/index.ts";
+import { AdminClient, quickStart, type Standalone, startStandalone } from "../../src/index.ts";
 
 let pulsar: Standalone;
 beforeAll(async () => {
-  pulsar = await startStandalone({ tls: { authenticate: true }, auth: true });
+  pulsar = await startStandalone({ ...quickStart, tls: { authenticate: true }, auth: true });
 });
 afterAll(async () => await pulsar?.close());
 

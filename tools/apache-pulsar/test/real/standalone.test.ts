@@ -1,11 +1,11 @@
 import { access, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type Standalone, startStandalone } from "../../src/index.ts";
+import { quickStart, type Standalone, startStandalone } from "../../src/index.ts";
 import { peek, publish } from "./messages.ts";
 
 let pulsar: Standalone;
 beforeAll(async () => {
-  pulsar = await startStandalone({ config: { managedLedgerNewEntriesCheckDelayInMillis: 25 } });
+  pulsar = await startStandalone({ ...quickStart, config: { managedLedgerNewEntriesCheckDelayInMillis: 25 } });
   await pulsar.admin.createTopic("kept");
   await pulsar.admin.request("PUT", "/admin/v2/persistent/public/default/kept/subscription/all");
   await publish(pulsar.adminUrl, "kept", ["one", "two"]);
