@@ -239,8 +239,11 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   /** The last message id of each partition, with its topic; of a topic without partitions the one. */
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
 
-  /** Asks the broker for its statistics on this consumer, such as the backlog. Returns one item per topic or partition. */
-  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
+  /**
+   * Asks the broker for its statistics on this consumer, such as the backlog. Returns one item per topic or partition.
+   * Every consumer from `subscribe()` has it. It is optional so that existing test doubles still compile.
+   */
+  getBrokerConsumerStats?(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
 
   /**
    * Deletes the subscription with its backlog and closes the consumer. Rejects with the broker's error, e.g. when other
