@@ -1,31 +1,56 @@
-// What `npm test` runs, in this order. A step of kind `check` counts as one; one of kind `tests` counts its tests.
-import { turbo } from "./workspace.mjs";
+// The steps of `npm test`, in order.
 
 /**
  * @typedef {object} TestStep
  * @property {string} name for `--only`
  * @property {string} title
- * @property {"check" | "tests"} kind
- * @property {readonly (readonly string[])[]} commands run one after the other
- * @property {string} [task] the turbo task whose reports are counted
+ * @property {string} [task] a turbo task, counted as one check
+ * @property {string} [folder] without a task: where to run vitest
+ * @property {readonly string[]} [args] arguments for vitest
+ * @property {Readonly<Record<string, string>>} [env]
  */
 
-const goOn = "--continue=dependencies-successful";
-const quiet = ["--output-logs=errors-only", goOn];
-const loud = ["--output-logs=new-only", "--log-order=stream", goOn];
+const conformance = ["--config", "vitest.conformance.config.ts"];
 
 /** @type {readonly TestStep[]} */
-export const steps = [
-  { name: "build", title: "build", kind: "check", commands: [turbo("build", ...quiet)] },
-  { name: "typecheck", title: "typecheck", kind: "check", commands: [turbo("typecheck", ...quiet)] },
-  { name: "lint", title: "format and lint", kind: "check", commands: [turbo("lint", ...quiet)] },
-  { name: "unused", title: "unused code", kind: "check", commands: [turbo("lint:unused", ...quiet)] },
-  { name: "packages", title: "package checks", kind: "check", commands: [turbo("check:package", ...quiet)] },
-  tests("outside", "packages installed outside the workspace", "test:outside"),
-  tests("unit", "unit tests", "test"),
-  tests("conformance", "README programs, samples and conformance", "test:conformance", "--concurrency=1"),
+const commonSteps = [
+  { name: "build", title: "build", task: "build" },
+  { name: "typecheck", title: "types", task: "typecheck" },
+  { name: "lint", title: "format and lint", task: "lint" },
+  { name: "unused", title: "unused code", task: "lint:unused" },
+  { name: "unit", title: "unit and compatibility tests", folder: "." },
 ];
 
-function tests(name, title, task, ...more) {
-  return { name, title, kind: "tests", task, commands: [turbo(task, ...loud, ...more)] };
-}
+/** These need only Node and npm. @type {readonly TestStep[]} */
+export const quickSteps = [
+  ...commonSteps,
+  {
+    name: "behaviours",
+    title: "behaviour suite on the embedded broker",
+    folder: "packages/conformance",
+    args: [...conformance, "test/behaviours", "test/model"],
+    env: { PULSEWIRE_BROKERS: "embedded", PULSEWIRE_PEERS: "0" },
+  },
+];
+
+/** `conformance` includes `behaviours`. @type {readonly TestStep[]} */
+export const allSteps = [
+  ...commonSteps,
+  { name: "packages", title: "package manifests and the API reference", task: "check:package" },
+  { name: "outside", title: "installs from git and tarballs, bundlers and browsers", folder: "tools/package-check" },
+  { name: "launcher", title: "the Apache Pulsar launcher", folder: "tools/apache-pulsar", args: conformance },
+  {
+    name: "docs",
+    title: "every program in the docs, on both brokers",
+    folder: "tools/readme-programs",
+    args: conformance,
+  },
+  { name: "apps", title: "the sample apps in a browser", folder: "apps/start", args: conformance },
+  { name: "go", title: "the Go client's own tests", folder: "tools/go-client-suite", args: conformance },
+  {
+    name: "conformance",
+    title: "behaviour suite on both brokers, long outage tests, other vendors' clients",
+    folder: "packages/conformance",
+    args: conformance,
+  },
+];

@@ -1,88 +1,127 @@
-// `npm test`: everything that must hold, from a clone with nothing but Node and npm. The last line is the count.
-//   --only build,typecheck,lint,unused,packages,outside,unit,conformance   some of the steps
-//   --strict   something missing (a real broker, another vendor's client) is a failure; same as PULSEWIRE_STRICT=1
+// `npm test`. The last line of its output is the count.
+//   --all        adds the steps that take long or need more than Node and npm
+//   --only a,b   runs the build and these steps of test-steps.mjs
+//   --strict     fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
-import { formatSeconds, say } from "./progress.mjs";
+import { formatSeconds, say, withProgress } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
-import { clearReports, readReports } from "./test-results.mjs";
-import { steps } from "./test-steps.mjs";
-import { prepareWorkspace } from "./workspace.mjs";
+import { allSteps, quickSteps } from "./test-steps.mjs";
+import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
 
-const shownNames = 30;
-const total = { passed: 0, failed: 0, skipped: 0 };
-const failures = [];
-const skips = [];
+/** @import { TestStep } from "./test-steps.mjs" */
+
+const MAX_LISTED = 30;
+const vitest = join(repository, "node_modules", "vitest", "vitest.mjs");
+/** @type {Record<"passed" | "failed" | "skipped", string[]>} */
+const results = { passed: [], failed: [], skipped: [] };
+/** @type {string[]} */
+const timings = [];
+/** @type {readonly TestStep[]} */
+let steps = [];
 
 try {
-  const chosen = readArguments();
+  steps = chooseSteps();
   const env = await prepareWorkspace();
-  for (const [index, step] of chosen.entries()) {
-    if (interruptedCode() !== undefined) break;
-    await run(step, `[${index + 1}/${chosen.length}]`, env);
+  for (const [index, step] of steps.entries()) {
+    const label = `[${index + 1}/${steps.length}] ${step.title}`;
+    const startedAt = Date.now();
+    const ok = await (step.task === undefined ? runTests : runCheck)(step, label, env);
+    const outcome = `${ok ? "ok" : "FAILED"} in ${formatSeconds(Date.now() - startedAt)}`;
+    say(`${label}: ${outcome}`);
+    timings.push(`${step.name}: ${outcome}`);
+    // The other steps would test stale output.
+    if (!ok && step.name === "build") break;
   }
 } catch (error) {
-  total.failed += 1;
-  failures.push(error instanceof CommandError ? error.message : String(error?.stack ?? error));
+  const isExpected = error instanceof CommandError || String(error?.code).startsWith("ERR_PARSE_ARGS");
+  results.failed.push(isExpected ? error.message : String(error?.stack ?? error));
 }
-if (interruptedCode() !== undefined) failures.push("interrupted: what did not run is not counted");
 report();
 
-function readArguments() {
-  const options = { only: { type: "string" }, strict: { type: "boolean" } };
-  const { values } = parseArgs({ options, allowPositionals: false });
+/** @returns {readonly TestStep[]} */
+function chooseSteps() {
+  const { values } = parseArgs({
+    options: { all: { type: "boolean" }, only: { type: "string" }, strict: { type: "boolean" } },
+  });
   if (values.strict) process.env.PULSEWIRE_STRICT = "1";
-  if (values.only === undefined) return steps;
-  const names = values.only.split(",");
-  const unknown = names.find((name) => !steps.some((step) => step.name === name));
-  const known = steps.map((step) => step.name).join(", ");
-  if (unknown !== undefined) throw new CommandError(`--only knows ${known}; it was given ${unknown}`);
-  return steps.filter((step) => names.includes(step.name));
+  if (values.only === undefined) return values.all ? allSteps : quickSteps;
+  const known = new Map([...quickSteps, ...allSteps].map((step) => [step.name, step]));
+  return [...new Set(["build", ...values.only.split(",")])].map((name) => {
+    const step = known.get(name);
+    if (step === undefined)
+      throw new CommandError(`unknown step "${name}"; --only accepts ${[...known.keys()].join(", ")}`);
+    return step;
+  });
 }
 
-async function run(step, label, env) {
-  say(`\n${label} ${step.title}`);
-  const startedAt = Date.now();
-  if (step.kind === "tests") clearReports(step.task);
-  const output = step.kind === "tests" ? "inherit" : "capture";
-  const results = [];
-  for (const [file, ...args] of step.commands) {
-    const result = await runCommand(file, args, { cwd: repository, env, output, signalsGroup: true });
-    if (result.code !== 0) say(result.output);
-    results.push(result);
+/** @type {(step: TestStep, label: string, env: NodeJS.ProcessEnv) => Promise<boolean>} */
+async function runCheck({ task, title }, label, env) {
+  const [node, ...args] = turbo(task, "--output-logs=errors-only", "--continue=dependencies-successful");
+  const { code, output } = await withProgress(label, () =>
+    runCommand(node, args, { cwd: repository, env, output: "capture", signalsGroup: true }),
+  );
+  throwIfInterrupted();
+  if (code !== 0) say(output);
+  results[code === 0 ? "passed" : "failed"].push(title);
+  return code === 0;
+}
+
+/** @type {(step: TestStep, label: string, env: NodeJS.ProcessEnv) => Promise<boolean>} */
+async function runTests(step, label, env) {
+  say(`${label} ...`);
+  const file = join(repository, ".pulsewire", `test-results.${step.name}.json`);
+  rmSync(file, { force: true });
+  const args = [vitest, "run", ...(step.args ?? []), "--reporter=default", "--reporter=json", `--outputFile=${file}`];
+  const cwd = join(repository, step.folder);
+  const { code } = await runCommand(process.execPath, args, {
+    cwd,
+    env: { ...env, ...step.env },
+    output: "inherit",
+    signalsGroup: true,
+  });
+  throwIfInterrupted();
+  const failedBefore = results.failed.length;
+  if (existsSync(file)) addResults(file);
+  // A run can also fail outside its tests: in an import, a hook or an unhandled rejection.
+  if ((code !== 0 || !existsSync(file)) && results.failed.length === failedBefore)
+    results.failed.push(`${step.title}: see its output above`);
+  return results.failed.length === failedBefore;
+}
+
+/** @param {string} file a JSON report of vitest */
+function addResults(file) {
+  for (const { name, assertionResults } of JSON.parse(readFileSync(file, "utf8")).testResults) {
+    for (const { status, fullName } of assertionResults) {
+      (results[status] ?? results.skipped).push(`${relative(repository, name)}: ${fullName.trim()}`);
+    }
   }
-  if (interruptedCode() !== undefined) return;
-  const isGreen = results.every((result) => result.code === 0);
-  const counts = step.kind === "tests" ? readReports(step.task) : undefined;
-  const added = counts ?? { passed: isGreen ? 1 : 0, failed: isGreen ? 0 : 1, skipped: 0, failures: [], skips: [] };
-  // A run can fail beside its tests, e.g. by an error that no test waited for.
-  const isOther = !isGreen && added.failures.length === 0;
-  total.passed += added.passed;
-  total.failed += added.failed + (isOther && counts !== undefined ? 1 : 0);
-  total.skipped += added.skipped;
-  failures.push(...added.failures, ...(isOther ? [`${step.title}: see its output above`] : []));
-  skips.push(...added.skips);
-  const outcome = isGreen && added.failed === 0 ? "ok" : "FAILED";
-  const tests = counts === undefined ? "" : `, ${countLine(added)}`;
-  say(`${label} ${step.title}: ${outcome} in ${formatSeconds(Date.now() - startedAt)}${tests}`);
-}
-
-function countLine({ passed, failed, skipped }) {
-  return `${passed} passed, ${failed} failed${skipped === 0 ? "" : `, ${skipped} skipped`}`;
 }
 
 function report() {
-  list("Skipped", skips);
-  list("Failed", failures);
-  process.exitCode = interruptedCode() ?? (total.failed > 0 ? 1 : 0);
-  // The two streams may end up in one file: the count must come last there too.
-  process.stderr.write("\n", () => process.stdout.write(`${countLine(total)}\n`));
+  const { passed, failed, skipped } = results;
+  list(`Finished in ${formatSeconds(performance.now())}`, timings);
+  list("Skipped", skipped);
+  list("Failed", failed);
+  if (steps === quickSteps) {
+    list(
+      "`npm test -- --all` adds Apache Pulsar and",
+      allSteps.filter((step) => !steps.includes(step)).map(({ title }) => title),
+    );
+  }
+  process.exitCode = interruptedCode() ?? (failed.length > 0 ? 1 : 0);
+  const count = `${passed.length} passed, ${failed.length} failed${skipped.length === 0 ? "" : `, ${skipped.length} skipped`}`;
+  // Keeps the count last when both streams go to one file.
+  process.stderr.write("\n", () => process.stdout.write(`${count}\n`));
 }
 
-function list(title, names) {
-  if (names.length === 0) return;
+/** @type {(title: string, lines: readonly string[]) => void} */
+function list(title, lines) {
+  if (lines.length === 0) return;
   say(`\n${title}:`);
-  for (const name of names.slice(0, shownNames)) say(`  ${name}`);
-  if (names.length > shownNames) say(`  and ${names.length - shownNames} more`);
+  for (const line of lines.slice(0, MAX_LISTED)) say(`  ${line}`);
+  if (lines.length > MAX_LISTED) say(`  and ${lines.length - MAX_LISTED} more`);
 }

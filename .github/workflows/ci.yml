@@ -41,7 +41,4 @@ jobs:
             ~/.cache/pulsewire
             .turbo
           key: pulsewire-${{ matrix.node }}-${{ hashFiles('tools/apache-pulsar/pom.xml', 'packages/conformance/interop/**') }}
-      - run: npm test
-        env:
-          PULSEWIRE_STRICT: "1"
-          PULSEWIRE_FUZZ_SECONDS: "60"
+      - run: .ci/run

@@ -1,15 +1,39 @@
 import { configDefaults, defineConfig } from "vitest/config";
+import { server } from "../../vitest.config.ts";
 import { hasPeers } from "./src/run/strict-mode.ts";
 
-/** The behaviours, against real brokers: two files at a time, since each broker wants a core. */
+const common = {
+  exclude: hasPeers() ? configDefaults.exclude : [...configDefaults.exclude, "test/interop/**"],
+  server,
+  isolate: false,
+  maxConcurrency: 12,
+  testTimeout: 60_000,
+  hookTimeout: 600_000,
+};
+
+/** Behaviours mostly wait, so more files run at once than there are cores. The long tests need the CPU and run afterwards. */
 export default defineConfig({
   test: {
-    include: ["test/{behaviours,resilience,interop,resources,model}/**/*.test.ts"],
-    exclude: hasPeers() ? configDefaults.exclude : [...configDefaults.exclude, "test/interop/**"],
     globalSetup: ["src/run/global-setup.ts"],
-    maxWorkers: 2,
-    maxConcurrency: 12,
-    testTimeout: 60_000,
-    hookTimeout: 600_000,
+    projects: [
+      {
+        test: {
+          ...common,
+          name: "behaviours",
+          include: ["test/{behaviours,interop}/**/*.test.ts"],
+          maxWorkers: 4,
+          sequence: { groupOrder: 1 },
+        },
+      },
+      {
+        test: {
+          ...common,
+          name: "long",
+          include: ["test/{model,resilience,resources}/**/*.test.ts"],
+          maxWorkers: 3,
+          sequence: { groupOrder: 2 },
+        },
+      },
+    ],
   },
 });

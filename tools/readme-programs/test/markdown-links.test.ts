@@ -1,17 +1,17 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { repository } from "../src/find-programs.ts";
 import { anchorsOf, findLinks, problemOf } from "../src/markdown-links.ts";
 
-const listed = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard", "*.md"], {
-  cwd: repository,
-  encoding: "utf8",
-});
-const documents = listed.split("\n").filter((path) => path !== "" && !path.startsWith(".changeset/"));
+const findDocuments = (folder: string): string[] =>
+  readdirSync(join(repository, folder), { withFileTypes: true }).flatMap((entry) => {
+    if (/^(\.|node_modules$|dist$)/u.test(entry.name)) return [];
+    const path = join(folder, entry.name);
+    return entry.isDirectory() ? findDocuments(path) : path.endsWith(".md") ? [path] : [];
+  });
 
-it.each(documents)("%s has no link that leads nowhere", (document) => {
+it.each(findDocuments("."))("%s has no link that leads nowhere", (document) => {
   const file = join(repository, document);
   const problems = findLinks(readFileSync(file, "utf8")).flatMap((link) => {
     const problem = problemOf(link, file);

@@ -1,10 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { reservePort } from "@pulsewire/apache-pulsar";
 import type { AxeResults } from "axe-core";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { browserProblems, isStrict, openBrowser } from "./browser.ts";
-import { freePort, Program } from "./program.ts";
+import { Program } from "./program.ts";
 import { type RestartableBroker, startEmbeddedBroker } from "./restartable-broker.ts";
 
 const skipped = browserProblems.length === 0 || isStrict ? "" : ` (skipped: ${browserProblems.join("; ")})`;
@@ -20,7 +21,7 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
   beforeAll(async () => {
     broker = await startEmbeddedBroker();
     const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
-    apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await freePort()) });
+    apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
     url = await apps.prints(/http:\/\/localhost:\d+/u);
     browser = await openBrowser();
   });

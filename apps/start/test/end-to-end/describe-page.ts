@@ -1,11 +1,11 @@
-import { AdminClient } from "@pulsewire/apache-pulsar";
+import { AdminClient, reservePort } from "@pulsewire/apache-pulsar";
 import { PulsarClient } from "@pulsewire/client";
 import { alertsTopic, onCall, telemetryTopic } from "@pulsewire/messages";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { browserProblems, isStrict, openBrowser } from "./browser.ts";
 import { countMeasurements } from "./count-measurements.ts";
-import { freePort, Program } from "./program.ts";
+import { Program } from "./program.ts";
 import type { RestartableBroker } from "./restartable-broker.ts";
 import { runQuickstart } from "./run-quickstart.ts";
 
@@ -34,7 +34,7 @@ export function describePage(
       browser = await openBrowser();
       broker = await start();
       const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
-      apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await freePort()) });
+      apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
       const url = await apps.prints(/http:\/\/localhost:\d+/u);
       page = await browser.newPage({ locale: "en-GB", reducedMotion: "reduce" });
       page.setDefaultTimeout(soon.timeout);

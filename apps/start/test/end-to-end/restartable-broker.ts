@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startStandalone } from "@pulsewire/apache-pulsar";
+import { quickStart, reservePort, startStandalone } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { retention } from "../../src/retention.ts";
 
@@ -18,16 +18,16 @@ export interface RestartableBroker {
 export async function startEmbeddedBroker(): Promise<RestartableBroker> {
   const dataDir = await mkdtemp(join(tmpdir(), "pulsewire-apps-"));
   const retentionPolicies = { retentionTimeInMinutes: retention.minutes, retentionSizeInMB: retention.megabytes };
-  const options = { dataDir, config: { defaultPolicies: { retentionPolicies } } };
+  const ports = { port: await reservePort(), webServicePort: await reservePort() };
+  const options = { ...ports, dataDir, config: { defaultPolicies: { retentionPolicies } } };
   let broker = await EmbeddedBroker.start(options);
   const { serviceUrl, webServiceUrl: adminUrl } = broker;
-  const ports = { port: Number(new URL(serviceUrl).port), webServicePort: Number(new URL(adminUrl).port) };
   return {
     serviceUrl,
     adminUrl,
     stop: () => broker.close(),
     start: async () => {
-      broker = await EmbeddedBroker.start({ ...options, ...ports });
+      broker = await EmbeddedBroker.start(options);
     },
     close: async () => {
       await broker.close();
@@ -38,5 +38,5 @@ export async function startEmbeddedBroker(): Promise<RestartableBroker> {
 
 export async function startApachePulsar(): Promise<RestartableBroker> {
   const config = { defaultRetentionTimeInMinutes: retention.minutes, defaultRetentionSizeInMB: retention.megabytes };
-  return await startStandalone({ config });
+  return await startStandalone({ ...quickStart, config });
 }

@@ -4,11 +4,11 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkRequirements } from "@pulsewire/apache-pulsar";
+import { checkRequirements, reservePort } from "@pulsewire/apache-pulsar";
 import type { Summary } from "@pulsewire/messages";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { isStrict } from "./browser.ts";
-import { freePort, Program } from "./program.ts";
+import { Program } from "./program.ts";
 
 // All that take Pulsar's own ports are in this file, one after the other.
 
@@ -29,7 +29,7 @@ afterAll(async () => {
 
 it("starts with an embedded broker that keeps its messages, once for each folder", async () => {
   const args = ["--data-dir", dataDir];
-  const env = { PULSAR_SERVICE_URL: "", PORT: String(await freePort()) };
+  const env = { PULSAR_SERVICE_URL: "", PORT: String(await reservePort()) };
   const first = Program.start(env, args);
   const url = await first.prints(/http:\/\/localhost:\d+/u);
   expect((await fetch(url)).status).toBe(200);
@@ -79,7 +79,7 @@ it("says what is missing for a real Apache Pulsar", async () => {
 });
 
 it.skipIf(skipped !== "")(`starts a real Apache Pulsar, and ends it with the apps${skipped}`, { timeout }, async () => {
-  const env = { PULSAR_SERVICE_URL: "", PORT: String(await freePort()) };
+  const env = { PULSAR_SERVICE_URL: "", PORT: String(await reservePort()) };
   const program = Program.start(env, ["--pulsar", "--data-dir", dataDir]);
   onTestFinished(async () => {
     await program.stop();

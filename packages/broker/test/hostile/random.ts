@@ -1,5 +1,3 @@
-import { randomBytes } from "node:crypto";
-
 /** Random numbers that a seed repeats. */
 export class Random {
   #state: number;
@@ -30,8 +28,8 @@ export class Random {
   }
 }
 
-/** What a failed run is repeated with. */
-export const FUZZ_SEED = Number(process.env["PULSEWIRE_FUZZ_SEED"] ?? randomBytes(4).readUInt32LE());
+/** Defaults to the seed in scripts/test-seed.mjs. */
+export const FUZZ_SEED = Number(process.env["PULSEWIRE_FUZZ_SEED"]);
 
 /** Time that one of these tests has, of the `shares` that PULSEWIRE_FUZZ_SECONDS is split into; 5 s in all by default. */
 export function fuzzBudgetMs(shares: number): number {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { encodeCommand, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { startFixture } from "./listener-fixture.ts";
@@ -66,35 +67,23 @@ describe("hostile input", () => {
 
   it("stops reading from a client that floods it with PING and reads no answer, and keeps serving others", async () => {
     const { listener, client } = await startFixture({
-      config: { writeHighWaterMarkBytes: 4096, maxMessageSizeBytes: 4096, keepAliveIntervalMs: 300 },
+      config: { writeHighWaterMarkBytes: 4096, maxMessageSizeBytes: 4096 },
     });
     const flooding = await client();
     const bystander = await client();
     flooding.socket.pause();
     const pings = Buffer.concat(Array.from({ length: 5000 }, () => encodeCommand("PING", {})));
-    let onPinged = (): void => {};
-    const served = (async (): Promise<void> => {
-      for (let command = await bystander.next(); command !== undefined; command = await bystander.next()) {
-        bystander.send("PONG", {});
-        onPinged();
-      }
-    })();
     let isBlocked = false;
     while (!isBlocked && !flooding.socket.destroyed) {
       const isTaken = flooding.socket.write(pings);
       if (isTaken) continue;
       const drained = new Promise<boolean>((resolve) => flooding.socket.once("drain", () => resolve(true)));
-      // The broker pings the bystander at each interval: a whole one without a drain means that nobody reads.
-      let left = 2;
-      const stuck = new Promise<boolean>((resolve) => {
-        onPinged = () => --left === 0 && resolve(false);
-      });
-      isBlocked = !(await Promise.race([drained, stuck]));
+      isBlocked = !(await Promise.race([drained, sleep(600, false)]));
     }
+    await bystander.request("PING", {}, "PONG");
     expect([...listener.connections].some(({ isOpen }) => isOpen)).toBe(true);
     flooding.end();
     bystander.end();
-    await served;
   });
 
   it("holds back publishes beyond the limit until earlier ones are stored", async () => {

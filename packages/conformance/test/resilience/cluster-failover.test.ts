@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { reservePort } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { AutoClusterFailover, type Producer, PulsarClient } from "@pulsewire/client";
 import { afterEach, describe, expect, it } from "vitest";
@@ -26,7 +27,10 @@ class Cluster {
 
   static async start(): Promise<Cluster> {
     const dataDir = await mkdtemp(join(tmpdir(), "pulsewire-failover-"));
-    const cluster = new Cluster(dataDir, await EmbeddedBroker.start({ dataDir, fsync: false }));
+    const cluster = new Cluster(
+      dataDir,
+      await EmbeddedBroker.start({ dataDir, fsync: false, port: await reservePort() }),
+    );
     ending.push(async () => {
       await cluster.stop();
       await rm(dataDir, { recursive: true, force: true });

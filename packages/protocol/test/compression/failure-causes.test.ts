@@ -30,7 +30,9 @@ it("ZSTD does not report exhausted WebAssembly memory as corrupt data", { timeou
     const frame = Buffer.from("28b52ffd0058" + "02001061".repeat(799) + "03001061", "hex");
     for (const _ of [1, 2]) try { codec.decompress(frame, 800 * 131072); } catch ({ name }) { console.log(name); }`;
   const args = ["--wasm-max-mem-pages=512", "--input-type=module", "--eval", script];
-  expect(spawnSync(process.execPath, args, { encoding: "utf8" }).stdout).toBe("RangeError\nRangeError\n");
+  expect(spawnSync(process.execPath, args, { cwd: import.meta.dirname, encoding: "utf8" }).stdout).toBe(
+    "RangeError\nRangeError\n",
+  );
 });
 
 it.each([

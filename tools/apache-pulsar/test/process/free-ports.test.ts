@@ -8,6 +8,8 @@ it("chooses a different free port for every name, over all calls", async () => {
   const ports = all.flatMap(({ a, b }) => [a, b]);
   expect(new Set(ports).size).toBe(4);
   expect(Math.min(...ports)).toBeGreaterThan(0);
+  // Linux assigns ports from 32768 to other sockets.
+  expect(Math.max(...ports)).toBeLessThan(32_768);
 });
 
 it("names the wanted port that is taken", async () => {

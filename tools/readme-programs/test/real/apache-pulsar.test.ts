@@ -1,4 +1,4 @@
-import { acquireShared, checkRequirements, type SharedPulsar } from "@pulsewire/apache-pulsar";
+import { acquireShared, checkRequirements, quickStart, type SharedPulsar } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { findPrograms, startsItsOwnBroker } from "../../src/find-programs.ts";
 import { expectToEndWell } from "../../src/run-program.ts";
@@ -12,7 +12,7 @@ describe.skipIf(reason !== undefined)(`on a real broker${reason === undefined ? 
   let pulsar: SharedPulsar;
 
   beforeAll(async () => {
-    pulsar = await acquireShared();
+    pulsar = await acquireShared(quickStart);
   });
 
   afterAll(async () => {

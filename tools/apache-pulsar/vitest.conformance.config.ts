@@ -3,20 +3,16 @@ import { checkRequirements } from "./src/requirements/check-requirements.ts";
 
 const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
 
-/**
- * Tests that start a real broker: one file after the other, since each takes whole cores. Without Java or Maven they are skipped,
- * with the reason; with PULSEWIRE_STRICT=1 they fail.
- */
+/** Tests that start Apache Pulsar. Without Java or Maven they are skipped, or fail with PULSEWIRE_STRICT=1. */
 export default defineConfig(async () => {
   const { problems } = isStrict ? { problems: [] } : await checkRequirements();
   return {
     test: {
       include: [problems.length === 0 ? "test/real/*.test.ts" : "test/real/missing/*.test.ts"],
       provide: { missing: problems.join(" ") },
-      fileParallelism: false,
+      maxWorkers: 2,
       testTimeout: 180_000,
       hookTimeout: 1_200_000,
-      reporters: ["default"],
     },
   };
 });

@@ -1,0 +1,35 @@
+import { fileURLToPath } from "node:url";
+import { configDefaults, defineConfig } from "vitest/config";
+
+const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+/** Node loads the built workspace packages several times faster than Vite transforms them. */
+export const server = { deps: { external: [/\/dist\/(esm|cjs)\//] } };
+
+/** These mock modules, change process-wide state or measure the heap, so each gets a new process. */
+const isolated = [
+  "**/test/{hostile,scale,opentelemetry}/*.test.ts",
+  "**/test/**/{crc32c,fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
+];
+
+/** The unit tests below the current directory. The other suites have their own configuration. */
+export default defineConfig({
+  test: {
+    exclude: [
+      ...configDefaults.exclude,
+      "**/{.pulsewire,dist}/**",
+      "**/test/{behaviours,end-to-end,interop,model,real,resilience,resources}/**",
+      "tools/package-check/**",
+    ],
+    server,
+    setupFiles: fromRoot("scripts/test-seed.mjs"),
+    // Many tests wait on sockets and child processes.
+    maxWorkers: 3,
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
+    projects: [
+      { extends: true, test: { name: "unit", include: ["**/test/**/*.test.ts"], exclude: isolated, isolate: false } },
+      { extends: true, test: { name: "isolated", include: isolated } },
+    ],
+  },
+});
