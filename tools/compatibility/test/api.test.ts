@@ -5,12 +5,6 @@ import { findBreaks } from "../src/find-breaks.ts";
 import { runBin, runtimeExports } from "../src/packages.ts";
 import { type RuntimeApi, readRelease, releaseFile, releases } from "../src/releases.ts";
 
-// Fix these before the next release.
-const knownBreaks = [
-  "Consumer.getBrokerConsumerStats is new and required",
-  "MultiTopicsConsumer.getBrokerConsumerStats is new and required",
-];
-
 describe.each(releases)("the API of release %s", (release) => {
   const api = readRelease<RuntimeApi>(release, "api.json");
   const entries = Object.keys(api.exports);
@@ -28,7 +22,7 @@ describe.each(releases)("the API of release %s", (release) => {
       const current = moduleOf(program, declarationFile(entry));
       return findBreaks(checker, released, current, api.exports[entry] ?? []);
     });
-    expect([...new Set(breaks)]).toEqual(knownBreaks);
+    expect([...new Set(breaks)]).toEqual([]);
   });
 
   it.each(["import", "require"] as const)("keeps every runtime export for %s", (loader) => {
