@@ -260,6 +260,31 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
+  it("expire when only a first and a last chunk are left of a resend", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType: "Shared" });
+    setPositions(broker, 9);
+    broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 2 }));
+    broker.connection.deliver(...[2, 0, 2].map((id) => chunk(id, "u", id, PARTS)));
+    await broker.clock.advance(600_000);
+    broker.connection.deliver(chunk(2, "u", 2, PARTS));
+    await broker.clock.advance(100);
+    expect(broker.connection.acked).toEqual(["1:0", "1:2"]);
+  });
+
+  it.each([
+    ["expire when the rest of the backlog is evicted chunks", -1, ["1:1"]],
+    ["do not count evicted chunks that have left the backlog", 0, []],
+  ])("%s", async (_, lastAcknowledged, expected) => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ maxPendingChunkedMessages: 1 });
+    setPositions(broker, 9, lastAcknowledged);
+    broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 2 }));
+    broker.connection.deliver(chunk(0, "u", 0, PARTS), chunk(1, "v", 0, PARTS));
+    await broker.clock.advance(600_000);
+    expect(broker.connection.acked).toEqual(expected);
+  });
+
   it("keep a later attempt when an earlier one is redelivered", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Shared" });

@@ -49,8 +49,8 @@ interface Incomplete {
   readonly publishTime: Int64;
   readonly receivedAtMs: number;
   readonly nextChunkId: number;
-  /** Chunk ids that arrived too early and are being redelivered. */
-  readonly early: Set<number>;
+  /** Chunk ids that arrived too early and are being redelivered, by message id. */
+  readonly early: Map<string, number>;
   isOverdue: boolean;
   /** The visible end of the topic after the message became overdue. */
   topicEnd?: MessageIdData | undefined;
@@ -98,7 +98,7 @@ export class ChunkCollector {
 
   /** Adds a chunk, and returns the message that it completes. */
   add(ledger: Int64, entry: Int64, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
-    const { source, clock, discard } = this.#options;
+    const { source, clock } = this.#options;
     const { uuid = "", chunkId = -1, numChunksFromMsg = -1, totalChunkMsgSize = -1, publishTime } = metadata;
     const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
     this.#options.negativeAcks?.delete(ledger, entry);
@@ -113,14 +113,14 @@ export class ChunkCollector {
     for (const discarded of outcome.discarded) this.#onDiscarded(discarded);
     switch (outcome.kind) {
       case "incomplete": {
-        const { first, early } = this.#incomplete.get(uuid) ?? { first: id, early: new Set<number>() };
+        const { first, early } = this.#incomplete.get(uuid) ?? { first: id, early: new Map<string, number>() };
         const progress = { last: id, nextChunkId: chunkId + 1, receivedAtMs, isOverdue: false };
         this.#incomplete.set(uuid, { first, early, publishTime, ...progress });
         this.#arm();
         return undefined;
       }
       case "duplicate":
-        if (outcome.acknowledge) void discard("duplicateChunk", id);
+        if (outcome.acknowledge) this.#discardDuplicate(uuid, id);
         return undefined;
       case "dropped":
         return undefined;
@@ -175,11 +175,11 @@ export class ChunkCollector {
 
   /** Handles repeated chunks, and those that a shared subscription delivers out of order. Returns whether to assemble it. */
   #admit(id: MessageId, { uuid = "", chunkId = -1, publishTime }: MessageMetadata): boolean {
-    const { discard, subscriptionType } = this.#options;
+    const { subscriptionType } = this.#options;
     const finished = this.#finished.get(uuid);
     if (chunkId === 0) this.#finished.delete(uuid);
     else if (finished?.publishTime === publishTime && finished.last.isBefore(id)) {
-      void discard("duplicateChunk", id);
+      this.#discardDuplicate(uuid, id);
       return false;
     }
     const known = this.#incomplete.get(uuid);
@@ -191,18 +191,30 @@ export class ChunkCollector {
     }
     if (isOrdered(subscriptionType)) return true;
     if (chunkId > known.nextChunkId) {
-      known.early.add(chunkId);
+      known.early.set(id.toString(), chunkId);
       this.#redeliver(id, known.isOverdue ? undefined : 0);
       return false;
     }
     if (chunkId > 0) return true;
     // A resend continues the first attempt, because some of its chunks may already be acknowledged as duplicates.
     if (publishTime === known.publishTime) {
-      void discard("duplicateChunk", id);
+      this.#discardDuplicate(uuid, id);
       return false;
     }
     if (this.#awaitsRedelivery(uuid, known, id)) this.skip(uuid);
     return true;
+  }
+
+  #discardDuplicate(uuid: string, id: MessageId): void {
+    this.#forgetReleased(uuid, [id]);
+    void this.#options.discard("duplicateChunk", id);
+  }
+
+  /** Removes these ids from a message's released chunks, and returns the rest. */
+  #forgetReleased(uuid: string, ids: readonly MessageId[]): readonly MessageId[] {
+    const rest = this.#released.get(uuid)?.filter((id) => !ids.some((other) => other.equals(id)));
+    if (rest !== undefined) this.#released.set(uuid, rest);
+    return rest ?? [];
   }
 
   /** Replaces an earlier schedule. The delay defaults to that of a negative acknowledgement. */
@@ -256,6 +268,7 @@ export class ChunkCollector {
     const incomplete = this.#incomplete.get(uuid);
     if (incomplete !== undefined && reason !== "restarted") remember(this.#finished, uuid, incomplete);
     this.#incomplete.delete(uuid);
+    this.#forgetReleased(uuid, messageIds);
     void this.#options.discard(why, { chunks: messageIds });
     this.#options.onDiscarded({ messageIds, reason, isAcknowledged: true });
     this.#redeliverEvicted();
@@ -270,8 +283,7 @@ export class ChunkCollector {
   /** Leaves chunks on the subscription. Those of one message are redelivered together, so that they arrive in order. */
   #release({ uuid, reason, messageIds }: DiscardedChunks, delayMs?: number): void {
     const { subscriptionType, onDiscarded } = this.#options;
-    const others = this.#released.get(uuid)?.filter((id) => !messageIds.some((own) => own.equals(id))) ?? [];
-    const all = [...others, ...messageIds].sort(compareEntries);
+    const all = [...this.#forgetReleased(uuid, messageIds), ...messageIds].sort(compareEntries);
     remember(this.#released, uuid, all);
     this.#incomplete.delete(uuid);
     if (!isOrdered(subscriptionType)) for (const id of all) this.#redeliver(id, delayMs);
@@ -309,17 +321,20 @@ export class ChunkCollector {
   /** Acknowledges overdue messages if the backlog holds nothing else, or the consumer has read past any further chunk. */
   async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
     const { askBroker, askBacklog, lastDecoded } = this.#options;
-    const heldBefore = this.#heldChunks;
+    const [heldBefore, decodedBefore] = [this.#heldChunks, lastDecoded()];
     const [backlog, answer] = await Promise.all([askBacklog(), askBroker()]);
     const decoded = lastDecoded();
     if (backlog === undefined || answer === undefined || decoded === undefined) return;
     const otherEntries = backlog - Math.min(heldBefore, this.#heldChunks);
+    const isIdle = decoded === decodedBefore;
+    const isAllKnown =
+      otherEntries === 0 || (isIdle && otherEntries === this.#releasedAfter(answer.consumerMarkDeletePosition));
     for (const [uuid, message] of overdue) {
       if (this.#incomplete.get(uuid) !== message) continue;
       const isFirstCheck = message.topicEnd === undefined;
       message.topicEnd ??= answer.lastMessageId;
       message.hiddenEntries ??= Math.max(0, otherEntries);
-      if (otherEntries !== 0 && entriesPast(message.topicEnd, decoded) < message.hiddenEntries) {
+      if (!isAllKnown && entriesPast(message.topicEnd, decoded) < message.hiddenEntries) {
         if (!isFirstCheck && this.#options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
         continue;
       }
@@ -331,9 +346,17 @@ export class ChunkCollector {
   get #heldChunks(): number {
     let count = 0;
     for (const { nextChunkId, early } of this.#incomplete.values()) {
-      count += nextChunkId + [...early].filter((chunkId) => chunkId >= nextChunkId).length;
+      count += nextChunkId + [...early.values()].filter((chunkId) => chunkId >= nextChunkId).length;
     }
     return count;
+  }
+
+  /** Counts released chunks that are certainly in the backlog. On a shared subscription, another consumer may have taken them. */
+  #releasedAfter(acknowledged: MessageIdData | undefined): number {
+    if (acknowledged === undefined || !isOrdered(this.#options.subscriptionType)) return 0;
+    const position = { ledger: acknowledged.ledgerId, entry: acknowledged.entryId };
+    const ids = [...this.#released].flatMap(([uuid, ids]) => (this.#incomplete.has(uuid) ? [] : ids));
+    return ids.filter((id) => compareEntries(id, position) > 0).length;
   }
 
   /** A key may have moved to another consumer, which gets none of its chunks while this one holds the first. */
@@ -352,8 +375,11 @@ export class ChunkCollector {
   /** Whether the consumer itself released a chunk that continues the message. */
   #awaitsRedelivery(uuid: string, { last, early, nextChunkId }: Incomplete, before: MessageId): boolean {
     if (isOrdered(this.#options.subscriptionType)) return false;
-    if (early.has(nextChunkId)) return true;
-    return this.#released.get(uuid)?.some((id) => last.isBefore(id) && id.isBefore(before)) === true;
+    if ([...early.values()].includes(nextChunkId)) return true;
+    return (
+      this.#released.get(uuid)?.some((id) => last.isBefore(id) && id.isBefore(before) && !early.has(id.toString())) ===
+      true
+    );
   }
 }
 
