@@ -1,17 +1,21 @@
 // Builds the package in the current folder into dist/: ES modules (dist/esm) and CommonJS (dist/cjs), each with its
 // own declarations. `--esm-only` leaves the CommonJS half out (private packages). It builds beside dist/ and swaps the
 // two at the end, so that whoever runs from dist/ meanwhile finds it whole. Builds of one package may run at once; the
-// last to end counts.
+// last to end counts. `--out` replaces dist/ as the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 
 const require = createRequire(import.meta.url);
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
 const tsc = join(dirname(require.resolve("typescript/package.json")), "bin/tsc");
-const withCommonJs = !process.argv.includes("--esm-only");
+const { values: flags, positionals: compilerFlags } = parseArgs({
+  options: { "esm-only": { type: "boolean" }, out: { type: "string", default: "dist" } },
+  allowPositionals: true,
+});
 const folder = process.cwd();
 
 const building = `dist.${process.pid}`;
@@ -22,7 +26,7 @@ process.on("exit", () => {
 });
 compile("tsconfig.build.json", "esm");
 copyGenerated("esm");
-if (withCommonJs) {
+if (!flags["esm-only"]) {
   // tsc resolves ${configDir} from the file it is given, so the config for CommonJS is written into the package.
   writeFileSync(configOfCommonJs, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
   compile(configOfCommonJs, "cjs");
@@ -35,8 +39,8 @@ swap();
 function swap() {
   for (;;) {
     rmSync(former, { recursive: true, force: true });
-    renameUnless("ENOENT", "dist", former);
-    if (renameUnless("ENOTEMPTY", building, "dist")) return;
+    renameUnless("ENOENT", flags.out, former);
+    if (renameUnless("ENOTEMPTY", building, flags.out)) return;
   }
 }
 
@@ -52,7 +56,7 @@ function renameUnless(reason, from, to) {
 }
 
 function compile(config, format) {
-  const options = ["-p", config, "--outDir", `${building}/${format}`];
+  const options = ["-p", config, "--outDir", `${building}/${format}`, ...compilerFlags];
   const { status } = spawnSync(process.execPath, [tsc, ...options], { stdio: "inherit", cwd: folder });
   if (status !== 0) process.exit(status ?? 1);
 }

@@ -1,12 +1,13 @@
 // `npm run pack -- client broker`: packs these packages, and what they need of the others, as they would be published, and prints
 // the command that installs them in another project. Without a name it packs all.
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
 import { say, withProgress } from "./progress.mjs";
+import { publishedPackages } from "./published-packages.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
-import { prepareWorkspace, throwIfInterrupted, turbo, workspacePackages } from "./workspace.mjs";
+import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
 
 const target = join(repository, ".pulsewire", "packages");
 
@@ -32,9 +33,7 @@ try {
 
 /** The published packages in folders of these names, with those that they depend on. */
 function choose(names) {
-  const published = workspacePackages()
-    .map(({ folder }) => ({ folder, ...JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) }))
-    .filter((manifest) => !manifest.private);
+  const published = publishedPackages();
   const short = ({ folder }) => relative(join(repository, "packages"), folder);
   const unknown = names.find((name) => !published.some((each) => short(each) === name));
   if (unknown !== undefined)

@@ -13,7 +13,10 @@ export const repository = dirname(dirname(fileURLToPath(import.meta.url)));
 const home = join(repository, ".pulsewire", "pnpm");
 const executables = process.platform === "win32" ? ["pnpm.exe", "pnpm.cmd"] : ["pnpm"];
 
-/** The version in `packageManager` of package.json, e.g. `12.4.2`. */
+/**
+ * Returns the version in `packageManager` of package.json, e.g. `12.4.2`. `devEngines` there names no version on purpose:
+ * `pnpm add <git URL>` then builds with the user's pnpm. Downloading another fails behind a mirror without signatures.
+ */
 export function pinnedVersion() {
   const { packageManager } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8"));
   const version = /^pnpm@(\d+\.\d+\.\d+[^+]*)/.exec(packageManager ?? "")?.[1];

@@ -1,10 +1,9 @@
 import { mkdtemp, readdir, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import type { TestProject } from "vitest/node";
-import { npmCommand } from "./npm-command.ts";
-import { runOrThrow } from "./run-program.ts";
+import { npm, pnpm } from "./package-managers.ts";
+import { publishedPackages, repository } from "./repository.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -13,7 +12,6 @@ declare module "vitest" {
   }
 }
 
-const packages = ["protocol", "client", "gateway", "broker", "websocket", "nestjs", "express", "compat"];
 /** The oldest major that is supported, beside the newest in the workspace. */
 const nest = [
   "@nestjs/common@11.2.14",
@@ -29,18 +27,14 @@ const types = ["@types/express@5.0.6"];
 /** Packs what would be published and installs it with npm in a new folder outside the workspace. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const outside = await realpath(await mkdtemp(join(tmpdir(), "pulsewire-outside-")));
-  const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
   try {
-    for (const name of packages) {
-      runOrThrow("pnpm", ["pack", "--pack-destination", outside], join(repository, "packages", name));
-    }
+    const filters = publishedPackages.map(({ name }) => `--filter=${name}`);
+    pnpm([...filters, "pack", "--pack-destination", outside], repository);
     const tarballs = (await readdir(outside)).filter((file) => file.endsWith(".tgz"));
     await writeFile(join(outside, "package.json"), `${JSON.stringify({ name: "outside", private: true })}\n`);
-    const [file, ...first] = npmCommand();
-    const quiet = ["--no-audit", "--no-fund", "--no-update-notifier"];
     const files = tarballs.map((tarball) => `./${tarball}`);
     const others = [...nest, ...types];
-    runOrThrow(file, [...first, "install", "--ignore-scripts", ...quiet, ...others, ...files], outside);
+    npm(["install", "--ignore-scripts", ...others, ...files], outside);
   } catch (error) {
     await rm(outside, { recursive: true, force: true });
     throw error;

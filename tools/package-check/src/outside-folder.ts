@@ -5,9 +5,9 @@ import { inject } from "vitest";
 /** Texts of files by their path in a folder. */
 export type ProgramFiles = Readonly<Record<string, string>>;
 
-/** Makes a folder beside the installed packages, from which they resolve, with the given files in it. */
-export function createOutsideFolder(files: ProgramFiles): string {
-  const folder = mkdtempSync(join(inject("outside"), "case-"));
+/** Makes a folder with the given files inside a project, by default the one with the tarballs installed. */
+export function createOutsideFolder(files: ProgramFiles, project: string = inject("outside")): string {
+  const folder = mkdtempSync(join(project, "case-"));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);

@@ -15,7 +15,10 @@ export function runProgram(
 ): ProgramResult {
   const inherited = Object.fromEntries(
     Object.entries(process.env).filter(
-      ([name]) => !/^(VITEST|NODE_ENV|NODE_OPTIONS|NODE_PATH|TEST$|npm_package_|npm_lifecycle_)/u.test(name),
+      ([name]) =>
+        !/^(VITEST|NODE_ENV|NODE_OPTIONS|NODE_PATH|GIT_(DIR|INDEX_FILE|WORK_TREE)$|TEST$|npm_package_|npm_lifecycle_)/u.test(
+          name,
+        ),
     ),
   );
   const { status, stdout, stderr, error } = spawnSync(file, args, {
@@ -27,8 +30,13 @@ export function runProgram(
 }
 
 /** Runs a program that must end well; returns what it printed. */
-export function runOrThrow(file: string, args: readonly string[], cwd: string): string {
-  const { code, output } = runProgram(file, args, cwd);
+export function runOrThrow(
+  file: string,
+  args: readonly string[],
+  cwd: string,
+  settings: Readonly<Record<string, string>> = {},
+): string {
+  const { code, output } = runProgram(file, args, cwd, settings);
   if (code !== 0) throw new Error(`${file} ${args.join(" ")} ended with code ${code}:\n${output}`);
   return output;
 }

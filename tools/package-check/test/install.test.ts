@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, it } from "vitest";
+import { runReadmeProgram } from "../src/readme.ts";
 
 interface Manifest {
   readonly name: string;
@@ -27,20 +28,21 @@ function installed(): InstalledFiles {
   return { manifests, files };
 }
 
+const { manifests, files } = installed();
+
 it("brings the packages and their dependencies", () => {
-  const names = installed().manifests.map(({ name }) => name);
+  const names = manifests.map(({ name }) => name);
   const ours = ["@pulsewire/broker", "@pulsewire/client", "@pulsewire/protocol"];
   expect(names).toEqual(expect.arrayContaining([...ours, "protobufjs"]));
 });
 
 it("runs nothing at installation, in no package of the whole tree", () => {
   const hooks = ["preinstall", "install", "postinstall"];
-  const withHooks = installed().manifests.filter(({ scripts }) => hooks.some((hook) => scripts?.[hook] !== undefined));
+  const withHooks = manifests.filter(({ scripts }) => hooks.some((hook) => scripts?.[hook] !== undefined));
   expect(withHooks.map(({ name }) => name)).toEqual([]);
 });
 
 it("brings nothing that would be compiled and no native binary", () => {
-  const { files } = installed();
   expect(files.filter((file) => /(\.node|binding\.gyp)$/u.test(file))).toEqual([]);
 });
 
@@ -54,6 +56,10 @@ it.each([
   ["express", []],
   ["pulsar-client", ["index.cjs", "index.d.cts"]],
 ])("packs %s without sources, tests or build state, with its licence and README", (name, more) => {
-  const files = readdirSync(join(inject("outside"), "node_modules", "@pulsewire", name), { encoding: "utf8" });
-  expect(files.sort()).toEqual(["LICENSE", "README.md", ...more, "dist", "package.json"].sort());
+  const packed = readdirSync(join(inject("outside"), "node_modules", "@pulsewire", name), { encoding: "utf8" });
+  expect(packed.sort()).toEqual(["LICENSE", "README.md", ...more, "dist", "package.json"].sort());
+});
+
+it("runs the first program of the client's README", async () => {
+  expect(await runReadmeProgram("packages/client/README.md", inject("outside"))).toMatch(/hello/iu);
 });

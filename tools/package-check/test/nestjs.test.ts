@@ -72,7 +72,7 @@ it("passes its own tests with NestJS 11", () => {
   const vitest = dirname(createRequire(import.meta.url).resolve("vitest/package.json"));
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(vitest, join(folder, "node_modules", "vitest"), "junction");
-  const args = [join(vitest, "vitest.mjs"), "run", "--testTimeout=60000"];
+  const args = [join(vitest, "vitest.mjs"), "run", "--testTimeout=60000", "--no-isolate", "--maxWorkers=1"];
   const { code, output } = runProgram(process.execPath, args, folder);
   expect(code, output).toBe(0);
 });

@@ -1,12 +1,11 @@
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { transformSync } from "esbuild";
 import { expect, it } from "vitest";
 import { createOutsideFolder } from "../src/outside-folder.ts";
+import { repository } from "../src/repository.ts";
 import { runProgram } from "../src/run-program.ts";
 
-const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 const { scripts } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8")) as {
   readonly scripts: Readonly<Record<string, string>>;
 };

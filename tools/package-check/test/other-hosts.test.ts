@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { beforeAll, expect, it } from "vitest";
-import { npmCommand } from "../src/npm-command.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
+import { npm } from "../src/package-managers.ts";
 import { startRelay } from "../src/relay.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runOrThrow, runProgram } from "../src/run-program.ts";
@@ -48,9 +48,7 @@ beforeAll(() => {
     "main.mjs": program,
     "client.mjs": roundTripFiles["main.mjs"],
   });
-  const [npm, ...first] = npmCommand();
-  const quiet = ["--ignore-scripts", "--no-audit", "--no-fund", "--no-update-notifier"];
-  runOrThrow(npm, [...first, "install", ...quiet, "bun@1.4.5", "deno@2.9.6"], folder);
+  npm(["install", "--ignore-scripts", "bun@1.4.5", "deno@2.9.6"], folder);
   runOrThrow(process.execPath, [join("node_modules", "bun", "install.js")], folder);
 });
 

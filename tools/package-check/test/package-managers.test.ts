@@ -1,16 +1,13 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, inject, it } from "vitest";
-import { npmCommand } from "../src/npm-command.ts";
+import { pnpm, yarn } from "../src/package-managers.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
-import { runOrThrow, runProgram } from "../src/run-program.ts";
-
-const names = ["protocol", "client", "gateway", "broker", "websocket"];
+import { runProgram } from "../src/run-program.ts";
 
 /** The packed packages by name; what they need of each other must come from there too, since no registry has it. */
-function packed(): Readonly<Record<string, string>> {
+function packed(...names: readonly string[]): Readonly<Record<string, string>> {
   const files = readdirSync(inject("outside"));
   return Object.fromEntries(
     names.map((name) => {
@@ -20,26 +17,21 @@ function packed(): Readonly<Record<string, string>> {
   );
 }
 
-function registry(): string {
-  const [npm, ...first] = npmCommand();
-  return runOrThrow(npm, [...first, "config", "get", "registry"], tmpdir()).trim();
-}
-
-const yarn = createRequire(import.meta.url).resolve("yarn/bin/yarn.js");
-
 it.each([
   // It gives a package only what its own package.json names.
-  { name: "pnpm", file: "pnpm", args: ["install", "--ignore-scripts"] },
-  { name: "yarn", file: process.execPath, args: [yarn, "install", "--ignore-scripts", "--no-lockfile", "--registry"] },
-])("runs as installed by $name", ({ name, file, args }) => {
+  { name: "pnpm", run: pnpm, args: ["install", "--ignore-scripts"] },
+  { name: "yarn", run: yarn, args: ["install", "--ignore-scripts", "--no-lockfile"] },
+])("runs as installed by $name", ({ name, run, args }) => {
   const folder = mkdtempSync(join(tmpdir(), `pulsewire-${name}-`));
   try {
-    const dependencies = packed();
-    const manifest = { private: true, dependencies, resolutions: dependencies };
+    const dependencies = packed("client", "broker", "websocket");
+    // Yarn unpacks a tarball once for each mention, so list only the packages that others depend on.
+    const resolutions = packed("protocol", "client", "gateway");
+    const manifest = { private: true, dependencies, resolutions };
     writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-    writeFileSync(join(folder, "pnpm-workspace.yaml"), `overrides: ${JSON.stringify(dependencies)}\n`);
+    writeFileSync(join(folder, "pnpm-workspace.yaml"), `overrides: ${JSON.stringify(resolutions)}\n`);
     for (const [path, text] of Object.entries(roundTripFiles)) writeFileSync(join(folder, path), text);
-    runOrThrow(file, name === "yarn" ? [...args, registry()] : args, folder);
+    run(args, folder);
     for (const program of Object.keys(roundTripFiles)) {
       expect(runProgram(process.execPath, [program], folder)).toEqual({ code: 0, output: roundTripOutput });
     }

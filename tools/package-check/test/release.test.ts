@@ -1,11 +1,10 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, inject, it } from "vitest";
+import { repository } from "../src/repository.ts";
 import { runProgram } from "../src/run-program.ts";
 
-const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 const published = readdirSync(join(inject("outside"), "node_modules", "@pulsewire"));
 
 function read(...path: readonly string[]): Record<string, unknown> {

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { npmCommand } from "../../src/npm-command.ts";
 import { createOutsideFolder } from "../../src/outside-folder.ts";
+import { npm } from "../../src/package-managers.ts";
 import { roundTripFiles, roundTripOutput } from "../../src/round-trip.ts";
-import { runOrThrow, runProgram } from "../../src/run-program.ts";
+import { runProgram } from "../../src/run-program.ts";
 
 /** The oldest that is supported, and the newest of each line that npm has as a package. */
 const versions = ["20.19.0", "20.20.2", "22.24.0", "24.24.0"];
@@ -11,12 +11,7 @@ const platform = `node-${process.platform === "win32" ? "win" : process.platform
 
 it.each(versions)("runs on Node %s, as an ES module and as CommonJS, without a warning", (version) => {
   const folder = createOutsideFolder({ ...roundTripFiles, "package.json": '{ "private": true }' });
-  const [npm, ...first] = npmCommand();
-  runOrThrow(
-    npm,
-    [...first, "install", "--no-audit", "--no-fund", "--no-update-notifier", `${platform}@${version}`],
-    folder,
-  );
+  npm(["install", `${platform}@${version}`], folder);
   const node = join(folder, "node_modules", platform, "bin", process.platform === "win32" ? "node.exe" : "node");
   expect(runProgram(node, ["--version"], folder).output).toBe(`v${version}\n`);
   for (const program of Object.keys(roundTripFiles)) {

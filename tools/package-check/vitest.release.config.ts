@@ -1,9 +1,9 @@
 import { defineConfig } from "vitest/config";
 
-/** Downloads each Node from npm, 200 MB in all: `pnpm check:node-versions`, apart from the other tests. */
+/** Checks too slow for every commit: `pnpm check:node-versions` (downloads 200 MB) and `pnpm check:git-installs`. */
 export default defineConfig({
   test: {
-    include: ["test/node-versions/*.test.ts"],
+    include: ["test/before-release/*.test.ts"],
     globalSetup: ["src/global-setup.ts"],
     testTimeout: 300_000,
     hookTimeout: 300_000,

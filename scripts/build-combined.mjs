@@ -1,0 +1,63 @@
+// Builds the `pulsewire` package that an install from git gives: a copy of each published package in dist/<name>, with
+// the imports between them turned into relative paths. It needs only the root's dependencies, since npm and Yarn
+// install no others.
+import { execFileSync, execSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, posix, resolve } from "node:path";
+import { repository } from "./pnpm.mjs";
+import { combinedPath, publishedPackages } from "./published-packages.mjs";
+
+/** @import { PublishedPackage } from "./published-packages.mjs" */
+
+// Type checking would need every package's dev dependencies, and with isolatedDeclarations it does not affect the output.
+// Source maps would double the number of files to install, and point to sources that are not shipped.
+const compilerFlags = ["--noCheck", "--sourceMap", "false", "--declarationMap", "false"];
+const internalImport = /(?<=\b(?:from |import |import\(|require\()")@pulsewire\/([^"]+)/g;
+
+process.chdir(repository);
+const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
+if (isNeeded(process.env)) {
+  rmSync("dist", { recursive: true, force: true });
+  for (const each of publishedPackages()) build(each);
+  for (const file of readdirSync("dist", { recursive: true })) {
+    if (/\.[cm]?[jt]s$/.test(file)) rewriteImports(`dist/${file.replaceAll("\\", "/")}`);
+  }
+}
+
+/**
+ * For a git dependency, npm runs `prepare` twice, Yarn runs it once, and pnpm runs `prepare` and then `prepack`.
+ * pnpm also runs `prepare` on every install in a clone, which must stay fast.
+ * @param {NodeJS.ProcessEnv} env
+ */
+function isNeeded({ npm_lifecycle_event: hook, npm_command: command = "", npm_config_local_prefix: project }) {
+  if (hook === "prepare") return !existsSync("node_modules/.modules.yaml") && !existsSync("dist");
+  // npm also treats `prepack` as the pre-script of `npm run pack`, which packs only the scoped packages.
+  return !(command.startsWith("run") && project === repository);
+}
+
+/** @param {PublishedPackage} source */
+function build(source) {
+  const { folder, scripts, files, version, type, sideEffects } = source;
+  const target = resolve(combinedPath(source, ""));
+  mkdirSync(target, { recursive: true });
+  const options = { cwd: folder, stdio: "inherit" };
+  if (scripts.generate !== undefined) execSync(scripts.generate, options);
+  const args = [resolve("scripts/build-package.mjs"), "--out", join(target, "dist"), "--", ...compilerFlags];
+  execFileSync(process.execPath, args, options);
+  for (const file of files) if (file !== "dist") cpSync(join(folder, file), join(target, file), { recursive: true });
+  // The commands read their version from this file, and bundlers read sideEffects from the nearest package.json.
+  writeFileSync(join(target, "package.json"), `${JSON.stringify({ version, type, sideEffects })}\n`);
+}
+
+/** @param {string} file */
+function rewriteImports(file) {
+  const condition = /\/dist\/cjs\/|\.c[jt]s$/.test(file) ? "require" : "import";
+  const text = readFileSync(file, "utf8");
+  const rewritten = text.replace(internalImport, (specifier, subpath) => {
+    const target = exports[`./${subpath}`];
+    if (target === undefined)
+      throw new Error(`${file} imports ${specifier}, which the root package.json does not export`);
+    return posix.relative(posix.dirname(file), target[condition]);
+  });
+  if (rewritten !== text) writeFileSync(file, rewritten);
+}
