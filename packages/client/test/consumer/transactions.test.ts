@@ -44,6 +44,17 @@ describe("acknowledging in a transaction", () => {
     await consumer.acknowledge([], { transaction });
   });
 
+  it("sends grouped acknowledgements before an abort redelivers their batch", async () => {
+    const { broker, consumer, transaction } = await setUp("Shared");
+    broker.connection.deliver(batch(0, texts("a", 2)));
+    const messages = await takeAll(consumer);
+    await consumer.acknowledge(nth(messages, 1), { transaction });
+    await consumer.acknowledge(nth(messages, 0));
+    const aborted = transaction.abort();
+    expect(broker.connection.acked).toEqual(["1:0[1]", "1:0[2]"]);
+    await aborted;
+  });
+
   it("takes a message once, also when its batch has come again meanwhile", async () => {
     const { broker, consumer, coordinators, transaction } = await setUp("Shared");
     const again = { redeliveryCount: 1 };

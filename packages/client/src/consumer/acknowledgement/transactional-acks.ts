@@ -19,7 +19,7 @@ export interface TransactionalAcksOptions<T> {
   readonly subscription: string;
   readonly subscriptionType: SubscriptionType;
   readonly acknowledger: Pick<Acknowledger<T>, "handOver" | "handOverUpTo">;
-  readonly acks: Pick<AckTracker, "request">;
+  readonly acks: Pick<AckTracker, "request" | "flush">;
   readonly redelivery: Pick<Redelivery<T>, "entries">;
 }
 
@@ -79,6 +79,8 @@ export class TransactionalAcks<T> {
       redelivery.entries(entries);
       return Promise.reject(work.refusal);
     }
+    // An abort redelivers whole batches, so the broker must know first which of their messages are done.
+    work.join(acks, () => ({ giveUp: () => acks.flush() }));
     const request = (messageId: MessageIdData[]): Promise<void> => acks.request({ ackType, messageId, ...work.bits });
     const acknowledge = async (): Promise<void> => {
       try {
