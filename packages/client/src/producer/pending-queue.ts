@@ -51,6 +51,11 @@ export class PendingQueue<Id> {
     return this.#ops.at(this.#written);
   }
 
+  /** The newest entry that is in flight. */
+  lastWritten(): SendOp<Id> | undefined {
+    return this.#written === 0 ? undefined : this.#ops.at(this.#written - 1);
+  }
+
   /** Counts the entry that {@link nextUnwritten} gave as written. */
   markWritten(): void {
     this.#written += 1;

@@ -9,6 +9,7 @@ export class PendingWriter {
   #connection: Connection | undefined;
   /** The connection has enough to write for now. */
   #isPaused = false;
+  #isBehindTransaction = false;
   #bytesWritten = 0;
 
   constructor(pending: PendingQueue<MessageId>) {
@@ -33,6 +34,11 @@ export class PendingWriter {
     const connection = this.#connection;
     if (connection === undefined || this.#isPaused) return;
     for (let op = this.#pending.nextUnwritten(); op !== undefined; op = this.#pending.nextUnwritten()) {
+      // Apache Pulsar stores transactional entries through a slower queue. An entry that overtakes them corrupts its
+      // deduplication state, and resends are then rejected forever or dropped as duplicates.
+      this.#isBehindTransaction =
+        op.transaction === undefined && this.#pending.lastWritten()?.transaction !== undefined;
+      if (this.#isBehindTransaction) return;
       this.#pending.markWritten();
       op.writes += 1;
       this.#bytesWritten += op.frame.length;
@@ -46,6 +52,11 @@ export class PendingWriter {
       });
       return;
     }
+  }
+
+  /** Call when entries have left the queue. */
+  onSettled(): void {
+    if (this.#isBehindTransaction) this.write();
   }
 
   /** Whether what waits for the socket was all written after this entry. A receipt alone may be a forgery. */

@@ -96,10 +96,11 @@ export class SendAnswers {
   #resolve(op: SendOp<MessageId>, id: MessageIdData | undefined): void {
     const { writer, outcomes } = this.#options;
     if (op.memory !== undefined && op.writes === 1 && writer.hasLeft(op)) batchMemory.giveBack(op.memory);
-    if (op.mayBeInTransactionTwice) {
+    const isStored = id !== undefined && id.entryId >= 0;
+    if (isStored && op.mayBeInTransactionTwice) {
       const message = "the connection was lost before the receipt, so the message may be in its transaction twice";
       outcomes.reject([op], new NotConnectedError(message, this.#options.errorContext()));
-    } else if ((id !== undefined && id.entryId >= 0) || this.#mayLackPosition(op)) outcomes.resolve(op, id);
+    } else if (isStored || this.#mayLackPosition(op)) outcomes.resolve(op, id);
     else {
       const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but this producer had not published it before; check whether another producer uses the same name`;
       outcomes.reject([op], new BrokerPersistenceError(message, this.#options.errorContext()));

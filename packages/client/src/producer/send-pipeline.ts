@@ -85,7 +85,10 @@ export class SendPipeline {
       onReceipt: (op, messages) => {
         if (messages > 0) this.statistics.latency.record(clock.monotonicNow() - op.startedAtMs, messages);
       },
-      leave: (messages, bytes) => this.#admission.leave(messages, bytes),
+      leave: (messages, bytes) => {
+        this.#writer.onSettled();
+        this.#admission.leave(messages, bytes);
+      },
     });
     const [pending, writer, admission, outcomes] = [this.#pending, this.#writer, this.#admission, this.#outcomes];
     const errorContext = (): PulsarErrorContext => this.#context();

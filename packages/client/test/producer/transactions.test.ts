@@ -33,6 +33,23 @@ it("holds the first messages back until the coordinator knows of the topic, and 
   expect(new Set(await outcomes(sends))).toEqual(new Set(["sent"]));
 });
 
+it.each(["receipt", "timeout"])(
+  "holds a plain message until the %s of the transactional one before it",
+  async (end) => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({ batchingEnabled: false, sendTimeoutMs: 1000 });
+    const { transaction } = begin(broker);
+    await transaction.enlistTopic(TOPIC);
+    void sendAll(producer, "a", transaction);
+    await broker.clock.advance(500);
+    void sendAll(producer, "pq");
+    expect(broker.connection.texts()).toEqual(["a"]);
+    if (end === "receipt") broker.connection.receipt(0);
+    else await broker.clock.advance(600);
+    expect(broker.connection.texts()).toEqual(["a", "p", "q"]);
+  },
+);
+
 it("copies what it holds back", async () => {
   const broker = new FakeBroker();
   const bytes = Buffer.from("x");
@@ -54,6 +71,7 @@ it("puts the messages of one transaction, or of none, into a batch", async () =>
   void sendAll(producer, "ef", two);
   void sendAll(producer, "gh");
   void producer.flush();
+  broker.connection.receiptAll();
   const batches = broker.connection.sends().map(({ messages, metadata }) => ({
     text: messages.map(({ text }) => text).join(""),
     txn: metadata.txnidMostBits,
@@ -133,6 +151,7 @@ it("fails a resent message unless the topic has deduplication", async () => {
       connection.producerAnswer = { lastSequenceId };
     };
     const second = await broker.reconnect();
+    second.receiptAll();
     expect(second.texts()).toEqual(["b", "p", "c"]);
     second.receiptAll();
     const expected = lastSequenceId < 0 ? "NOT_CONNECTED" : "sent";
@@ -143,6 +162,17 @@ it("fails a resent message unless the topic has deduplication", async () => {
       "sent",
     ]);
   }
+});
+
+it("accepts a resent message that the broker recognises as a duplicate", async () => {
+  const broker = new FakeBroker();
+  const producer = await broker.create({ batchingEnabled: false });
+  const { transaction } = begin(broker);
+  await transaction.enlistTopic(TOPIC);
+  const sends = sendAll(producer, "a", transaction);
+  broker.connection.close();
+  (await broker.reconnect()).receipt(0, -1, -1);
+  expect(await outcomes(sends)).toEqual(["sent"]);
 });
 
 it("fails what it holds back with the coordinator's error, and at its own end", async () => {
