@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { server } from "../../vitest.config.ts";
 
 /** One packing and one installation for all files. */
 export default defineConfig({
@@ -9,7 +10,8 @@ export default defineConfig({
     maxWorkers: 3,
     // The code under test runs in child processes, so the files can share their imports.
     isolate: false,
-    testTimeout: 120_000,
+    server,
+    testTimeout: 300_000,
     hookTimeout: 300_000,
   },
 });

@@ -114,8 +114,10 @@ describe("with the optional peers", () => {
 });
 
 it.each(["11", "12"])("resolves the NestJS README's install command in a NestJS %s project", (major) => {
-  const dependencies = { "@nestjs/common": major, "@nestjs/core": major, "@nestjs/platform-express": major };
+  const dependencies = { "@nestjs/common": major, "@nestjs/core": major };
   const folder = createOutsideFolder({ "package.json": JSON.stringify({ dependencies }) }, root);
+  // Without a lockfile, npm would avoid the conflict that an existing project has.
+  npm(["install", "--package-lock-only"], folder);
   const command = new RegExp(`^npm install .*NestJS ${major}.*`, "mu");
   // Peer conflicts show up during resolution, so this needs no second build.
   npm([...documentedArguments("packages/nestjs/README.md", command, url), "--package-lock-only"], folder, allowGit);
