@@ -99,9 +99,13 @@ export class Model {
       return m;
     }
     m.id ??= id;
-    // Apache Pulsar can dispatch a delayed message twice on Key_Shared.
+    // Apache Pulsar can dispatch an entry from a Key_Shared replay queue twice. A requested redelivery would be counted.
     const { broker, consumer } = this.#program;
-    m.mayBeRedelivered ||= broker === "apache-pulsar" && consumer.type === "Key_Shared" && m.deliverAt !== undefined;
+    m.mayBeRedelivered ||=
+      broker === "apache-pulsar" &&
+      consumer.type === "Key_Shared" &&
+      m.state !== "due" &&
+      message.redeliveryCount === 0;
     ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
