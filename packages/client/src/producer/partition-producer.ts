@@ -3,7 +3,7 @@ import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
 import { setKeyNames } from "../crypto/producer-encryption.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../diagnostics/channels.ts";
-import { AlreadyClosedError, type PulsarError } from "../errors.ts";
+import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import { Session } from "../session/session.ts";
 import type { LatencyHistogram } from "../statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
@@ -347,7 +347,10 @@ export class PartitionProducer<T> implements Producer<T> {
       case "goOn":
         return;
       case "reconnect":
-        this.#session.reconnect(verdict.error);
+        // Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk.
+        if (verdict.hasChunks)
+          this.#session.connection?.close(new NotConnectedError(verdict.error.message, { cause: verdict.error }));
+        else this.#session.reconnect(verdict.error);
         return;
       case "fail":
         this.#session.fail(verdict.error);

@@ -34,6 +34,11 @@ export class PendingQueue<Id> {
     return this.#ops.length;
   }
 
+  get hasChunksInFlight(): boolean {
+    for (let index = 0; index < this.#written; index++) if (this.#ops.at(index)?.chunked !== undefined) return true;
+    return false;
+  }
+
   /** Adds an entry at the end. */
   push(op: SendOp<Id>): void {
     this.#lastSerial += 1;

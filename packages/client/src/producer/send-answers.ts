@@ -13,7 +13,7 @@ import type { SequenceIds } from "./sequence-ids.ts";
 /** What the broker's answer to a SEND asks of the producer. */
 export type SendVerdict =
   | { readonly kind: "goOn" }
-  | { readonly kind: "reconnect"; readonly error: PulsarError }
+  | { readonly kind: "reconnect"; readonly error: PulsarError; readonly hasChunks: boolean }
   | { readonly kind: "fail"; readonly error: PulsarError };
 
 /** What {@link SendAnswers} work with. */
@@ -45,6 +45,7 @@ export class SendAnswers {
     switch (match.kind) {
       case "settled":
         this.#resolve(match.op, receipt.messageId);
+        if (match.op.chunked !== undefined) this.#resolveDuplicateChunks(match.op, receipt);
         return GO_ON;
       case "stale":
         return GO_ON;
@@ -56,7 +57,11 @@ export class SendAnswers {
           return GO_ON;
         }
         const message = `the receipt for sequence id ${receipt.sequenceId} came before an older one`;
-        return { kind: "reconnect", error: new NotConnectedError(message, errorContext()) };
+        return {
+          kind: "reconnect",
+          error: new NotConnectedError(message, errorContext()),
+          hasChunks: pending.hasChunksInFlight,
+        };
       }
     }
   }
@@ -89,7 +94,18 @@ export class SendAnswers {
       case "failProducer":
         return { kind: "fail", error };
       case "reconnect":
-        return { kind: "reconnect", error };
+        return { kind: "reconnect", error, hasChunks: pending.hasChunksInFlight };
+    }
+  }
+
+  /** Deduplication drops only a last chunk. That receipt needs no write, so it overtakes those of the other chunks. */
+  #resolveDuplicateChunks({ chunked }: SendOp<MessageId>, { sequenceId, messageId }: CommandSendReceipt): void {
+    const { pending, isPersistent } = this.#options;
+    if (!isPersistent || (messageId?.entryId ?? -1) >= 0) return;
+    while (pending.peek()?.chunked === chunked) {
+      const match = pending.takeReceipted(sequenceId);
+      if (match.kind !== "settled") return;
+      this.#resolve(match.op, messageId);
     }
   }
 

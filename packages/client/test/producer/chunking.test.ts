@@ -126,6 +126,26 @@ describe("chunking", () => {
     expect(broker.memory.used).toBe(0);
   });
 
+  it("confirms a resent message when the duplicate receipt of its last chunk comes first", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create(CHUNKS_OF_4);
+    const sends = [send(producer, { value: "abcdefghij" }), send(producer, { value: "next" })];
+    broker.connection.close();
+    const connection = await broker.reconnect();
+    for (const sequenceId of [0, 1]) connection.receipt(sequenceId, -1, -1);
+    for (const entry of [0, 1]) connection.receipt(0, 7, entry);
+    expect([await outcomes(sends), producer.state]).toEqual([["sent", "sent"], "ready"]);
+  });
+
+  it("resends chunks on a new connection, where no earlier receipt can arrive", async () => {
+    const broker = new FakeBroker();
+    void send(await broker.create(CHUNKS_OF_4), { value: "abcdefghij" });
+    const first = broker.connection;
+    first.sendError(0, "PersistenceError");
+    expect(first.isOpen).toBe(false);
+    expect((await broker.reconnect()).texts()).toEqual(["abcd", "efgh", "ij"]);
+  });
+
   it("times out as a whole", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...CHUNKS_OF_4, sendTimeoutMs: 1000 });
