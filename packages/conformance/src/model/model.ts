@@ -141,10 +141,12 @@ export class Model {
   /** The application asks for one message again, or for all that it has not acknowledged. */
   redeliveryRequested(id?: MessageId): void {
     this.#requests.push(id);
-    const { count, batchIndexAck } = this.#program.consumer;
+    const { ack, count, batchIndexAck } = this.#program.consumer;
+    // Without batch index acknowledgement, only this consumer knows which part of a batch is done, and only until the rest
+    // is acknowledged. The rest of a list is acknowledged after this request.
+    const repeatsBatches = !batchIndexAck && (count > 1 || ack === "list");
     for (const m of this.messages) {
-      // Without batch index acknowledgement, the other consumer cannot know which part of a batch is done.
-      const isUnknown = m.state === "processed" && m.producer.batching !== "off" && count > 1 && !batchIndexAck;
+      const isUnknown = m.state === "processed" && m.producer.batching !== "off" && repeatsBatches;
       if (m.id !== undefined && (m.state === "received" || isUnknown)) m.mayBeRedelivered ||= this.#isRequested(m.id);
     }
   }
