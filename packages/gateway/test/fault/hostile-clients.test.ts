@@ -136,7 +136,8 @@ it("reads no more from a producer whose messages are not stored", async () => {
   served.fake.onSend = () => stored.then(onSend);
   const text = JSON.stringify({ payload: "A".repeat(MIB / 2) });
   for (let index = 0; index < 40; index++) webSocket.send(text);
-  await vi.waitUntil(() => served.fake.sent.length >= 3, PATIENCE);
+  // Two messages exceed the limit. A third arrives only if it was already read from the socket.
+  await vi.waitUntil(() => served.fake.sent.length >= 2, PATIENCE);
   expect(served.fake.sent.length).toBeLessThan(10);
   store();
   await vi.waitUntil(() => served.fake.sent.length === 40, PATIENCE);
