@@ -1,7 +1,7 @@
 import type { Settings } from "@pulsewire/apache-pulsar";
 import type { BrokerConfig } from "@pulsewire/broker";
 
-/** Settings whose unit stands in their name: how many milliseconds it has, and what the embedded broker calls them. */
+/** Durations: the embedded broker's name for each, and the milliseconds per unit. */
 const durations: Readonly<Record<string, readonly [keyof BrokerConfig, number]>> = {
   authenticationRefreshCheckSeconds: ["authenticationRefreshCheckMs", 1000],
   keepAliveIntervalSeconds: ["keepAliveIntervalMs", 1000],
@@ -24,17 +24,18 @@ const renamed: Readonly<Record<string, keyof BrokerConfig>> = {
   brokerMaxConnections: "maxConnections",
 };
 
-/** Settings of what the embedded broker does not have. */
-const meaningless: ReadonlySet<string> = new Set([
+/** Settings that are applied to Apache Pulsar only. */
+const apacheOnly: ReadonlySet<string> = new Set([
   "metadataStoreSessionTimeoutMillis",
   "delayedDeliveryTickTimeMillis",
+  "activeConsumerFailoverDelayTimeMillis",
 ]);
 
-/** Settings in Pulsar's words as the embedded broker takes them; it names itself those that it does not know. */
+/** Translates Apache Pulsar's settings. The embedded broker rejects any that it does not know. */
 export function toEmbeddedConfig(settings: Settings): Partial<BrokerConfig> {
   const config: Record<string, unknown> = {};
   for (const [setting, value] of Object.entries(settings)) {
-    if (meaningless.has(setting)) continue;
+    if (apacheOnly.has(setting)) continue;
     const duration = durations[setting];
     if (duration !== undefined) config[duration[0]] = Number(value) * duration[1];
     else config[renamed[setting] ?? setting] = value;
