@@ -1,15 +1,22 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { LauncherError } from "./errors.ts";
 
-/** How long a call may take, and how its caller gives it up. */
 export interface WaitOptions {
-  /** Gives the call up: it fails with code `ABORTED`. Default: none. */
+  /** Fails the call with code `ABORTED`. */
   readonly signal?: AbortSignal | undefined;
-  /** Milliseconds after which the call fails with code `TIMEOUT`. The default stands at each call. */
+  /** Fails the call with code `TIMEOUT` after this long. Each method documents its default. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** The end of a wait: the caller's signal or a time, whichever comes first. */
+/** Returns a signal that aborts with `signal` or after `timeoutMs`. */
+export function withTimeout(signal: AbortSignal | undefined, timeoutMs: number): AbortSignal {
+  const timeout = AbortSignal.timeout(timeoutMs);
+  // Node 20 garbage-collects a timeout signal that has no listener, even while AbortSignal.any() depends on it.
+  timeout.addEventListener("abort", () => {});
+  return signal === undefined ? timeout : AbortSignal.any([signal, timeout]);
+}
+
+/** Ends a wait on the caller's signal or a timeout, whichever comes first. */
 export class Deadline {
   /** Aborts when the wait is over, for whatever takes a signal. */
   readonly signal: AbortSignal;
@@ -26,8 +33,7 @@ export class Deadline {
     this.#what = what;
     this.#timeoutMs = timeoutMs;
     this.#caller = options.signal;
-    const timer = AbortSignal.timeout(Math.min(Math.ceil(timeoutMs), 2 ** 31 - 1));
-    this.signal = options.signal === undefined ? timer : AbortSignal.any([options.signal, timer]);
+    this.signal = withTimeout(options.signal, Math.min(Math.ceil(timeoutMs), 2 ** 31 - 1));
   }
 
   /** True once the wait is over. */

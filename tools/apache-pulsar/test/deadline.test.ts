@@ -1,3 +1,6 @@
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { Deadline } from "../src/deadline.ts";
 
@@ -22,4 +25,12 @@ it("ends a pause with TIMEOUT when the time is over, also where the caller's own
 
 it("refuses a time that is none", () => {
   expect(() => new Deadline("it", { timeoutMs: 0 }, 1)).toThrow("timeoutMs must be a number above 0, was 0");
+});
+
+it("times out after a garbage collection", async () => {
+  setFlagsFromString("--expose-gc");
+  const deadline = new Deadline("the wait", { signal: new AbortController().signal }, 50);
+  await setImmediate();
+  runInNewContext("gc")();
+  await expect(deadline.pause(3000)).rejects.toMatchObject({ code: "TIMEOUT" });
 });

@@ -1,3 +1,4 @@
+import { withTimeout } from "../deadline.ts";
 import { AdminRequestError } from "../errors.ts";
 import { namespacePath, topicPath } from "./admin-path.ts";
 
@@ -40,11 +41,10 @@ export class AdminClient {
    * where it is not, and undefined where it is empty. Follows redirects to the broker in charge.
    */
   async request(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
-    const timeout = AbortSignal.timeout(this.#timeoutMs);
     const init: RequestInit = {
       method,
       redirect: "manual",
-      signal: signal === undefined ? timeout : AbortSignal.any([signal, timeout]),
+      signal: withTimeout(signal, this.#timeoutMs),
       headers: {
         ...(this.#token === undefined ? {} : { authorization: `Bearer ${this.#token}` }),
         ...(body === undefined ? {} : { "content-type": "application/json" }),

@@ -1,4 +1,4 @@
-import { Deadline, type WaitOptions } from "../deadline.ts";
+import { Deadline, type WaitOptions, withTimeout } from "../deadline.ts";
 import { LauncherError } from "../errors.ts";
 import { type JavaCommand, JavaProcess } from "./java-process.ts";
 import { fileSize, lastLines, readFrom, tellsBindClash } from "./log-file.ts";
@@ -155,7 +155,7 @@ export class JavaService {
 }
 
 function answerSignal(deadline: Deadline): AbortSignal {
-  return AbortSignal.any([deadline.signal, AbortSignal.timeout(ANSWER_TIMEOUT_MS)]);
+  return withTimeout(deadline.signal, ANSWER_TIMEOUT_MS);
 }
 
 /** A service ended before it was usable. */
