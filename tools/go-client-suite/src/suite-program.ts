@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { chmod, cp, mkdir, readdir, rename, rm } from "node:fs/promises";
+import { chmod, cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { runToEnd } from "./run-to-end.ts";
@@ -18,7 +18,7 @@ export interface SuiteProgram {
 /** Downloads the Go client through the module proxy and compiles its tests, once per machine. */
 export async function prepareSuite(say: (line: string) => void): Promise<SuiteProgram> {
   const cache = process.env["PULSEWIRE_CACHE"] || join(homedir(), ".cache", "pulsewire");
-  const target = join(cache, `go-client-suite-${version}`);
+  const target = join(cache, `go-client-suite-${version}-patched`);
   if (!existsSync(target)) {
     say(`compiling the tests of ${module} ${version} in ${target} (once)`);
     await build(target);
@@ -36,9 +36,19 @@ async function build(target: string): Promise<void> {
   const source = join(half, "source");
   await cp(folderOf(found), source, { recursive: true });
   await makeWritable(source);
+  await avoidIdleSweep(source);
   await runToEnd("go", ["test", "-c", "-o", join(half, "suite.test"), "./pulsar"], source);
   await rm(target, { recursive: true, force: true });
   await rename(half, target);
+}
+
+/**
+ * TestAutoCloseIdleConnection reconnects after 6 s, just as its 2 s idle sweep runs, and the Go client treats a new
+ * connection as idle. Reconnecting between two sweeps removes that race.
+ */
+async function avoidIdleSweep(source: string): Promise<void> {
+  const file = join(source, "pulsar", "client_impl_test.go");
+  await writeFile(file, (await readFile(file, "utf8")).replace("time.Sleep(6 *", "time.Sleep(7 *"));
 }
 
 function folderOf(download: unknown): string {
