@@ -10,26 +10,26 @@ import { BrokerError } from "../src/errors.ts";
 import type { BrokerOptions } from "../src/options/broker-options.ts";
 import { ManualClock } from "../src/util/manual-clock.ts";
 
-const ending: (() => Promise<void>)[] = [];
+const cleanups: (() => Promise<void>)[] = [];
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 async function start(options?: BrokerOptions): Promise<EmbeddedBroker> {
   const broker = await EmbeddedBroker.start(options);
-  ending.push(() => broker.close());
+  cleanups.push(() => broker.close());
   return broker;
 }
 
 function connect({ serviceUrl }: { readonly serviceUrl: string }): PulsarClient {
   const client = new PulsarClient({ serviceUrl, operationTimeoutMs: 5000 });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   return client;
 }
 
 function createFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-broker-"));
-  ending.push(async () => rmSync(folder, { recursive: true, force: true }));
+  cleanups.push(async () => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
@@ -48,10 +48,10 @@ describe("starting", () => {
     expect([response.status, await response.text()]).toEqual([200, "ok"]);
   });
 
-  it("says which port is in use and what to do", async () => {
+  it("names the port in use and suggests a fix", async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
-    ending.push(async () => void other.close());
+    cleanups.push(async () => void other.close());
     const address = other.address();
     const port = typeof address === "object" && address !== null ? address.port : 0;
     const failure: unknown = await EmbeddedBroker.start({ webServicePort: port }).catch((error: unknown) => error);
@@ -60,17 +60,17 @@ describe("starting", () => {
     expect((failure as Error).message).toContain("0 takes any that is free");
   });
 
-  it("rejects with all problems of its options", async () => {
+  it("reports all invalid options at once", async () => {
     const options: BrokerOptions = { port: -1, maxMemoryBytes: 1 };
     await expect(EmbeddedBroker.start(options)).rejects.toThrow(/port must.*maxMemoryBytes must/);
   });
 
-  it("says that an address is none of this computer", async () => {
+  it("rejects a host address that is not local", async () => {
     await expect(EmbeddedBroker.start({ host: "203.0.113.1" })).rejects.toMatchObject({ code: "LISTEN_FAILED" });
   });
 });
 
-it("shows producers that wait for exclusive access apart from those that may publish", async () => {
+it("lists producers waiting for exclusive access separately", async () => {
   const broker = await start();
   const client = connect(broker);
   const topic = "alone";
@@ -86,20 +86,20 @@ it("shows producers that wait for exclusive access apart from those that may pub
 });
 
 describe("addresses", () => {
-  it("tells clients the address of the listener that they ask for", async () => {
+  it("advertises the address of the requested listener", async () => {
     const inner = await start();
     const broker = await start({ advertisedListeners: { outside: { serviceUrl: inner.serviceUrl } } });
     await connect(inner).createProducer({ topic: "found" });
     for (const serviceUrl of [broker.serviceUrl, broker.webServiceUrl]) {
       const client = new PulsarClient({ serviceUrl, listenerName: "outside" });
-      ending.push(() => client.close());
+      cleanups.push(() => client.close());
       await client.createProducer({ topic: "found" });
     }
     expect(inner.topics.get("found").producers).toHaveLength(3);
     expect(broker.topics.has("found")).toBe(false);
   });
 
-  it("refuses listeners without an address, and addresses of another kind", async () => {
+  it("rejects listeners with a missing or invalid URL", async () => {
     const advertisedListeners = { a: {}, b: { serviceUrl: "http://localhost:1" } };
     await expect(EmbeddedBroker.start({ advertisedListeners })).rejects.toThrow(
       /advertisedListeners\.a\.serviceUrl must be given.*advertisedListeners\.b\.serviceUrl must be pulsar:/,
@@ -111,19 +111,19 @@ describe("TLS and credentials", () => {
   const pem = (name: string): string => readFileSync(new URL(`server/certificates/${name}`, import.meta.url), "utf8");
   const certificate = { cert: pem("localhost.pem"), key: pem("localhost.key"), ca: pem("ca.pem") };
 
-  it("serves clients on ports of their own, over TLS and without", async () => {
+  it("serves TLS and plain clients on separate ports", async () => {
     const broker = await start({ host: "localhost", tls: certificate });
     expect(broker.serviceUrlTls).toMatch(/^pulsar\+ssl:\/\/localhost:\d+$/);
     expect(broker.webServiceUrlTls).toMatch(/^https:\/\/localhost:\d+$/);
     const secure = new PulsarClient({ serviceUrl: broker.serviceUrlTls ?? "", tls: { ca: pem("ca.pem") } });
-    ending.push(() => secure.close());
+    cleanups.push(() => secure.close());
     const consumer = await connect(broker).subscribe({ topic: "t", subscription: "s", schema: Schema.string });
     const producer = await secure.createProducer({ topic: "t", schema: Schema.string });
     await producer.send({ value: "secure" });
     expect((await consumer.receive({ timeoutMs: 5000 })).value).toBe("secure");
   });
 
-  it("refuses a certificate that is none before anything listens", async () => {
+  it("rejects an invalid certificate before listening", async () => {
     const tls = { ...certificate, cert: "-----BEGIN CERTIFICATE-----\n" };
     await expect(EmbeddedBroker.start({ tls })).rejects.toMatchObject({
       code: "INVALID_OPTIONS",
@@ -131,7 +131,7 @@ describe("TLS and credentials", () => {
     });
   });
 
-  it("lets in who has a token, and shows the role", async () => {
+  it("authenticates a token and reports its role", async () => {
     const secretKey = Buffer.alloc(32, 7);
     const broker = await start({
       authentication: { token: { secretKey } },
@@ -141,7 +141,7 @@ describe("TLS and credentials", () => {
     const connectAs = (role: string): PulsarClient => {
       const authentication = new TokenAuthentication(tokenOf({ sub: role }, secretKey));
       const client = new PulsarClient({ serviceUrl: broker.serviceUrl, authentication });
-      ending.push(() => client.close());
+      cleanups.push(() => client.close());
       return client;
     };
     await connectAs("boss").createProducer({ topic: "t" });
@@ -151,7 +151,7 @@ describe("TLS and credentials", () => {
 });
 
 describe("topics", () => {
-  it("show messages, cursors and clients", async () => {
+  it("expose messages, cursors and clients", async () => {
     const broker = await start();
     const client = connect(broker);
     const consumer = await client.subscribe({ topic: "t", subscription: "s", schema: Schema.string });
@@ -188,7 +188,7 @@ describe("topics", () => {
     await expect(topic.waitForProducers(1, { timeoutMs: 1 })).rejects.toThrow("has 0 producers, not 1");
   });
 
-  it("are listed, and a missing one is refused by name", async () => {
+  it("can be created, listed and deleted, with errors that name a missing topic", async () => {
     const broker = await start();
     broker.createTopic("plain");
     broker.createPartitionedTopic("split", 2);
@@ -211,7 +211,7 @@ describe("topics", () => {
     expect(() => broker.deleteTopic("split")).toThrow(expect.objectContaining({ code: "NOT_FOUND" }));
   });
 
-  it("take no more messages once terminated", async () => {
+  it("reject producers once terminated", async () => {
     const broker = await start();
     const client = connect(broker);
     const producer = await client.createProducer({ topic: "t", schema: Schema.string });
@@ -221,10 +221,10 @@ describe("topics", () => {
     await expect(client.createProducer({ topic: "t" })).rejects.toMatchObject({ code: "TOPIC_TERMINATED" });
   });
 
-  it("are unloaded under their clients, who come back", async () => {
+  it("keep serving their clients after an unload", async () => {
     const broker = await start();
     const client = connect(broker);
-    // Nothing is kept beyond an unload that no subscription waits for.
+    // Without a subscription, the unload would discard the messages.
     await client.subscribe({ topic: "t", subscription: "s" });
     const producer = await client.createProducer({ topic: "t", schema: Schema.string });
     await producer.send({ value: "before" });
@@ -264,7 +264,7 @@ describe("restarting", () => {
     expect(broker.topics.get("t").subscription("s").backlog).toBe(0);
   });
 
-  it("keeps a data folder for the next broker, and refuses a second one at the same time", async () => {
+  it("persists to a data directory and locks it against a second broker", async () => {
     const dataDir = createFolder();
     const first = await start({ dataDir });
     const producer = await connect(first).createProducer({ topic: "t", schema: Schema.string });
@@ -277,7 +277,7 @@ describe("restarting", () => {
 });
 
 describe("closing", () => {
-  it("ends connections and ports, twice without harm, and refuses use afterwards", async () => {
+  it("closes connections and ports, is idempotent and rejects later calls", async () => {
     const broker = await start();
     const gone = new Promise<void>((resolve) => void broker.on("disconnected", () => resolve()));
     await connect(broker).createProducer({ topic: "t" });
@@ -293,7 +293,7 @@ describe("closing", () => {
     await expect(broker.restart()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   });
 
-  it("tells of clients, and survives a listener that throws", async () => {
+  it("emits connection events even if a listener throws", async () => {
     const errors: unknown[] = [];
     const logger = { debug: () => {}, info: () => {}, warn: () => {}, error: (line: string) => void errors.push(line) };
     const broker = await start({ logger });
@@ -312,7 +312,7 @@ describe("closing", () => {
 });
 
 describe("time", () => {
-  it("of delayed messages is the manual clock's", async () => {
+  it("follows the manual clock for delayed messages", async () => {
     const clock = new ManualClock();
     const broker = await start({ clock });
     const client = connect(broker);
@@ -332,7 +332,7 @@ describe("time", () => {
 });
 
 describe("faults", () => {
-  it("swallow a SEND, which the client sends again after the connection was dropped", async () => {
+  it("swallow a SEND, which the client resends after reconnecting", async () => {
     const broker = await start();
     const producer = await connect(broker).createProducer({
       topic: "t",
@@ -349,7 +349,7 @@ describe("faults", () => {
     expect((await broker.topics.get("t").messages()).map(({ text }) => text)).toEqual(["first", "second"]);
   });
 
-  it("refuse a producer, for good or until it tries again", async () => {
+  it("reject a producer with a fatal or a retryable error", async () => {
     const broker = await start();
     const client = connect(broker);
     broker.faults.incoming("PRODUCER").refuse("ProducerBusy", "taken");

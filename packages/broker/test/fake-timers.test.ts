@@ -5,7 +5,7 @@ import { PulsarClient, Schema } from "@pulsewire/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { EmbeddedBroker } from "../src/index.ts";
 
-// All but nextTick, which vitest cannot fake in a process of its own.
+// Vitest cannot fake nextTick in a forked worker.
 beforeEach(() => {
   vi.useFakeTimers({
     toFake: ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "Date", "performance"],
@@ -27,12 +27,12 @@ async function useTopic(broker: EmbeddedBroker): Promise<void> {
   await broker.topics.get("t").waitForBacklog("s", 0);
 }
 
-it("serves clients of a test that fakes timers", async () => {
+it("serves clients under fake timers", async () => {
   await using broker = await EmbeddedBroker.start();
   await useTopic(broker);
 });
 
-it("stores messages in a folder although a test fakes timers", async () => {
+it("writes to a data directory under fake timers", async () => {
   const dataDir = await mkdtemp(join(tmpdir(), "pulsewire-"));
   const broker = await EmbeddedBroker.start({ dataDir });
   await useTopic(broker);

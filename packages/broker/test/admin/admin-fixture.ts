@@ -17,19 +17,18 @@ import { type HttpListener, startHttpListener } from "../../src/server/http-list
 import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { PersistentTopic, Topic } from "../../src/topic/topic.ts";
 
-/** An answer, its body read. */
 export interface Answer {
   readonly status: number;
   readonly headers: Headers;
   readonly text: string;
-  /** The body as JSON; undefined where it is empty. */
+  /** The parsed body, or undefined if it is not JSON. */
   readonly json: unknown;
 }
 
 export interface AdminFixture {
   readonly core: BrokerCore;
   readonly listeners: readonly HttpListener[];
-  /** Sends a request to the first front. A body that is no text is sent as JSON. */
+  /** Sends a request to the first broker. A body that is not a string is sent as JSON. */
   readonly call: (method: string, path: string, body?: unknown, headers?: Record<string, string>) => Promise<Answer>;
   readonly callFront: (front: number, method: string, path: string) => Promise<Answer>;
 }
@@ -44,7 +43,7 @@ afterEach(async () => {
   }
 });
 
-/** A broker core with its HTTP listeners; closed after the test. */
+/** Starts a broker core and its HTTP listeners, and closes them after the test. */
 export async function startAdmin(options: BrokerOptions = {}, fronts = 1): Promise<AdminFixture> {
   const resolved = resolveOptions(options);
   const brokers: BrokerAddress[] = [];
@@ -97,10 +96,9 @@ function tryJson(text: string): unknown {
   }
 }
 
-/** The stored topic, loaded. */
 export function storedTopic(core: BrokerCore, name: string): PersistentTopic {
   const topic = core.topics.get(TopicName.parse(name));
-  if (topic === undefined || !isStored(topic)) throw new Error(`${name} is no stored topic`);
+  if (topic === undefined || !isStored(topic)) throw new Error(`${name} is not a persistent topic`);
   return topic;
 }
 
@@ -131,7 +129,6 @@ export function store(
   });
 }
 
-/** A text compressed as a client does it. */
 export async function lz4(text: string): Promise<Uint8Array> {
   const codec = await compressionRegistry.load("LZ4");
   return codec.compress(Buffer.from(text));

@@ -4,7 +4,7 @@ import { lz4, startAdmin, store, storedTopic } from "./admin-fixture.ts";
 const P = "/admin/v2/persistent/public/default";
 
 describe("subscriptions and messages over HTTP", () => {
-  it("creates subscriptions at a place, lists and deletes them with Pulsar's statuses", async () => {
+  it("creates, lists and deletes subscriptions with Pulsar's status codes", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t`);
     await store(core, "t", "one");
@@ -26,14 +26,14 @@ describe("subscriptions and messages over HTTP", () => {
     });
   });
 
-  it("creates the topic with the subscription, where the policies allow it", async () => {
+  it("creates the topic with the subscription if the policies allow it", async () => {
     const { call } = await startAdmin();
     expect((await call("PUT", `${P}/new/subscription/s`)).status).toBe(204);
     await call("POST", "/admin/v2/namespaces/public/default/autoTopicCreation", { allowAutoTopicCreation: false });
     expect((await call("PUT", `${P}/other/subscription/s`)).status).toBe(404);
   });
 
-  it("gives every partition the subscription, also where some have it", async () => {
+  it("creates a subscription on every partition that lacks it", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/pt/partitions`, 2);
     await call("PUT", `${P}/pt-partition-0/subscription/s`);
@@ -72,7 +72,7 @@ describe("subscriptions and messages over HTTP", () => {
     expect((await call("POST", `${s}/skip/many`)).status).toBe(404);
   });
 
-  it("refuses for partitioned topics what has no meaning there", async () => {
+  it("rejects operations that partitioned topics do not support", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/pt/partitions`, 2);
     await call("PUT", `${P}/pt/subscription/s`);
@@ -85,7 +85,7 @@ describe("subscriptions and messages over HTTP", () => {
     expect((await call("POST", `${P}/pt/subscription/s/resetcursor/0`)).status).toBe(204);
   });
 
-  it("shows a message with its metadata in headers", async () => {
+  it("returns a message with its metadata in headers", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t/subscription/s`);
     const payload = await lz4("hello hello hello hello");
@@ -125,7 +125,7 @@ describe("subscriptions and messages over HTTP", () => {
     expect((await call("GET", `${P}/t/ledger/x/entry/0`)).status).toBe(404);
   });
 
-  it("peeks by place, creates the subscription that is not there, and knows the end", async () => {
+  it("peeks by position, creates a missing subscription and rejects positions out of range", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t/subscription/s`);
     for (const text of ["a", "b", "c"]) await store(core, "t", text);
@@ -137,7 +137,7 @@ describe("subscriptions and messages over HTTP", () => {
     expect((await call("GET", `${P}/t/subscription/s/position/0`)).status).toBe(412);
   });
 
-  it("passes over what is acknowledged already when it peeks", async () => {
+  it("skips acknowledged messages when peeking", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t/subscription/s`);
     const positions = [];
@@ -175,7 +175,7 @@ describe("subscriptions and messages over HTTP", () => {
     expect((await call("GET", `${P}/t/lastMessageId`)).json).toEqual({ ...second, ...last });
   });
 
-  it("truncates a topic: no backlog and nothing stored", async () => {
+  it("clears the backlog and storage when a topic is truncated", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t/subscription/s`);
     await store(core, "t", "a");

@@ -5,7 +5,7 @@ const TENANTS = "/admin/v2/tenants";
 const NAMESPACES = "/admin/v2/namespaces";
 
 describe("tenants and namespaces over HTTP", () => {
-  it("creates, changes, shows and deletes tenants with Pulsar's statuses", async () => {
+  it("creates, updates, returns and deletes tenants with Pulsar's status codes", async () => {
     const { call } = await startAdmin();
     const info = { adminRoles: ["a"], allowedClusters: ["standalone"] };
     expect((await call("GET", TENANTS)).json).toEqual(["public", "pulsar"]);
@@ -27,12 +27,12 @@ describe("tenants and namespaces over HTTP", () => {
     [undefined, "TenantInfo is null"],
     [{ adminRoles: [], allowedClusters: [] }, "Clusters cannot be empty or blank"],
     [{ adminRoles: [], allowedClusters: ["elsewhere"] }, "Clusters do not exist"],
-  ])("refuses the tenant %j", async (body, reason) => {
+  ])("rejects the tenant %j", async (body, reason) => {
     const { call } = await startAdmin();
     expect(await call("PUT", `${TENANTS}/t`, body)).toMatchObject({ status: 412, json: { reason } });
   });
 
-  it("creates, shows and deletes namespaces with Pulsar's statuses", async () => {
+  it("creates, returns and deletes namespaces with Pulsar's status codes", async () => {
     const { call } = await startAdmin();
     const path = `${NAMESPACES}/public/n`;
     expect((await call("PUT", path)).status).toBe(204);
@@ -59,7 +59,7 @@ describe("tenants and namespaces over HTTP", () => {
     });
   });
 
-  it("takes the policies that a namespace is created with", async () => {
+  it("accepts policies when a namespace is created", async () => {
     const { call } = await startAdmin();
     const retention_policies = { retentionTimeInMinutes: 10, retentionSizeInMB: 100 };
     await call("PUT", `${NAMESPACES}/public/n`, { retention_policies, unknown: 1 });
@@ -84,7 +84,7 @@ describe("tenants and namespaces over HTTP", () => {
     expect((await call("GET", `${NAMESPACES}/public/none/topics`)).status).toBe(404);
   });
 
-  it("sets, shows and unsets each policy", async () => {
+  it("sets, returns and removes each policy", async () => {
     const { call } = await startAdmin();
     const policies: readonly (readonly [string, "POST" | "PUT", unknown])[] = [
       ["retention", "POST", { retentionTimeInMinutes: 10, retentionSizeInMB: -1 }],
@@ -113,7 +113,7 @@ describe("tenants and namespaces over HTTP", () => {
     expect((await call("GET", `${NAMESPACES}/public/none/retention`)).status).toBe(404);
   });
 
-  it("shows the defaults of policies that always have a value, and takes no unknown strategy", async () => {
+  it("returns policy defaults and treats an unknown strategy as UNDEFINED", async () => {
     const { call } = await startAdmin();
     const url = `${NAMESPACES}/public/default`;
     const strategy = `${url}/schemaCompatibilityStrategy`;
@@ -136,7 +136,7 @@ describe("tenants and namespaces over HTTP", () => {
     ["autoTopicCreation", { allowAutoTopicCreation: true, topicType: "partitioned" }, 412],
     ["autoTopicCreation", { allowAutoTopicCreation: true, topicType: "odd" }, 412],
     ["backlogQuota", { limit: 10, policy: "odd" }, 400],
-  ])("refuses %s of %j with %i", async (path, value, status) => {
+  ])("rejects %s = %j with status %i", async (path, value, status) => {
     const { call } = await startAdmin();
     const answer = await call("POST", `${NAMESPACES}/public/default/${path}`, value);
     expect(answer.status).toBe(status);
@@ -172,7 +172,7 @@ describe("tenants and namespaces over HTTP", () => {
 
   it("unloads the topics of a namespace, or of one bundle of it", async () => {
     const { call, core } = await startAdmin();
-    // Of these, b is in the second bundle and orders in the third.
+    // "b" hashes to the second bundle and "orders" to the third.
     for (const topic of ["b", "orders"]) await call("PUT", `/admin/v2/persistent/public/default/${topic}`);
     expect((await call("PUT", `${NAMESPACES}/public/default/0x40000000_0x80000000/unload`)).status).toBe(204);
     expect([...core.topics.loaded].map(({ name }) => name.localName)).toEqual(["orders"]);

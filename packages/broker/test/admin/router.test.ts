@@ -22,22 +22,22 @@ describe("router", () => {
   const match = (method: string, path: string): unknown =>
     describeMatch(router.match(method, path.slice(1).split("/")));
 
-  it("prefers fixed parts, and falls back to variable ones for other methods", () => {
+  it("prefers literal segments and falls back to parameters for other methods", () => {
     expect(match("GET", "/topics/t/partitioned")).toEqual({ pattern: "/topics/:tenant/partitioned", tenant: "t" });
     expect(match("PUT", "/topics/t/partitioned")).toMatchObject({ tenant: "t", topic: "partitioned" });
   });
 
-  it("decodes the variable parts after it has found the way", () => {
+  it("decodes parameters after matching", () => {
     expect(match("GET", "/topics/t/a%2Fb")).toMatchObject({ topic: "a/b" });
   });
 
-  it("tells a wrong method from a path that does not exist", () => {
+  it("distinguishes a wrong method from an unknown path", () => {
     expect(match("DELETE", "/topics/t/x")).toEqual({ kind: "wrong-method", allowed: ["GET", "PUT"] });
     expect(match("GET", "/topics/t")).toEqual({ kind: "no-such-path" });
     expect(match("GET", "/other/t")).toEqual({ kind: "no-such-path" });
   });
 
-  it("knows parts that are fixed and have a name", () => {
+  it("captures named literal segments", () => {
     expect(match("GET", "/persistent/x")).toMatchObject({ domain: "persistent", topic: "x" });
   });
 

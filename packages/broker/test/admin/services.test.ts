@@ -21,7 +21,7 @@ describe("schemas over HTTP", () => {
     expect((await call("POST", `${SCHEMAS}/t/version`, { ...string, type: "INT32" })).json).toEqual({ version: -1 });
   });
 
-  it("refuses what is not compatible or no schema", async () => {
+  it("rejects incompatible and invalid schemas", async () => {
     const { call } = await startAdmin();
     await call("POST", `${SCHEMAS}/t/schema`, string);
     expect((await call("POST", `${SCHEMAS}/t/schema`, { ...string, type: "INT32" })).status).toBe(409);
@@ -37,7 +37,7 @@ describe("schemas over HTTP", () => {
     expect((await call("POST", `${SCHEMAS}/u/schema`, "garbage")).status).toBe(400);
   });
 
-  it("deletes a schema, for good with force", async () => {
+  it("deletes a schema, permanently with force", async () => {
     const { call } = await startAdmin();
     await call("POST", `${SCHEMAS}/t/schema`, string);
     expect((await call("DELETE", `${SCHEMAS}/t/schema`)).json).toEqual({ version: 1 });
@@ -46,7 +46,7 @@ describe("schemas over HTTP", () => {
     expect((await call("DELETE", `${SCHEMAS}/t/schema?force=true`)).json).toEqual({ version: -1 });
   });
 
-  it("shows a key-value schema as one text, and takes it back", async () => {
+  it("round-trips a key/value schema as one string", async () => {
     const { call } = await startAdmin();
     const record = { type: "record", name: "V", fields: [{ name: "x", type: "int" }] };
     const schema = JSON.stringify({ key: "", value: record });
@@ -65,7 +65,7 @@ describe("schemas over HTTP", () => {
 });
 
 describe("lookup over HTTP", () => {
-  it("makes a broker the owner and tells where it is", async () => {
+  it("assigns an owner and returns its address", async () => {
     const { call } = await startAdmin();
     const answer = await call("GET", "/lookup/v2/topic/persistent/public/default/t");
     expect(answer.json).toMatchObject({
@@ -83,9 +83,9 @@ describe("lookup over HTTP", () => {
     expect((await call("POST", "/lookup/v2/topic/persistent/public/default/t")).status).toBe(405);
   });
 
-  it("redirects to the broker that shall own the topic, and afterwards tells where it is", async () => {
+  it("redirects the first lookup to the new owner and answers later ones directly", async () => {
     const { callFront, core } = await startAdmin({}, 2);
-    // Each is in a bundle of its own, so the second one goes to the broker that has none.
+    // The topics are in different bundles, so the second goes to the idle broker.
     expect((await callFront(0, "GET", "/lookup/v2/topic/persistent/public/default/b")).status).toBe(200);
     const other = await callFront(0, "GET", "/lookup/v2/topic/persistent/public/default/orders?x=y");
     expect(other.status).toBe(307);
@@ -99,8 +99,8 @@ describe("lookup over HTTP", () => {
   });
 });
 
-describe("the rest of the HTTP port", () => {
-  it("tells of the cluster and its brokers", async () => {
+describe("other HTTP routes", () => {
+  it("describes the cluster and its brokers", async () => {
     const { call, listeners } = await startAdmin();
     expect((await call("GET", "/admin/v2/clusters")).json).toEqual(["standalone"]);
     expect((await call("GET", "/admin/v2/clusters/standalone")).json).toMatchObject({
@@ -113,7 +113,7 @@ describe("the rest of the HTTP port", () => {
     expect((await call("GET", "/admin/v2/brokers/version")).text).toBe("4.0.7");
   });
 
-  it("answers 404 to unknown paths, 405 to wrong methods, 400 to paths that cannot be read", async () => {
+  it("returns 404 for unknown paths, 405 for wrong methods and 400 for malformed paths", async () => {
     const { call } = await startAdmin();
     expect(await call("GET", "/admin/v2/zork")).toMatchObject({ status: 404, json: { reason: expect.any(String) } });
     expect((await call("GET", "/")).status).toBe(404);
@@ -123,7 +123,7 @@ describe("the rest of the HTTP port", () => {
     expect((await call("GET", `${P}/${"x".repeat(9000)}/stats`)).status).toBe(414);
   });
 
-  it("shows a transaction's metadata", async () => {
+  it("returns a transaction's metadata", async () => {
     const { call, core } = await startAdmin();
     const txn = core.transactions.open(60_000, undefined);
     core.transactions.addPartitions(txn, ["persistent://public/default/t"]);
@@ -145,7 +145,7 @@ describe("the rest of the HTTP port", () => {
     ]);
   });
 
-  it("shows metrics under Pulsar's names", async () => {
+  it("exposes metrics under Pulsar's names", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t"t/subscription/s%22`.replace('"', "%22"));
     await store(core, 't"t', "a");
@@ -159,7 +159,7 @@ describe("the rest of the HTTP port", () => {
   });
 });
 
-describe("access over HTTP", () => {
+describe("HTTP access control", () => {
   const options = {
     authentication: { basic: { users: { admin: "a", tom: "t", eve: "e" } } },
     authorization: { superUserRoles: ["admin"] },
@@ -168,7 +168,7 @@ describe("access over HTTP", () => {
     authorization: `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}`,
   });
 
-  it("asks who it is, except where monitoring asks", async () => {
+  it("requires authentication except for metrics", async () => {
     const { call } = await startAdmin(options);
     expect((await call("GET", "/admin/v2/tenants")).status).toBe(401);
     expect((await call("GET", "/admin/v2/tenants", undefined, as("admin", "wrong"))).status).toBe(401);
@@ -176,7 +176,7 @@ describe("access over HTTP", () => {
     expect((await call("GET", "/metrics")).status).toBe(200);
   });
 
-  it("lets superusers, tenants' administrators and those with grants do what they may", async () => {
+  it("enforces the permissions of superusers, tenant administrators and granted roles", async () => {
     const { call } = await startAdmin(options);
     const status = async (user: string, method: string, path: string, body?: unknown): Promise<number> =>
       (await call(method, path, body, as(user, user.charAt(0)))).status;

@@ -4,7 +4,7 @@ import type { Topic } from "../../src/topic/topic.ts";
 import { startAdmin, storedTopic } from "./admin-fixture.ts";
 
 describe("stats of several topics", () => {
-  it("add counts up, and take the largest of limits and the earliest of times", () => {
+  it("sum counts and use the largest limit and the earliest time", () => {
     const merged = mergeTopicStats([
       {
         msgInCounter: 1,
@@ -30,7 +30,7 @@ describe("stats of several topics", () => {
     });
   });
 
-  it("join producers and consumers by their place in each", () => {
+  it("merge producers and consumers by index", () => {
     const consumer = { consumerName: "c", availablePermits: 5, address: "/127.0.0.1:1" };
     const merged = mergeTopicStats([
       { publishers: [{ producerName: "p-1", msgRateIn: 1, producerId: 4 }], consumers: [consumer] },
@@ -42,7 +42,7 @@ describe("stats of several topics", () => {
     });
   });
 
-  it("leave out producers and consumers on demand", async () => {
+  it("exclude producers and consumers on request", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", "/admin/v2/persistent/public/default/t");
     const stats: Topic["stats"] = () => ({

@@ -6,7 +6,7 @@ const P = "/admin/v2/persistent/public/default";
 const name = (text: string): string => `persistent://public/default/${text}`;
 
 describe("topics over HTTP", () => {
-  it("creates, lists and deletes plain topics with Pulsar's statuses", async () => {
+  it("creates, lists and deletes non-partitioned topics with Pulsar's status codes", async () => {
     const { call } = await startAdmin();
     expect((await call("PUT", `${P}/a`)).status).toBe(204);
     expect(await call("PUT", `${P}/a`)).toMatchObject({ status: 409, json: { reason: "This topic already exists" } });
@@ -20,14 +20,14 @@ describe("topics over HTTP", () => {
     });
   });
 
-  it("takes names with any characters", async () => {
+  it("accepts special characters in names", async () => {
     const { call } = await startAdmin();
     const odd = "a/b ü%?#";
     expect((await call("PUT", `${P}/${encodeURIComponent(odd)}`)).status).toBe(204);
     expect((await call("GET", P)).json).toEqual([name(odd)]);
   });
 
-  it("creates, shows, expands and deletes partitioned topics with Pulsar's statuses", async () => {
+  it("creates, returns, expands and deletes partitioned topics with Pulsar's status codes", async () => {
     const { call } = await startAdmin();
     const url = `${P}/pt/partitions`;
     expect((await call("PUT", url, 3)).status).toBe(204);
@@ -52,12 +52,12 @@ describe("topics over HTTP", () => {
     ["2.5", 400],
     ["1000000000", 406],
     [undefined, 400],
-  ])("refuses %s partitions with %i", async (body, status) => {
+  ])("rejects %s partitions with status %i", async (body, status) => {
     const { call } = await startAdmin();
     expect((await call("PUT", `${P}/y/partitions`, body)).status).toBe(status);
   });
 
-  it("answers for a topic without partitions, and creates none for asking", async () => {
+  it("returns partition metadata without creating the topic", async () => {
     const { call } = await startAdmin();
     const url = `${P}/none/partitions`;
     expect((await call("GET", url)).status).toBe(404);
@@ -78,7 +78,7 @@ describe("topics over HTTP", () => {
     expect((await call("GET", `${P}/t/properties`)).json).toEqual({ c: "d" });
   });
 
-  it("brings back partitions that were deleted", async () => {
+  it("recreates deleted partitions", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/pt/partitions`, 2);
     await call("DELETE", `${P}/pt-partition-1`);
@@ -88,7 +88,7 @@ describe("topics over HTTP", () => {
     expect((await call("POST", `${P}/none/createMissedPartitions`)).status).toBe(404);
   });
 
-  it("shows the stats of topics, and those of partitions added up", async () => {
+  it("returns stats per topic and aggregated over partitions", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/pt/partitions`, 2);
     await call("PUT", `${P}/pt/subscription/s`, { ledgerId: -1, entryId: -1 });
@@ -106,7 +106,7 @@ describe("topics over HTTP", () => {
     });
   });
 
-  it("terminates a topic, and its partitions only when asked so", async () => {
+  it("terminates partitioned and non-partitioned topics through separate routes", async () => {
     const { call, core } = await startAdmin();
     await call("PUT", `${P}/t`);
     await call("PUT", `${P}/pt/partitions`, 2);
@@ -127,7 +127,7 @@ describe("topics over HTTP", () => {
     expect((await call("PUT", `${P}/none/unload`)).status).toBe(404);
   });
 
-  it("starts compaction and tells how it went", async () => {
+  it("starts compaction and reports its status", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/t`);
     expect((await call("GET", `${P}/t/compaction`)).json).toEqual({ status: "NOT_RUN", lastError: "" });
@@ -136,7 +136,7 @@ describe("topics over HTTP", () => {
     expect((await call("PUT", `${P}/t/offload`)).status).toBe(501);
   });
 
-  it("sets policies of a topic, and shows what holds with those above it", async () => {
+  it("sets topic policies and returns inherited values with applied=true", async () => {
     const { call } = await startAdmin();
     await call("PUT", `${P}/t`);
     await call("POST", "/admin/v2/namespaces/public/default/messageTTL", 9);
@@ -153,7 +153,7 @@ describe("topics over HTTP", () => {
     ).toBe(404);
   });
 
-  it("keeps non-persistent topics apart", async () => {
+  it("manages non-persistent topics separately", async () => {
     const { call } = await startAdmin();
     const np = "/admin/v2/non-persistent/public/default";
     expect((await call("PUT", `${np}/t`)).status).toBe(204);

@@ -41,12 +41,12 @@ describe("token authentication", () => {
   const seconds = NOW_MS / 1000;
   const authentication = create({ token: { secretKey: SECRET } });
 
-  it.each(["HS256", "HS384", "HS512"])("takes %s by the secret key", async (algorithm) => {
+  it.each(["HS256", "HS384", "HS512"])("verifies %s with the secret key", async (algorithm) => {
     const token = hmacToken({ sub: "alice", exp: seconds + 10 }, algorithm);
     expect(await login(authentication, "token", token)).toEqual({ role: "alice", expiresAtMs: NOW_MS + 10_000 });
   });
 
-  it("takes a secret key in base64 and a token without an end", async () => {
+  it("accepts a base64 secret key and a token without expiry", async () => {
     const base64 = create({ token: { secretKey: SECRET.toString("base64") } });
     expect(await login(base64, "token", hmacToken({ sub: "bob" }))).toEqual({ role: "bob", expiresAtMs: undefined });
   });
@@ -57,7 +57,7 @@ describe("token authentication", () => {
     ["ES256", generateKeyPairSync("ec", { namedCurve: "P-256" })],
     ["ES384", generateKeyPairSync("ec", { namedCurve: "P-384" })],
     ["EdDSA", generateKeyPairSync("ed25519")],
-  ])("takes %s by the public key, in PEM and DER", async (algorithm, { privateKey, publicKey }) => {
+  ])("verifies %s with a PEM or DER public key", async (algorithm, { privateKey, publicKey }) => {
     const pem = publicKey.export({ type: "spki", format: "pem" });
     const token = signedToken({ sub: "carol" }, algorithm, privateKey);
     for (const key of [String(pem), Buffer.from(pem), publicKey.export({ type: "spki", format: "der" })]) {
@@ -66,7 +66,7 @@ describe("token authentication", () => {
     }
   });
 
-  it("never takes a public key for the secret of an HMAC", async () => {
+  it("never uses a public key as an HMAC secret", async () => {
     const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
     const pem = String(publicKey.export({ type: "spki", format: "pem" }));
     for (const options of [{ publicKey: pem }, { publicKey: pem, secretKey: SECRET }]) {
@@ -76,19 +76,19 @@ describe("token authentication", () => {
   });
 
   it.each([
-    ["no token", "not.a.token"],
+    ["a malformed token", "not.a.token"],
     ["nothing", ""],
     ["another secret", hmacToken({ sub: "eve" }, "HS256", "x".repeat(32))],
     ["no signature", `${encode({ alg: "none" })}.${encode({ sub: "eve" })}.`],
-    ["an end that has come", hmacToken({ sub: "eve", exp: seconds })],
-    ["a beginning to come", hmacToken({ sub: "eve", nbf: seconds + 5 })],
+    ["an expired token", hmacToken({ sub: "eve", exp: seconds })],
+    ["a token that is not yet valid", hmacToken({ sub: "eve", nbf: seconds + 5 })],
     ["no role", hmacToken({ name: "eve" })],
-    ["a role that is no text", hmacToken({ sub: 5 })],
-  ])("refuses %s", async (_what, token) => {
+    ["a role that is not a string", hmacToken({ sub: 5 })],
+  ])("rejects %s", async (_what, token) => {
     await expect(login(authentication, "token", token)).rejects.toMatchObject(refusal);
   });
 
-  it("looks at the audience, and at another claim for the role, when it is told to", async () => {
+  it("checks the configured audience and role claim", async () => {
     const strict = create({ token: { secretKey: SECRET, audience: "pulsar", roleClaim: "roles" } });
     const good = hmacToken({ roles: ["dave", "other"], aud: ["x", "pulsar"] });
     expect(await login(strict, "token", good)).toMatchObject({ role: "dave" });
@@ -96,7 +96,7 @@ describe("token authentication", () => {
     await expect(login(strict, "token", bad)).rejects.toMatchObject(refusal);
   });
 
-  it("refuses keys that cannot be read", () => {
+  it("rejects invalid keys", () => {
     for (const token of [{}, { secretKey: "" }, { publicKey: "no key" }, { publicKey: Buffer.from("x") }]) {
       expect(() => create({ token })).toThrowError(expect.objectContaining({ code: "INVALID_OPTIONS" }));
     }
@@ -106,12 +106,12 @@ describe("token authentication", () => {
 describe("basic authentication", () => {
   const authentication = create({ basic: { users: { alice: "pass:word", bob: "" } } });
 
-  it("takes a user and the password, which may hold a colon", async () => {
+  it("accepts a password that contains a colon", async () => {
     expect(await login(authentication, "basic", "alice:pass:word")).toMatchObject({ role: "alice" });
   });
 
   it.each(["alice:password", "alice", "eve:pass:word", ":", "__proto__:", "constructor:"])(
-    "refuses %s",
+    "rejects %s",
     async (text) => {
       await expect(login(authentication, "basic", text)).rejects.toMatchObject(refusal);
     },
@@ -132,7 +132,7 @@ describe("several methods", () => {
     expect(await authentication.authenticate("tls", Buffer.alloc(0), peer)).toMatchObject({ role: "certified" });
   });
 
-  it("leave no way around them", async () => {
+  it("cannot be bypassed", async () => {
     for (const method of ["none", "", "sasl", "tls"]) {
       await expect(login(authentication, method, "")).rejects.toMatchObject(refusal);
     }
@@ -140,7 +140,7 @@ describe("several methods", () => {
     await expect(login(create({ tls: true }), "basic", "alice:secret")).rejects.toMatchObject(refusal);
   });
 
-  it("hold for HTTP too", async () => {
+  it("also apply to HTTP", async () => {
     const http = async (header: string | undefined, commonName?: string): Promise<unknown> =>
       authentication.authenticateHttp(header, { commonName });
     expect(await http(`Bearer ${hmacToken({ sub: "t" })}`)).toMatchObject({ role: "t" });
@@ -153,13 +153,13 @@ describe("several methods", () => {
   });
 });
 
-it("asks nobody for anything without a method", async () => {
+it("disables authentication when no method is configured", async () => {
   const open = createAuthentication(undefined, new ManualClock());
   expect(open.isEnabled).toBe(false);
   expect(createAuthentication({}, new ManualClock()).isEnabled).toBe(false);
 });
 
-it("gives a pass for a certificate, by which its bearer is known without one", async () => {
+it("issues a token that stands in for a client certificate", async () => {
   const authentication = create({ tls: true });
   const [alice, bob] = ["alice", "bob"].map((commonName) => authentication.passFor({ commonName }) ?? "");
   expect(authentication.passFor({ commonName: "alice" })).toBe(alice);

@@ -33,7 +33,7 @@ function create(options: AuthorizationOptions = {}): Authorization {
 describe("authorisation", () => {
   const authorization = create();
 
-  it("lets everybody do everything while it is off", () => {
+  it("allows everything when disabled", () => {
     const off = createAuthorization(undefined, {} as never);
     expect(off.mayUse(undefined, TOPIC, "produce")).toBe(true);
     expect(off.mayAdminister(undefined, undefined)).toBe(true);
@@ -48,20 +48,20 @@ describe("authorisation", () => {
     ["nobody", { produce: false, consume: false, lookup: false }],
     [undefined, { produce: false, consume: false, lookup: false }],
     ["toString", { produce: false, consume: false, lookup: false }],
-  ])("goes by the grants of the namespace: %s", (role, expected) => {
+  ])("applies namespace grants: %s", (role, expected) => {
     for (const [action, isAllowed] of Object.entries(expected)) {
       expect(authorization.mayUse(role, OTHER, action as "produce")).toBe(isAllowed);
     }
   });
 
-  it("goes by the grants of the topic, which hold for its partitions", () => {
+  it("applies topic grants, including to partitions", () => {
     expect(authorization.mayUse("guest", TOPIC, "consume")).toBe(true);
     expect(authorization.mayUse("guest", TOPIC.partition(3), "consume")).toBe(true);
     expect(authorization.mayUse("guest", TOPIC, "produce")).toBe(false);
     expect(authorization.mayUse("guest", OTHER, "consume")).toBe(false);
   });
 
-  it("takes a star for any text only when that is allowed", () => {
+  it("matches wildcards only when enabled", () => {
     expect(authorization.mayUse("app-1", TOPIC, "produce")).toBe(false);
     const wild = create({ allowWildcardsMatching: true });
     expect(wild.mayUse("app-1", TOPIC, "produce")).toBe(true);
@@ -70,11 +70,11 @@ describe("authorisation", () => {
     expect(wild.mayUse("job-night", TOPIC, "consume")).toBe(false);
   });
 
-  it("grants nothing in a namespace that is not there", () => {
+  it("grants nothing in an unknown namespace", () => {
     expect(authorization.mayUse("writer", TopicName.parse("persistent://other/ns/t"), "produce")).toBe(false);
   });
 
-  it("keeps administration to superusers, and below a tenant to its admin roles", () => {
+  it("restricts administration to superusers and the tenant's admin roles", () => {
     expect(authorization.mayAdminister("root", undefined)).toBe(true);
     expect(authorization.mayAdminister("admin", "tenant")).toBe(true);
     expect(authorization.mayAdminister("admin", "other")).toBe(false);

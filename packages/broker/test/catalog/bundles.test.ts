@@ -13,13 +13,13 @@ const broker = (brokerId: number): BrokerAddress => ({
 });
 
 describe("bundles", () => {
-  it("have the borders that Pulsar shows", () => {
+  it("have the same boundaries as in Pulsar", () => {
     expect(bundleBoundaries(4)).toEqual(["0x00000000", "0x40000000", "0x80000000", "0xc0000000", "0xffffffff"]);
     expect(bundleBoundaries(1)).toEqual(["0x00000000", "0xffffffff"]);
   });
 
-  it("take the topics that Pulsar puts into them", () => {
-    // As an Apache Pulsar 4.0.7 told them.
+  it("contain the same topics as in Pulsar", () => {
+    // Recorded from Apache Pulsar 4.0.7.
     expect(bundleRangeOf(TopicName.parse("hm-migrate"), 4)).toBe("0x00000000_0x40000000");
     expect(bundleRangeOf(TopicName.parse("b"), 4)).toBe("0x40000000_0x80000000");
     expect(bundleRangeOf(TopicName.parse("orders"), 4)).toBe("0x80000000_0xc0000000");
@@ -38,18 +38,18 @@ describe("ownership", () => {
     expect(ownership.ownerOf(TopicName.parse("a"))?.brokerId).toBe(0);
   });
 
-  it("spreads bundles over brokers, whoever is asked", () => {
+  it("spreads bundles over brokers when all lookups go to one", () => {
     const ownership = createOwnership([broker(0), broker(1)]);
     const owners = new Set(topics.map((topic) => ownership.acquire(topic, 0).brokerId));
     expect(owners).toEqual(new Set([0, 1]));
   });
 
-  it("prefers the broker that was asked where several have as few bundles", () => {
+  it("breaks ties in favour of the broker that received the lookup", () => {
     const ownership = createOwnership([broker(0), broker(1), broker(2)]);
     expect(ownership.acquire(TopicName.parse("a"), 2).brokerId).toBe(2);
   });
 
-  it("gives a bundle to a destination, or to nobody", () => {
+  it("transfers or releases a bundle", () => {
     const ownership = createOwnership([broker(0), broker(1)]);
     const topic = TopicName.parse("a");
     ownership.acquire(topic, 0);

@@ -9,7 +9,6 @@ import type { Subscription } from "../../src/subscription/subscription.ts";
 import type { Topic } from "../../src/topic/topic.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 
-/** A metadata store that is a Map. */
 export function mapMetadata(): MetadataStore {
   const documents = new Map<string, JsonValue>();
   return {
@@ -21,8 +20,8 @@ export function mapMetadata(): MetadataStore {
   };
 }
 
-/** What a test sees of a topic that only notes what it is told. */
-export interface NotedTopic {
+/** A fake topic that records its calls. */
+export interface RecordingTopic {
   readonly name: TopicName;
   readonly calls: string[];
   inactiveSinceMs: number | undefined;
@@ -30,24 +29,24 @@ export interface NotedTopic {
   /** Throws on housekeeping and on changed policies. */
   isBroken: boolean;
   isInUse: boolean;
-  /** Resolves what `unload` waits for. */
+  /** Completes a pending `unload`. */
   finishUnload: (() => void) | undefined;
 }
 
 export interface CatalogFixture {
   readonly core: BrokerCore;
-  readonly opened: NotedTopic[];
+  readonly opened: RecordingTopic[];
   nowMs: number;
 }
 
-/** The catalog and the registry over fakes of everything else. */
+/** Creates a real catalog and topic registry with fake dependencies. */
 export function catalogFixture(
   config: Partial<BrokerConfig> = {},
   metadata: MetadataStore = mapMetadata(),
 ): CatalogFixture {
-  const opened: NotedTopic[] = [];
+  const opened: RecordingTopic[] = [];
   const open = (_core: unknown, name: TopicName): Topic => {
-    const noted: NotedTopic = {
+    const noted: RecordingTopic = {
       name,
       calls: [],
       inactiveSinceMs: undefined,
@@ -94,7 +93,7 @@ export function catalogFixture(
   return fixture;
 }
 
-/** The failure that a call throws. */
+/** Returns the failure that `call` throws. */
 export function failureOf(call: () => unknown): { readonly status: number | undefined; readonly reason: string } {
   try {
     call();

@@ -9,7 +9,7 @@ const TOPIC = TopicName.parse("orders");
 const NON_PERSISTENT = TopicName.parse("non-persistent://public/default/events");
 
 describe("topic registry", () => {
-  it("creates a topic when it is first used, and gives the same object afterwards", () => {
+  it("creates a topic on first use and reuses it", () => {
     const { topics } = catalogFixture().core;
     const topic = topics.getOrCreate(TOPIC, true);
     expect(topics.getOrCreate(TOPIC, false)).toBe(topic);
@@ -29,7 +29,7 @@ describe("topic registry", () => {
     expect(core.topics.get(NON_PERSISTENT)).toBeUndefined();
   });
 
-  it("creates nothing where the caller or the namespace refuses", () => {
+  it("does not auto-create a topic if the caller or namespace forbids it", () => {
     const { catalog, topics } = catalogFixture().core;
     expect(failureOf(() => topics.getOrCreate(TOPIC, false)).reason).toBe(`Topic ${TOPIC.toString()} does not exist`);
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, { autoTopicCreation: { allowAutoTopicCreation: false } });
@@ -37,21 +37,21 @@ describe("topic registry", () => {
     expect(topics.create(TOPIC).name).toEqual(TOPIC);
   });
 
-  it("lets a namespace allow what the broker does not", () => {
+  it("lets a namespace override the broker's auto-creation setting", () => {
     const { catalog, topics } = catalogFixture({ allowAutoTopicCreation: false }).core;
     expect(failureOf(() => topics.getOrCreate(TOPIC, true)).status).toBe(404);
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, { autoTopicCreation: { allowAutoTopicCreation: true } });
     expect(topics.getOrCreate(TOPIC, true).name).toEqual(TOPIC);
   });
 
-  it("knows no topic of a namespace that does not exist", () => {
+  it("rejects topics in an unknown namespace", () => {
     const { topics } = catalogFixture().core;
     const stray = TopicName.parse("public/none/t");
     expect(failureOf(() => topics.getOrCreate(stray, true))).toEqual({ status: 404, reason: "Namespace not found" });
     expect(failureOf(() => topics.partitionsOrCreate(stray, true)).reason).toBe("Namespace not found");
   });
 
-  it("has the partitions of a partitioned topic from its creation, without loading them", () => {
+  it("lists new partitions without loading them", () => {
     const { core, opened } = catalogFixture();
     core.catalog.setPartitions(TOPIC, 2);
     expect(core.topics.list(PUBLIC_DEFAULT, "PERSISTENT")).toEqual([
@@ -63,7 +63,7 @@ describe("topic registry", () => {
     expect(core.topics.getOrCreate(TOPIC.partition(1), false).name.partitionIndex).toBe(1);
   });
 
-  it("knows no partition beyond the count", () => {
+  it("rejects a partition index out of range", () => {
     const { catalog, topics } = catalogFixture().core;
     catalog.setPartitions(TOPIC, 2);
     expect(failureOf(() => topics.getOrCreate(TOPIC.partition(2), true)).status).toBe(404);
@@ -72,7 +72,7 @@ describe("topic registry", () => {
     expect(failureOf(() => topics.create(TOPIC.partition(2))).status).toBe(412);
   });
 
-  it("lets a partition come back that was deleted", () => {
+  it("recreates a deleted partition", () => {
     const { catalog, topics } = catalogFixture({ allowAutoTopicCreation: false }).core;
     catalog.setPartitions(TOPIC, 2);
     topics.delete(TOPIC.partition(1), false);
@@ -80,7 +80,7 @@ describe("topic registry", () => {
     expect(topics.getOrCreate(TOPIC.partition(1), false).name.partitionIndex).toBe(1);
   });
 
-  it("makes a partitioned topic where the policies say so, when its partitions are asked for", () => {
+  it("auto-creates a partitioned topic on a metadata request if the policy says so", () => {
     const { catalog, topics } = catalogFixture().core;
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, {
       autoTopicCreation: { allowAutoTopicCreation: true, topicType: "partitioned", defaultNumPartitions: 3 },
@@ -90,7 +90,7 @@ describe("topic registry", () => {
     expect(catalog.partitions(TOPIC)).toBe(3);
   });
 
-  it("refuses to create what exists, plain or partitioned", () => {
+  it("rejects creating a topic that already exists", () => {
     const { catalog, topics } = catalogFixture().core;
     topics.create(TOPIC);
     catalog.setPartitions(TopicName.parse("split"), 1);
@@ -100,7 +100,7 @@ describe("topic registry", () => {
     expect(failureOf(() => topics.create(TopicName.parse("alone-partition-0"))).status).toBe(412);
   });
 
-  it("deletes a topic with its policies; keeps it while it is in use", () => {
+  it("deletes a topic and its policies unless it is in use", () => {
     const { core, opened } = catalogFixture();
     core.topics.create(TOPIC);
     core.catalog.setTopicPolicies(TOPIC, { messageTtlInSeconds: 1 });
@@ -114,7 +114,7 @@ describe("topic registry", () => {
     expect(failureOf(() => core.topics.delete(TOPIC, true)).status).toBe(404);
   });
 
-  it("tells watchers of a namespace what comes and goes there, also after one that throws", () => {
+  it("notifies watchers of created and deleted topics even if one throws", () => {
     const { catalog, topics } = catalogFixture().core;
     const seen: string[] = [];
     topics.watch(PUBLIC_DEFAULT, () => {
@@ -136,7 +136,7 @@ describe("topic registry", () => {
     ]);
   });
 
-  it("gives nobody a topic while it is being unloaded, and a new object afterwards", async () => {
+  it("rejects access during an unload and loads a new instance afterwards", async () => {
     const { core, opened } = catalogFixture();
     const first = core.topics.create(TOPIC);
     const unloaded = core.topics.unload(TOPIC);
@@ -154,7 +154,7 @@ describe("topic registry", () => {
     expect(core.topics.get(TOPIC)).not.toBe(first);
   });
 
-  it("keeps house in every topic, also after one that fails", () => {
+  it("continues maintenance after one topic fails", () => {
     const { core, opened } = catalogFixture();
     core.topics.create(TopicName.parse("a"));
     core.topics.create(TopicName.parse("b"));
@@ -164,12 +164,12 @@ describe("topic registry", () => {
     expect([a?.calls, b?.calls]).toEqual([["housekeep"], ["housekeep"]]);
   });
 
-  it("deletes topics that nobody has used for long enough", () => {
+  it("deletes inactive topics", () => {
     const fixture = catalogFixture({ inactiveTopicDeletionEnabled: true, inactiveTopicMaxDurationMs: 1000 });
     const { core, opened } = fixture;
     for (const name of ["idle", "busy", "subscribed"]) core.topics.create(TopicName.parse(name));
     const [idle, , subscribed] = opened;
-    if (idle === undefined || subscribed === undefined) throw new Error("topics are not there");
+    if (idle === undefined || subscribed === undefined) throw new Error("the topics were not opened");
     idle.inactiveSinceMs = fixture.nowMs;
     subscribed.inactiveSinceMs = fixture.nowMs;
     subscribed.subscriptions.set("s", { backlog: 0, consumers: [] } as unknown as Subscription);
@@ -191,7 +191,7 @@ describe("topic registry", () => {
     expect(core.topics.list(PUBLIC_DEFAULT, "ALL")).toEqual(["persistent://public/default/busy"]);
   });
 
-  it("deletes no topic whose messages are to be retained", () => {
+  it("keeps an inactive topic during its retention period", () => {
     const fixture = catalogFixture({ inactiveTopicDeletionEnabled: true, inactiveTopicMaxDurationMs: 1000 });
     const { core, opened } = fixture;
     core.topics.create(TOPIC);
@@ -209,7 +209,7 @@ describe("topic registry", () => {
     expect(core.topics.has(TOPIC)).toBe(false);
   });
 
-  it("gives partitions that are added the stored subscriptions of the first", () => {
+  it("copies the first partition's durable subscriptions to new partitions", () => {
     const { core, opened } = catalogFixture();
     core.catalog.setPartitions(TOPIC, 1);
     core.topics.get(TOPIC.partition(0));

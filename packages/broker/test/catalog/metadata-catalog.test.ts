@@ -15,7 +15,7 @@ describe("catalog", () => {
     expect(catalog.tenant("public")).toEqual({ adminRoles: [], allowedClusters: ["standalone"] });
   });
 
-  it("finds everything again in the same store", () => {
+  it("restores its state from the store", () => {
     const metadata = mapMetadata();
     const first = catalogFixture({}, metadata).core.catalog;
     first.setNamespacePolicies(PUBLIC_DEFAULT, { messageTtlInSeconds: 5, maxProducersPerTopic: undefined });
@@ -37,7 +37,7 @@ describe("catalog", () => {
     expect(catalog.tenants()).toEqual(["pulsar"]);
   });
 
-  it("lets the topic's own policies win over the namespace's, and those over the broker's", () => {
+  it("resolves policies in the order topic, namespace, broker", () => {
     const defaultPolicies = { messageTtlInSeconds: 1, maxProducersPerTopic: 1, maxConsumersPerTopic: 1 };
     const { catalog } = catalogFixture({ defaultPolicies }).core;
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, { messageTtlInSeconds: 2, maxProducersPerTopic: 2 });
@@ -51,7 +51,7 @@ describe("catalog", () => {
     expect(catalog.policiesOf(TOPIC).messageTtlInSeconds).toBe(2);
   });
 
-  it("decides backlog quotas type by type", () => {
+  it("resolves each backlog quota type separately", () => {
     const { catalog } = catalogFixture().core;
     const quota = { limitSize: 1, limitTime: -1, policy: "producer_exception" } as const;
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, {
@@ -64,14 +64,14 @@ describe("catalog", () => {
     });
   });
 
-  it("gives partitions the policies of their topic", () => {
+  it("applies a topic's policies to its partitions", () => {
     const { catalog } = catalogFixture().core;
     catalog.setPartitions(TOPIC, 2);
     catalog.setTopicPolicies(TOPIC, { maxConsumersPerTopic: 4 });
     expect(catalog.policiesOf(TOPIC.partition(1)).maxConsumersPerTopic).toBe(4);
   });
 
-  it("tells the loaded topics that a change concerns, also after one that fails", () => {
+  it("notifies affected topics of a policy change even if one throws", () => {
     const { core, opened } = catalogFixture();
     core.catalog.createNamespace(NamespaceName.parse("public/other"));
     for (const name of ["a", "b", "public/other/c"]) core.topics.create(TopicName.parse(name));
@@ -104,14 +104,14 @@ describe("catalog", () => {
     expect(catalog.topicProperties(TOPIC)).toEqual({ owner: "billing" });
   });
 
-  it("does not take the topics of an old-form namespace for its own", () => {
+  it("does not list the topics of a v1 namespace with the same prefix", () => {
     const { core } = catalogFixture();
     core.storage.metadata.put("/topics/persistent/public/default/ns/t", {});
     core.topics.create(TopicName.parse("with%2Fpercent"));
     expect(core.topics.list(PUBLIC_DEFAULT, "ALL")).toEqual(["persistent://public/default/with%2Fpercent"]);
   });
 
-  it("adds what is missing when it is opened again, and nothing else", () => {
+  it("keeps existing policies when reopened", () => {
     const { core } = catalogFixture();
     core.catalog.setNamespacePolicies(PUBLIC_DEFAULT, { messageTtlInSeconds: 5 });
     expect(createCatalog(core).namespacePolicies(PUBLIC_DEFAULT).messageTtlInSeconds).toBe(5);

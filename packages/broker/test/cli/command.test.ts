@@ -13,14 +13,14 @@ const command = fileURLToPath(new URL("../../bin/pulsewire-broker.mjs", import.m
 const anyPorts = ["--port", "0", "--web-service-port", "0"];
 const LONG_MS = 60_000;
 
-const ending: (() => Promise<void>)[] = [];
+const cleanups: (() => Promise<void>)[] = [];
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 interface Run {
   readonly child: ChildProcess;
-  /** Resolves with all output so far once it contains the text; rejects when the command ends before. */
+  /** Resolves with the output once it contains `text`. Rejects if the command exits first. */
   readonly printed: (text: string) => Promise<string>;
   readonly ended: () => Promise<{ readonly code: number | null; readonly output: string }>;
 }
@@ -35,7 +35,7 @@ function run(...args: readonly string[]): Run {
       child.emit("printed");
     });
   }
-  ending.push(async () => {
+  cleanups.push(async () => {
     child.kill("SIGKILL");
     await closed;
   });
@@ -45,7 +45,7 @@ function run(...args: readonly string[]): Run {
   };
   const printed = async (text: string): Promise<string> => {
     while (!output.includes(text)) {
-      if (child.exitCode !== null) throw new Error(`ended with code ${child.exitCode}: ${output}`);
+      if (child.exitCode !== null) throw new Error(`exited with code ${child.exitCode}: ${output}`);
       await Promise.race([once(child, "printed"), closed]);
     }
     return output;
@@ -53,14 +53,14 @@ function run(...args: readonly string[]): Run {
   return { child, printed, ended };
 }
 
-it("prints where it listens, serves clients, and ends in an orderly way at Ctrl-C", { timeout: LONG_MS }, async () => {
+it("prints its URLs, serves clients and shuts down gracefully on Ctrl-C", { timeout: LONG_MS }, async () => {
   const { child, printed, ended } = run(...anyPorts);
   const banner = await printed("Ctrl-C ends it");
   const serviceUrl = /service URL +(pulsar:\/\/127\.0\.0\.1:\d+)/.exec(banner)?.[1] ?? "";
   const webServiceUrl = /web service URL +(http:\/\/127\.0\.0\.1:\d+)/.exec(banner)?.[1] ?? "";
   expect((await fetch(`${webServiceUrl}/admin/v2/brokers/health`)).status).toBe(200);
   const client = new PulsarClient({ serviceUrl });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
   await producer.send({ value: "x" });
   child.kill("SIGINT");
@@ -71,11 +71,11 @@ it("prints where it listens, serves clients, and ends in an orderly way at Ctrl-
 
 it("keeps messages in its data folder when it is killed", { timeout: LONG_MS }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "pulsewire-cli-"));
-  ending.push(async () => rmSync(dataDir, { recursive: true, force: true }));
+  cleanups.push(async () => rmSync(dataDir, { recursive: true, force: true }));
   const first = run(...anyPorts, "--data-dir", dataDir);
   const urlOf = (banner: string): string => /pulsar:\/\/127\.0\.0\.1:\d+/.exec(banner)?.[0] ?? "";
   const before = new PulsarClient({ serviceUrl: urlOf(await first.printed("Ctrl-C ends it")) });
-  ending.push(() => before.close());
+  cleanups.push(() => before.close());
   await before.subscribe({ topic: "t", subscription: "s" });
   const producer = await before.createProducer({ topic: "t", schema: Schema.string });
   await producer.send({ value: "kept" });
@@ -84,15 +84,15 @@ it("keeps messages in its data folder when it is killed", { timeout: LONG_MS }, 
 
   const second = run(...anyPorts, "--data-dir", dataDir);
   const after = new PulsarClient({ serviceUrl: urlOf(await second.printed("Ctrl-C ends it")) });
-  ending.push(() => after.close());
+  cleanups.push(() => after.close());
   const consumer = await after.subscribe({ topic: "t", subscription: "s", schema: Schema.string });
   expect((await consumer.receive({ timeoutMs: 10_000 })).value).toBe("kept");
 });
 
-it("says in one sentence that a port is taken, and ends with code 1", { timeout: LONG_MS }, async () => {
+it("reports a port in use on one line and exits with code 1", { timeout: LONG_MS }, async () => {
   const other = createServer();
   await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
-  ending.push(async () => void other.close());
+  cleanups.push(async () => void other.close());
   const address = other.address();
   const port = typeof address === "object" && address !== null ? String(address.port) : "";
   const { code, output } = await run("--port", port, "--web-service-port", "0").ended();
@@ -102,13 +102,13 @@ it("says in one sentence that a port is taken, and ends with code 1", { timeout:
   expect(code).toBe(1);
 });
 
-it("states the version of the package", { timeout: LONG_MS }, async () => {
+it("prints the package version", { timeout: LONG_MS }, async () => {
   const { code, output } = await run("--version").ended();
   expect(output).toBe(`${manifest.version}\n`);
   expect(code).toBe(0);
 });
 
-it("shows its flags", { timeout: LONG_MS }, async () => {
+it("prints its help text", { timeout: LONG_MS }, async () => {
   const { code, output } = await run("--help").ended();
   expect(output).toContain("--data-dir FOLDER");
   expect(code).toBe(0);

@@ -23,7 +23,7 @@ function write(name: string, content: string | Buffer): string {
   return path;
 }
 
-it("listens on Pulsar's usual ports of this computer by default", () => {
+it("listens on Pulsar's standard ports on localhost by default", () => {
   const resolved = resolveOptions(optionsOf());
   expect(resolved).toMatchObject({ host: "127.0.0.1", port: 6650, webServicePort: 8080, fsync: true, tls: undefined });
 });
@@ -51,7 +51,7 @@ it("reads certificates and keys from files", () => {
   expect(String(tls?.key)).toBe("KEY");
 });
 
-it("reads the secret key of tokens from a file or the command line, and turns authorisation on for superusers", () => {
+it("reads the token secret from a file or data URL, and enables authorization for --superuser", () => {
   const file = write("secret.key", Buffer.from([1, 2, 3]));
   expect(optionsOf("--token-secret", file).authentication?.token?.secretKey).toEqual(Buffer.from([1, 2, 3]));
   const options = optionsOf("--token-secret", "data:;base64,AQID", "--superuser", "a", "--superuser", "b");
@@ -66,7 +66,7 @@ it("reads a public key as text in PEM form and as bytes in DER form", () => {
   expect(optionsOf("--token-public-key", `file://${der}`).authentication?.token?.publicKey).toBeInstanceOf(Buffer);
 });
 
-it("reads settings by Pulsar's names, each as the kind of value that it is", () => {
+it("parses --set values by type", () => {
   const set = ["deduplicationEnabled=true", "maxConnections=5", "clusterName=c=d", 'defaultPolicies={"x":1}'];
   const { config } = optionsOf("--partitions", "4", ...set.flatMap((text) => ["--set", text]));
   expect(config).toEqual({
@@ -90,19 +90,19 @@ it.each([
   [["--token-secret", "/nowhere/at/all"], 'cannot be read from "/nowhere/at/all": there is no such file'],
   [["--partitions", "0"], "--partitions must be an integer from 1"],
   [["--set", "x"], "--set must be given NAME=VALUE"],
-])("refuses %j in one sentence", (args, message) => {
+])("rejects %j with a usage error", (args, message) => {
   const attempt = (): unknown => optionsOf(...args);
   expect(attempt).toThrow(UsageError);
   expect(attempt).toThrow(message);
 });
 
-it("leaves a setting that is none to the broker, which names what may have been meant", () => {
+it("suggests the nearest name for an unknown setting", () => {
   expect(() => resolveOptions(optionsOf("--set", "deduplicationEnable=true"))).toThrow(
     "did you mean config.deduplicationEnabled?",
   );
 });
 
-it("logs lines of the level asked for and above", () => {
+it("logs at the configured level and above", () => {
   const lines: string[] = [];
   const logger = createLineLogger("warn", (line) => lines.push(line));
   logger.info("no");

@@ -2,20 +2,20 @@ import { PulsarClient, Schema } from "@pulsewire/client";
 import { afterEach, expect, it } from "vitest";
 import { EmbeddedCluster } from "../../src/cluster/embedded-cluster.ts";
 
-const ending: (() => Promise<void>)[] = [];
+const cleanups: (() => Promise<void>)[] = [];
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 async function startCluster(brokers: number): Promise<{ cluster: EmbeddedCluster; client: PulsarClient }> {
   const cluster = await EmbeddedCluster.start({ brokers });
-  ending.push(() => cluster.close());
+  cleanups.push(() => cluster.close());
   const client = new PulsarClient({ serviceUrl: cluster.brokers[0]?.serviceUrl ?? "" });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   return { cluster, client };
 }
 
-it("shares topics among its brokers and sends clients to the one that serves theirs", async () => {
+it("spreads topics over brokers and routes clients to the owner", async () => {
   const { cluster, client } = await startCluster(3);
   const topics = Array.from({ length: 6 }, (_, index) => `t${index}`);
   for (const topic of topics) {
@@ -29,7 +29,7 @@ it("shares topics among its brokers and sends clients to the one that serves the
   }
 });
 
-it("moves a topic to the broker asked for, and its clients follow", async () => {
+it("moves a topic and its clients to the given broker", async () => {
   const { cluster, client } = await startCluster(2);
   await client.subscribe({ topic: "t", subscription: "s" });
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
@@ -41,10 +41,10 @@ it("moves a topic to the broker asked for, and its clients follow", async () => 
   expect((await cluster.topics.get("t").messages()).map(({ text }) => text)).toEqual(["here", "there"]);
 });
 
-it("goes on with the others when a broker stops, but not without the last", async () => {
+it("fails over when a broker stops, and refuses to stop the last one", async () => {
   const { cluster } = await startCluster(2);
   const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   await client.subscribe({ topic: "t", subscription: "s" });
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
   await producer.send({ value: "one" });
@@ -57,10 +57,10 @@ it("goes on with the others when a broker stops, but not without the last", asyn
   await expect(cluster.stopBroker(1 - owner)).rejects.toMatchObject({ code: "NOT_ALLOWED" });
 });
 
-it("takes a broker back that was killed, at the same address", async () => {
+it("restarts a killed broker at the same address", async () => {
   const { cluster } = await startCluster(2);
   const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
   await client.subscribe({ topic: "t", subscription: "keeps them" });
   await producer.send({ value: "one" });
@@ -77,16 +77,16 @@ it("takes a broker back that was killed, at the same address", async () => {
   await expect(cluster.startBroker(2)).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
-it("redirects lookups when told to", async () => {
+it("redirects lookups with an injected fault", async () => {
   const { cluster, client } = await startCluster(2);
   cluster.createTopic("t");
   const other = cluster.brokers[1];
-  if (other === undefined) throw new Error("there are two brokers");
+  if (other === undefined) throw new Error("expected two brokers");
   const redirect = cluster.faults.redirectLookups(other);
   await client.createProducer({ topic: "t" });
   expect(redirect.hits).toBe(1);
 });
 
-it("refuses a number of brokers that is none", async () => {
+it("rejects an invalid broker count", async () => {
   await expect(EmbeddedCluster.start({ brokers: 0 })).rejects.toMatchObject({ code: "INVALID_OPTIONS" });
 });

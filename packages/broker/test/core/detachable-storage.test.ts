@@ -4,7 +4,7 @@ import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
 
 const entry = { bytes: Buffer.from("x"), brokerEntryMetadata: undefined };
 
-it("passes everything on while it is attached", async () => {
+it("forwards calls while attached", async () => {
   const storage = createMemoryStorage({ maxBytes: 1000 });
   const view = new DetachableStorage(storage);
   view.metadata.put("/a/b", 1);
@@ -20,7 +20,7 @@ it("passes everything on while it is attached", async () => {
   expect([view.maxBytes, view.usedBytes, view.metadata.list("/a")]).toEqual([1000, storage.usedBytes, ["/a/b"]]);
 });
 
-it("loses what is written after it was detached, and refuses entries", () => {
+it("discards metadata writes and rejects entries once detached", () => {
   const storage = createMemoryStorage();
   const view = new DetachableStorage(storage);
   const ledgerId = view.ledgers.newLedgerId();

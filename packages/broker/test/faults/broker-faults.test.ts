@@ -43,8 +43,8 @@ function setUp(): Setting {
   return { faults, switches, connection, other, closed, calls };
 }
 
-describe("faults of commands", () => {
-  it("find the topic and the producer of a SEND by the producer's id", () => {
+describe("command faults", () => {
+  it("match a SEND by topic or producer name", () => {
     const { faults, switches, connection, other } = setUp();
     const byName = faults.incoming("SEND", { producerName: "p" }).swallow();
     const byTopic = faults.incoming("SEND", { topic: "t" }).duplicate();
@@ -55,14 +55,14 @@ describe("faults of commands", () => {
     expect([byName.hits, byTopic.hits]).toEqual([1, 1]);
   });
 
-  it("find the subscription and the consumer of a MESSAGE by the consumer's id", () => {
+  it("match a MESSAGE by subscription and consumer name", () => {
     const { faults, switches, connection } = setUp();
     faults.outgoing("MESSAGE", { subscription: "s", consumerName: "c", topic: "t-partition-1" }).corrupt("checksum");
     expect(switches.outgoing(connection, "MESSAGE", { consumerId: 5 }).kind).toBe("pass");
     expect(switches.outgoing(connection, "MESSAGE", { consumerId: 4 })).toEqual({ kind: "corrupt", what: "checksum" });
   });
 
-  it("find the topic in a command that names it, in any form", () => {
+  it("match short and full topic names", () => {
     const { faults, switches, connection } = setUp();
     faults.incoming("PRODUCER", { topic: "a" }).refuse("ProducerBusy", "no");
     expect(switches.incoming(connection, "PRODUCER", { topic: "persistent://x/y/z/" }).kind).toBe("pass");
@@ -74,7 +74,7 @@ describe("faults of commands", () => {
     });
   });
 
-  it("can be limited to a connection and by the command itself", () => {
+  it("can be restricted by connection and predicate", () => {
     const { faults, switches, connection, other } = setUp();
     faults.incoming("SEND", { connection: { id: 2 }, where: ({ sequenceId }) => sequenceId === 5 }).delay(10);
     expect(switches.incoming(connection, "SEND", { producerId: 3, sequenceId: 5 }).kind).toBe("pass");
@@ -82,7 +82,7 @@ describe("faults of commands", () => {
     expect(switches.incoming(other, "SEND", { producerId: 3, sequenceId: 5 })).toEqual({ kind: "delay", ms: 10 });
   });
 
-  it("refuse what makes no sense, and name what may have been meant", () => {
+  it("reject invalid arguments and suggest the nearest name", () => {
     const { faults } = setUp();
     expect(() => faults.incoming("SNED" as "SEND")).toThrow("did you mean SEND?");
     expect(() => faults.outgoing("LOOKUP" as "MESSAGE")).toThrow("there is no outgoing command");
@@ -97,7 +97,7 @@ describe("faults of commands", () => {
 });
 
 describe("lookups", () => {
-  it("are refused as often as told, as not ready by default", () => {
+  it("are rejected the given number of times, with ServiceNotReady by default", () => {
     const { faults, switches, connection } = setUp();
     const handle = faults.refuseLookups({ times: 2 });
     const lookup = (): unknown => switches.incoming(connection, "LOOKUP", { topic: "t", requestId: 1 });
@@ -107,7 +107,7 @@ describe("lookups", () => {
     expect(handle.hits).toBe(2);
   });
 
-  it("are sent to another broker", () => {
+  it("are redirected to another broker", () => {
     const { faults, switches, connection } = setUp();
     faults.redirectLookups({ serviceUrl: "pulsar://elsewhere:1" });
     const body = { response: LookupType.Connect, brokerServiceUrl: "pulsar://here:1", requestId: 1 };
@@ -120,7 +120,7 @@ describe("lookups", () => {
     expect(switches.isArmed).toBe(false);
   });
 
-  it("of one topic are told from others by their request", () => {
+  it("are matched to their topic by request id", () => {
     const { faults, switches, connection } = setUp();
     const handle = faults.redirectLookups({ serviceUrl: "pulsar://elsewhere:1" }, { topic: "a" });
     switches.incoming(connection, "LOOKUP", { topic: "persistent://public/default/a", requestId: 8 });
@@ -135,7 +135,7 @@ describe("lookups", () => {
   });
 });
 
-describe("what happens at once", () => {
+describe("immediate faults", () => {
   it("drops one connection or all", () => {
     const { faults, closed } = setUp();
     expect(faults.dropConnections({ connection: { id: 2 } })).toBe(1);
@@ -153,7 +153,7 @@ describe("what happens at once", () => {
     expect(calls).toEqual(["p", "c"]);
   });
 
-  it("unloads the partitions of a topic that exist, and refuses a topic that does not", async () => {
+  it("unloads existing partitions and rejects an unknown topic", async () => {
     const { faults, calls } = setUp();
     await faults.unload("t");
     expect(calls).toEqual(["unload t-partition-1"]);

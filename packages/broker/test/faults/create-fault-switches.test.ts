@@ -20,7 +20,7 @@ it("passes everything and is not armed when nothing is set", () => {
   expect(switches.isStalled(fakeConnection(1))).toBe(false);
 });
 
-it("strikes from the nth matching command on, as often as it is told, then disarms itself", () => {
+it("triggers from the nth match, the given number of times, then disarms", () => {
   const switches = createFaultSwitches(new ManualClock());
   const handle = switches.add({ ...swallowSend, nth: 2, times: 2 });
   const fates = Array.from({ length: 5 }, () => switches.incoming(fakeConnection(1), "SEND", {}).kind);
@@ -30,7 +30,7 @@ it("strikes from the nth matching command on, as often as it is told, then disar
   expect(switches.isArmed).toBe(false);
 });
 
-it("leaves other types, the other direction and what does not match alone", () => {
+it("ignores commands that do not match", () => {
   const switches = createFaultSwitches(new ManualClock());
   const handle = switches.add({ ...swallowSend, matches: ({ id }) => id === 7 });
   expect(switches.outgoing(fakeConnection(7), "SEND", {}).kind).toBe("pass");
@@ -40,7 +40,7 @@ it("leaves other types, the other direction and what does not match alone", () =
   expect(switches.incoming(fakeConnection(7), "SEND", {}).kind).toBe("swallow");
 });
 
-it("lets the first of several faults strike and keeps the others for the next command", () => {
+it("applies one fault per command, in order", () => {
   const switches = createFaultSwitches(new ManualClock());
   switches.add(swallowSend);
   switches.add({ ...swallowSend, fate: () => ({ kind: "duplicate" }) });
@@ -48,7 +48,7 @@ it("lets the first of several faults strike and keeps the others for the next co
   expect(fates).toEqual(["swallow", "duplicate", "pass"]);
 });
 
-it("tells those who wait for a hit", async () => {
+it("resolves hit() when the count is reached", async () => {
   const switches = createFaultSwitches(new ManualClock());
   const handle = switches.add({ ...swallowSend, times: 2 });
   const second = handle.hit(2);
@@ -59,7 +59,7 @@ it("tells those who wait for a hit", async () => {
   await expect(handle.hit(3)).rejects.toThrow('the fault "swallow SEND" ended after 2 hits');
 });
 
-it("rejects those who wait for a fault that is removed, and calls back once at its end", async () => {
+it("rejects hit() and calls onEnded once when a fault is removed", async () => {
   const switches = createFaultSwitches(new ManualClock());
   let ended = 0;
   const handle = switches.add({ ...swallowSend, onEnded: () => ended++ });
@@ -71,7 +71,7 @@ it("rejects those who wait for a fault that is removed, and calls back once at i
   expect(switches.isArmed).toBe(false);
 });
 
-it("ends a fault whose predicate throws, with that error, and lets the command pass", async () => {
+it("removes a fault whose predicate throws and passes the command", async () => {
   const switches = createFaultSwitches(new ManualClock());
   const handle = switches.add({
     ...swallowSend,
@@ -85,7 +85,7 @@ it("ends a fault whose predicate throws, with that error, and lets the command p
   expect(handle.isActive).toBe(false);
 });
 
-it("stalls the connections meant until it is removed, and tells once", () => {
+it("stalls matching connections until removed, and notifies once", () => {
   const switches = createFaultSwitches(new ManualClock());
   const handle = switches.stall(({ id }) => id === 1, undefined);
   let changes = 0;
@@ -101,7 +101,7 @@ it("stalls the connections meant until it is removed, and tells once", () => {
   expect(changes).toBe(1);
 });
 
-it("ends a stall by the broker's clock", () => {
+it("times a stall with the broker's clock", () => {
   const clock = new ManualClock(0);
   const switches = createFaultSwitches(clock);
   let changes = 0;
@@ -114,7 +114,7 @@ it("ends a stall by the broker's clock", () => {
   expect(changes).toBe(1);
 });
 
-it("clears rules and stalls at once", () => {
+it("clears both rules and stalls", () => {
   const clock = new ManualClock(0);
   const switches = createFaultSwitches(clock);
   const handles = [switches.add(swallowSend), switches.stall(() => true, 100)];

@@ -1,6 +1,6 @@
 import type { ClientConnection } from "../../src/server/client-connection.ts";
 
-/** A connection that only has a number, and remembers why it was closed. */
+/** Creates a connection that only records its close reason. */
 export function fakeConnection(id: number, closed: string[] = []): ClientConnection {
   return {
     id,

@@ -15,7 +15,7 @@ function token(claims: object): Buffer {
 }
 
 async function startWithTokens() {
-  // The clock is the fixture's, which does not exist before.
+  // The fixture creates the clock, so it is not available yet.
   let clock: Clock | undefined;
   const lazy: Clock = {
     now: () => clock?.now() ?? 0,
@@ -51,12 +51,12 @@ describe("a client with a token", () => {
   it.each([
     ["token", "not.a.token"],
     ["none", ""],
-  ])("is told no more than that it failed: %s", async (authMethodName, text) => {
+  ])("gets a generic error when authentication fails: %s", async (authMethodName, text) => {
     const { open, fake } = await startWithTokens();
     const client = await open();
     const authData = Buffer.from(text);
     client.send("CONNECT", { clientVersion: "raw", protocolVersion: 21, authMethodName, authData });
-    // Nothing that comes along with bad credentials is looked at.
+    // Commands pipelined after bad credentials are ignored.
     client.send("LOOKUP", { topic: "t", requestId: 1 });
     expect(await client.expect("ERROR")).toMatchObject({ requestId: -1, message: "Failed to authenticate" });
     await client.closed;
@@ -64,7 +64,7 @@ describe("a client with a token", () => {
     expect(fake.closeReasons).toEqual(["refused: Failed to authenticate"]);
   });
 
-  it("may send requests along with its CONNECT", async () => {
+  it("can pipeline requests after CONNECT", async () => {
     const { open, nowS } = await startWithTokens();
     const client = await open();
     const authData = token({ sub: "alice", exp: nowS + 90 });
@@ -74,7 +74,7 @@ describe("a client with a token", () => {
     await client.expect("LOOKUP_RESPONSE");
   });
 
-  it("is asked for a fresh one at the first check after the end of its own, again and again", async () => {
+  it("is challenged at the first check after each expiry", async () => {
     const { login, answer, fake, nowS } = await startWithTokens();
     const client = await login();
     fake.clock.advance(CHECK_MS);
@@ -85,13 +85,13 @@ describe("a client with a token", () => {
       expect(Buffer.from(challenge?.authData ?? []).toString()).toBe("PulsarAuthRefresh");
       answer(client, { sub: "alice", exp: nowS + round * 60 + 30 });
       await client.settled();
-      // The check is an asynchronous one: the answer to a second PING comes after it.
+      // Tokens are verified asynchronously, so wait for the next check to be scheduled.
       await expect.poll(() => fake.clock.nextTimerAtMs).toBe((nowS + (round + 1) * 60) * 1000);
     }
     expect(fake.closeReasons).toEqual([]);
   });
 
-  it("loses its connection when it does not answer by the next check", async () => {
+  it("is disconnected if it does not respond before the next check", async () => {
     const { login, fake } = await startWithTokens();
     const client = await login();
     fake.clock.advance(2 * CHECK_MS);
@@ -102,7 +102,7 @@ describe("a client with a token", () => {
     expect(fake.clock.pendingTimers).toBe(0);
   });
 
-  it("loses its connection at the end of its token when it cannot be asked", async () => {
+  it("is disconnected on expiry if it does not support refresh", async () => {
     const { login, fake } = await startWithTokens();
     const client = await login(false);
     fake.clock.advance(2 * CHECK_MS);
@@ -110,7 +110,7 @@ describe("a client with a token", () => {
     expect(fake.closeReasons).toEqual(["the credential has expired"]);
   });
 
-  it("loses its connection when it comes back with another role", async () => {
+  it("is disconnected if its refreshed token has a different role", async () => {
     const { login, answer, fake, nowS } = await startWithTokens();
     const client = await login();
     answer(client, { sub: "mallory", exp: nowS + 900 });
@@ -119,7 +119,7 @@ describe("a client with a token", () => {
     expect(fake.closeReasons).toEqual([expect.stringContaining("another role")]);
   });
 
-  it("is refused when its fresh token is none", async () => {
+  it("is rejected if its refreshed token is invalid", async () => {
     const { login, answer, fake, nowS } = await startWithTokens();
     const client = await login();
     answer(client, { sub: "alice", exp: nowS - 1 });

@@ -37,7 +37,7 @@ async function open(more: object = {}): Promise<FakeConsumer> {
 }
 
 describe("SUBSCRIBE", () => {
-  it("passes on what the client asks for, with the protocol's defaults", async () => {
+  it("forwards the request with the protocol's defaults", async () => {
     expect((await open()).request).toMatchObject({
       subscription: "s",
       type: "Exclusive",
@@ -71,20 +71,20 @@ describe("SUBSCRIBE", () => {
     expect((await open(latest)).request.startPosition).toEqual({ ...LATEST, batchIndex: -1 });
   });
 
-  it("succeeds again for an id that is open", async () => {
+  it("is idempotent for an open consumer id", async () => {
     await open();
     expect((await client.request("SUBSCRIBE", subscribe(2), "SUCCESS")).requestId).toBe(2);
     expect(topic.consumers).toHaveLength(1);
   });
 
-  it("demands a lookup first", async () => {
+  it("requires a lookup first", async () => {
     fake.owners.clear();
     expect(await client.request("SUBSCRIBE", subscribe(1), "ERROR")).toMatchObject({
       error: ServerError.ServiceNotReady,
     });
   });
 
-  it("creates no topic when it must not", async () => {
+  it("does not create a topic when forceTopicCreation is false", async () => {
     const name = "persistent://public/default/none";
     fake.owners.set(name, 0);
     const request = subscribe(1, { topic: name, forceTopicCreation: false });
@@ -98,13 +98,13 @@ describe("SUBSCRIBE", () => {
   it.each([
     ["an unknown type", { subType: 9 }],
     ["no name", { subscription: "" }],
-  ])("refuses %s and leaves the id free", async (_what, more) => {
+  ])("rejects %s and frees the consumer id", async (_what, more) => {
     const answer = await client.request("SUBSCRIBE", subscribe(1, more), "ERROR");
     expect(answer.error).toBe(ServerError.NotAllowedError);
     await open();
   });
 
-  it("is not ready for an id that is still being made, whose close is success", async () => {
+  it("returns ServiceNotReady for a pending id, which can still be closed", async () => {
     let release = (): void => {};
     topic.gate = new Promise((resolve) => {
       release = resolve;
@@ -121,7 +121,7 @@ describe("SUBSCRIBE", () => {
 
 describe("requests about an unknown consumer", () => {
   const requestId = 4;
-  it("are answered each in its way", async () => {
+  it("get the response specific to each command", async () => {
     const notFound = { requestId, error: ServerError.MetadataError, message: "Consumer not found" };
     const unknown = { consumerId: 99, requestId };
     expect(await client.request("UNSUBSCRIBE", unknown, "ERROR")).toMatchObject(notFound);
@@ -134,7 +134,7 @@ describe("requests about an unknown consumer", () => {
     expect(await client.request("CLOSE_CONSUMER", unknown, "SUCCESS")).toMatchObject({ requestId });
   });
 
-  it("have no answer where the protocol has none, nor an ACK that asks for one", async () => {
+  it("are ignored for ACK, FLOW and redelivery", async () => {
     client.send("ACK", { consumerId: 99, ackType: AckType.Individual, messageId: [], requestId });
     client.send("FLOW", { consumerId: 99, messagePermits: 0 });
     client.send("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId: 99 });
@@ -143,7 +143,7 @@ describe("requests about an unknown consumer", () => {
 });
 
 describe("a consumer", () => {
-  it("gets permits, and none at all end its connection", async () => {
+  it("grants permits and is disconnected for a FLOW of zero", async () => {
     const consumer = await open();
     client.send("FLOW", { consumerId: 1, messagePermits: 5 });
     client.send("FLOW", { consumerId: 1, messagePermits: 0 });
@@ -153,7 +153,7 @@ describe("a consumer", () => {
     await expect.poll(() => consumer.isClosed).toBe(true);
   });
 
-  it("acknowledges, with an answer where one is wanted", async () => {
+  it("gets an ACK response only when it sends a request id", async () => {
     const consumer = await open();
     const ack = { consumerId: 1, ackType: AckType.Individual, messageId: [{ ledgerId: 3, entryId: 7 }] };
     client.send("ACK", ack);
@@ -171,7 +171,7 @@ describe("a consumer", () => {
     await client.settled();
   });
 
-  it("acknowledges nothing in a transaction that has ended", async () => {
+  it("cannot acknowledge in an ended transaction", async () => {
     const consumer = await open();
     await fake.core.transactions.end(fake.core.transactions.open(1000, undefined), "abort");
     const ids = { consumerId: 1, requestId: 50, txnidLeastBits: 0, txnidMostBits: 0 };
@@ -181,7 +181,7 @@ describe("a consumer", () => {
     expect(consumer.calls).toEqual([]);
   });
 
-  it("has messages delivered again", async () => {
+  it("requests redelivery", async () => {
     const consumer = await open();
     client.send("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId: 1, consumerEpoch: 2 });
     client.send("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId: 1, messageIds: [{ ledgerId: 3, entryId: 1 }] });
@@ -189,7 +189,7 @@ describe("a consumer", () => {
     expect(consumer.calls).toEqual(["redeliver 0 2", "redeliver 1 undefined"]);
   });
 
-  it("is closed by a seek before the answer, and subscribes anew under its id", async () => {
+  it("is closed before the seek response and can resubscribe with the same id", async () => {
     await open();
     client.send("SEEK", { consumerId: 1, requestId: 5, messageId: { ledgerId: 3, entryId: 1 } });
     expect(await client.expect("CLOSE_CONSUMER")).toMatchObject({ consumerId: 1, requestId: -1 });
@@ -202,7 +202,7 @@ describe("a consumer", () => {
     expect(again.calls).toEqual(["seek 1234"]);
   });
 
-  it("must say where a seek goes", async () => {
+  it("cannot seek without a target", async () => {
     await open();
     expect(await client.request("SEEK", { consumerId: 1, requestId: 2 }, "ERROR")).toMatchObject({
       error: ServerError.MetadataError,
@@ -210,7 +210,7 @@ describe("a consumer", () => {
     });
   });
 
-  it("unsubscribes unless others are there, after which its id is free", async () => {
+  it("needs force to unsubscribe while others are connected, which frees its id", async () => {
     await open();
     client.send("FLOW", { consumerId: 1, messagePermits: 7 });
     const request = { consumerId: 1, requestId: 2 };
@@ -220,13 +220,13 @@ describe("a consumer", () => {
     expect(topic.consumers).toHaveLength(2);
   });
 
-  it("tells its stats", async () => {
+  it("gets its stats", async () => {
     await open();
     const stats = await client.request("CONSUMER_STATS", { consumerId: 1, requestId: 6 }, "CONSUMER_STATS_RESPONSE");
     expect(stats).toMatchObject({ requestId: 6, availablePermits: -9 });
   });
 
-  it("learns the last message of its topic, -1:-1 where there is none", async () => {
+  it("gets the last message id, or -1:-1 for an empty topic", async () => {
     await open();
     const ask = () =>
       client.request("GET_LAST_MESSAGE_ID", { consumerId: 1, requestId: 5 }, "GET_LAST_MESSAGE_ID_RESPONSE");

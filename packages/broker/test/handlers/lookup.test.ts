@@ -7,7 +7,7 @@ const TOPIC = "persistent://public/default/t";
 const FAR_ID = 9_223_372_036_854_775_806n;
 
 describe("LOOKUP", () => {
-  it("answers what was asked of Apache Pulsar by hand as that does", async () => {
+  it("responds to recorded requests as Apache Pulsar does", async () => {
     const { open } = await startFixture({}, { proxyThroughServiceUrl: true });
     const client = await open();
     for (const frame of handmadeFrames("handmade-lookup", "lookup")) client.sendBytes(frame);
@@ -20,7 +20,7 @@ describe("LOOKUP", () => {
     };
     expect(await client.expect("LOOKUP_RESPONSE")).toMatchObject({ requestId: 1, ...connect });
     expect(await client.expect("LOOKUP_RESPONSE")).toMatchObject({
-      // 2^64 - 2 of the wire.
+      // 2^64 - 2 on the wire.
       requestId: -2,
       response: LookupType.Failed,
       error: ServerError.InvalidTopicName,
@@ -46,7 +46,7 @@ describe("LOOKUP", () => {
     expect(await client.expect("LOOKUP_RESPONSE")).toMatchObject({ requestId: 6, ...connect });
   });
 
-  it("echoes all 64 bits of a request id, and does not send through the service URL unless told to", async () => {
+  it("echoes a 64-bit request id and does not proxy by default", async () => {
     const { client } = await startFixture();
     const answer = await (await client()).request("LOOKUP", { topic: TOPIC, requestId: FAR_ID }, "LOOKUP_RESPONSE");
     expect(answer.requestId).toBe(FAR_ID);
@@ -54,7 +54,7 @@ describe("LOOKUP", () => {
     expect(answer.brokerServiceUrlTls).toBe("pulsar+ssl://broker-0:6651");
   });
 
-  it("takes an empty listener name for none, and one that it was given for known", async () => {
+  it("resolves a listener name and ignores an empty one", async () => {
     const { client } = await startFixture(
       {},
       { advertisedListeners: { internal: { serviceUrl: "pulsar://inside:6650" } } },
@@ -80,7 +80,7 @@ describe("LOOKUP", () => {
     });
   });
 
-  it("finds no namespace that is not there", async () => {
+  it("fails for an unknown namespace", async () => {
     const { client } = await startFixture();
     const asking = await client();
     const topic = "persistent://public/nope/t";
@@ -91,7 +91,7 @@ describe("LOOKUP", () => {
     expect(answer).toMatchObject(notFound);
   });
 
-  it("is refused to a role that may not use the topic", async () => {
+  it("rejects a role without permission on the topic", async () => {
     const authorization = {
       mayUse: () => false,
       mayAdminister: () => false,
@@ -115,7 +115,7 @@ describe("LOOKUP", () => {
   });
 });
 
-it("PARTITIONED_METADATA tells the count, 0 for a topic without partitions", async () => {
+it("PARTITIONED_METADATA returns the count, or 0 for a non-partitioned topic", async () => {
   const { client, fake } = await startFixture();
   fake.partitions.set(TOPIC, 3);
   const asking = await client();
@@ -126,7 +126,7 @@ it("PARTITIONED_METADATA tells the count, 0 for a topic without partitions", asy
   expect(fake.topics.has(TopicName.parse("other").toString())).toBe(false);
 });
 
-it("answers an exception that nobody foresaw with UnknownError, logs it and goes on", async () => {
+it("logs an unexpected exception, returns UnknownError and keeps the connection", async () => {
   const { client, fake } = await startFixture();
   fake.core.ownership.acquire = () => {
     throw new TypeError("a bug");

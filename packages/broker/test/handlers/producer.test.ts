@@ -33,7 +33,7 @@ function gate(): () => void {
 }
 
 describe("PRODUCER", () => {
-  it("attaches a producer and tells its name and last sequence id", async () => {
+  it("attaches a producer and returns its name and last sequence id", async () => {
     const answer = await open(7, { producerName: "p", epoch: 3, metadata: [{ key: "__proto__", value: "v" }] });
     expect(answer).toMatchObject({ requestId: 7, producerName: "p", lastSequenceId: 41, producerReady: true });
     expect(answer.schemaVersion).toHaveLength(0);
@@ -42,25 +42,25 @@ describe("PRODUCER", () => {
     expect(Object.entries(request?.metadata ?? {})).toEqual([["__proto__", "v"]]);
   });
 
-  it("demands a lookup first", async () => {
+  it("requires a lookup first", async () => {
     fake.owners.clear();
     const answer = await client.request("PRODUCER", producer(1), "ERROR");
     expect(answer).toMatchObject({ requestId: 1, error: ServerError.ServiceNotReady });
     expect(answer.message).toContain("Please redo the lookup");
   });
 
-  it("refuses a name that is none", async () => {
+  it("rejects an invalid topic name", async () => {
     const answer = await client.request("PRODUCER", { topic: "a/b", producerId: 1, requestId: 1 }, "ERROR");
     expect(answer.error).toBe(ServerError.InvalidTopicName);
   });
 
-  it("succeeds again for an id that is open, without the last sequence id", async () => {
+  it("is idempotent for an open id but omits the last sequence id", async () => {
     const { producerName } = await open(1);
     expect(await open(2)).toMatchObject({ requestId: 2, producerName, lastSequenceId: -1 });
     expect(topic.producers).toHaveLength(1);
   });
 
-  it("is not ready for an id that is still being made", async () => {
+  it("returns ServiceNotReady for a pending id", async () => {
     const release = gate();
     client.send("PRODUCER", producer(1));
     const answer = await client.request("PRODUCER", producer(2), "ERROR");
@@ -69,7 +69,7 @@ describe("PRODUCER", () => {
     expect((await client.expect("PRODUCER_SUCCESS")).requestId).toBe(1);
   });
 
-  it("answers twice, with one request id, for a producer that has to wait", async () => {
+  it("responds twice with the same request id to a waiting producer", async () => {
     topic.isReady = false;
     const mode = { producerAccessMode: ProducerAccessMode.WaitForExclusive };
     const waiting = await open(1, mode);
@@ -81,7 +81,7 @@ describe("PRODUCER", () => {
     expect(await client.expect("PRODUCER_SUCCESS")).toMatchObject({ requestId: 1, producerReady: true, topicEpoch: 5 });
   });
 
-  it("says nothing more of a waiting producer that the client has closed", async () => {
+  it("sends no second response after a waiting producer is closed", async () => {
     topic.isReady = false;
     await open(1, { producerAccessMode: ProducerAccessMode.WaitForExclusive });
     await client.request("CLOSE_PRODUCER", { producerId: 1, requestId: 2 }, "SUCCESS");
@@ -89,7 +89,7 @@ describe("PRODUCER", () => {
     await client.settled();
   });
 
-  it("refuses an access mode that it does not know", async () => {
+  it("rejects an unknown access mode", async () => {
     const answer = await client.request("PRODUCER", producer(1, { producerAccessMode: 77 }), "ERROR");
     expect(answer.error).toBe(ServerError.NotAllowedError);
     await open(2);
@@ -113,7 +113,7 @@ describe("CLOSE_PRODUCER", () => {
     expect((await client.expect("SUCCESS")).requestId).toBe(2);
   });
 
-  it("ends one that is still being made: its request has no answer any more", async () => {
+  it("cancels a pending producer without responding to its request", async () => {
     const release = gate();
     client.send("PRODUCER", producer(1));
     expect((await client.request("CLOSE_PRODUCER", { producerId: 1, requestId: 2 }, "SUCCESS")).requestId).toBe(2);
@@ -126,14 +126,14 @@ describe("CLOSE_PRODUCER", () => {
 });
 
 describe("SEND", () => {
-  it("hands the message over byte for byte", async () => {
+  it("passes the message to the topic unchanged", async () => {
     await open();
     client.send("SEND", { producerId: 1, sequenceId: 9_007_199_254_740_993n, numMessages: 2 }, PART);
     expect((await client.expect("SEND_RECEIPT")).sequenceId).toBe(9_007_199_254_740_993n);
     expect(topic.producers[0]?.published[0]?.bytes).toEqual(PART);
   });
 
-  it("ends the connection for an unknown producer, and closes the others that it had", async () => {
+  it("closes the connection and its producers if the producer id is unknown", async () => {
     await open();
     client.send("SEND", { producerId: 77, sequenceId: 0 }, PART);
     await client.closed;
@@ -141,14 +141,14 @@ describe("SEND", () => {
     await expect.poll(() => topic.producers[0]?.isClosed).toBe(true);
   });
 
-  it("ends the connection without a message", async () => {
+  it("closes the connection if the payload is missing", async () => {
     await open();
     client.send("SEND", { producerId: 1, sequenceId: 0 });
     await client.closed;
     expect(fake.closeReasons).toEqual(["SEND without a message"]);
   });
 
-  it("is dropped without a word for a while after the broker has closed the producer", async () => {
+  it("is ignored for a grace period after the broker closes the producer", async () => {
     const fixture = await startFixture({ config: { keepAliveIntervalMs: 300 } });
     fixture.fake.owners.set(NAME, 0);
     const late = await fixture.client();
@@ -158,7 +158,7 @@ describe("SEND", () => {
     late.send("SEND", { producerId: 1, sequenceId: 0 }, PART);
     late.send("CLOSE_PRODUCER", { producerId: 5, requestId: 2 });
     await late.expect("SUCCESS");
-    // The broker's PINGs tell the time: with the second one, more than an interval has passed.
+    // By the second PING, more than one interval has passed.
     for (let round = 0; round < 2; round++) {
       await late.expect("PING");
       late.send("PONG", {});
@@ -169,7 +169,7 @@ describe("SEND", () => {
     expect(fixture.fake.closeReasons).toEqual(["SEND for an unknown producer"]);
   });
 
-  it("reaches the new producer under an id that the broker has closed before", async () => {
+  it("reaches a new producer that reuses a closed producer's id", async () => {
     await open();
     topic.producers[0]?.disconnect();
     await client.expect("CLOSE_PRODUCER");
@@ -180,7 +180,7 @@ describe("SEND", () => {
   });
 });
 
-it("closes producers that are ready only after their client has gone", async () => {
+it("closes a producer that becomes ready after its client disconnects", async () => {
   const release = gate();
   client.send("PRODUCER", producer(1));
   await client.settled();

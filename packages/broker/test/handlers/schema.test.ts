@@ -27,7 +27,7 @@ const getOrCreate = (more: object = {}) =>
     "GET_OR_CREATE_SCHEMA_RESPONSE",
   );
 
-it("finds the newest schema or the one of a version, named after the topic", async () => {
+it("returns the latest or the requested schema version, named after the topic", async () => {
   await getOrCreate();
   for (const schemaVersion of [undefined, version(0)]) {
     const answer = await get({ schemaVersion });
@@ -38,20 +38,20 @@ it("finds the newest schema or the one of a version, named after the topic", asy
   expect((await get({ topic: `${NAME}-partition-3` })).schema?.name).toBe("public/default/t");
 });
 
-it("finds no schema where there is none, of that version or at all", async () => {
+it("returns TopicNotFound for a missing schema or version", async () => {
   const notFound = { errorCode: ServerError.TopicNotFound, errorMessage: `Topic not found or no-schema ${NAME}` };
   expect(await get()).toMatchObject(notFound);
   await getOrCreate();
   expect(await get({ schemaVersion: version(5) })).toMatchObject(notFound);
 });
 
-it("refuses versions that are none", async () => {
+it("rejects malformed versions", async () => {
   for (const schemaVersion of [Buffer.alloc(0), Buffer.alloc(3)]) {
     expect(await get({ schemaVersion })).toMatchObject({ errorCode: ServerError.IncompatibleSchema });
   }
 });
 
-it("gives the version of a schema, in memory of its own, and refuses one that does not fit", async () => {
+it("stores a copy of a schema, returns its version and rejects incompatible ones", async () => {
   expect(Buffer.from((await getOrCreate()).schemaVersion ?? [])).toEqual(version(0));
   expect(fake.schemas.get(NAME)?.[0]?.schema.schemaData.buffer.byteLength).toBeLessThanOrEqual(8192);
   const other = { ...STRING, type: schemaTypeToWire("INT32") };
@@ -61,7 +61,7 @@ it("gives the version of a schema, in memory of its own, and refuses one that do
   });
 });
 
-it("creates no schema for a topic that is not there", async () => {
+it("does not create a schema for an unknown topic", async () => {
   const topic = `${NAME}-nope`;
   expect(await getOrCreate({ topic })).toMatchObject({
     errorCode: ServerError.TopicNotFound,
@@ -69,7 +69,7 @@ it("creates no schema for a topic that is not there", async () => {
   });
 });
 
-it("gives bytes no version, unless the topic demands a schema", async () => {
+it("accepts the bytes schema without a version unless validation is enforced", async () => {
   const bytes = { schema: { ...STRING, type: schemaTypeToWire("NONE") } };
   expect((await getOrCreate(bytes)).schemaVersion).toHaveLength(0);
   await getOrCreate();

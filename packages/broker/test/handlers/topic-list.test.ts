@@ -30,13 +30,13 @@ describe("GET_TOPICS_OF_NAMESPACE", () => {
     [TopicsMode.PERSISTENT, ["list-a", "list-b", "other", "p-partition-1"].map(full)],
     [TopicsMode.NON_PERSISTENT, [NON_PERSISTENT]],
     [TopicsMode.ALL, [NON_PERSISTENT, ...["list-a", "list-b", "other", "p-partition-1"].map(full)]],
-  ])("lists by mode, without the broker's own topics: %s", async (mode, topics) => {
+  ])("lists topics by mode, without system topics: %s", async (mode, topics) => {
     const answer = await list({ mode });
     expect(answer).toMatchObject({ topics, filtered: false, changed: true, topicsHash: topicListHash(topics) });
   });
 
   it.each(["persistent://public/default/list-.*", "public/default/list-.*", "^persistent://public/default/list-[ab]$"])(
-    "filters by a pattern with a domain or without: %s",
+    "filters by a pattern with or without a domain: %s",
     async (topicsPattern) => {
       const topics = ["list-a", "list-b"].map(full);
       expect(await list({ topicsPattern })).toMatchObject({ topics, filtered: true, changed: true });
@@ -54,7 +54,7 @@ describe("GET_TOPICS_OF_NAMESPACE", () => {
     expect((await list({ topicsPattern: "public/default/p" })).topics).toEqual([full("p-partition-1")]);
   });
 
-  it("leaves a pattern that is long, or that it does not evaluate, to the client", async () => {
+  it("leaves long or unsupported patterns to the client", async () => {
     for (const topicsPattern of [`public/default/list-.*${"x?".repeat(50)}`, "public/default/(?!list).*"]) {
       const answer = await list({ topicsPattern });
       expect(answer.filtered).toBe(false);
@@ -62,7 +62,7 @@ describe("GET_TOPICS_OF_NAMESPACE", () => {
     }
   });
 
-  it("lists nothing for a namespace that is not there, and refuses a name that is none", async () => {
+  it("returns an empty list for an unknown namespace and rejects an invalid name", async () => {
     expect(await list({ namespace: "public/nope" })).toMatchObject({
       topics: [],
       changed: true,
@@ -76,7 +76,7 @@ describe("GET_TOPICS_OF_NAMESPACE", () => {
 describe("WATCH_TOPIC_LIST", () => {
   const request = { requestId: 4, watcherId: 9, namespace, topicsPattern: `persistent://${namespace}/list-.*` };
 
-  it("tells of topics that come and go until it is closed", async () => {
+  it("reports created and deleted topics until closed", async () => {
     const first = await client.request("WATCH_TOPIC_LIST", request, "WATCH_TOPIC_LIST_SUCCESS");
     const hash = topicListHash(["list-a", "list-b"].map(full));
     expect(first).toMatchObject({ watcherId: 9, topic: ["list-a", "list-b"].map(full), topicsHash: hash });
@@ -96,20 +96,20 @@ describe("WATCH_TOPIC_LIST", () => {
     await client.request("WATCH_TOPIC_LIST_CLOSE", { requestId: 7, watcherId: 9 }, "SUCCESS");
   });
 
-  it("lists nothing that the client has already", async () => {
+  it("omits the list when the client's hash matches", async () => {
     const topicsHash = topicListHash(["list-a", "list-b"].map(full));
     const answer = await client.request("WATCH_TOPIC_LIST", { ...request, topicsHash }, "WATCH_TOPIC_LIST_SUCCESS");
     expect(answer).toMatchObject({ topic: [], topicsHash });
   });
 
-  it("refuses patterns that the broker does not evaluate", async () => {
+  it("rejects unsupported patterns", async () => {
     for (const topicsPattern of ["x".repeat(51), "a(?!b)"]) {
       const answer = await client.request("WATCH_TOPIC_LIST", { ...request, topicsPattern }, "ERROR");
       expect(answer).toMatchObject({ requestId: 4, error: ServerError.NotAllowedError });
     }
   });
 
-  it("ends with its connection", async () => {
+  it("stops when its connection closes", async () => {
     await client.request("WATCH_TOPIC_LIST", request, "WATCH_TOPIC_LIST_SUCCESS");
     expect(fake.watchers.size).toBe(1);
     client.end();

@@ -74,7 +74,7 @@ describe("a topic pattern", () => {
     expect(createTopicPattern(`public/default/${pattern}`)).toBeUndefined();
   });
 
-  it("takes linear time where backtracking would take for ever", () => {
+  it("avoids catastrophic backtracking", () => {
     const started = performance.now();
     expect(matches("(a+)+b", "a".repeat(2000))).toBe(false);
     expect(matches("(a|a)*(a|aa)*x", "a".repeat(2000))).toBe(false);

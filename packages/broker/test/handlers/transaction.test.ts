@@ -6,7 +6,7 @@ const NAME = "persistent://public/default/t";
 const REQUEST = 4_611_686_018_427_387_905n;
 
 describe("transactions", () => {
-  it("open, take partitions and subscriptions, and end", async () => {
+  it("open, register partitions and subscriptions, and end", async () => {
     const { client, fake } = await startFixture();
     const tc = await client();
     await tc.request("TC_CLIENT_CONNECT_REQUEST", { requestId: 1, tcId: 0 }, "TC_CLIENT_CONNECT_RESPONSE");
@@ -48,7 +48,7 @@ describe("transactions", () => {
     ).toMatchObject({ error });
   });
 
-  it("are refused where they are not enabled", async () => {
+  it("are rejected when disabled", async () => {
     const { client } = await startFixture({ config: { transactionCoordinatorEnabled: false } });
     const tc = await client();
     expect(await tc.request("NEW_TXN", { requestId: 1 }, "NEW_TXN_RESPONSE")).toMatchObject({
@@ -56,7 +56,7 @@ describe("transactions", () => {
     });
   });
 
-  it("end on topics and subscriptions when another broker says so, if they are there", async () => {
+  it("end on existing topics and subscriptions at another broker's request", async () => {
     const { client, fake } = await startFixture();
     const broker = await client();
     fake.owners.set(NAME, 0);
@@ -76,7 +76,7 @@ describe("transactions", () => {
     expect(ended).toEqual(["abort"]);
   });
 
-  it("are ended on topics by nobody but superusers", async () => {
+  it("can be ended on topics by superusers only", async () => {
     const authorization = {
       mayUse: () => true,
       mayAdminister: () => false,

@@ -1,13 +1,12 @@
 import type { Random } from "./random.ts";
 
 /**
- * What kind of value each field of a command takes, by field number:
- * `i` an id that the session has open, mostly; `n` any number; `t` a topic; `s` a text; `b` bytes; `m` message ids; `k` pairs;
- * `h` a schema; `y` sticky ranges; `p` a topic with a subscription.
+ * The kind of value for each field number: `i` an id, usually an open one; `n` a number; `t` a topic; `s` a string; `b`
+ * bytes; `m` message ids; `k` key/value pairs; `h` a schema; `y` sticky ranges; `p` a topic and subscription.
  */
 type Fields = Readonly<Record<number, string>>;
 
-/** Everything that a client may send, by the number of its command. */
+/** Client commands by type number. */
 const COMMANDS: Readonly<Record<number, Fields>> = {
   4: {
     1: "t",
@@ -90,7 +89,7 @@ const TEXTS = [
   "😀",
 ];
 
-/** Names that hostile clients use; nobody else's. */
+/** Reserved for hostile clients. */
 export const HOSTILE_TOPICS: readonly string[] = [
   "persistent://public/default/hostile-0",
   "persistent://public/default/hostile-1",
@@ -115,13 +114,13 @@ const TOPICS = [
   "a".repeat(10_000),
 ];
 
-/** A whole frame: a valid command with values that make no sense. */
+/** Returns a well-formed frame with nonsensical values. */
 export function absurdCommand(random: Random): Buffer {
   const type = random.pick(TYPES);
   const fields = COMMANDS[type] ?? {};
   const body: Buffer[] = [];
   for (const [number, kind] of Object.entries(fields)) {
-    // Fields that are required mostly stand first: without them nothing is looked at.
+    // Rarely omit the first fields: most are required, and decoding would fail early.
     if (random.once(Number(number) > 5 ? 2 : 300)) continue;
     const repeated = random.once(60) ? random.below(3000) : random.once(8) ? 3 : 1;
     const isRepeatable = "mktp".includes(kind) || random.once(50);
@@ -130,7 +129,7 @@ export function absurdCommand(random: Random): Buffer {
   return frame(type, Buffer.concat(body));
 }
 
-/** A SEND whose command, metadata and payload do not fit one another. */
+/** Returns a SEND whose command, metadata and payload are inconsistent. */
 export function absurdSend(random: Random): Buffer {
   const send = Buffer.concat(
     [1, 2, 3, 4, 5, 6, 7, 8].flatMap((number) =>
@@ -153,7 +152,7 @@ export function absurdSend(random: Random): Buffer {
   return withPayload(frame(6, send), Buffer.concat([size, metadata, random.bytes(random.below(200))]));
 }
 
-/** The frame with these bytes behind its command. */
+/** Appends a payload and updates the frame size. */
 export function withPayload(command: Buffer, payload: Buffer): Buffer {
   const whole = Buffer.concat([command, payload]);
   whole.writeUInt32BE(whole.length - 4, 0);
@@ -197,7 +196,7 @@ function text(random: Random): Buffer {
   return Buffer.from(random.pick(TEXTS));
 }
 
-/** Ledger, entry, partition, batch index, words of the set, batch size. */
+/** Encodes ledger, entry, partition, batch index, ack set and batch size. */
 function messageId(random: Random): Buffer {
   const near = (): bigint => (random.once(3) ? random.pick(NUMBERS) : BigInt(random.below(40)));
   const words = random.once(20) ? 5000 : random.below(3);

@@ -12,7 +12,7 @@ const BUDGET_MS = fuzzBudgetMs(4);
 const MIB = 1024 * 1024;
 const frames = clientFrames();
 
-/** Bits turned, cut short, glued to another, or with sizes that lie. */
+/** Returns a frame that is bit-flipped, truncated, spliced or has wrong sizes. */
 function mutated(random: Random): Buffer {
   const frame = Buffer.from(random.pick(frames));
   switch (random.below(6)) {
@@ -36,7 +36,7 @@ function mutated(random: Random): Buffer {
   }
 }
 
-/** A client that has connected, produced and subscribed, and has messages it did not acknowledge; undefined where it may not. */
+/** Opens a client with a producer, a consumer and unacknowledged messages. `isOpen` is false if either was rejected. */
 async function openHostile(broker: EmbeddedBroker, random: Random): Promise<{ client: RawClient; isOpen: boolean }> {
   const client = await connectTo(broker.serviceUrl);
   const topic = random.pick(HOSTILE_TOPICS);
@@ -59,7 +59,7 @@ async function openHostile(broker: EmbeddedBroker, random: Random): Promise<{ cl
 }
 
 async function attack(random: Random, nextFrame: () => Buffer): Promise<void> {
-  const { broker, reasons, expectSound } = await startWatched({ maxMemoryBytes: 64 * MIB });
+  const { broker, reasons, expectNoErrors } = await startWatched({ maxMemoryBytes: 64 * MIB });
   const bystander = await Bystander.start(broker.serviceUrl, TopicName.parse("bystander").toString());
   await bystander.exchange(10);
   const before = usedBytes();
@@ -76,7 +76,7 @@ async function attack(random: Random, nextFrame: () => Buffer): Promise<void> {
     await bystander.exchange(5);
     await hostile.closed;
     hostile.end();
-    expectSound();
+    expectNoErrors();
   }
   await expect.poll(() => broker.connections.length, { timeout: 20_000 }).toBe(2);
   for (const name of broker.topics.list()) {
@@ -85,37 +85,37 @@ async function attack(random: Random, nextFrame: () => Buffer): Promise<void> {
     expect([name, producers.length, waitingProducers.length, consumers.length]).toEqual([name, 0, 0, 0]);
   }
   expect(reasons()).toHaveLength(rounds);
-  // What was refused at once would have shown nothing.
+  // The test proves nothing if every client was rejected.
   expect(opened).toBeGreaterThan(0);
   expect(usedBytes() - before).toBeLessThan(64 * MIB + 200 * MIB);
   bystander.end();
 }
 
-describe("a broker under attack over sessions that have producers and consumers", () => {
+describe("fuzzing connections that have producers and consumers", () => {
   const timeout = BUDGET_MS + 60_000;
 
-  it(`serves others and keeps nothing, whatever bytes of real clients are changed (seed ${FUZZ_SEED})`, {
+  it(`keeps serving and leaks nothing on mutated frames (seed ${FUZZ_SEED})`, {
     timeout,
   }, () => {
     const random = new Random(FUZZ_SEED);
     return attack(random, () => mutated(random));
   });
 
-  it(`serves others and keeps nothing, whatever values the commands have (seed ${FUZZ_SEED})`, { timeout }, () => {
+  it(`keeps serving and leaks nothing on nonsensical commands (seed ${FUZZ_SEED})`, { timeout }, () => {
     const random = new Random(FUZZ_SEED);
     return attack(random, () => absurdCommand(random));
   });
 
-  it(`serves others and keeps nothing, whatever the messages claim (seed ${FUZZ_SEED})`, { timeout }, () => {
+  it(`keeps serving and leaks nothing on inconsistent messages (seed ${FUZZ_SEED})`, { timeout }, () => {
     const random = new Random(FUZZ_SEED);
     return attack(random, () => (random.once(3) ? absurdCommand(random) : absurdSend(random)));
   });
 });
 
-describe("the port of the binary protocol", () => {
-  it(`closes connections that bring anything else (seed ${FUZZ_SEED})`, { timeout: BUDGET_MS + 60_000 }, async () => {
+describe("the binary port", () => {
+  it(`closes connections that send random bytes (seed ${FUZZ_SEED})`, { timeout: BUDGET_MS + 60_000 }, async () => {
     const random = new Random(FUZZ_SEED);
-    const { broker, expectSound } = await startWatched();
+    const { broker, expectNoErrors } = await startWatched();
     const bystander = await Bystander.start(broker.serviceUrl, TopicName.parse("bystander").toString());
     for (const end = performance.now() + BUDGET_MS; performance.now() < end; ) {
       const clients = await Promise.all(Array.from({ length: 10 }, () => RawClient.connect(portOf(broker.serviceUrl))));
@@ -125,7 +125,7 @@ describe("the port of the binary protocol", () => {
       }
       await bystander.exchange(2);
       await Promise.all(clients.map((client) => client.closed));
-      expectSound();
+      expectNoErrors();
     }
     await expect.poll(() => broker.connections.length, { timeout: 20_000 }).toBe(2);
     bystander.end();

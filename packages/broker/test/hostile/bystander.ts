@@ -1,12 +1,11 @@
 import { decodeEntry, encodeCommand, encodeSendFrame, SubType } from "@pulsewire/protocol";
 import { RawClient, type ReceivedCommand } from "../server/raw-client.ts";
 
-/** Port of a URL such as `pulsar://127.0.0.1:6650`. */
 export function portOf(url: string): number {
   return Number(new URL(url).port);
 }
 
-/** The next command that is no PING; PINGs are answered. */
+/** Returns the next command, answering and skipping PINGs. */
 export async function nextOf(client: RawClient): Promise<ReceivedCommand> {
   for (;;) {
     const command = await client.next();
@@ -16,14 +15,13 @@ export async function nextOf(client: RawClient): Promise<ReceivedCommand> {
   }
 }
 
-/** A client with its handshake done. */
 export async function connectTo(serviceUrl: string): Promise<RawClient> {
   const client = await RawClient.connect(portOf(serviceUrl));
   await client.connect();
   return client;
 }
 
-/** SEND of a payload as producer 1. */
+/** Encodes a SEND for producer 1. */
 export function sendFrame(sequenceId: number, payload: Buffer, producerName = "p"): Buffer {
   return encodeSendFrame(
     { producerId: 1, sequenceId, numMessages: 1 },
@@ -50,7 +48,7 @@ export async function openConsumer(
   await client.request("SUBSCRIBE", subscribe, "SUCCESS");
 }
 
-/** A producer and a consumer that behave well, whatever others do meanwhile. */
+/** A well-behaved producer and consumer that other clients must not disturb. */
 export class Bystander {
   readonly producer: RawClient;
   readonly consumer: RawClient;
@@ -69,7 +67,7 @@ export class Bystander {
     return new Bystander(producer, consumer);
   }
 
-  /** Publishes messages; each must be receipted, and come to the consumer, once and in order. */
+  /** Publishes messages and checks that each is confirmed and delivered once, in order. */
   async exchange(count: number): Promise<void> {
     const first = this.#sent;
     this.consumer.send("FLOW", { consumerId: 1, messagePermits: count });
@@ -79,7 +77,7 @@ export class Bystander {
     for (let i = 0; i < count; i++) {
       const receipt = await nextOf(this.producer);
       if (receipt.type !== "SEND_RECEIPT" || receipt.body.sequenceId !== first + i) {
-        throw new Error(`instead of the receipt ${first + i} came ${receipt.type}`);
+        throw new Error(`expected receipt ${first + i}, got ${receipt.type}`);
       }
     }
     for (let i = 0; i < count; i++) await this.#take(first + i);
@@ -92,9 +90,9 @@ export class Bystander {
 
   async #take(expected: number): Promise<void> {
     const message = await nextOf(this.consumer);
-    if (message.type !== "MESSAGE") throw new Error(`instead of message ${expected} came ${message.type}`);
+    if (message.type !== "MESSAGE") throw new Error(`expected message ${expected}, got ${message.type}`);
     const text = decodeEntry(message.payload ?? Buffer.alloc(0)).payload.toString();
-    if (text !== String(expected)) throw new Error(`instead of message ${expected} came ${text}`);
+    if (text !== String(expected)) throw new Error(`expected message ${expected}, got ${text}`);
     this.consumer.sendBytes(encodeCommand("ACK", { consumerId: 1, ackType: 0, messageId: [message.body.messageId] }));
   }
 }

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import type { EmbeddedBroker } from "../../src/embedded-broker.ts";
 import { Bystander, portOf } from "./bystander.ts";
 import { FUZZ_SEED, fuzzBudgetMs, Random } from "./random.ts";
-import { afterwards, startWatched, usedBytes, type WatchedBroker } from "./watched-broker.ts";
+import { addCleanup, startWatched, usedBytes, type WatchedBroker } from "./watched-broker.ts";
 
 const TIMEOUT_MS = 60_000;
 const MIB = 1024 * 1024;
@@ -14,11 +14,11 @@ const MIB = 1024 * 1024;
 function open(port: number): Socket {
   const socket = connect({ port, host: "127.0.0.1" });
   socket.on("error", () => {});
-  afterwards(() => void socket.destroy());
+  addCleanup(() => void socket.destroy());
   return socket;
 }
 
-/** Sends bytes as they are; resolves with all that came back when the broker has closed the connection. */
+/** Sends raw bytes and resolves with the response once the connection closes. */
 function exchange(port: number, ...bytes: readonly (Buffer | string)[]): Promise<string> {
   const socket = open(port);
   let answer = "";
@@ -29,7 +29,7 @@ function exchange(port: number, ...bytes: readonly (Buffer | string)[]): Promise
   return new Promise((resolve) => socket.on("close", () => resolve(answer)));
 }
 
-/** A request whose path is sent as it is. */
+/** Sends a request without normalizing its path. */
 function ask(broker: EmbeddedBroker, method: string, path: string, body?: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const headers = { "content-type": "application/json", connection: "close" };
@@ -45,13 +45,13 @@ function ask(broker: EmbeddedBroker, method: string, path: string, body?: string
   });
 }
 
-async function expectHealthy({ broker, expectSound }: WatchedBroker): Promise<void> {
+async function expectHealthy({ broker, expectNoErrors }: WatchedBroker): Promise<void> {
   expect(await ask(broker, "GET", "/admin/v2/brokers/health")).toBe(200);
-  expectSound();
+  expectNoErrors();
 }
 
 describe("the HTTP port", () => {
-  it("answers what is no HTTP with 400 or the end of the connection", { timeout: TIMEOUT_MS }, async () => {
+  it("responds to malformed HTTP with 4xx or closes the connection", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     const port = portOf(watched.broker.webServiceUrl);
     for (const bytes of [
@@ -75,11 +75,11 @@ describe("the HTTP port", () => {
     await expectHealthy(watched);
   });
 
-  it("keeps no more of a body than it may", { timeout: TIMEOUT_MS }, async () => {
+  it("does not buffer bodies over the limit", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     const port = portOf(watched.broker.webServiceUrl);
     const head = "PUT /admin/v2/tenants/t HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 20000000\r\n\r\n";
-    // The same bytes for all, so that what the senders still hold does not count.
+    // Share one buffer so that the senders' memory is not measured.
     const body = Array.from<Buffer>({ length: 20 }).fill(Buffer.alloc(1_000_000, 32));
     const before = usedBytes();
     const answers = Array.from({ length: 5 }, () => exchange(port, head, ...body));
@@ -88,7 +88,7 @@ describe("the HTTP port", () => {
     expect(usedBytes() - before).toBeLessThan(22 * MIB);
   });
 
-  it("serves others while hundreds of requests never come to their end", { timeout: TIMEOUT_MS }, async () => {
+  it("keeps serving while hundreds of requests are incomplete", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     const port = portOf(watched.broker.webServiceUrl);
     const slow = Array.from({ length: 300 }, () => open(port));
@@ -98,12 +98,12 @@ describe("the HTTP port", () => {
       for (const socket of slow) socket.write(" ");
       await expectHealthy(watched);
     }
-    // The broker does not wait for them when it closes.
+    // close() must not wait for them.
     await watched.broker.close();
-    watched.expectSound();
+    watched.expectNoErrors();
   });
 
-  it("takes no path for another, whatever stands in it", { timeout: TIMEOUT_MS }, async () => {
+  it("rejects path traversal and malformed paths", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     for (const path of [
       "/../../../etc/passwd",
@@ -135,7 +135,7 @@ describe("the HTTP port", () => {
     await expectHealthy(watched);
   });
 
-  it("takes keys of a body for data, whatever they are called", { timeout: TIMEOUT_MS }, async () => {
+  it("is not vulnerable to prototype pollution", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     const poison =
       '{"__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}},"adminRoles":[],"allowedClusters":["standalone"]}';
@@ -160,7 +160,7 @@ describe("the HTTP port", () => {
     await expectHealthy(watched);
   });
 
-  it("refuses more partitions than anybody can use", { timeout: TIMEOUT_MS }, async () => {
+  it("rejects invalid and excessive partition counts", { timeout: TIMEOUT_MS }, async () => {
     const watched = await startWatched();
     for (const partitions of ["2147483647", "100000000", "9007199254740991", "1e300", "-1", "0", "1.5", '"7"', "[]"]) {
       const status = await ask(
@@ -177,7 +177,7 @@ describe("the HTTP port", () => {
     await expectHealthy(watched);
   });
 
-  it(`answers random requests without a failure of its own (seed ${FUZZ_SEED})`, {
+  it(`handles random requests without an internal error (seed ${FUZZ_SEED})`, {
     timeout: TIMEOUT_MS * 2,
   }, async () => {
     const random = new Random(FUZZ_SEED);
@@ -269,7 +269,7 @@ describe("the HTTP port", () => {
 });
 
 describe("the TLS ports", () => {
-  it("close connections that bring no TLS, and serve on", { timeout: TIMEOUT_MS }, async () => {
+  it("close non-TLS connections and keep serving", { timeout: TIMEOUT_MS }, async () => {
     const pem = (name: string): string =>
       readFileSync(new URL(`../server/certificates/${name}`, import.meta.url), "utf8");
     const tls = { cert: pem("localhost.pem"), key: pem("localhost.key") };

@@ -2,13 +2,13 @@ import { encodeCommand, SubType, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { RawClient } from "../server/raw-client.ts";
 import { Bystander, connectTo, nextOf, openConsumer, openProducer, sendFrame } from "./bystander.ts";
-import { afterwards, startWatched, usedBytes } from "./watched-broker.ts";
+import { addCleanup, startWatched, usedBytes } from "./watched-broker.ts";
 
 const TIMEOUT_MS = 120_000;
 const MIB = 1024 * 1024;
 const topicOf = (name: string): string => TopicName.parse(name).toString();
 
-/** Sends, and waits where the socket is full. */
+/** Writes with backpressure. */
 async function write(client: RawClient, bytes: Buffer): Promise<void> {
   if (!client.socket.write(bytes)) await new Promise((resolve) => client.socket.once("drain", resolve));
 }
@@ -18,13 +18,13 @@ async function receipts(client: RawClient, count: number): Promise<void> {
 }
 
 describe("memory", () => {
-  it("holds little for a consumer that reads nothing of 200 MB", { timeout: TIMEOUT_MS }, async () => {
-    const { broker, expectSound } = await startWatched();
+  it("stays bounded when a consumer does not read a 200 MB backlog", { timeout: TIMEOUT_MS }, async () => {
+    const { broker, expectNoErrors } = await startWatched();
     const topic = topicOf("big");
-    const deaf = await connectTo(broker.serviceUrl);
-    await openConsumer(deaf, topic);
-    deaf.socket.pause();
-    deaf.send("FLOW", { consumerId: 1, messagePermits: 1_000_000 });
+    const stalled = await connectTo(broker.serviceUrl);
+    await openConsumer(stalled, topic);
+    stalled.socket.pause();
+    stalled.send("FLOW", { consumerId: 1, messagePermits: 1_000_000 });
     const producer = await connectTo(broker.serviceUrl);
     await openProducer(producer, topic);
     const bystander = await Bystander.start(broker.serviceUrl, topicOf("bystander"));
@@ -39,14 +39,14 @@ describe("memory", () => {
     expect(entryCount).toBe(200);
     expect(usedBytes() - before - sizeBytes).toBeLessThan(40 * MIB);
     expect(broker.connections).toHaveLength(4);
-    expectSound();
-    deaf.end();
+    expectNoErrors();
+    stalled.end();
     bystander.end();
     producer.end();
   });
 
-  it("holds little for a producer that reads no receipts, and serves others", { timeout: TIMEOUT_MS }, async () => {
-    const { broker, expectSound } = await startWatched({ maxMemoryBytes: 16 * MIB });
+  it("stays bounded when a producer does not read its receipts", { timeout: TIMEOUT_MS }, async () => {
+    const { broker, expectNoErrors } = await startWatched({ maxMemoryBytes: 16 * MIB });
     const flooding = await connectTo(broker.serviceUrl);
     await openProducer(flooding, topicOf("flood"));
     flooding.socket.pause();
@@ -59,7 +59,7 @@ describe("memory", () => {
       const frames = Buffer.concat(Array.from({ length: 2000 }, () => sendFrame(sent++, Buffer.alloc(1))));
       if (flooding.socket.write(frames)) continue;
       const drained = new Promise<boolean>((resolve) => flooding.socket.once("drain", () => resolve(true)));
-      // As long as it takes to publish and consume a hundred messages nothing is read: nothing will be.
+      // If the socket does not drain during 100 round trips, the broker has stopped reading it.
       const served = (async (): Promise<boolean> => {
         for (let i = 0; i < 20; i++) await bystander.exchange(5);
         return false;
@@ -69,16 +69,16 @@ describe("memory", () => {
       isStuck = !isRead;
       expect(usedBytes() - before).toBeLessThan(100 * MIB);
     }
-    expectSound();
+    expectNoErrors();
     flooding.end();
     bystander.end();
   });
 
-  it("sets nothing aside for frames that are only announced", { timeout: TIMEOUT_MS }, async () => {
-    const { broker, expectSound } = await startWatched();
+  it("is not allocated for the declared size of an incomplete frame", { timeout: TIMEOUT_MS }, async () => {
+    const { broker, expectNoErrors } = await startWatched();
     const bystander = await Bystander.start(broker.serviceUrl, topicOf("bystander"));
     const clients: RawClient[] = [];
-    afterwards(() => {
+    addCleanup(() => {
       for (const client of clients) client.end();
     });
     const announcement = Buffer.alloc(100);
@@ -94,14 +94,14 @@ describe("memory", () => {
     expect(usedBytes() - before).toBeLessThan(200 * MIB);
     for (const client of clients) client.end();
     await expect.poll(() => broker.connections.length, { timeout: 30_000 }).toBe(2);
-    expectSound();
+    expectNoErrors();
     bystander.end();
   });
 
-  it("answers acknowledgements of every second message of 60,000, in the worst order", {
+  it("handles acknowledgements of every second message of 60,000 in reverse order", {
     timeout: TIMEOUT_MS,
   }, async () => {
-    const { broker, expectSound } = await startWatched();
+    const { broker, expectNoErrors } = await startWatched();
     const topic = topicOf("holes");
     const consumer = await connectTo(broker.serviceUrl);
     await openConsumer(consumer, topic, "s", SubType.Shared);
@@ -128,15 +128,15 @@ describe("memory", () => {
     acknowledge(odd.map((entryId) => entryId - 1));
     await consumer.settled();
     expect(broker.topics.get(topic).subscription("s").backlog).toBe(0);
-    expectSound();
+    expectNoErrors();
     consumer.end();
     producer.end();
   });
 
-  it("forgets producer names, watchers and transactions of clients that are gone", {
+  it("is released for the producers and watchers of disconnected clients", {
     timeout: TIMEOUT_MS,
   }, async () => {
-    const { broker, expectSound } = await startWatched({ config: { deduplicationEnabled: true } });
+    const { broker, expectNoErrors } = await startWatched({ config: { deduplicationEnabled: true } });
     const topic = topicOf("names");
     const keeper = await connectTo(broker.serviceUrl);
     await openProducer(keeper, topic);
@@ -159,7 +159,7 @@ describe("memory", () => {
     await rounds(40);
     expect(usedBytes() - before).toBeLessThan(2 * MIB);
     expect(broker.connections).toHaveLength(1);
-    expectSound();
+    expectNoErrors();
     keeper.end();
   });
 });

@@ -1,4 +1,4 @@
-/** Random numbers that a seed repeats. */
+/** A seeded random number generator. */
 export class Random {
   #state: number;
 
@@ -6,13 +6,13 @@ export class Random {
     this.#state = seed >>> 0;
   }
 
-  /** A whole number from 0, below the limit. */
+  /** Returns an integer in [0, limit). */
   below(limit: number): number {
     this.#state = (Math.imul(this.#state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((this.#state / 2 ** 32) * limit);
   }
 
-  /** True once in so many times. */
+  /** Returns true with probability 1 / times. */
   once(times: number): boolean {
     return this.below(times) === 0;
   }
@@ -31,7 +31,7 @@ export class Random {
 /** Defaults to the seed in scripts/test-seed.mjs. */
 export const FUZZ_SEED = Number(process.env["PULSEWIRE_FUZZ_SEED"]);
 
-/** Time that one of these tests has, of the `shares` that PULSEWIRE_FUZZ_SECONDS is split into; 5 s in all by default. */
+/** Returns one test's share of PULSEWIRE_FUZZ_SECONDS (default 5). */
 export function fuzzBudgetMs(shares: number): number {
   return (Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 5) * 1000) / shares;
 }

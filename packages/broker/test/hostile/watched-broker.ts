@@ -5,25 +5,25 @@ import { EmbeddedBroker } from "../../src/embedded-broker.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import type { LogFields } from "../../src/util/logger.ts";
 
-const ending: (() => Promise<void> | void)[] = [];
+const cleanups: (() => Promise<void> | void)[] = [];
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
-/** To be done after the test. */
-export function afterwards(end: () => Promise<void> | void): void {
-  ending.push(end);
+/** Registers cleanup for after the test. */
+export function addCleanup(end: () => Promise<void> | void): void {
+  cleanups.push(end);
 }
 
-/** A broker, what it has logged that it should not, and what the process was told that nobody caught. */
+/** A broker whose logged and uncaught errors are recorded. */
 export interface WatchedBroker {
   readonly broker: EmbeddedBroker;
   readonly reasons: () => string[];
-  /** Fails where anything went wrong in the broker itself. */
-  readonly expectSound: () => void;
+  /** Asserts that no error was recorded. */
+  readonly expectNoErrors: () => void;
 }
 
-/** Starts a broker that ends after the test. */
+/** Starts a broker and closes it after the test. */
 export async function startWatched(options: BrokerOptions = {}): Promise<WatchedBroker> {
   const errors: unknown[] = [];
   const reasons: string[] = [];
@@ -36,21 +36,21 @@ export async function startWatched(options: BrokerOptions = {}): Promise<Watched
   process.on("uncaughtException", onUncaught);
   const logger = { debug: onLog, info: onLog, warn: onLog, error: onError };
   const broker = await EmbeddedBroker.start({ logger, ...options });
-  afterwards(async () => {
+  addCleanup(async () => {
     await broker.close();
     process.off("unhandledRejection", onUncaught);
     process.off("uncaughtException", onUncaught);
   });
-  return { broker, reasons: () => reasons, expectSound: () => expect(errors.slice(0, 3)).toEqual([]) };
+  return { broker, reasons: () => reasons, expectNoErrors: () => expect(errors.slice(0, 3)).toEqual([]) };
 }
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;
 
-/** Bytes that are in use, on the heap and in buffers, once all that nobody needs is gone. */
+/** Returns heap and buffer usage after garbage collection. */
 export function usedBytes(): number {
   collect();
-  // Buffers are freed by a thread of its own, which the next collection waits for.
+  // Buffers are freed on a background thread, which the next collection waits for.
   collect();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;

@@ -23,7 +23,7 @@ function entryOf(fields: Partial<MessageMetadata>, payload: Uint8Array): Entry {
   return new Entry({ ledgerId: 4, entryId: 5 }, bytes, undefined);
 }
 
-it("shows a single message with its key, properties and times", async () => {
+it("decodes a single message with its key, properties and timestamps", async () => {
   const entry = entryOf(
     {
       partitionKey: "AQI=",
@@ -54,7 +54,7 @@ it("shows a single message with its key, properties and times", async () => {
   expect(message?.messageId.toString()).toBe("4:5:2");
 });
 
-it("takes a batch apart and leaves out what was compacted away", async () => {
+it("splits a batch and omits compacted messages", async () => {
   const batch = new BatchWriter();
   batch.add({ partitionKey: "k", sequenceId: 1 }, Buffer.from("one"));
   batch.add({ compactedOut: true }, Buffer.alloc(0));
@@ -70,7 +70,7 @@ it("takes a batch apart and leaves out what was compacted away", async () => {
   expect(messages.map(({ messageId }) => messageId.toString())).toEqual(["4:5:2:0", "4:5:2:2"]);
 });
 
-it("leaves encrypted messages and chunks as they are", async () => {
+it("returns encrypted messages and chunks undecoded", async () => {
   const encryptionKeys = [{ key: "k", value: Buffer.alloc(1) }];
   const encrypted = await decodeMessages(
     topic,
@@ -81,6 +81,6 @@ it("leaves encrypted messages and chunks as they are", async () => {
   expect(await decodeMessages(topic, chunk)).toMatchObject([{ text: "half", isEncrypted: false }]);
 });
 
-it("shows no markers", async () => {
+it("omits markers", async () => {
   expect(await decodeMessages(topic, entryOf({ markerType: MarkerType.TXN_COMMIT }, Buffer.alloc(0)))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { waitUntil } from "../../src/inspect/wait-until.ts";
 
-it("looks again until there is something", async () => {
+it("polls until there is a result", async () => {
   let looks = 0;
   const found = await waitUntil(
     () => (++looks === 3 ? "found" : undefined),
@@ -10,7 +10,7 @@ it("looks again until there is something", async () => {
   expect([found, looks]).toEqual(["found", 3]);
 });
 
-it("says what was there instead when the time is over", async () => {
+it("describes the last state on timeout", async () => {
   const wait = waitUntil(
     () => undefined,
     () => "the backlog is 7, not 0",
@@ -22,7 +22,7 @@ it("says what was there instead when the time is over", async () => {
   });
 });
 
-it("can be given up", async () => {
+it("can be aborted", async () => {
   const signal = AbortSignal.abort(new Error("enough"));
   const wait = waitUntil(
     () => undefined,
@@ -32,7 +32,7 @@ it("can be given up", async () => {
   await expect(wait).rejects.toThrow("enough");
 });
 
-it("ends with what looking throws", async () => {
+it("rejects if the callback throws", async () => {
   const wait = waitUntil(
     () => {
       throw new Error("no such topic");

@@ -15,7 +15,7 @@ function problemsOf(options: unknown): string {
   throw new Error("the options were accepted");
 }
 
-it("listens on this computer only, on any free ports, in memory with a limit, by default", () => {
+it("defaults to localhost, free ports and limited in-memory storage", () => {
   const resolved = resolveOptions({});
   expect(resolved).toMatchObject({
     host: "127.0.0.1",
@@ -33,17 +33,17 @@ it("listens on this computer only, on any free ports, in memory with a limit, by
   expect(Object.isFrozen(resolved)).toBe(true);
 });
 
-it("limits a data folder by nothing but the disk unless told to", () => {
+it("has no default size limit with a data directory", () => {
   expect(resolveOptions({ dataDir: "data" }).maxMemoryBytes).toBe(Number.POSITIVE_INFINITY);
   expect(resolveOptions({ dataDir: "data", maxMemoryBytes: 2 ** 21 }).maxMemoryBytes).toBe(2 ** 21);
 });
 
-it("tells clients to connect to localhost where it listens on every address", () => {
+it("advertises localhost when listening on all interfaces", () => {
   expect(resolveOptions({ host: "0.0.0.0" }).advertisedAddress).toBe("localhost");
   expect(resolveOptions({ host: "::", advertisedAddress: "broker.local" }).advertisedAddress).toBe("broker.local");
 });
 
-it("takes settings by Pulsar's names and leaves the others at their defaults", () => {
+it("merges settings with the defaults", () => {
   const { config } = resolveOptions({ config: { deduplicationEnabled: true, activeConsumerFailoverDelayMs: 0 } });
   expect(config).toEqual({
     ...DEFAULT_BROKER_CONFIG,
@@ -53,7 +53,7 @@ it("takes settings by Pulsar's names and leaves the others at their defaults", (
   expect(Object.isFrozen(config)).toBe(true);
 });
 
-it("takes the clock and the logger it is given, and does not break when the logger does", () => {
+it("uses the given clock and logger, and ignores logger exceptions", () => {
   const clock = new ManualClock();
   const lines: string[] = [];
   const logger = {
@@ -112,11 +112,11 @@ it.each([
   [{ authentication: { token: { secretKey: "s" } }, authorization: { superUserRoles: "admin" } }, "an array of texts"],
   [null, "options must be an object, got null"],
   [{ tls: 1 }, "tls must be an object, got 1"],
-])("refuses %j", (options, problem) => {
+])("rejects %j", (options, problem) => {
   expect(problemsOf(options)).toContain(problem);
 });
 
-it("shows no secret in what it says", () => {
+it("keeps secrets out of error messages", () => {
   const secret = "hunter2-hunter2";
   expect(
     problemsOf({ authentication: { token: { secretKey: 1, audience: secret, roleClaim: secret } }, authToken: secret }),

@@ -22,7 +22,7 @@ async function useBrokers(count: number): Promise<void> {
   }
 }
 
-it("fifty brokers one after the other leave nothing behind", { timeout: 60_000 }, async () => {
+it("leaks nothing over fifty consecutive brokers", { timeout: 60_000 }, async () => {
   await useBrokers(10);
   const before = { resources: activeResources(), bytes: usedBytes() };
   await useBrokers(50);
@@ -30,7 +30,7 @@ it("fifty brokers one after the other leave nothing behind", { timeout: 60_000 }
   expect(usedBytes() - before.bytes).toBeLessThan(2 * MIB);
 });
 
-it("fifty brokers side by side serve, each its own clients", { timeout: 60_000 }, async () => {
+it("runs fifty independent brokers at once", { timeout: 60_000 }, async () => {
   const brokers = await Promise.all(Array.from({ length: 50 }, () => EmbeddedBroker.start()));
   const ports = new Set(brokers.flatMap(({ serviceUrl, webServiceUrl }) => [serviceUrl, webServiceUrl]));
   expect(ports.size).toBe(100);

@@ -10,12 +10,12 @@ const MESSAGES = 20_000;
 const KEYS = 1000;
 const topicOf = (name: string): string => TopicName.parse(name).toString();
 
-/** The answers to so many requests, in any order. */
+/** Expects `count` responses of the given type. */
 async function answers(client: RawClient, count: number, type: string): Promise<void> {
   for (let i = 0; i < count; i++) expect((await nextOf(client)).type).toBe(type);
 }
 
-/** Publishes messages 0, 1, 2, ... whose keys go round. */
+/** Publishes numbered messages with round-robin keys. */
 async function publishKeyed(client: RawClient): Promise<void> {
   for (let first = 0; first < MESSAGES; first += 1000) {
     const frames = Array.from({ length: 1000 }, (_, i) => {
@@ -33,12 +33,12 @@ async function publishKeyed(client: RawClient): Promise<void> {
   }
 }
 
-/** Takes messages and acknowledges each until all consumers together have them; which consumer got which, by consumer id. */
+/** Receives and acknowledges every message. Returns the message numbers by consumer id. */
 async function consumeAll(client: RawClient): Promise<Map<number, number[]>> {
   const taken = new Map<number, number[]>();
   for (let left = MESSAGES; left > 0; left--) {
     const command = await nextOf(client);
-    if (command.type !== "MESSAGE") throw new Error(`instead of a message came ${command.type}`);
+    if (command.type !== "MESSAGE") throw new Error(`expected a message, got ${command.type}`);
     const { consumerId, messageId } = command.body;
     const id = Number(consumerId);
     const numbers = taken.get(id) ?? [];
@@ -51,8 +51,8 @@ async function consumeAll(client: RawClient): Promise<Map<number, number[]>> {
 }
 
 describe("many clients", () => {
-  it("1,000 idle connections cost others nothing and end with the broker", { timeout: TIMEOUT_MS }, async () => {
-    const { broker, expectSound } = await startWatched();
+  it("keeps serving with 1,000 idle connections and closes them on shutdown", { timeout: TIMEOUT_MS }, async () => {
+    const { broker, expectNoErrors } = await startWatched();
     const bystander = await Bystander.start(broker.serviceUrl, topicOf("bystander"));
     const idle = await Promise.all(Array.from({ length: 1000 }, () => connectTo(broker.serviceUrl)));
     await bystander.exchange(1000);
@@ -62,11 +62,11 @@ describe("many clients", () => {
     await bystander.exchange(1000);
     await broker.close();
     await Promise.all(idle.map(({ closed }) => closed));
-    expectSound();
+    expectNoErrors();
   });
 
-  it("1,000 topics with a producer and a consumer each deliver", { timeout: TIMEOUT_MS }, async () => {
-    const { broker, expectSound } = await startWatched();
+  it("delivers on 1,000 topics with a producer and a consumer each", { timeout: TIMEOUT_MS }, async () => {
+    const { broker, expectNoErrors } = await startWatched();
     const client = await connectTo(broker.serviceUrl);
     const topics = Array.from({ length: 1000 }, (_, i) => topicOf(`many-${i}`));
     for (const [id, topic] of topics.entries()) client.send("LOOKUP", { topic, requestId: id });
@@ -96,7 +96,7 @@ describe("many clients", () => {
       } else throw new Error(`unexpected ${command.type}`);
     }
     expect([receipts.size, messages.size]).toEqual([1000, 1000]);
-    expectSound();
+    expectNoErrors();
     client.end();
   });
 
@@ -104,8 +104,8 @@ describe("many clients", () => {
     ["Shared", SubType.Shared],
     ["Key_Shared", SubType.Key_Shared],
   ] as const) {
-    it(`200 consumers of a ${name} subscription get everything once`, { timeout: TIMEOUT_MS }, async () => {
-      const { broker, expectSound } = await startWatched();
+    it(`delivers each message once to 200 ${name} consumers`, { timeout: TIMEOUT_MS }, async () => {
+      const { broker, expectNoErrors } = await startWatched();
       const topic = topicOf("shared");
       const client = await connectTo(broker.serviceUrl);
       client.send("LOOKUP", { topic, requestId: 0 });
@@ -126,7 +126,7 @@ describe("many clients", () => {
         for (const numbers of taken.values()) expect(numbers.length).toBeGreaterThan(0);
         expect(taken.size).toBe(CONSUMERS);
       } else {
-        // A key stays with its consumer, and its messages in their order.
+        // Each key goes to one consumer, in order.
         const owners = new Map<number, number>();
         for (const [id, numbers] of taken) {
           const last = new Map<number, number>();
@@ -139,7 +139,7 @@ describe("many clients", () => {
           }
         }
       }
-      expectSound();
+      expectNoErrors();
       client.end();
       producer.end();
     });

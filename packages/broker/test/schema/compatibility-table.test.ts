@@ -10,18 +10,18 @@ import { validateSchemaData } from "../../src/schema/validate-schema-data.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
 
 /**
- * What the classes of Apache Pulsar 4.0.7 answer. Each row belongs to a schema, each letter of a row to the schema that is
- * compared with it: y for yes, n for an orderly no, x for another exception.
+ * Results recorded from Apache Pulsar 4.0.7. Each row is a schema and each letter a comparison: y for accepted, n for
+ * rejected, x for an unexpected exception.
  */
 interface Group {
   readonly schemas: readonly string[];
   /** Validity as AVRO and as JSON. */
   readonly valid: readonly string[];
   readonly equal: readonly string[];
-  /** Old by new schema, both AVRO. */
+  /** Rows are old schemas and columns new ones, both AVRO. */
   readonly backward: readonly string[];
   readonly forward: readonly string[];
-  /** Old by new schema, both JSON. */
+  /** Rows are old schemas and columns new ones, both JSON. */
   readonly full: readonly string[];
 }
 
@@ -37,7 +37,7 @@ const info = (text: string, type: SchemaType): SchemaInfo => ({
   properties: {},
 });
 
-function verdict(check: () => void): string {
+function resultOf(check: () => void): string {
   try {
     check();
     return "y";
@@ -46,13 +46,13 @@ function verdict(check: () => void): string {
   }
 }
 
-/** Exceptions that Java lets out are refusals of ours: they stop the client just as well. */
+/** An unexpected Java exception counts as a rejection, because the client fails either way. */
 const asRefusal = (row: string | undefined): string => (row ?? "").replaceAll("x", "n");
 
 function rows(schemas: readonly string[], type: SchemaType, strategy: SchemaCompatibilityStrategy): string[] {
   return schemas.map((old) =>
     schemas
-      .map((next) => verdict(() => checkCompatible([info(old, type)], info(next, type), strategy)))
+      .map((next) => resultOf(() => checkCompatible([info(old, type)], info(next, type), strategy)))
       .join("")
       .replaceAll("x", "n"),
   );
@@ -70,14 +70,14 @@ function identity(text: string): string | undefined {
 describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout: 30_000 }, (_, group) => {
   const { schemas } = group;
 
-  it("are valid or not as in Pulsar", () => {
+  it("are validated as in Pulsar", () => {
     const seen = schemas.map((text) =>
-      (["AVRO", "JSON"] as const).map((type) => verdict(() => validateSchemaData(info(text, type)))).join(""),
+      (["AVRO", "JSON"] as const).map((type) => resultOf(() => validateSchemaData(info(text, type)))).join(""),
     );
     expect(seen).toEqual(group.valid.map(asRefusal));
   });
 
-  it("are equal or not as in Avro", () => {
+  it("are compared as in Avro", () => {
     const identities = schemas.map(identity);
     const seen = identities.map((a) =>
       identities.map((b) => (a === undefined || b === undefined ? "x" : a === b ? "y" : "n")).join(""),
@@ -85,16 +85,16 @@ describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout
     expect(seen).toEqual(group.equal);
   });
 
-  it("can read their predecessors as in Pulsar", () => {
+  it("have the same backward compatibility as in Pulsar", () => {
     expect(rows(schemas, "AVRO", "BACKWARD")).toEqual(group.backward.map(asRefusal));
   });
 
-  it("can be read by their predecessors as in Pulsar", () => {
+  it("have the same forward compatibility as in Pulsar", () => {
     expect(rows(schemas, "AVRO", "FORWARD")).toEqual(group.forward.map(asRefusal));
   });
 
-  it("can read one another as in Pulsar when they are of JSON", () => {
-    // The others do not come to be compared.
+  it("have the same full compatibility as in Pulsar when typed JSON", () => {
+    // Invalid schemas never reach the comparison.
     const isValid = group.valid.map((letters) => letters[1] === "y");
     const ofValid = (seen: readonly string[]): string[] =>
       seen
@@ -109,7 +109,7 @@ describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout
   });
 });
 
-it("says in Pulsar's words which schema cannot be read", () => {
+it("reports an unreadable schema with Pulsar's message", () => {
   const { old, new: next, message } = table.message;
   expect(() => checkCompatible([info(old, "AVRO")], info(next, "AVRO"), "FULL")).toThrow(message);
 });

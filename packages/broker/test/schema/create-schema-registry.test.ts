@@ -28,7 +28,7 @@ const refusal = (message?: string, httpStatus = 409): unknown =>
     ...(message === undefined ? {} : { message }),
   });
 
-it("counts versions from 0 and finds the same schema again", () => {
+it("numbers versions from 0 and reuses the version of an identical schema", () => {
   const schemas = registry();
   expect(schemas.latest(TOPIC)).toBeUndefined();
   expect(schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", true, "me")).toBe(0);
@@ -57,14 +57,14 @@ it("keeps one list for a topic, its partitions and its short names", () => {
   expect(schemas.latest("t2")).toBeUndefined();
 });
 
-it("takes definitions that differ in white space, order of keys and documentation for the same", () => {
+it("ignores whitespace, key order and docs when comparing definitions", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("JSON", record(A)), "FULL", true);
   const same = `{ "fields": [ {"type": "int", "name": "a", "doc": "x"} ], "name": "R", "type": "record" }`;
   expect(schemas.getOrAdd(TOPIC, info("JSON", same, { p: "q" }), "ALWAYS_INCOMPATIBLE", true)).toBe(0);
 });
 
-it("refuses another type, in Pulsar's words", () => {
+it("rejects a different type with Pulsar's message", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("STRING"), "FULL", true);
   const message = "Incompatible schema: exists schema type STRING, new schema type INT32";
@@ -74,7 +74,7 @@ it("refuses another type, in Pulsar's words", () => {
   expect(schemas.getOrAdd(TOPIC, info("INT32"), "ALWAYS_COMPATIBLE", true)).toBe(1);
 });
 
-it("adds nothing where it must not", () => {
+it("adds no version when auto-update is disabled", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", true);
   expect(schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", false)).toBe(0);
@@ -110,7 +110,7 @@ it("checks transitive strategies against every version since the last deletion",
   expect(schemas.getOrAdd(TOPIC, third, "BACKWARD_TRANSITIVE", true)).toBe(3);
 });
 
-it("hides what was before a tombstone, and counts on after it", () => {
+it("hides versions before a tombstone and continues the numbering", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", true);
   expect(schemas.delete(TOPIC, false)).toBe(1);
@@ -122,7 +122,7 @@ it("hides what was before a tombstone, and counts on after it", () => {
   expect(schemas.all(TOPIC).map(({ version }) => version)).toEqual([2]);
 });
 
-it("forgets everything with force", () => {
+it("deletes the whole history with force", () => {
   const storage = createMemoryStorage();
   const schemas = registry(storage);
   schemas.getOrAdd(TOPIC, info("STRING"), "FULL", true);
@@ -131,7 +131,7 @@ it("forgets everything with force", () => {
   expect(schemas.getOrAdd(TOPIC, info("INT8"), "FULL", true)).toBe(0);
 });
 
-it("has everything again after a restart", () => {
+it("restores all versions after a restart", () => {
   const storage = createMemoryStorage();
   const before = registry(storage);
   before.getOrAdd(TOPIC, info("STRING"), "FULL", true);
@@ -166,21 +166,21 @@ it.each([
   [info("AUTO_CONSUME"), "Schema AUTO_CONSUME is a client-side schema type"],
   [info("PROTOBUF_NATIVE", "{}"), "deserialize ProtobufNative Schema failed"],
   [packKeyValueSchema({ key: info("STRING"), value: info("AVRO", "no"), encodingType: "INLINE" }), undefined],
-])("refuses a definition that is none: %#", (schema, message) => {
+])("rejects an invalid definition: %#", (schema, message) => {
   const schemas = registry();
   expect(() => schemas.getOrAdd(TOPIC, schema, "ALWAYS_COMPATIBLE", true)).toThrow(refusal(message, 422));
   expect(() => schemas.isCompatible(TOPIC, schema, "ALWAYS_COMPATIBLE")).toThrow(refusal(message, 422));
   expect(schemas.all(TOPIC)).toEqual([]);
 });
 
-it("takes the definition that Python declares for texts, and one of plain bytes", () => {
+it("accepts Python's string schema and the bytes schema", () => {
   const schemas = registry();
   expect(schemas.getOrAdd(TOPIC, info("STRING", "null"), "FULL", true)).toBe(0);
   expect(schemas.getOrAdd(TOPIC, info("STRING"), "FULL", true)).toBe(1);
   expect(schemas.getOrAdd("bytes", info("NONE"), "FULL", true)).toBe(0);
 });
 
-it("lets a primitive pass under any strategy but ALWAYS_INCOMPATIBLE", () => {
+it("rejects a changed primitive under ALWAYS_INCOMPATIBLE", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("STRING"), "FULL", true);
   expect(() => schemas.getOrAdd(TOPIC, info("STRING", "null"), "ALWAYS_INCOMPATIBLE", true)).toThrow(
@@ -188,7 +188,7 @@ it("lets a primitive pass under any strategy but ALWAYS_INCOMPATIBLE", () => {
   );
 });
 
-it("checks both halves of a pair", () => {
+it("checks both parts of a key/value schema", () => {
   const schemas = registry();
   const pair = (key: SchemaInfo, value: SchemaInfo): SchemaInfo =>
     packKeyValueSchema({ key, value, encodingType: "SEPARATED" });
@@ -202,7 +202,7 @@ it("checks both halves of a pair", () => {
   );
 });
 
-it("lets a consumer in that can read the latest schema", () => {
+it("accepts a consumer that can read the latest schema", () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", record(A, B)), "FULL", true);
   schemas.checkConsumer(TOPIC, info("AVRO", record(A)), "FULL");
@@ -214,7 +214,7 @@ it("lets a consumer in that can read the latest schema", () => {
   expect(schemas.all(TOPIC)).toHaveLength(1);
 });
 
-it("lets no consumer with a schema onto a topic in use without one", () => {
+it("rejects a consumer with a schema on an active topic without one", () => {
   const schemas = registry();
   expect(() => schemas.checkConsumer(TOPIC, info("INT8"), "FULL")).toThrow(
     refusal("Failed to add schema to an active topic with empty(BYTES) schema: new schema type INT8"),
@@ -222,7 +222,7 @@ it("lets no consumer with a schema onto a topic in use without one", () => {
   schemas.checkConsumer(TOPIC, info("INT8"), "ALWAYS_COMPATIBLE");
 });
 
-it("fails as Pulsar does where a default value of the new schema is unsound", () => {
+it("fails as Pulsar does on an invalid default value", () => {
   const schemas = registry();
   const unsound = info("AVRO", record(A, { ...B_WITH_DEFAULT, default: 5 }));
   expect(schemas.getOrAdd("first", unsound, "FULL", true)).toBe(0);
@@ -232,7 +232,7 @@ it("fails as Pulsar does where a default value of the new schema is unsound", ()
   );
 });
 
-it("refuses definitions that go too deep, and lets no other error out", { timeout: 30_000 }, () => {
+it("rejects deeply nested definitions without a stack overflow", { timeout: 30_000 }, () => {
   const schemas = registry();
   schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", true);
   const nested = `${'{"type":"array","items":'.repeat(5000)}"int"${"}".repeat(5000)}`;
@@ -249,7 +249,7 @@ it("refuses definitions that go too deep, and lets no other error out", { timeou
   expect(schemas.isCompatible("deep", info("AVRO", chain("string")), "FULL")).toBe(false);
 });
 
-it("checks default values of records in records without walking them again for each way to them", () => {
+it("validates nested record defaults without exponential work", () => {
   const schemas = registry();
   const types = Array.from({ length: 64 }, (_, i) => {
     const inner = i === 0 ? "int" : `C${i - 1}`;

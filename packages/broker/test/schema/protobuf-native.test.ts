@@ -41,14 +41,14 @@ const ORDERS: File = {
 };
 const info = (schemaData: Buffer): SchemaInfo => ({ name: "", type: "PROTOBUF_NATIVE", schemaData, properties: {} });
 
-it("finds the root message, nested ones and ones without package included", () => {
+it("finds top-level, nested and package-less root messages", () => {
   expect(protobufRootMessage(definition("shop.v1.Order", "orders.proto", ORDERS))).toBe("shop.v1.Order");
   expect(protobufRootMessage(definition("shop.v1.Order.Line", "orders.proto", ORDERS))).toBe("shop.v1.Order.Line");
   const bare: File = { name: "bare.proto", messages: [message("Plain")] };
   expect(protobufRootMessage(definition("Plain", "bare.proto", bare))).toBe("Plain");
 });
 
-it("needs every file that the root file depends on, and bears a circle", () => {
+it("requires all dependencies and tolerates import cycles", () => {
   const user: File = { name: "user.proto", packageName: "shop.v1", dependencies: ["orders.proto"] };
   const root: File = { ...user, messages: [message("User")] };
   expect(protobufRootMessage(definition("shop.v1.User", "user.proto", root, ORDERS))).toBe("shop.v1.User");
@@ -58,19 +58,19 @@ it("needs every file that the root file depends on, and bears a circle", () => {
 });
 
 it.each([
-  ["no JSON", Buffer.from("x")],
-  ["no object", Buffer.from("null")],
+  ["invalid JSON", Buffer.from("x")],
+  ["a non-object", Buffer.from("null")],
   ["an unknown message", definition("shop.v1.Nope", "orders.proto", ORDERS)],
   ["an unknown file", definition("shop.v1.Order", "nope.proto", ORDERS)],
   [
-    "a damaged set",
+    "a corrupt descriptor set",
     Buffer.from(JSON.stringify({ fileDescriptorSet: "Cv8=", rootMessageTypeName: "A", rootFileDescriptorName: "a" })),
   ],
-])("refuses %s", (_, bytes) => {
+])("rejects %s", (_, bytes) => {
   expect(() => protobufRootMessage(bytes)).toThrow();
 });
 
-it("lets everything of a message change but which one it is", () => {
+it("allows any change except a different root message", () => {
   const order = info(definition("shop.v1.Order", "orders.proto", ORDERS));
   const changed = info(
     definition("shop.v1.Order", "other.proto", { ...ORDERS, name: "other.proto", messages: [message("Order")] }),

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { startBinaryListener } from "../../src/server/binary-listener.ts";
 import { startFixture } from "./listener-fixture.ts";
 
-it("refuses to listen on a port that is in use", async () => {
+it("fails to listen on a port in use", async () => {
   const { fake, listener } = await startFixture();
   const options = { brokerId: 0, host: "127.0.0.1", port: listener.port };
   await expect(startBinaryListener(fake.core, options)).rejects.toMatchObject({ code: "ADDRESS_IN_USE" });
@@ -11,7 +11,7 @@ it("refuses to listen on a port that is in use", async () => {
   });
 });
 
-it("ends all connections when it closes, also of clients that read nothing", async () => {
+it("closes all connections on shutdown, including stalled ones", async () => {
   const { fake, listener, client } = await startFixture();
   const reading = await client();
   const silent = await client();
@@ -22,7 +22,7 @@ it("ends all connections when it closes, also of clients that read nothing", asy
   expect(fake.closeReasons).toEqual(["the broker is closing", "the broker is closing"]);
 });
 
-it("names a client's address as Pulsar does", async () => {
+it("formats a client's address as Pulsar does", async () => {
   const { listener, client } = await startFixture();
   const { socket } = await client();
   const [connection] = listener.connections;

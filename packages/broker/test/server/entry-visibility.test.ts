@@ -13,10 +13,16 @@ const entry = (tail = ""): Entry =>
 
 describe("a MESSAGE", () => {
   it.each([
-    ["carries entry metadata where version, client and broker agree", 18, true, true, `${ENTRY_METADATA}${CHECKSUM}`],
-    ["carries none for an older client", 17, true, true, CHECKSUM],
-    ["carries none for a client that did not ask", 21, false, true, CHECKSUM],
-    ["carries none where the broker does not show it", 21, true, false, CHECKSUM],
+    [
+      "carries entry metadata if the protocol version, client and broker all allow it",
+      18,
+      true,
+      true,
+      `${ENTRY_METADATA}${CHECKSUM}`,
+    ],
+    ["omits entry metadata for an older client", 17, true, true, CHECKSUM],
+    ["omits entry metadata if the client did not request it", 21, false, true, CHECKSUM],
+    ["omits entry metadata if the broker does not expose it", 21, true, false, CHECKSUM],
     ["carries no checksum for a client below version 11", 10, true, true, ""],
   ])("%s", async (_what, protocolVersion, supportsBrokerEntryMetadata, isExposed, head) => {
     const { listener, open } = await startFixture({ config: { exposeBrokerEntryMetadataToClient: isExposed } });
@@ -49,7 +55,7 @@ describe("a MESSAGE", () => {
 });
 
 describe("an old client", () => {
-  it("loses its connection instead of being told that a producer is closed", async () => {
+  it("is disconnected instead of receiving CLOSE_PRODUCER", async () => {
     const { listener, fake, open } = await startFixture();
     const client = await open();
     await client.connect({ protocolVersion: 4 });
@@ -60,7 +66,7 @@ describe("an old client", () => {
     expect(fake.closeReasons).toEqual([expect.stringContaining("too old")]);
   });
 
-  it("is not sent what it does not know", async () => {
+  it("does not receive newer commands", async () => {
     const { listener, open } = await startFixture();
     const client = await open();
     await client.connect({ protocolVersion: 8 });

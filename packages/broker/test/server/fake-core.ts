@@ -12,7 +12,7 @@ import { ServerFailure } from "../../src/server-failure.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeTopic } from "./fake-topic.ts";
 
-/** Faults that a test sets by hand. */
+/** Fault switches that the test controls directly. */
 export class FakeFaults implements FaultSwitches {
   isArmed = false;
   stalled = false;
@@ -47,7 +47,7 @@ interface FakeCoreOptions {
   readonly authorization?: Authorization;
 }
 
-/** A core whose parts do just enough for the handlers, and remember what they were told. */
+/** A minimal core for handler tests that records its calls. */
 export class FakeCore {
   readonly clock = new ManualClock();
   readonly faults = new FakeFaults();
@@ -84,11 +84,10 @@ export class FakeCore {
       transactions: this.#coordinator(),
     };
     const authorization = options.authorization ?? createAuthorization(undefined, fakes.catalog as never);
-    // Only what handlers use is there; a test that goes beyond fails with a TypeError.
+    // Only the members that handlers use exist; any other call throws a TypeError.
     this.core = { ...parts, ...fakes, authorization } as unknown as BrokerCore;
   }
 
-  /** Reasons for which connections were closed. */
   get closeReasons(): unknown[] {
     return this.logged
       .filter(({ message }) => message === "connection closed")

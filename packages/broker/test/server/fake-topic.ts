@@ -9,7 +9,7 @@ import type { ClientConnection } from "../../src/server/client-connection.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
 import type { ProducerRequest, SubscribeRequest } from "../../src/topic/topic.ts";
 
-/** A topic that makes producers and consumers when the test lets it, and stores nothing. */
+/** A topic that stores nothing and attaches clients when the test allows. */
 export class FakeTopic {
   readonly name: TopicName;
   readonly producers: FakeProducer[] = [];
@@ -17,7 +17,7 @@ export class FakeTopic {
   readonly subscriptions = new Map<string, unknown>();
   readonly endedTransactions: string[] = [];
   last: { readonly position: { ledgerId: number; entryId: number }; readonly batchIndex: number } | undefined;
-  /** What addProducer and subscribe wait for. */
+  /** Blocks addProducer and subscribe until it resolves. */
   gate: Promise<void> | undefined;
   isReady = true;
   /** Receipts wait until the test calls `receipt`. */

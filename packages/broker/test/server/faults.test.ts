@@ -6,7 +6,7 @@ import { startFixture } from "./listener-fixture.ts";
 const TOPIC = "persistent://public/default/t";
 const lookup = (requestId: number) => ({ topic: TOPIC, requestId });
 
-/** The first command of a type meets this fate; all others pass. */
+/** Applies `fate` to the first command of a type and passes all others. */
 function first(type: string, fate: CommandFate): (type: string) => CommandFate {
   let isDone = false;
   return (other) => {
@@ -19,8 +19,8 @@ function first(type: string, fate: CommandFate): (type: string) => CommandFate {
 describe("fault switches", () => {
   it.each<[string, CommandFate, number[]]>([
     ["swallows a request", { kind: "swallow" }, [2, 3]],
-    ["takes a request twice", { kind: "duplicate" }, [1, 1, 2, 3]],
-    ["takes a request after the next one", { kind: "swap" }, [2, 1, 3]],
+    ["duplicates a request", { kind: "duplicate" }, [1, 1, 2, 3]],
+    ["swaps a request with the next one", { kind: "swap" }, [2, 1, 3]],
   ])("%s", async (_what, fate, answers) => {
     const { fake, client } = await startFixture();
     const disturbed = await client();
@@ -32,9 +32,9 @@ describe("fault switches", () => {
   });
 
   it.each<[string, CommandFate, number[]]>([
-    ["swallows an answer", { kind: "swallow" }, [2, 3]],
-    ["sends an answer twice", { kind: "duplicate" }, [1, 1, 2, 3]],
-    ["sends an answer after the next one", { kind: "swap" }, [2, 1, 3]],
+    ["swallows a response", { kind: "swallow" }, [2, 3]],
+    ["duplicates a response", { kind: "duplicate" }, [1, 1, 2, 3]],
+    ["swaps a response with the next one", { kind: "swap" }, [2, 1, 3]],
   ])("%s", async (_what, fate, answers) => {
     const { fake, client } = await startFixture();
     const disturbed = await client();
@@ -45,7 +45,7 @@ describe("fault switches", () => {
     await disturbed.settled();
   });
 
-  it("lets a held command go with the next one even when the switches are off by then", async () => {
+  it("releases a swapped command even after the switches are disarmed", async () => {
     const { fake, client } = await startFixture();
     const disturbed = await client();
     fake.faults.isArmed = true;
@@ -76,7 +76,7 @@ describe("fault switches", () => {
     expect((await disturbed.expect("LOOKUP_RESPONSE")).requestId).toBe(1);
   });
 
-  it("answers a request, or what would have answered it, with an error of the fitting form", async () => {
+  it("rejects a request or replaces its response with the matching error command", async () => {
     const { fake, client } = await startFixture();
     const disturbed = await client();
     const error = { serverError: ServerError.TooManyRequests, message: "by a switch" };
@@ -125,7 +125,7 @@ describe("fault switches", () => {
     stalled.send("LOOKUP", lookup(1));
     stalled.send("LOOKUP", lookup(2));
     const [connection] = listener.connections;
-    // Several of the broker's own ticks pass meanwhile: a stalled client is not taken for a dead one.
+    // Spans several keep-alive intervals: a stalled client must not be treated as dead.
     await new Promise((resolve) => setTimeout(resolve, 800));
     expect(stalled.received).toEqual([]);
     fake.faults.stalled = false;

@@ -7,7 +7,7 @@ interface Vector {
 }
 
 const VECTORS = new URL("../../../protocol/test/vectors/data/", import.meta.url);
-/** Large frames add nothing but time. */
+/** Larger frames only slow the tests down. */
 const LARGEST_BYTES = 2000;
 
 function clientVectors(file: string): Vector[] {
@@ -15,14 +15,14 @@ function clientVectors(file: string): Vector[] {
   return vectors.filter(({ direction }) => direction.startsWith("client"));
 }
 
-/** What the client sent in a scenario that was played against Apache Pulsar 4.0.7: one frame each. */
+/** Returns the client frames of a scenario recorded against Apache Pulsar 4.0.7. */
 export function handmadeFrames(file: string, scenario: string): Buffer[] {
   return clientVectors(`${file}.json`)
     .filter(({ name }) => name.split("/")[1] === scenario)
     .map(({ hex }) => Buffer.from(hex, "hex"));
 }
 
-/** Frames that clients of all languages have sent. */
+/** Returns the recorded frames of all clients. */
 export function clientFrames(): Buffer[] {
   return readdirSync(VECTORS)
     .filter((file) => /^(java|go|cpp|handmade)-.*\.json$/.test(file))

@@ -9,7 +9,7 @@ const CONNECTED_FLAGS = {
 };
 
 describe("the handshake", () => {
-  it("agrees on the lower of both versions, whatever the client says", async () => {
+  it("negotiates the lower protocol version", async () => {
     const { open } = await startFixture();
     for (const [scenario, version] of [
       ["proto-v0", 0],
@@ -30,7 +30,7 @@ describe("the handshake", () => {
   it.each([
     ["before-connect", 0, "LOOKUP before the handshake"],
     ["double-connect", 1, "a second CONNECT"],
-  ])("closes the connection without an answer: %s", async (scenario, answers, reason) => {
+  ])("closes the connection without a response: %s", async (scenario, answers, reason) => {
     const { fake, open } = await startFixture();
     const client = await open();
     for (const frame of handmadeFrames("handmade-handshake", scenario)) client.sendBytes(frame);
@@ -39,7 +39,7 @@ describe("the handshake", () => {
     expect(fake.closeReasons).toEqual([reason]);
   });
 
-  it("closes the connection at a command that no version has", async () => {
+  it("closes the connection on an unknown command", async () => {
     const { fake, open } = await startFixture();
     const client = await open();
     for (const frame of handmadeFrames("handmade-handshake", "unknown-command")) client.sendBytes(frame);
@@ -48,7 +48,7 @@ describe("the handshake", () => {
     expect(fake.closeReasons).toEqual([expect.stringContaining("malformed input")]);
   });
 
-  it("skips fields that it does not know", async () => {
+  it("skips unknown fields", async () => {
     const { open } = await startFixture();
     const client = await open();
     for (const frame of handmadeFrames("handmade-handshake", "unknown-field")) client.sendBytes(frame);
@@ -56,7 +56,7 @@ describe("the handshake", () => {
     await client.expect("PONG");
   });
 
-  it("takes a frame in pieces of one byte", async () => {
+  it("accepts a frame one byte at a time", async () => {
     const { open } = await startFixture();
     const client = await open();
     client.socket.setNoDelay(true);
@@ -64,14 +64,14 @@ describe("the handshake", () => {
     await client.expect("CONNECTED");
   });
 
-  it("closes a connection whose client shows nothing in time", async () => {
+  it("times out when the client sends nothing", async () => {
     const { fake, open } = await startFixture({ config: { handshakeTimeoutMs: 30 } });
     const client = await open();
     await client.closed;
     expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
   });
 
-  it("closes a connection whose client sends its first frame ever so slowly", async () => {
+  it("times out when the first frame arrives too slowly", async () => {
     const { fake, open } = await startFixture({ config: { handshakeTimeoutMs: 60 } });
     const client = await open();
     const [frame = Buffer.alloc(0)] = handmadeFrames("handmade-handshake", "proto-v0");
@@ -83,7 +83,7 @@ describe("the handshake", () => {
     expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
   });
 
-  it("refuses a client beyond the limit of connections and takes others again later", async () => {
+  it("rejects clients over the connection limit until one disconnects", async () => {
     const { client, open } = await startFixture({ config: { maxConnections: 1 } });
     const first = await client();
     const second = await open();
@@ -92,7 +92,7 @@ describe("the handshake", () => {
     await first.settled();
     first.end();
     await first.closed;
-    // The broker hears of the end a moment later than the client.
+    // The broker sees the disconnect slightly later than the client.
     for (;;) {
       const third = await open();
       third.send("CONNECT", { clientVersion: "raw", protocolVersion: 21 });

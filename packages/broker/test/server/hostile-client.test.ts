@@ -19,11 +19,11 @@ describe("hostile input", () => {
     ["the largest sizes", sizes(0xffffffff, 0xffffffff), /above the limit/],
     ["a frame that has no room for a command", sizes(3, 0), /cannot hold/],
     ["a command larger than its frame", sizes(8, 100), /does not fit/],
-    ["a command that is no protobuf", Buffer.concat([sizes(8, 4), Buffer.from("ffffffff", "hex")]), /malformed/],
+    ["invalid protobuf", Buffer.concat([sizes(8, 4), Buffer.from("ffffffff", "hex")]), /malformed/],
     ["an empty command", sizes(4, 0), /malformed/],
-    ["more than a handshake needs", sizes(1024 * 1024, 1024), /above the limit/],
-    ["a command of brokers", encodeCommand("SUCCESS", { requestId: 1 }), /SUCCESS before the handshake/],
-  ])("closes the connection and says why: %s", async (_what, bytes, reason) => {
+    ["an oversized handshake", sizes(1024 * 1024, 1024), /above the limit/],
+    ["a broker-only command", encodeCommand("SUCCESS", { requestId: 1 }), /SUCCESS before the handshake/],
+  ])("closes the connection and logs the reason: %s", async (_what, bytes, reason) => {
     const { fake, open, client } = await startFixture();
     const bystander = await client();
     const hostile = await open();
@@ -34,7 +34,7 @@ describe("hostile input", () => {
     await bystander.settled();
   });
 
-  it("closes the connection at a frame above the limit, without waiting for the rest of it", async () => {
+  it("closes the connection on the header of an oversized frame", async () => {
     const { fake, client } = await startFixture({ config: { maxMessageSizeBytes: 1000 } });
     const hostile = await client();
     hostile.sendBytes(sizes(1000 + 10_240 + 1, 10));
@@ -42,7 +42,7 @@ describe("hostile input", () => {
     expect(fake.closeReasons).toEqual([expect.stringMatching(/above the limit/)]);
   });
 
-  it("closes the connection at a command that only brokers send", async () => {
+  it("closes the connection on a broker-only command", async () => {
     const { fake, client } = await startFixture();
     const hostile = await client();
     hostile.send("PRODUCER_SUCCESS", { requestId: 1, producerName: "p" });
@@ -65,7 +65,7 @@ describe("hostile input", () => {
     expect(fake.logged.filter(({ level }) => level === "error")).toEqual([]);
   });
 
-  it("stops reading from a client that floods it with PING and reads no answer, and keeps serving others", async () => {
+  it("applies backpressure to a PING flood and keeps serving others", async () => {
     const { listener, client } = await startFixture({
       config: { writeHighWaterMarkBytes: 4096, maxMessageSizeBytes: 4096 },
     });
@@ -117,7 +117,7 @@ describe("hostile input", () => {
     expect(producer.published.map(({ send }) => send.sequenceId)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
   });
 
-  it("reads on when the producer whose publishes were held back is closed by the broker", async () => {
+  it("resumes reading after the broker closes a throttled producer", async () => {
     const { fake, client } = await startFixture({ config: { maxPendingPublishRequestsPerConnection: 2 } });
     const fast = await client();
     await fast.request("LOOKUP", { topic: TOPIC, requestId: 1 }, "LOOKUP_RESPONSE");

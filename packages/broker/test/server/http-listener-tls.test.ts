@@ -39,13 +39,13 @@ async function get(port: number, path: string, options: object): Promise<{ statu
 }
 
 describe("an HTTP listener with TLS", () => {
-  it("takes the common name of a verified certificate for the role", async () => {
+  it("uses a verified certificate's common name as the role", async () => {
     const { port } = await startSecure();
     expect((await get(port, "/admin/v2/clusters", CLIENT)).status).toBe(200);
     expect((await get(port, "/admin/v2/tenants", CLIENT)).body).toContain("super-user");
   });
 
-  it("lets nobody in without a certificate that counts", async () => {
+  it("rejects missing and untrusted certificates", async () => {
     const { port } = await startSecure();
     expect((await get(port, "/admin/v2/clusters", TRUST)).status).toBe(401);
     const { port: distrustful } = await startSecure(pem("localhost.pem"));
@@ -53,7 +53,7 @@ describe("an HTTP listener with TLS", () => {
     expect((await get(port, "/admin/v2/brokers/ready", TRUST)).body).toBe("ok");
   });
 
-  it("ends the connection of a client that does not speak TLS, and lives on", async () => {
+  it("closes a non-TLS connection and keeps serving", async () => {
     const { port } = await startSecure();
     const socket = connect(port, "127.0.0.1");
     socket.on("error", () => {});

@@ -27,10 +27,14 @@ async function isAlive({ call }: AdminFixture): Promise<boolean> {
 
 describe("HTTP listener", () => {
   it.each([
-    ["bytes that are no request", "\u0000\u0001garbage\r\n\r\n", "400"],
-    ["headers without end", `GET / HTTP/1.1\r\nx: ${"y".repeat(20_000)}\r\n\r\n`, "431"],
-    ["two lengths", "POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 1\r\ncontent-length: 2\r\n\r\na", "400"],
-  ])("refuses %s, and lives on", async (_name, bytes, status) => {
+    ["malformed requests", "\u0000\u0001garbage\r\n\r\n", "400"],
+    ["oversized headers", `GET / HTTP/1.1\r\nx: ${"y".repeat(20_000)}\r\n\r\n`, "431"],
+    [
+      "conflicting Content-Length headers",
+      "POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 1\r\ncontent-length: 2\r\n\r\na",
+      "400",
+    ],
+  ])("rejects %s and keeps serving", async (_name, bytes, status) => {
     const fixture = await startAdmin();
     const socket = await open(fixture);
     const answer = readAll(socket);
@@ -41,9 +45,9 @@ describe("HTTP listener", () => {
 
   const chunks = `10000\r\n${"x".repeat(0x10000)}\r\n`.repeat(100);
   it.each([
-    ["is announced too long", "content-length: 99999999999", ""],
-    ["is too long and does not say so", "transfer-encoding: chunked", `${chunks}0\r\n\r\n`],
-  ])("refuses a body that %s", async (_name, header, body) => {
+    ["declares an excessive length", "content-length: 99999999999", ""],
+    ["is chunked and exceeds the limit", "transfer-encoding: chunked", `${chunks}0\r\n\r\n`],
+  ])("rejects a body that %s", async (_name, header, body) => {
     const fixture = await startAdmin();
     const socket = await open(fixture);
     const answer = readAll(socket);
@@ -52,7 +56,7 @@ describe("HTTP listener", () => {
     expect(await isAlive(fixture)).toBe(true);
   });
 
-  it("lives on when a client leaves in the middle of its request", async () => {
+  it("keeps serving after a client disconnects mid-request", async () => {
     const fixture = await startAdmin();
     const socket = await open(fixture);
     socket.write("PUT /admin/v2/tenants/t HTTP/1.1\r\nhost: x\r\ncontent-length: 100\r\n\r\n{");
@@ -61,20 +65,20 @@ describe("HTTP listener", () => {
     expect(await isAlive(fixture)).toBe(true);
   });
 
-  it("ends idle and half-sent connections when it closes", async () => {
+  it("closes idle and mid-request connections on shutdown", async () => {
     const fixture = await startAdmin();
     const idle = await open(fixture);
     const half = await open(fixture);
     half.write("GET /");
     const ends = Promise.all([once(idle.resume(), "close"), once(half.resume(), "close")]);
-    // A keep-alive connection of a client's pool as well.
+    // Also opens a pooled keep-alive connection.
     expect(await isAlive(fixture)).toBe(true);
     await fixture.listeners[0]?.close();
     await ends;
     await expect(fixture.call("GET", "/admin/v2/brokers/ready")).rejects.toThrow();
   });
 
-  it("says that its port is taken", async () => {
+  it("reports a port in use", async () => {
     const { core, listeners } = await startAdmin();
     const options = { brokerId: 0, host: "127.0.0.1", port: listeners[0]?.port ?? 0 };
     const error: unknown = await startHttpListener(core, options).catch((reason: unknown) => reason);
@@ -84,7 +88,7 @@ describe("HTTP listener", () => {
   const upgradeOf = (path: string): string =>
     `GET ${path} HTTP/1.1\r\nhost: x\r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\nhead`;
 
-  it("hands upgrade requests to what is mounted, and ends their sockets when it closes", async () => {
+  it("passes upgrades to the mounted handler and closes their sockets on shutdown", async () => {
     const fixture = await startAdmin();
     const seen: string[] = [];
     fixture.listeners[0]?.mountUpgrade("/ws", (request, socket, head) => {
@@ -101,7 +105,7 @@ describe("HTTP listener", () => {
     await closed;
   });
 
-  it("refuses upgrades that nobody takes, and survives a handler that throws", async () => {
+  it("rejects unhandled upgrades and survives a handler that throws", async () => {
     const fixture = await startAdmin();
     const unmount = fixture.listeners[0]?.mountUpgrade("/ws", () => {
       throw new Error("broken");

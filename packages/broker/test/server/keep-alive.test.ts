@@ -4,11 +4,11 @@ import { startFixture } from "./listener-fixture.ts";
 
 function onlyConnection(connections: Iterable<ClientConnection>): ClientConnection {
   const [connection] = connections;
-  if (connection === undefined) throw new Error("nobody is connected");
+  if (connection === undefined) throw new Error("no client is connected");
   return connection;
 }
 
-it("pings a silent client and closes its connection when the next tick finds no answer", async () => {
+it("pings an idle client and disconnects it if it does not respond", async () => {
   const { fake, client } = await startFixture({ config: { keepAliveIntervalMs: 250 } });
   const silent = await client();
   await silent.expect("PING");
@@ -17,7 +17,7 @@ it("pings a silent client and closes its connection when the next tick finds no 
   expect(fake.closeReasons).toEqual(["the client did not answer a PING"]);
 });
 
-it("takes any frame for an answer to its PING", async () => {
+it("treats any frame as a response to PING", async () => {
   const { client } = await startFixture({ config: { keepAliveIntervalMs: 250 } });
   const busy = await client();
   for (let round = 0; round < 4; round++) {
@@ -26,7 +26,7 @@ it("takes any frame for an answer to its PING", async () => {
   }
 });
 
-it("answers PING at once", async () => {
+it("responds to PING", async () => {
   const { client } = await startFixture();
   await (await client()).settled();
 });
@@ -37,7 +37,7 @@ it("closes a connection whose handshake is not finished at the first tick", asyn
   expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
 });
 
-it("finds a client alive that answers when it is asked, with one PING for all who ask", async () => {
+it("shares one PING between concurrent liveness checks", async () => {
   const { listener, client } = await startFixture();
   const alive = await client();
   const connection = onlyConnection(listener.connections);
@@ -48,7 +48,7 @@ it("finds a client alive that answers when it is asked, with one PING for all wh
   await alive.settled();
 });
 
-it("finds a client dead that does not answer when it is asked, and closes its connection", async () => {
+it("closes the connection when a liveness check times out", async () => {
   const { fake, listener, client } = await startFixture({}, { livenessCheckTimeoutMs: 30 });
   const dead = await client();
   const connection = onlyConnection(listener.connections);

@@ -13,7 +13,7 @@ interface Fixture {
   readonly listener: BinaryListener;
   /** Connects without a handshake. */
   readonly open: (tls?: ConnectionOptions) => Promise<RawClient>;
-  /** Connects, and does the handshake of the newest version. */
+  /** Connects and completes the handshake. */
   readonly client: () => Promise<RawClient>;
 }
 
@@ -22,7 +22,7 @@ afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
 
-/** A listener over a fake core, closed after the test together with its clients. */
+/** Starts a listener on a fake core, and closes it and its clients after the test. */
 export async function startFixture(
   core: ConstructorParameters<typeof FakeCore>[0] = {},
   options: Partial<BinaryListenerOptions> = {},

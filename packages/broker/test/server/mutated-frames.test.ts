@@ -8,15 +8,15 @@ const BUDGET_MS = fuzzBudgetMs(4);
 function mutate(frame: Buffer, random: Random): Buffer {
   const copy = Buffer.from(frame);
   for (let changes = random.below(4); changes >= 0; changes--) {
-    // Mostly behind the two sizes: in front of them nearly everything is too large.
+    // Mostly spare the size fields, where nearly any change just exceeds the limit.
     const at = random.below(10) === 0 ? random.below(copy.length) : 8 + random.below(Math.max(copy.length - 8, 1));
     if (at < copy.length) copy[at] = random.below(256);
   }
   return random.below(8) === 0 ? copy.subarray(0, random.below(copy.length)) : copy;
 }
 
-describe("frames of real clients with wrong bytes", () => {
-  it(`leave the broker and its other clients unharmed (seed ${FUZZ_SEED})`, {
+describe("mutated client frames", () => {
+  it(`do not affect the broker or other clients (seed ${FUZZ_SEED})`, {
     timeout: BUDGET_MS + 30_000,
   }, async () => {
     const random = new Random(FUZZ_SEED);

@@ -12,10 +12,10 @@ import {
 /** A command that the broker sent, with the payload part of a MESSAGE. */
 export type ReceivedCommand = Command & { readonly payload: Buffer | undefined };
 
-/** A client of which the test writes every frame. */
+/** A client whose frames the test writes directly. */
 export class RawClient {
   readonly socket: Socket;
-  /** What came and was not asked for yet. */
+  /** Commands not yet returned by `next`. */
   readonly received: ReceivedCommand[] = [];
   /** Resolves when the broker has closed the connection. */
   readonly closed: Promise<void>;
@@ -61,7 +61,7 @@ export class RawClient {
     this.socket.write(bytes);
   }
 
-  /** The next command; undefined when the connection is closed instead. */
+  /** Returns the next command, or undefined if the connection closes. */
   next(): Promise<ReceivedCommand | undefined> {
     const command = this.received.shift();
     if (command !== undefined || this.#isClosed) return Promise.resolve(command);
@@ -75,7 +75,7 @@ export class RawClient {
     return command.body as CommandBodies[T];
   }
 
-  /** Sends a request and takes the next command, which must be of this type, as its answer. */
+  /** Sends a request and expects a response of the given type next. */
   request<Q extends CommandType, A extends CommandType>(
     type: Q,
     body: CommandBodies[Q],
@@ -85,13 +85,13 @@ export class RawClient {
     return this.expect(answer);
   }
 
-  /** The handshake, as a client of the newest version does it. */
+  /** Performs the handshake with the latest protocol version. */
   connect(body: Partial<CommandBodies["CONNECT"]> = {}): Promise<CommandBodies["CONNECTED"]> {
     const connect = { clientVersion: "raw", protocolVersion: 21, authMethodName: "none", ...body };
     return this.request("CONNECT", connect, "CONNECTED");
   }
 
-  /** Resolves once the broker has acted on everything that was sent before. */
+  /** Resolves once the broker has processed all earlier commands. */
   async settled(): Promise<void> {
     this.send("PING", {});
     await this.expect("PONG");
@@ -104,7 +104,7 @@ export class RawClient {
   #onData(chunk: Buffer): void {
     this.#decoder.decode(chunk, ({ buffer, commandStart, commandEnd, end }) => {
       const payload = end > commandEnd ? Buffer.from(buffer.subarray(commandEnd, end)) : undefined;
-      // The buffer belongs to the decoder only as long as this callback runs.
+      // Copy, because the decoder's buffer is only valid during this callback.
       const command = { ...decodeCommand(Buffer.from(buffer.subarray(commandStart, commandEnd))), payload };
       const settle = this.#waiting.shift();
       if (settle === undefined) this.received.push(command);

@@ -18,7 +18,7 @@ describe("a listener with TLS", () => {
     await client.settled();
   });
 
-  it("takes the common name of a verified certificate for the role", async () => {
+  it("uses a verified certificate's common name as the role", async () => {
     const authentication = createAuthentication({ tls: true }, systemClock);
     const { open, listener } = await startFixture({ authentication }, { tls: SERVER });
     const client = await open(CLIENT);
@@ -27,7 +27,7 @@ describe("a listener with TLS", () => {
     expect(connection?.role).toMatch(/\w/);
   });
 
-  it("lets nobody in by TLS authentication who shows no certificate", async () => {
+  it("rejects TLS authentication without a certificate", async () => {
     const authentication = createAuthentication({ tls: true }, systemClock);
     const { open } = await startFixture({ authentication }, { tls: SERVER });
     const client = await open(TRUST);
@@ -36,7 +36,7 @@ describe("a listener with TLS", () => {
     await client.closed;
   });
 
-  it("ends the handshake of a client without a certificate where one is required", async () => {
+  it("fails the TLS handshake when a required client certificate is missing", async () => {
     const { open, fake, listener } = await startFixture({}, { tls: { ...SERVER, requireClientCertificate: true } });
     const client = await open(TRUST).catch(() => undefined);
     await client?.closed;

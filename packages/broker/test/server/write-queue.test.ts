@@ -31,7 +31,7 @@ class FakeSink implements FrameSink {
 const tick = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
 describe("a write queue", () => {
-  it("hands over what one tick brings at once, small frames joined and large ones as they are", async () => {
+  it("writes once per tick, joining small frames and not copying large ones", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 1_000_000, () => {});
     const large = Buffer.alloc(10_000, 7);
@@ -43,7 +43,7 @@ describe("a write queue", () => {
     expect(sink.corked).toBe(0);
   });
 
-  it("keeps the order and every byte over many ticks, whatever the sizes of the pieces", async () => {
+  it("preserves order and content across ticks and frame sizes", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 1_000_000, () => {});
     const sizes = [1, 4096, 4097, 3000, 0, 50_000, 4095, 7, 4096, 1];
@@ -59,7 +59,7 @@ describe("a write queue", () => {
     expect(Buffer.concat(sink.chunks).equals(Buffer.concat(expected))).toBe(true);
   });
 
-  it("is writable below the mark only, and tells so when the socket has taken enough", async () => {
+  it("is writable below the high-water mark and notifies after a drain", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 4, () => {});
     const told: string[] = [];
@@ -77,7 +77,7 @@ describe("a write queue", () => {
     expect(told).toHaveLength(1);
   });
 
-  it("tells at the end too, hands over what waits, and takes nothing afterwards", async () => {
+  it("flushes and notifies on close, then ignores writes", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 1, () => {});
     const told: string[] = [];
@@ -90,7 +90,7 @@ describe("a write queue", () => {
     expect(told).toEqual(["ended"]);
   });
 
-  it("keeps everything back while it is held", async () => {
+  it("writes nothing while held", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 100, () => {});
     queue.hold();

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { EntryBlocks } from "../../src/storage/entry-blocks.ts";
 
-it("copies small parts of a large buffer side by side, and never over one another", () => {
+it("packs small slices into shared blocks without overlap", () => {
   const blocks = new EntryBlocks();
   const chunk = Buffer.allocUnsafeSlow(256 * 1024);
   const kept: { readonly value: number; readonly bytes: Buffer; readonly extra: Buffer | undefined }[] = [];
@@ -27,7 +27,7 @@ it("copies small parts of a large buffer side by side, and never over one anothe
   for (const { byteLength } of memory) expect(byteLength).toBeLessThanOrEqual(16 * 1024);
 });
 
-it("keeps bytes that own their memory as they are, and gives a large part of a larger buffer memory of its own", () => {
+it("keeps a whole buffer and copies a large slice", () => {
   const blocks = new EntryBlocks();
   const whole = { bytes: Buffer.allocUnsafeSlow(100_000), brokerEntryMetadata: undefined };
   expect(blocks.own(whole)).toBe(whole);

@@ -7,8 +7,8 @@ import type { LedgerStore, NewEntry, OnStored, Storage } from "../../src/storage
 import type { Clock } from "../../src/util/clock.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 
-/** A clock that stands still until it is moved. */
-export class StillClock implements Clock {
+/** A clock with a settable time and no timers. */
+export class FixedClock implements Clock {
   nowMs = 1_700_000_000_000;
 
   now(): number {
@@ -31,13 +31,13 @@ export function entryOf(text: string): NewEntry {
 export function openLedger(
   storage: Storage,
   config: Partial<BrokerConfig> = {},
-  clock = new StillClock(),
+  clock = new FixedClock(),
 ): ManagedLedger {
   const core = { storage, clock, logger: silentLogger, config: { ...DEFAULT_BROKER_CONFIG, ...config } };
   return openManagedLedger(core, "public/default/persistent/t");
 }
 
-/** Appends and resolves with the position, or rejects with what the ledger said. */
+/** Appends an entry and resolves with its position. */
 export function appended(ledger: ManagedLedger, text: string): Promise<Position> {
   return new Promise((resolve, reject) => {
     ledger.append(entryOf(text), METADATA, (error, position) =>
@@ -57,11 +57,11 @@ export function textsOf(ledger: ManagedLedger): string[] {
   return texts;
 }
 
-/** Holds back what a store confirms until it is told to go on. */
+/** Delays append confirmations until `confirm` is called. */
 export class LateStore implements Storage {
   readonly #inner: Storage;
   readonly #waiting: { readonly onStored: OnStored; readonly error: Error | undefined }[] = [];
-  /** The next append is lost with this. */
+  /** Fails the next append. */
   nextError: Error | undefined;
   onPressure: (() => void) | undefined;
   readonly ledgers: LedgerStore;

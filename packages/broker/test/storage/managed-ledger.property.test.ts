@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { comparePositions, EARLIEST, LATEST, type Position } from "../../src/position/position.ts";
 import type { ManagedLedger } from "../../src/storage/ledger.ts";
 import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
-import { entryOf, LateStore, METADATA, openLedger, StillClock, textsOf } from "./ledger-fixture.ts";
+import { entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 interface ModelEntry {
   readonly position: Position;
@@ -53,7 +53,7 @@ function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (b
 
 async function run(seed: number): Promise<void> {
   const random = createRandom(seed);
-  const clock = new StillClock();
+  const clock = new FixedClock();
   const storage = new LateStore(createMemoryStorage());
   const config = { maxEntriesPerLedger: 7, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 60_000 };
   let ledger = openLedger(storage, config, clock);
@@ -88,7 +88,7 @@ async function run(seed: number): Promise<void> {
       const left = new Set(ledger.ledgers.map(({ ledgerId }) => ledgerId));
       const removed = ids.filter((id) => !left.has(id));
       for (const id of removed) {
-        // A full one is closed first, so that the last before may be gone; then there is a newer one.
+        // Trimming rolls a full ledger first, so the previously current one may be gone.
         expect(id).toBeLessThan(ledger.ledgers.at(-1)?.ledgerId ?? 0);
         expect(id).not.toBe(keep);
         const end = confirmed.filter(({ position }) => position.ledgerId === id).at(-1)?.position;
@@ -114,7 +114,7 @@ async function run(seed: number): Promise<void> {
   check(ledger, confirmed, random);
 }
 
-it("agrees with a plain list of entries whatever is done to it", async () => {
+it("matches a list model under random operations", async () => {
   const first = Number(process.env["PROPERTY_SEED"] ?? 1);
   for (let seed = first; seed < first + 60; seed++) {
     await run(seed).catch((error: unknown) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { formatPosition, LATEST, type Position } from "../../src/position/position.ts";
 import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
-import { appended, entryOf, LateStore, METADATA, openLedger, StillClock, textsOf } from "./ledger-fixture.ts";
+import { appended, entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 const EVERY = (): boolean => true;
 
@@ -21,7 +21,7 @@ describe("managed ledger", () => {
     expect(third.ledgers[1]?.ledgerId).toBeGreaterThan(empty ?? 0);
   });
 
-  it("lets an entry be read only once the store has confirmed it", () => {
+  it("makes an entry readable only after the store confirms it", () => {
     const storage = new LateStore(createMemoryStorage());
     const ledger = openLedger(storage);
     const position = ledger.append(entryOf("a"), METADATA, () => {});
@@ -33,7 +33,7 @@ describe("managed ledger", () => {
     expect(ledger.lastConfirmed).toEqual(position);
   });
 
-  it("answers appends in order across a roll", () => {
+  it("completes appends in order across a rollover", () => {
     const storage = new LateStore(createMemoryStorage());
     const ledger = openLedger(storage);
     const answers: string[] = [];
@@ -51,7 +51,7 @@ describe("managed ledger", () => {
     expect(ledger.countBetween({ ledgerId: -1, entryId: -1 }, LATEST)).toBe(2);
   });
 
-  it("fails what was on its way after a failed append and goes on in another ledger", () => {
+  it("fails pending appends after an error and continues in a new ledger", () => {
     const storage = new LateStore(createMemoryStorage());
     const ledger = openLedger(storage);
     const answers: string[] = [];
@@ -83,7 +83,7 @@ describe("managed ledger", () => {
     expect(ledger.ledgers.map(({ entries }) => entries)).toEqual([1]);
   });
 
-  it("goes on in the same ledger after the storage was full", async () => {
+  it("continues in the same ledger after the storage was full", async () => {
     const storage = createMemoryStorage({ maxBytes: 2000 });
     const ledger = openLedger(storage, { maxEntriesPerLedger: 1, minLedgerRolloverMs: 0 });
     const positions = [];
@@ -99,7 +99,7 @@ describe("managed ledger", () => {
     expect(textsOf(ledger)).toEqual(["a", "b", "c", "d"]);
   });
 
-  it("makes room under pressure by trimming what the topic does not need", async () => {
+  it("trims unneeded ledgers under storage pressure", async () => {
     const storage = createMemoryStorage({ maxBytes: 100_000 });
     const ledger = openLedger(storage);
     let calls = 0;
@@ -127,7 +127,7 @@ describe("managed ledger", () => {
     expect(await appended(ledger, "b")).toEqual(next);
   });
 
-  it("never trims the ledger that is written to, nor beyond one that has to stay", async () => {
+  it("never trims the current ledger or past a retained one", async () => {
     const ledger = openLedger(createMemoryStorage());
     for (const text of ["a", "b", "c", "d"]) {
       await appended(ledger, text);
@@ -141,7 +141,7 @@ describe("managed ledger", () => {
   });
 
   it("rolls when a ledger is full and old enough, or too old", async () => {
-    const clock = new StillClock();
+    const clock = new FixedClock();
     const config = { maxEntriesPerLedger: 2, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 5000 };
     const ledger = openLedger(createMemoryStorage(), config, clock);
     for (const text of ["a", "b", "c"]) await appended(ledger, text);
@@ -154,7 +154,7 @@ describe("managed ledger", () => {
     expect(ledger.ledgers.map(({ entries }) => entries)).toEqual([3, 1, 1]);
   });
 
-  it("takes nothing after it was terminated, also when opened again", async () => {
+  it("rejects appends once terminated, even after reopening", async () => {
     const storage = createMemoryStorage();
     const ledger = openLedger(storage);
     const last = await appended(ledger, "a");
@@ -181,7 +181,7 @@ describe("managed ledger", () => {
     expect(textsOf(openLedger(storage))).toEqual([]);
   });
 
-  it("closes only when the appends on their way are answered", async () => {
+  it("waits for pending appends before closing", async () => {
     const storage = new LateStore(createMemoryStorage());
     const ledger = openLedger(storage);
     const events: string[] = [];

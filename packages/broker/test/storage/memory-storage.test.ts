@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
 
 describe("memory storage", () => {
-  it("keeps a small part of a large buffer without the buffer", () => {
+  it("does not retain the large buffer behind a small slice", () => {
     const { ledgers } = createMemoryStorage();
     const id = ledgers.newLedgerId();
     const chunk = Buffer.allocUnsafeSlow(1024 * 1024).fill(1);
@@ -14,7 +14,7 @@ describe("memory storage", () => {
     expect(entry?.bytes.buffer.byteLength).toBeLessThan(chunk.length);
   });
 
-  it("asks for room once before it refuses, and takes the entry when there is some", () => {
+  it("calls onPressure before rejecting an entry", () => {
     const storage = createMemoryStorage({ maxBytes: 1000 });
     const { ledgers } = storage;
     const first = ledgers.newLedgerId();

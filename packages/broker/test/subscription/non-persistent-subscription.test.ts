@@ -21,8 +21,8 @@ function keysOf(client: FakeConnection): (string | undefined)[] {
   return client.messages.map(({ entry }) => entry.metadata.partitionKey);
 }
 
-describe("a subscription of a topic that is not stored", () => {
-  it("drops what comes without permits, and counts it", async () => {
+describe("a non-persistent subscription", () => {
+  it("drops and counts messages when there are no permits", async () => {
     const { topic, subscription } = open();
     const client = new FakeConnection();
     const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
@@ -38,7 +38,7 @@ describe("a subscription of a topic that is not stored", () => {
     expect(subscription).toMatchObject({ backlog: 0, markDeletePosition: EARLIEST, isDurable: false });
   });
 
-  it("goes round shared consumers", async () => {
+  it("dispatches round-robin to Shared consumers", async () => {
     const { subscription } = open();
     const clients = [new FakeConnection(), new FakeConnection()];
     for (const client of clients) (await subscription.addConsumer(subscribeRequest(client, "Shared"))).flow(2);
@@ -59,7 +59,7 @@ describe("a subscription of a topic that is not stored", () => {
     expect((one?.size ?? 0) + (two?.size ?? 0)).toBe(10);
   });
 
-  it("sends to the active failover consumer, and to the next when that goes", async () => {
+  it("sends to the active Failover consumer and switches when it closes", async () => {
     const { subscription } = open();
     const [first, second] = [new FakeConnection(), new FakeConnection()];
     const a = await subscription.addConsumer(
@@ -77,7 +77,7 @@ describe("a subscription of a topic that is not stored", () => {
     expect(second.commands.map(({ body }) => (body as { isActive: boolean }).isActive)).toEqual([false, true]);
   });
 
-  it("refuses a second exclusive consumer and another type", async () => {
+  it("rejects a second Exclusive consumer and a different type", async () => {
     const { subscription } = open();
     await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
     for (const type of ["Exclusive", "Shared"] as const) {

@@ -25,15 +25,15 @@ function read(topic: TopicFixture, fields: Partial<SubscribeRequest>): Subscript
   return topic.keep(createReaderSubscription(topic.core, topic.asTopic, "r", request));
 }
 
-describe("a stored subscription", () => {
-  it("begins at the first or after the last message", async () => {
+describe("a durable subscription", () => {
+  it("starts at the earliest or latest position", async () => {
     const topic = new TopicFixture();
     topic.publish("a");
     expect(await received(durable(topic, "latest"))).toEqual([]);
     expect(await received(durable(topic, "earliest"))).toEqual(["a"]);
   });
 
-  it("is found again with its properties and everything acknowledged", async () => {
+  it("restores its properties and acknowledgements after a reload", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const positions = ["a", "b", "c", "d"].map((text) => topic.publish(text, { numMessagesInBatch: 3 }));
@@ -58,7 +58,7 @@ describe("a stored subscription", () => {
     ]);
   });
 
-  it("writes what changed after a second, and at once when it is made", async () => {
+  it("persists its cursor on creation and one second after a change", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const path = topic.storage.metadata.list("/cursors")[0] ?? "";
@@ -74,7 +74,7 @@ describe("a stored subscription", () => {
     expect(topic.clock.pendingTimers).toBe(0);
   });
 
-  it("seeks to a message, inside a batch too, after it has closed all consumers", async () => {
+  it("closes its consumers and seeks to a message inside a batch", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     topic.publish("a");
@@ -92,7 +92,7 @@ describe("a stored subscription", () => {
     expect(next.messages.map(({ message }) => message.ackSet)).toEqual([[28]]);
   });
 
-  it("has stored where it seeks to before it says so", async () => {
+  it("persists a seek before confirming it", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const [, b] = [topic.publish("a"), topic.publish("b")];
@@ -102,7 +102,7 @@ describe("a stored subscription", () => {
     expect(topic.storage.metadata.get(path)).toMatchObject({ markDelete: [1, 0] });
   });
 
-  it("seeks to the ends and to a publish time", async () => {
+  it("seeks to earliest, latest and a publish time", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic, "latest");
     const start = topic.clock.now();
@@ -121,7 +121,7 @@ describe("a stored subscription", () => {
     expect(await seek({ publishTimeMs: start + 9999 })).toEqual([]);
   });
 
-  it("goes by when the broker took a message where it has noted that", async () => {
+  it("expires by broker timestamp when there is one", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const takenAt = topic.clock.now() - 60_000;
@@ -151,7 +151,7 @@ describe("a stored subscription", () => {
     expect(await received(subscription)).toEqual(["6"]);
   });
 
-  it("forgets what was expired while a shared consumer had it", async () => {
+  it("does not redeliver a message that expired while unacknowledged", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const client = new FakeConnection();
@@ -167,7 +167,7 @@ describe("a stored subscription", () => {
     expect(client.texts).toEqual(["a"]);
   });
 
-  it("goes on with what is left when ledgers are trimmed under it", async () => {
+  it("continues with the remaining entries after ledgers are trimmed", async () => {
     const topic = new TopicFixture({ config: { maxEntriesPerLedger: 2, minLedgerRolloverMs: 0 } });
     const subscription = durable(topic);
     const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
@@ -185,7 +185,7 @@ describe("a stored subscription", () => {
     expect(await received(subscription)).toEqual(["4", "5"]);
   });
 
-  it("lets only a lone consumer unsubscribe, or one that insists", async () => {
+  it("requires force to unsubscribe with several consumers", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const [one, two] = [new FakeConnection(), new FakeConnection()];
@@ -198,7 +198,7 @@ describe("a stored subscription", () => {
     await expect(subscription.addConsumer(subscribeRequest(one, "Shared"))).rejects.toMatchObject({ serverError: 6 });
   });
 
-  it("acknowledges cumulatively inside a batch, or before it where batch indexes do not count", async () => {
+  it("acknowledges cumulatively inside a batch only with batch index acknowledgement", async () => {
     for (const batchIndexAckEnabled of [true, false]) {
       const topic = new TopicFixture({ config: { batchIndexAckEnabled } });
       const subscription = durable(topic);
@@ -216,7 +216,7 @@ describe("a stored subscription", () => {
     }
   });
 
-  it("applies a cumulative acknowledgement of a transaction when that commits", async () => {
+  it("applies a transactional cumulative acknowledgement on commit", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
@@ -230,7 +230,7 @@ describe("a stored subscription", () => {
   });
 });
 
-it("finds the acknowledgements of open transactions again", async () => {
+it("restores pending transactional acknowledgements after a reload", async () => {
   const topic = new TopicFixture();
   const subscription = durable(topic);
   const positions = ["a", "b", "c"].map((text) => topic.publish(text, { numMessagesInBatch: 3 }));
@@ -282,7 +282,7 @@ describe("a reader's subscription", () => {
     expect(await received(read(topic, { startMessageRollbackDurationMs: 5000 }))).toEqual(["b"]);
   });
 
-  it("goes with its last consumer, but not while that seeks, and is never stored", async () => {
+  it("is never persisted and is removed with its last consumer, except during a seek", async () => {
     const topic = new TopicFixture();
     const subscription = read(topic, {});
     const a = topic.publish("a");

@@ -16,7 +16,7 @@ import { createTransactionBuffer } from "../../src/transaction/create-transactio
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
-/** A client that writes down what it is sent. */
+/** Records the commands and messages sent to it. */
 export class FakeConnection {
   static #lastId = 0;
   readonly id = ++FakeConnection.#lastId;
@@ -31,7 +31,7 @@ export class FakeConnection {
   readonly messages: { readonly message: CommandMessage; readonly entry: Entry }[] = [];
   readonly commands: { readonly type: string; readonly body: unknown }[] = [];
   #listeners: (() => void)[] = [];
-  /** Called for each message, after it is written down. */
+  /** Called after each message is recorded. */
   onMessage: ((message: CommandMessage, entry: Entry) => void) | undefined;
 
   get asClient(): ClientConnection {
@@ -87,7 +87,7 @@ export interface FixtureOptions {
   readonly storage?: Storage;
 }
 
-/** A topic over real ledgers in memory, as far as subscriptions see one. */
+/** A minimal topic for subscription tests, backed by real in-memory ledgers. */
 export class TopicFixture {
   readonly clock = new ManualClock(1_700_000_000_000);
   readonly storage: Storage;
@@ -147,7 +147,7 @@ export class TopicFixture {
     return subscription;
   }
 
-  /** Publishes an entry and tells the subscriptions. */
+  /** Publishes an entry and notifies the subscriptions. */
   publish(text: string, fields: Partial<MessageMetadata> = {}, brokerEntryMetadata?: Buffer): Position {
     const metadata: MessageMetadata = {
       producerName: "p",
@@ -209,7 +209,7 @@ export async function settle(): Promise<void> {
   await nextTurn();
 }
 
-/** A number from 0 to below `below`, the same ones for the same seed. */
+/** Returns a seeded generator of integers in [0, below). */
 export function createRandom(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {

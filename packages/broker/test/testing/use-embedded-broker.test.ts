@@ -11,18 +11,18 @@ const early = ((): unknown => {
   }
 })();
 
-it("gives a running broker inside tests, with the options given", async () => {
+it("provides a running broker with the given options", async () => {
   const response = await fetch(`${fixture.webServiceUrl}/admin/v2/clusters`);
   expect(await response.json()).toEqual(["mine"]);
   expect(fixture.serviceUrl).toBe(fixture.broker.serviceUrl);
   expect(fixture.topics.list()).toEqual([]);
 });
 
-it("is not there while tests are collected", () => {
+it("throws when accessed during test collection", () => {
   expect(BrokerError.is(early) && early.code).toBe("ALREADY_CLOSED");
 });
 
-it("gives a topic name once", () => {
+it("generates unique topic names", () => {
   const names = new Set([fixture.topic(), fixture.topic(), fixture.topic("orders")]);
   expect(names.size).toBe(3);
   expect([...names].at(-1)).toMatch(/^persistent:\/\/public\/default\/orders-3-[0-9a-f]{8}$/);
@@ -32,7 +32,7 @@ it("gives a topic name once", () => {
 it.each([
   ["before", "after"],
   ["beforeEach", "afterEach"],
-] as const)("starts and ends with the hooks %s and %s", async (begin, end) => {
+] as const)("starts and stops with the %s and %s hooks", async (begin, end) => {
   const run: (() => Promise<void>)[] = [];
   const hook = (fn: () => Promise<void>): void => void run.push(fn);
   const hooks = { [begin]: hook, [end]: hook } as unknown as Parameters<typeof useEmbeddedBroker>[0];

@@ -22,7 +22,7 @@ describe("backlog quotas", () => {
     ["producer_request_hold", ServerError.ProducerBlockedQuotaExceededError],
     ["producer_exception", ServerError.ProducerBlockedQuotaExceededException],
   ] as const) {
-    it(`close producers at the first check and every 5 s, and refuse new ones by ${policy}`, async () => {
+    it(`close producers at each check and reject new ones with ${policy}`, async () => {
       const { fixture, topic, connection } = await withBacklog("destination_storage", { limitSize: 100, policy });
       topic.housekeep();
       expect(connection.all("CLOSE_PRODUCER")).toHaveLength(1);
@@ -53,7 +53,7 @@ describe("backlog quotas", () => {
     expect(topic.stats()["backlogSize"]).toBe(Math.round(sizeBytes / 2));
   });
 
-  it("drop the oldest messages down to nine tenths by consumer_backlog_eviction", async () => {
+  it("evict the oldest messages down to 90% with consumer_backlog_eviction", async () => {
     const { fixture, topic, connection } = await withBacklog("destination_storage", {
       limitSize: 200,
       policy: "consumer_backlog_eviction",
@@ -65,7 +65,7 @@ describe("backlog quotas", () => {
     expect(connection.all("CLOSE_PRODUCER")).toEqual([]);
   });
 
-  it("look at the age of the oldest unacknowledged message", async () => {
+  it("use the age of the oldest unacknowledged message", async () => {
     const { fixture, topic } = await withBacklog("message_age", { limitTime: 10 });
     await topic.addProducer(producerRequest(new FakeConnection()));
     fixture.clock.advance(11_000);
@@ -74,7 +74,7 @@ describe("backlog quotas", () => {
     });
   });
 
-  it("drop what is too old by consumer_backlog_eviction", async () => {
+  it("evict expired messages with consumer_backlog_eviction", async () => {
     const { fixture, topic } = await withBacklog("message_age", {
       limitTime: 10,
       policy: "consumer_backlog_eviction",

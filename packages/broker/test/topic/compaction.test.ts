@@ -24,7 +24,7 @@ async function compact(topic: PersistentTopic): Promise<void> {
   await vi.waitFor(() => expect(topic.compactionStatus).toEqual({ status: "SUCCESS", lastError: "" }));
 }
 
-/** What a readCompacted subscription reads from the beginning: `sequence id=payload`. */
+/** Reads the compacted view as `sequenceId=payload` strings. */
 function readAll(topic: PersistentTopic): string[] {
   const reader = topic.entryReader(true);
   const seen: string[] = [];
@@ -45,7 +45,7 @@ function publishKey(producer: AttachedProducer, id: number, partitionKey: string
 }
 
 describe("compaction", () => {
-  it("keeps the last message of each key, none of a key that was deleted, none without a key", async () => {
+  it("keeps the last message per key and drops deleted keys and keyless messages", async () => {
     const { topic, producer } = await attach();
     publishKey(producer, 0, "a", "1");
     publishKey(producer, 1, "b", "1");
@@ -61,7 +61,7 @@ describe("compaction", () => {
     expect(topic.internalStats()["compactedLedger"]).toMatchObject({ entries: 2 });
   });
 
-  it("builds on the compacted form of before, also where the topic has been trimmed", async () => {
+  it("builds on the previous compaction after the topic is trimmed", async () => {
     const { topic, producer } = await attach();
     publishKey(producer, 0, "a", "1");
     publishKey(producer, 1, "b", "1");
@@ -75,7 +75,7 @@ describe("compaction", () => {
     expect(readAll(topic)).toEqual(["0=1", "2=2"]);
   });
 
-  it("has no last message when every key was deleted, until there is another", async () => {
+  it("has no last message while every key is deleted", async () => {
     const { topic, producer } = await attach();
     publishKey(producer, 0, "a", "1");
     publishKey(producer, 1, "a", "");
@@ -86,7 +86,7 @@ describe("compaction", () => {
     expect(topic.lastMessage()).toMatchObject({ position: { entryId: 2 } });
   });
 
-  it("does not let go of what it has not seen", async () => {
+  it("retains entries that it has not compacted yet", async () => {
     const { topic, producer } = await attach();
     publishKey(producer, 0, "a", "1");
     await compact(topic);
@@ -97,7 +97,7 @@ describe("compaction", () => {
     expect(readAll(topic)).toEqual(["0=1", "1=2", "2=2"]);
   });
 
-  it("finds all that was there when it began, though nobody else needs it any more", async () => {
+  it("retains its input when the backlog is cleared during the run", async () => {
     const { topic, producer } = await attach();
     const slow = topic.createSubscription("slow", "earliest");
     publishKey(producer, 0, "a", "1");
@@ -109,7 +109,7 @@ describe("compaction", () => {
     expect(readAll(topic)).toEqual(["0=1", "1=1"]);
   });
 
-  it("finds all that was published since the policies ask for it", async () => {
+  it("retains entries from the time a compaction threshold is set", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { compactionThreshold: 1_000_000 };
     const { topic, producer } = await attach(fixture);
@@ -131,7 +131,7 @@ describe("compaction", () => {
     expect(readAll(fixture.open())).toEqual(["2=2"]);
   });
 
-  it("empties the messages of a batch that are outdated and marks them as compacted out", async () => {
+  it("marks superseded batch members as compacted out", async () => {
     const { topic, producer } = await attach();
     const batch = new BatchWriter();
     for (const [partitionKey, payload] of [
@@ -161,7 +161,7 @@ describe("compaction", () => {
     expect(left).toEqual([undefined, undefined, "a=2"]);
   });
 
-  it("leaves no ledger behind when the broker is killed in the middle", async () => {
+  it("leaks no ledger when the broker is killed during a run", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { fixture, topic, producer } = await attach(new TopicFixture({ storage }));
@@ -172,12 +172,12 @@ describe("compaction", () => {
     topic.compact();
     await vi.waitFor(() => expect(storage.heldCount).toBe(1));
     storage.release();
-    // As after a kill: nobody ends what was begun.
+    // Reopen without closing, as after a kill.
     fixture.open();
     expect(storage.usedBytes).toBe(usedBytes);
   });
 
-  it("refuses to run twice at a time", async () => {
+  it("rejects a concurrent run", async () => {
     const { topic, producer } = await attach();
     publishKey(producer, 0, "a", "1");
     topic.compact();
@@ -186,7 +186,7 @@ describe("compaction", () => {
     await vi.waitFor(() => expect(topic.compactionStatus.status).toBe("SUCCESS"));
   });
 
-  it("says why it failed and leaves what was there", async () => {
+  it("reports a failure and keeps the existing data", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { topic, producer } = await attach(new TopicFixture({ storage }));
@@ -200,7 +200,7 @@ describe("compaction", () => {
     expect(topic.internalStats()["compactedLedger"]).toMatchObject({ entries: 3 });
   });
 
-  it("begins by itself over the threshold of the policies", async () => {
+  it("starts automatically above the threshold", async () => {
     const { fixture, topic, producer } = await attach();
     for (let id = 0; id < 20; id++) publishKey(producer, id, "a", String(id));
     fixture.policies = { compactionThreshold: 100 };
@@ -209,7 +209,7 @@ describe("compaction", () => {
     await vi.waitFor(() => expect(readAll(topic)).toEqual(["19=19"]));
   });
 
-  it("leaves aborted and open transactions out", async () => {
+  it("excludes aborted and open transactions", async () => {
     const { fixture, topic, producer } = await attach();
     fixture.openTransactions.add("(0,1)").add("(0,2)");
     publishKey(producer, 0, "a", "1");
@@ -225,7 +225,7 @@ describe("compaction", () => {
     expect(topic.entryReader(true).readFrom(EARLIEST)?.metadata.sequenceId).toBe(0);
   });
 
-  it("feeds consumers that read compacted", async () => {
+  it("serves readCompacted consumers", async () => {
     const { topic, producer } = await attach();
     for (const id of [0, 1, 2]) publishKey(producer, id, "a", String(id));
     await compact(topic);
@@ -237,7 +237,7 @@ describe("compaction", () => {
   });
 
   for (const isDurable of [true, false]) {
-    it(`feeds a ${isDurable ? "stored subscription" : "reader"} that begins behind the trimmed part of the topic`, async () => {
+    it(`serves a ${isDurable ? "durable subscription" : "reader"} after the topic is trimmed`, async () => {
       const { topic, producer } = await attach();
       for (const id of [0, 1]) publishKey(producer, id, "a", String(id));
       await compact(topic);

@@ -18,7 +18,7 @@ async function attach(fixture: TopicFixture, topic = fixture.open()) {
 }
 
 describe("deduplication", () => {
-  it("answers a duplicate with no position and stores it once", async () => {
+  it("confirms a duplicate with position -1:-1 without storing it", async () => {
     const { topic, connection, producer } = await attach(deduplicating());
     for (const id of [5, 6, 5, 3, 7]) publish(producer, id);
     const { ledgerId } = topic.ledger.lastConfirmed;
@@ -42,7 +42,7 @@ describe("deduplication", () => {
     expect(connection.answers()[3]).not.toContain("-1");
   });
 
-  it("takes the chunks of one message under one sequence id", async () => {
+  it("accepts a message's chunks under one sequence id", async () => {
     const { topic, connection, producer } = await attach(deduplicating());
     const chunk = (chunkId: number): void =>
       publish(producer, 4, {
@@ -55,7 +55,7 @@ describe("deduplication", () => {
     expect(connection.answers()[3]).toBe("4:-1:-1");
   });
 
-  it("does not decide on a duplicate of what is not stored yet", async () => {
+  it("rejects a duplicate while the original is still pending", async () => {
     const storage = new HeldStorage();
     const { connection, producer } = await attach(deduplicating(storage));
     publish(producer, 1);
@@ -73,7 +73,7 @@ describe("deduplication", () => {
     expect(connection.answers()[2]).toBe("1:-1:-1");
   });
 
-  it("takes a message again that the storage had refused", async () => {
+  it("accepts a resend after a storage error", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { connection, producer } = await attach(deduplicating(storage));
@@ -85,21 +85,21 @@ describe("deduplication", () => {
     expect(connection.all("SEND_RECEIPT")).toHaveLength(1);
   });
 
-  it("takes no message for a copy because a later one was sent after the storage had refused it", async () => {
+  it("does not treat a resend as a duplicate because a later message overtook it", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { topic, connection, producer } = await attach(deduplicating(storage));
     storage.failWith = new Error("disk");
     publish(producer, 1);
     storage.failWith = undefined;
-    // It was on its way when its client heard of the refusal; now both come again.
+    // Message 2 was in flight when the error arrived, so the client resends both.
     publish(producer, 2);
     for (const id of [1, 2]) publish(producer, id);
     expect(connection.answers().filter((answer) => answer.endsWith(":-1:-1"))).toEqual([]);
     expect(topic.ledger.entryCount).toBe(2);
   });
 
-  it("leaves nothing to the next topic of the name, though messages were on their way when it was deleted", async () => {
+  it("leaves no state behind when a topic is deleted with pending messages", async () => {
     const storage = new LateStore(createMemoryStorage());
     const fixture = deduplicating(storage);
     const { topic, producer } = await attach(fixture);
@@ -110,7 +110,7 @@ describe("deduplication", () => {
     expect((await attach(fixture)).producer.lastSequenceId).toBe(-1);
   });
 
-  it("tells a returning producer its last sequence id, also after a reload with and without a snapshot", async () => {
+  it("returns a producer's last sequence id after a reconnect, crash or unload", async () => {
     const fixture = deduplicating();
     const { topic, producer } = await attach(fixture);
     expect(producer.lastSequenceId).toBe(-1);
@@ -118,13 +118,13 @@ describe("deduplication", () => {
     publish(producer, (2n ** 60n) as unknown as number);
     producer.close();
     expect((await attach(fixture, topic)).producer.lastSequenceId).toBe(2n ** 60n);
-    // As after a crash: nothing was saved on the way out.
+    // Reopen without a snapshot, as after a crash.
     expect((await attach(fixture)).producer.lastSequenceId).toBe(2n ** 60n);
     await topic.unload();
     expect((await attach(fixture)).producer.lastSequenceId).toBe(2n ** 60n);
   });
 
-  it("begins anew after it was turned off", async () => {
+  it("discards its state when disabled", async () => {
     const fixture = deduplicating();
     const { topic, connection, producer } = await attach(fixture);
     publish(producer, 7);
@@ -135,7 +135,7 @@ describe("deduplication", () => {
     expect(topic.stats()["deduplicationStatus"]).toBe("Disabled");
   });
 
-  it("knows nothing where it is off", async () => {
+  it("stores duplicates when disabled", async () => {
     const { connection, producer } = await attach(new TopicFixture());
     publish(producer, 1);
     publish(producer, 1);

@@ -5,7 +5,7 @@ import { EntryIndex } from "../../src/topic/entry-index.ts";
 import type { TopicDocuments } from "../../src/topic/topic-documents.ts";
 
 it.each([0, 127, 128, 16_384, 2 ** 31 - 1, 2 ** 31, 2 ** 32, 2 ** 35 + 5, Number.MAX_SAFE_INTEGER - 10])(
-  "encodes time and index %d as every client reads them",
+  "encodes timestamp and index %d as valid protobuf",
   (value) => {
     const ledger: Partial<ManagedLedger> = { lastConfirmed: { ledgerId: 1, entryId: -1 }, read: () => undefined };
     const documents: Partial<TopicDocuments> = { get: () => value };

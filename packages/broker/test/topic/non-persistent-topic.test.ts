@@ -8,8 +8,8 @@ function open() {
   return { fixture, topic: createNonPersistentTopic(fixture.core, fixture.name) };
 }
 
-describe("a topic that stores nothing", () => {
-  it("answers each SEND with 0:0, whether or not anybody listens", async () => {
+describe("a non-persistent topic", () => {
+  it("confirms each SEND with 0:0, even without consumers", async () => {
     const { topic } = open();
     const connection = new FakeConnection();
     const producer = await topic.addProducer(producerRequest(connection));
@@ -31,7 +31,7 @@ describe("a topic that stores nothing", () => {
     expect(connection.messages[0]?.entry.brokerEntryMetadata).toBeUndefined();
   });
 
-  it("admits producers by the same rules as a stored topic", async () => {
+  it("applies the same producer rules as a persistent topic", async () => {
     const { fixture, topic } = open();
     const producer = await topic.addProducer(producerRequest(new FakeConnection(), { accessMode: "Exclusive" }));
     expect(producer.topicEpoch).toBe(0);
@@ -53,7 +53,7 @@ describe("a topic that stores nothing", () => {
     ).rejects.toMatchObject({ serverError: ServerError.NotAllowedError });
   });
 
-  it("disconnects everybody when it is unloaded", async () => {
+  it("disconnects all clients when unloaded", async () => {
     const { topic } = open();
     const connection = new FakeConnection();
     await topic.addProducer(producerRequest(connection));

@@ -11,7 +11,7 @@ function adder(topic: PersistentTopic) {
 }
 
 describe("producer names", () => {
-  it("are made of cluster, start and a counter, and differ over restarts of one storage", async () => {
+  it("combine cluster, start count and a counter to stay unique across restarts", async () => {
     const fixture = new TopicFixture();
     const add = adder(fixture.open());
     expect([(await add()).producerName, (await add()).producerName]).toEqual(["standalone-0-0", "standalone-0-1"]);
@@ -22,7 +22,7 @@ describe("producer names", () => {
     expect((await adder(restarted.open())()).producerName).toBe("standalone-1-0");
   });
 
-  it("belong to one producer: a living holder is pinged and keeps its name", async () => {
+  it("stay with a producer that answers a ping", async () => {
     const topic = new TopicFixture().open();
     const holder = new FakeConnection();
     await adder(topic)({ producerName: "n" }, holder);
@@ -34,16 +34,16 @@ describe("producer names", () => {
     expect(topic.producers).toHaveLength(1);
   });
 
-  it("pass on from a connection that no longer answers", async () => {
+  it("are taken over from an unresponsive connection", async () => {
     const topic = new TopicFixture().open();
-    const ghost = new FakeConnection();
-    await adder(topic)({ producerName: "n" }, ghost);
-    ghost.isAlive = false;
+    const stale = new FakeConnection();
+    await adder(topic)({ producerName: "n" }, stale);
+    stale.isAlive = false;
     const fresh = await adder(topic)({ producerName: "n" });
     expect(topic.producers).toEqual([fresh]);
   });
 
-  it("pass on to the successor with a higher epoch on the same connection and id only", async () => {
+  it("are taken over by a higher epoch with the same connection and producer id", async () => {
     const topic = new TopicFixture().open();
     const connection = new FakeConnection();
     await adder(topic)({ producerName: "n", producerId: 1, epoch: 0 }, connection);
@@ -58,7 +58,7 @@ describe("producer names", () => {
 });
 
 describe("access modes", () => {
-  it("let an exclusive producer in only alone, with an epoch that grows", async () => {
+  it("allow one exclusive producer at a time and increment the epoch", async () => {
     const topic = new TopicFixture().open();
     const add = adder(topic);
     const holder = await add({ accessMode: "Exclusive", producerName: "x" });
@@ -75,13 +75,13 @@ describe("access modes", () => {
     expect((await add({ accessMode: "Exclusive" })).topicEpoch).toBe(1);
   });
 
-  it("keep an exclusive producer out while shared ones are there", async () => {
+  it("reject an exclusive producer while shared ones are attached", async () => {
     const add = adder(new TopicFixture().open());
     await add();
     await expect(add({ accessMode: "Exclusive" })).rejects.toMatchObject({ serverError: ServerError.ProducerFenced });
   });
 
-  it("let a waiting producer in when the holder leaves, before the close is answered", async () => {
+  it("promote a waiting producer before confirming the holder's close", async () => {
     const topic = new TopicFixture().open();
     const events: string[] = [];
     const holder = await adder(topic)({ accessMode: "Exclusive" });
@@ -95,7 +95,7 @@ describe("access modes", () => {
     expect(topic.producers).toEqual([waiting]);
   });
 
-  it("let a waiting producer behind shared ones in when the last of them leaves", async () => {
+  it("promote a waiting producer when the last shared one closes", async () => {
     const topic = new TopicFixture().open();
     const shared = [await adder(topic)(), await adder(topic)()];
     const waiting = await adder(topic)({ accessMode: "WaitForExclusive" });
@@ -114,7 +114,7 @@ describe("access modes", () => {
     expect(topic.producers).toEqual([]);
   });
 
-  it("push others out without a word; their next SEND ends their connection", async () => {
+  it("fence other producers silently and disconnect them on their next SEND", async () => {
     const topic = new TopicFixture().open();
     const old = new FakeConnection();
     const pushedOut = await adder(topic)({}, old);
@@ -125,7 +125,7 @@ describe("access modes", () => {
     expect(old.closeReason).toMatch(/fenced/);
   });
 
-  it("refuse those that wait when another takes the topic", async () => {
+  it("reject waiting producers on fencing", async () => {
     const topic = new TopicFixture().open();
     const refusals: string[] = [];
     await adder(topic)({ accessMode: "Exclusive" });
@@ -135,7 +135,7 @@ describe("access modes", () => {
     expect(topic.stats()["waitingPublishers"]).toBe(0);
   });
 
-  it("refuse a producer whose topic epoch is over", async () => {
+  it("reject a stale topic epoch", async () => {
     const add = adder(new TopicFixture().open());
     (await add({ accessMode: "Exclusive" })).close();
     (await add({ accessMode: "Exclusive" })).close();
@@ -146,7 +146,7 @@ describe("access modes", () => {
     expect((await add({ accessMode: "Exclusive", topicEpoch: 1 })).topicEpoch).toBe(1);
   });
 
-  it("keep the topic epoch over a reload", async () => {
+  it("keep the topic epoch across a reload", async () => {
     const fixture = new TopicFixture();
     const topic = fixture.open();
     await adder(topic)({ accessMode: "Exclusive" });
@@ -155,8 +155,8 @@ describe("access modes", () => {
   });
 });
 
-describe("admission of producers", () => {
-  it("stops at the limit of the policies", async () => {
+describe("adding a producer", () => {
+  it("fails at the policy limit", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { maxProducersPerTopic: 1 };
     const add = adder(fixture.open());
@@ -169,7 +169,7 @@ describe("admission of producers", () => {
     await add();
   });
 
-  it("asks for encryption where it is required", async () => {
+  it("enforces encryptionRequired", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { encryptionRequired: true };
     const add = adder(fixture.open());
@@ -177,7 +177,7 @@ describe("admission of producers", () => {
     await add({ isEncrypted: true });
   });
 
-  it("adds a schema under the name of the partitioned topic, as far as the policies allow", async () => {
+  it("registers its schema under the partitioned topic's name and policies", async () => {
     const fixture = new TopicFixture({ name: "persistent://public/default/t-partition-1" });
     fixture.policies = { isAllowAutoUpdateSchema: false, schemaCompatibilityStrategy: "BACKWARD" };
     const schema: SchemaInfo = { name: "s", type: "STRING", schemaData: new Uint8Array(0), properties: {} };
@@ -186,7 +186,7 @@ describe("admission of producers", () => {
     expect(producer.schemaVersion?.toString("hex")).toBe("0000000000000003");
   });
 
-  it("lets a producer without schema onto a topic with one unless that is enforced", async () => {
+  it("needs no schema unless validation is enforced", async () => {
     const fixture = new TopicFixture();
     fixture.hasSchema = true;
     const topic = fixture.open();
@@ -205,7 +205,7 @@ describe("admission of producers", () => {
 });
 
 describe("statistics", () => {
-  it("tell of producers, counters and rates over the last interval", async () => {
+  it("report producers, counters and rates over the last interval", async () => {
     const fixture = new TopicFixture();
     const topic = fixture.open();
     const producer = await adder(topic)({ producerName: "p", metadata: { k: "v" } });

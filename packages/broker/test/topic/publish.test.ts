@@ -12,7 +12,7 @@ async function attached(fixture = new TopicFixture(), name?: string) {
   return { fixture, topic, connection, producer };
 }
 
-describe("publishing to a stored topic", () => {
+describe("publishing to a persistent topic", () => {
   it("answers each SEND with the position of its entry, in order", async () => {
     const { topic, connection, producer } = await attached();
     for (const id of [0, 1, 2]) publish(producer, id);
@@ -21,7 +21,7 @@ describe("publishing to a stored topic", () => {
     expect(topic.ledger.read({ ledgerId, entryId: 1 })?.metadata.sequenceId).toBe(1);
   });
 
-  it("echoes the highest sequence id only where it is one", async () => {
+  it("echoes the highest sequence id only when it is valid", async () => {
     const { connection, producer } = await attached();
     publish(producer, 0, { send: { highestSequenceId: 4, numMessages: 5 } });
     publish(producer, 9, { send: { highestSequenceId: 5 } });
@@ -29,7 +29,7 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_RECEIPT").map(({ highestSequenceId }) => highestSequenceId)).toEqual([4, -1, -1]);
   });
 
-  it("answers an error before receipts that wait for the storage", async () => {
+  it("sends an error ahead of receipts that are waiting for storage", async () => {
     const storage = new HeldStorage();
     const { connection, producer } = await attached(new TopicFixture({ storage }));
     publish(producer, 0);
@@ -41,7 +41,7 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_ERROR")[0]).toMatchObject({ error: ServerError.NotAllowedError });
   });
 
-  it("refuses a wrong checksum and takes an entry without one", async () => {
+  it("rejects a wrong checksum and accepts an entry without one", async () => {
     const { connection, producer } = await attached();
     const metadata = { producerName: "p", sequenceId: 0, publishTime: 1 };
     const bytes = encodePayloadPart(metadata, Buffer.from("x"));
@@ -57,14 +57,14 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_RECEIPT")).toHaveLength(1);
   });
 
-  it("ends the connection that sends no message", async () => {
+  it("closes the connection on a malformed message", async () => {
     const { connection, producer, topic } = await attached();
     producer.publish({ producerId: producer.producerId, sequenceId: 0 }, Buffer.from([0, 0, 0, 9, 1]));
     expect(connection.closeReason).toMatch(/SEND cannot be read/);
     expect(topic.ledger.entryCount).toBe(0);
   });
 
-  it("says why the storage took no more and goes on when it can", async () => {
+  it("reports a storage error and recovers", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { connection, producer } = await attached(new TopicFixture({ storage }));
@@ -79,7 +79,7 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_RECEIPT")).toHaveLength(1);
   });
 
-  it("refuses what follows a message that the storage refused, until that comes again", async () => {
+  it("rejects later messages until a failed one is resent", async () => {
     const storage = new HeldStorage();
     storage.isHolding = false;
     const { topic, connection, producer } = await attached(new TopicFixture({ storage }));
@@ -95,13 +95,13 @@ describe("publishing to a stored topic", () => {
     expect(topic.ledger.entryCount).toBe(0);
     for (const id of [0, 1]) publish(producer, id);
     fail(2);
-    // Its client has given message 2 up meanwhile.
+    // The client has abandoned message 2 and reattached.
     producer.onAskedAgain();
     publish(producer, 3);
     expect(connection.all("SEND_RECEIPT").map(({ sequenceId }) => sequenceId)).toEqual([0, 1, 3]);
   });
 
-  it("refuses messages over the policies' size and messages without encryption where it is required", async () => {
+  it("enforces the size and encryption policies", async () => {
     const { fixture, topic, connection, producer } = await attached();
     fixture.policies = { maxMessageSize: 200, encryptionRequired: true };
     topic.onPoliciesChanged();
@@ -117,7 +117,7 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_RECEIPT")).toHaveLength(1);
   });
 
-  it("counts messages in the index of the broker entry metadata, also over a reload", async () => {
+  it("counts messages in the broker entry index, across a reload", async () => {
     const { fixture, topic, producer } = await attached();
     publish(producer, 0, { send: { numMessages: 10 } });
     publish(producer, 10);
@@ -136,13 +136,13 @@ describe("publishing to a stored topic", () => {
     expect(indexOf(0, reloaded)).toBe(11);
   });
 
-  it("keeps no broker entry metadata where it is turned off", async () => {
+  it("omits broker entry metadata when disabled", async () => {
     const { topic, producer } = await attached(new TopicFixture({ config: { brokerEntryMetadataEnabled: false } }));
     publish(producer, 0);
     expect(topic.ledger.read(topic.ledger.lastConfirmed)?.brokerEntryMetadata).toBeUndefined();
   });
 
-  it("delays what is over the publish rate, without losing order", async () => {
+  it("throttles to the publish rate and preserves order", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { publishMaxMessageRate: { publishThrottlingRateInMsg: 2, publishThrottlingRateInByte: -1 } };
     const { connection, producer } = await attached(fixture);
@@ -152,7 +152,7 @@ describe("publishing to a stored topic", () => {
     expect(connection.all("SEND_RECEIPT").map(({ sequenceId }) => sequenceId)).toEqual([0, 1, 2, 3]);
   });
 
-  it("answers a close only after all receipts", async () => {
+  it("confirms a close only after all receipts", async () => {
     const storage = new HeldStorage();
     const { topic, connection, producer } = await attached(new TopicFixture({ storage }));
     publish(producer, 0);
@@ -165,7 +165,7 @@ describe("publishing to a stored topic", () => {
     expect([isAnswered, topic.producers.length, connection.all("SEND_RECEIPT").length]).toEqual([true, 0, 1]);
   });
 
-  it("holds thousands of publishes that wait for the storage", async () => {
+  it("handles thousands of pending publishes", async () => {
     const storage = new HeldStorage();
     const { connection, producer } = await attached(new TopicFixture({ storage }));
     for (let id = 0; id < 3000; id++) publish(producer, id);
@@ -177,7 +177,7 @@ describe("publishing to a stored topic", () => {
 });
 
 describe("termination", () => {
-  it("closes producers, refuses new ones and keeps what is there", async () => {
+  it("closes producers, rejects new ones and keeps stored messages", async () => {
     const { topic, connection, producer } = await attached();
     publish(producer, 0);
     const last = topic.terminate();
@@ -195,7 +195,7 @@ describe("termination", () => {
 });
 
 describe("unloading and deleting", () => {
-  it("tells producers, and finds everything again", async () => {
+  it("closes producers and keeps messages across an unload", async () => {
     const { fixture, topic, connection, producer } = await attached();
     publish(producer, 0);
     const position = topic.ledger.lastConfirmed;
@@ -207,7 +207,7 @@ describe("unloading and deleting", () => {
     expect(fixture.open().ledger.read(position)?.metadata.sequenceId).toBe(0);
   });
 
-  it("deletes nothing under a client's feet unless forced, and then everything", async () => {
+  it("requires force to delete a topic in use, then removes all its data", async () => {
     const fixture = new TopicFixture({ storage: createMemoryStorage() });
     const { topic, producer } = await attached(fixture);
     publish(producer, 0);

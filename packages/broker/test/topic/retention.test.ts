@@ -10,7 +10,7 @@ async function attach(fixture = new TopicFixture()) {
   return { fixture, topic, producer };
 }
 
-/** Three messages, each in a ledger of its own; the last ledger is the one that is written to. */
+/** Publishes three messages, each to its own ledger. */
 function publishThree(topic: PersistentTopic, producer: AttachedProducer, publishTime = 0): void {
   for (const id of [0, 1, 2]) {
     if (id > 0) topic.ledger.roll();
@@ -19,7 +19,7 @@ function publishThree(topic: PersistentTopic, producer: AttachedProducer, publis
 }
 
 describe("retention", () => {
-  it("keeps a ledger until every stored subscription is past it", async () => {
+  it("keeps a ledger until every durable subscription has passed it", async () => {
     const { topic, producer } = await attach();
     const subscriptions = [topic.createSubscription("a", "earliest"), topic.createSubscription("b", "earliest")];
     publishThree(topic, producer);
@@ -32,14 +32,14 @@ describe("retention", () => {
     expect(topic.ledger.entryCount).toBe(1);
   });
 
-  it("lets go of everything but the current ledger where nobody subscribes", async () => {
+  it("keeps only the current ledger without subscriptions", async () => {
     const { topic, producer } = await attach();
     publishThree(topic, producer);
     topic.housekeep();
     expect(topic.ledger.entryCount).toBe(1);
   });
 
-  it("is not held up by readers", async () => {
+  it("ignores readers", async () => {
     const { topic, producer } = await attach();
     await topic.subscribe(subscribeRequest(new FakeConnection(), { isDurable: false }));
     publishThree(topic, producer);
@@ -47,7 +47,7 @@ describe("retention", () => {
     expect(topic.ledger.entryCount).toBe(1);
   });
 
-  it("keeps for the retention time what was consumed", async () => {
+  it("keeps consumed messages for the retention time", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { retentionPolicies: { retentionTimeInMinutes: 10, retentionSizeInMB: -1 } };
     const { topic, producer } = await attach(fixture);
@@ -62,7 +62,7 @@ describe("retention", () => {
     expect(topic.ledger.entryCount).toBe(1);
   });
 
-  it("keeps what was consumed up to the retention size", async () => {
+  it("keeps consumed messages up to the retention size", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { retentionPolicies: { retentionTimeInMinutes: -1, retentionSizeInMB: 1 } };
     const { topic, producer } = await attach(fixture);
@@ -74,7 +74,7 @@ describe("retention", () => {
     expect(topic.ledger.entryCount).toBe(3);
   });
 
-  it("keeps all of it with no limits", async () => {
+  it("keeps everything with unlimited retention", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { retentionPolicies: { retentionTimeInMinutes: -1, retentionSizeInMB: -1 } };
     const { topic, producer } = await attach(fixture);
@@ -86,7 +86,7 @@ describe("retention", () => {
 });
 
 describe("expiry", () => {
-  it("acknowledges what is older than the time to live", async () => {
+  it("acknowledges messages older than the TTL", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { messageTtlInSeconds: 30 };
     const { topic, producer } = await attach(fixture);
@@ -100,7 +100,7 @@ describe("expiry", () => {
     expect(subscription.backlog).toBe(0);
   });
 
-  it("deletes subscriptions that nobody has used for long", async () => {
+  it("deletes inactive subscriptions", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { subscriptionExpirationTimeMinutes: 5 };
     const { topic } = await attach(fixture);

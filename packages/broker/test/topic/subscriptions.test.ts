@@ -11,8 +11,8 @@ import {
 
 const STRING: SchemaInfo = { name: "s", type: "STRING", schemaData: new Uint8Array(0), properties: {} };
 
-describe("subscriptions of a stored topic", () => {
-  it("get what is published after it is stored", async () => {
+describe("subscriptions of a persistent topic", () => {
+  it("receive messages once they are stored", async () => {
     const topic = new TopicFixture().open();
     const connection = new FakeConnection();
     (await topic.subscribe(subscribeRequest(connection))).flow(10);
@@ -20,7 +20,7 @@ describe("subscriptions of a stored topic", () => {
     await vi.waitFor(() => expect(connection.messages).toHaveLength(1));
   });
 
-  it("are there again after a reload, where they were", async () => {
+  it("keep their position across a reload", async () => {
     const fixture = new TopicFixture();
     const topic = fixture.open();
     const producer = await topic.addProducer(producerRequest(new FakeConnection()));
@@ -32,7 +32,7 @@ describe("subscriptions of a stored topic", () => {
     expect(again).toMatchObject({ backlog: 1, properties: { k: "v" } });
   });
 
-  it("are made only where the policies allow it", async () => {
+  it("are auto-created only if the policies allow it", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { autoSubscriptionCreation: { allowAutoSubscriptionCreation: false } };
     const topic = fixture.open();
@@ -45,7 +45,7 @@ describe("subscriptions of a stored topic", () => {
     await topic.subscribe(subscribeRequest(new FakeConnection(), { subscription: "reader", isDurable: false }));
   });
 
-  it("take no more consumers than the topic's limit", async () => {
+  it("enforce the topic's consumer limit", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { maxConsumersPerTopic: 1 };
     const topic = fixture.open();
@@ -59,7 +59,7 @@ describe("subscriptions of a stored topic", () => {
     await topic.subscribe(another);
   });
 
-  it("read compacted only with one active consumer", async () => {
+  it("reject readCompacted on Shared", async () => {
     const request = subscribeRequest(new FakeConnection(), { readCompacted: true, type: "Shared" });
     await expect(new TopicFixture().open().subscribe(request)).rejects.toMatchObject({
       serverError: ServerError.NotAllowedError,
@@ -67,7 +67,7 @@ describe("subscriptions of a stored topic", () => {
     });
   });
 
-  it("are either stored or not", async () => {
+  it("cannot be both durable and non-durable", async () => {
     const topic = new TopicFixture().open();
     topic.createSubscription("s", "latest");
     await expect(topic.subscribe(subscribeRequest(new FakeConnection(), { isDurable: false }))).rejects.toMatchObject({
@@ -75,7 +75,7 @@ describe("subscriptions of a stored topic", () => {
     });
   });
 
-  it("that are readers go with their consumer", async () => {
+  it("are removed with their consumer if non-durable", async () => {
     const topic = new TopicFixture().open();
     const reader = await topic.subscribe(subscribeRequest(new FakeConnection(), { isDurable: false }));
     expect(topic.subscriptions.size).toBe(1);
@@ -83,7 +83,7 @@ describe("subscriptions of a stored topic", () => {
     expect(topic.subscriptions.size).toBe(0);
   });
 
-  it("are deleted by name, with consumers only by force", async () => {
+  it("require force to be deleted while in use", async () => {
     const topic = new TopicFixture().open();
     const connection = new FakeConnection();
     await topic.subscribe(subscribeRequest(connection));
@@ -93,7 +93,7 @@ describe("subscriptions of a stored topic", () => {
     expect(() => topic.deleteSubscription("s", true)).toThrow(expect.objectContaining({ httpStatus: 404 }));
   });
 
-  it("bring their schema to an idle topic and are checked against it otherwise", async () => {
+  it("register their schema on an idle topic and are checked against it otherwise", async () => {
     const fixture = new TopicFixture();
     const topic = fixture.open();
     await topic.subscribe(subscribeRequest(new FakeConnection(), { schema: STRING }));
@@ -101,7 +101,7 @@ describe("subscriptions of a stored topic", () => {
     expect(fixture.schemaCalls.map((call) => call.split(" ")[0])).toEqual(["add", "check"]);
   });
 
-  it("are told when a terminated topic has nothing more for them", async () => {
+  it("are notified at the end of a terminated topic", async () => {
     const topic = new TopicFixture().open();
     const connection = new FakeConnection();
     (await topic.subscribe(subscribeRequest(connection))).flow(1);
@@ -109,7 +109,7 @@ describe("subscriptions of a stored topic", () => {
     await vi.waitFor(() => expect(connection.all("REACHED_END_OF_TOPIC")).toHaveLength(1));
   });
 
-  it("are not told of the end while messages are on their way to the storage", async () => {
+  it("are not notified of the end while writes are pending", async () => {
     const storage = new HeldStorage();
     const topic = new TopicFixture({ storage }).open();
     const connection = new FakeConnection();
@@ -134,7 +134,7 @@ describe("subscriptions of a stored topic", () => {
     });
   });
 
-  it("count as activity of the topic until they are left", async () => {
+  it("keep the topic active until their consumers close", async () => {
     const fixture = new TopicFixture();
     const topic = fixture.open();
     const consumer = await topic.subscribe(subscribeRequest(new FakeConnection()));

@@ -20,7 +20,7 @@ export interface SentCommand {
   readonly body: unknown;
 }
 
-/** A connection that remembers what it was told to send. */
+/** Records the commands sent to it. */
 export class FakeConnection implements ClientConnection {
   static #nextId = 1;
   readonly id = FakeConnection.#nextId++;
@@ -83,7 +83,7 @@ export class FakeConnection implements ClientConnection {
   }
 }
 
-/** A storage whose appends are confirmed when the test says so. */
+/** Holds appends until `release` is called. */
 export class HeldStorage implements Storage, LedgerStore {
   readonly #inner = createMemoryStorage();
   readonly #held: (() => void)[] = [];
@@ -144,7 +144,7 @@ export class HeldStorage implements Storage, LedgerStore {
   }
 }
 
-/** The parts of a broker that a topic uses, with policies in the test's hands. */
+/** A minimal broker core for topic tests, with settable policies. */
 export class TopicFixture {
   readonly clock = new ManualClock(1_700_000_000_000);
   readonly openTransactions = new Set<string>();
@@ -181,7 +181,7 @@ export class TopicFixture {
     this.core = core as unknown as BrokerCore;
   }
 
-  /** Loads the topic; called again after `unload` it finds what was stored. */
+  /** Loads the topic from storage. */
   open(): PersistentTopic {
     return createPersistentTopic(this.core, this.name);
   }
@@ -189,7 +189,7 @@ export class TopicFixture {
 
 let nextProducerId = 1;
 
-/** A PRODUCER as a plain client sends it. */
+/** Returns a PRODUCER request with default values. */
 export function producerRequest(connection: ClientConnection, over: Partial<ProducerRequest> = {}): ProducerRequest {
   return {
     connection,
@@ -209,7 +209,7 @@ export function producerRequest(connection: ClientConnection, over: Partial<Prod
   };
 }
 
-/** A SUBSCRIBE as a plain client sends it. */
+/** Returns a SUBSCRIBE request with default values. */
 export function subscribeRequest(connection: ClientConnection, over: Partial<SubscribeRequest> = {}): SubscribeRequest {
   return {
     connection,
@@ -233,7 +233,6 @@ export function subscribeRequest(connection: ClientConnection, over: Partial<Sub
   };
 }
 
-/** Publishes one message. */
 export function publish(
   producer: AttachedProducer,
   sequenceId: number,

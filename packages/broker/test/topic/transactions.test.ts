@@ -37,7 +37,7 @@ describe("transactions on a topic", () => {
     expect(topic.lastMessage()?.position.entryId).toBe(2);
   });
 
-  it("are not read past while their message is on its way to the storage", async () => {
+  it("block reads from a message whose write was delayed", async () => {
     const storage = new HeldStorage();
     const { topic, producer } = await attach(new TopicFixture({ storage }));
     publish(producer, 0);
@@ -64,7 +64,7 @@ describe("transactions on a topic", () => {
     expect(topic.stats()).toMatchObject({ ongoingTxnCount: 0, committedTxnCount: 1, abortedTxnCount: 0 });
   });
 
-  it("take messages only while they are open", async () => {
+  it("accept messages only while open", async () => {
     const fixture = new TopicFixture();
     const { connection, producer } = await attach(fixture);
     fixture.openTransactions.clear();
@@ -72,7 +72,7 @@ describe("transactions on a topic", () => {
     expect(connection.all("SEND_ERROR")).toMatchObject([{ error: ServerError.NotAllowedError }]);
   });
 
-  it("take no message that waited for the publish rate until they had ended", async () => {
+  it("reject a message that was throttled until after they ended", async () => {
     const fixture = new TopicFixture();
     fixture.policies = { publishMaxMessageRate: { publishThrottlingRateInMsg: 1, publishThrottlingRateInByte: -1 } };
     const { topic, connection, producer } = await attach(fixture);
@@ -86,7 +86,7 @@ describe("transactions on a topic", () => {
     expect(readable(topic)).toBe(2);
   });
 
-  it("are known again after a reload", async () => {
+  it("are restored after a reload", async () => {
     const fixture = new TopicFixture();
     const { topic, producer } = await attach(fixture);
     publishInTxn(producer, 0);
@@ -101,7 +101,7 @@ describe("transactions on a topic", () => {
     expect(readable(reloaded)).toBe(1);
   });
 
-  it("that no coordinator knows any more count as aborted after a reload", async () => {
+  it("count as aborted after a reload if the coordinator does not know them", async () => {
     const fixture = new TopicFixture();
     const { topic, producer } = await attach(fixture);
     publishInTxn(producer, 0);
@@ -113,7 +113,7 @@ describe("transactions on a topic", () => {
     expect(readable(reloaded)).toBe(1);
   });
 
-  it("go by the command where the metadata says something else", async () => {
+  it("use the command's transaction id when the metadata differs", async () => {
     const { topic, producer } = await attach(new TopicFixture());
     publish(producer, 0, { metadata: IDS });
     expect(readable(topic)).toBe(0);

@@ -4,7 +4,7 @@ import { createPendingAcks } from "../../src/transaction/create-pending-acks.ts"
 const TXNS = 4;
 const ENTRIES = 3;
 
-/** The plainest account of the same: for every message of every entry, who has it. */
+/** A reference model that tracks the owning transaction of each message. */
 class NaivePendingAcks {
   readonly holders = new Map<number, Map<number, number>>();
 
@@ -55,7 +55,7 @@ function wordsLeaving(size: number, indexes: readonly number[]): bigint[] {
   return words.map((word) => BigInt.asIntN(64, word));
 }
 
-it("agrees with an account of every single message", () => {
+it("matches a per-message model", () => {
   for (let seed = 1; seed <= 150; seed++) {
     const next = random(seed);
     const sizes = Array.from({ length: ENTRIES }, () => [1, 3, 64, 65, 130][next(5)] ?? 1);

@@ -9,7 +9,7 @@ const B: TxnId = { mostBits: 0, leastBits: 2 };
 const at = (entryId: number, ledgerId = 3): Position => ({ ledgerId, entryId });
 const conflict = expect.objectContaining({ serverError: ServerError.TransactionConflict });
 
-it("refuses an entry that another transaction has, and names it", () => {
+it("rejects an entry that is pending in another transaction", () => {
   const acks = createPendingAcks({ topic: "persistent://public/default/t", subscription: "s" });
   acks.individual(A, at(0), [], 0);
   expect(() => acks.individual(B, at(0), [], 0)).toThrow(conflict);
@@ -20,7 +20,7 @@ it("refuses an entry that another transaction has, and names it", () => {
   expect(acks.end(B)).toEqual({ individual: [{ position: at(1), ackSet: [] }], cumulative: undefined });
 });
 
-it("refuses an entry to the transaction that has it already, as Pulsar does", () => {
+it("rejects a repeated acknowledgement in the same transaction, as Pulsar does", () => {
   const acks = createPendingAcks();
   acks.individual(A, at(0), [], 0);
   expect(() => acks.individual(A, at(0), [], 0)).toThrow(conflict);
@@ -42,7 +42,7 @@ it("lets transactions share a batch as long as no index is acknowledged twice", 
   expect(acks.pendingAckSet(at(0))).toBeUndefined();
 });
 
-it("refuses the whole entry when some of its batch is pending, and some of it when the whole entry is", () => {
+it("rejects an overlap between a whole entry and part of its batch", () => {
   const acks = createPendingAcks();
   acks.individual(A, at(0), [0b10], 2);
   expect(() => acks.individual(B, at(0), [], 0)).toThrow(conflict);
@@ -50,7 +50,7 @@ it("refuses the whole entry when some of its batch is pending, and some of it wh
   expect(() => acks.individual(B, at(1), [0b10], 2)).toThrow(conflict);
 });
 
-it("sees an overlap behind the stated words, which stand for acknowledged messages", () => {
+it("treats omitted ack set words as acknowledged when checking for overlap", () => {
   const acks = createPendingAcks();
   acks.individual(A, at(0), [-1n], 100);
   expect(() => acks.individual(B, at(0), [-2n], 100)).toThrow(conflict);
@@ -58,7 +58,7 @@ it("sees an overlap behind the stated words, which stand for acknowledged messag
   expect(acks.end(A)?.individual).toEqual([{ position: at(0), ackSet: [(1n << 64n) - 1n] }]);
 });
 
-it("gives acknowledgements back in the order of the topic", () => {
+it("returns acknowledgements in position order", () => {
   const acks = createPendingAcks();
   acks.individual(A, at(5, 4), [], 0);
   acks.individual(A, at(10), [], 0);
@@ -67,7 +67,7 @@ it("gives acknowledgements back in the order of the topic", () => {
   expect(acks.end(A)).toBeUndefined();
 });
 
-it("takes a cumulative acknowledgement of one transaction at a time, ever further", () => {
+it("accepts advancing cumulative acknowledgements from one transaction at a time", () => {
   const acks = createPendingAcks();
   acks.cumulative(A, at(4), []);
   expect(() => acks.cumulative(B, at(9), [])).toThrow(conflict);
@@ -85,7 +85,7 @@ it("takes a cumulative acknowledgement of one transaction at a time, ever furthe
   expect(acks.end(B)?.cumulative).toEqual({ position: at(1), ackSet: [2n] });
 });
 
-it("keeps individual and cumulative acknowledgements apart", () => {
+it("tracks individual and cumulative acknowledgements separately", () => {
   const acks = createPendingAcks();
   acks.individual(A, at(0), [], 0);
   acks.cumulative(B, at(3), []);

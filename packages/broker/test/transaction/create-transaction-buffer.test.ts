@@ -22,7 +22,7 @@ it("holds readers back at the first entry of the oldest open transaction", () =>
   expect(buffer.firstOpenPosition).toBeUndefined();
 });
 
-it("knows open and aborted transactions, and forgets committed ones", () => {
+it("tracks open and aborted transactions, but not committed ones", () => {
   const buffer = createTransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onAppended(txn(2), at(1));
@@ -33,13 +33,13 @@ it("knows open and aborted transactions, and forgets committed ones", () => {
   expect([buffer.isOpen(txn(2)), buffer.isAborted(txn(2))]).toEqual([false, false]);
 });
 
-it("takes an id as a number or as a bigint", () => {
+it("accepts number and bigint ids", () => {
   const buffer = createTransactionBuffer();
   buffer.onAppended(txn(7n), at(0));
   expect(buffer.isOpen(txn(7))).toBe(true);
 });
 
-it("keeps what follows an abort marker aborted", () => {
+it("treats entries after an abort marker as aborted", () => {
   const buffer = createTransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onEnded(txn(1), "abort");
@@ -48,7 +48,7 @@ it("keeps what follows an abort marker aborted", () => {
   expect(buffer.firstOpenPosition).toBeUndefined();
 });
 
-it("forgets an aborted transaction when its last entry is gone, and no sooner", () => {
+it("forgets an aborted transaction only after its last entry is trimmed", () => {
   const buffer = createTransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onAppended(txn(1), at(4));
@@ -59,7 +59,7 @@ it("forgets an aborted transaction when its last entry is gone, and no sooner", 
   expect(buffer.isAborted(txn(1))).toBe(false);
 });
 
-it("takes the end of a transaction that it never saw", () => {
+it("ignores the end of an unknown transaction", () => {
   const buffer = createTransactionBuffer();
   buffer.onEnded(txn(9), "abort");
   expect(buffer.isAborted(txn(9))).toBe(false);

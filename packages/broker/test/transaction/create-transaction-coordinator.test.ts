@@ -15,18 +15,18 @@ import { ManualClock } from "../../src/util/manual-clock.ts";
 const TOPIC = "persistent://public/default/t";
 const UNKNOWN: TxnId = { mostBits: 0, leastBits: 12345 };
 
-/** Participants that write down what they are told, and fail as long as there are failures for them. */
+/** Records calls and throws the queued failures. */
 class RecordingParticipants implements TransactionParticipants {
   readonly seen: string[] = [];
   readonly failures = new Map<string, Error[]>();
   #onSeen: (() => void) | undefined;
 
   async endOnTopic(topic: { toString(): string }, txn: TxnId, action: string): Promise<void> {
-    this.#told(topic.toString(), `${action} ${formatTxnId(txn)} ${topic.toString()}`);
+    this.#record(topic.toString(), `${action} ${formatTxnId(txn)} ${topic.toString()}`);
   }
 
   async endOnSubscription(topic: { toString(): string }, name: string, txn: TxnId, action: string): Promise<void> {
-    this.#told(name, `${action} ${formatTxnId(txn)} ${topic.toString()} ${name}`);
+    this.#record(name, `${action} ${formatTxnId(txn)} ${topic.toString()} ${name}`);
   }
 
   async count(expected: number): Promise<void> {
@@ -37,7 +37,7 @@ class RecordingParticipants implements TransactionParticipants {
     }
   }
 
-  #told(key: string, what: string): void {
+  #record(key: string, what: string): void {
     this.seen.push(what);
     this.#onSeen?.();
     const failure = this.failures.get(key)?.shift();
@@ -63,10 +63,10 @@ function bench(storage = createMemoryStorage(), clock = new ManualClock(1_000_00
 const refusal = (serverError: number, message?: string): unknown =>
   expect.objectContaining(message === undefined ? { serverError } : { serverError, message });
 
-/** Lets everything run that waits for nothing but its turn. */
+/** Waits for one event loop turn. */
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-it("counts transactions of coordinator 0 from 0", () => {
+it("numbers transactions from (0,0)", () => {
   const { coordinator } = bench();
   expect([coordinator.open(1000, undefined), coordinator.open(1000, "me")].map(formatTxnId)).toEqual([
     "(0,0)",
@@ -75,7 +75,7 @@ it("counts transactions of coordinator 0 from 0", () => {
   expect(coordinator.count).toBe(1);
 });
 
-it("ends a transaction on everything that takes part, then forgets it", async () => {
+it("ends a transaction on all participants, then removes it", async () => {
   const { coordinator, participants, storage } = bench();
   const txn = coordinator.open(1000, undefined);
   coordinator.addPartitions(txn, [TOPIC, `${TOPIC}-partition-1`]);
@@ -95,7 +95,7 @@ it("ends a transaction on everything that takes part, then forgets it", async ()
   await expect(coordinator.end(txn, "commit")).rejects.toEqual(refusal(ServerError.TransactionNotFound));
 });
 
-it("does not know what was never opened, in Pulsar's words", async () => {
+it("rejects an unknown transaction with Pulsar's message", async () => {
   const { coordinator } = bench();
   const message = "The transaction with this txdID `(0,12345)`not found ";
   await expect(coordinator.end(UNKNOWN, "abort")).rejects.toEqual(refusal(ServerError.TransactionNotFound, message));
@@ -110,14 +110,14 @@ it("does not know what was never opened, in Pulsar's words", async () => {
   );
 });
 
-it("refuses a topic name that is none", () => {
+it("rejects an invalid topic name", () => {
   const { coordinator } = bench();
   const txn = coordinator.open(1000, undefined);
   expect(() => coordinator.addPartitions(txn, [TOPIC, "ftp://x"])).toThrow(refusal(ServerError.InvalidTopicName));
   expect(coordinator.metadata(txn)?.partitions).toEqual([]);
 });
 
-it("takes the same action again while it finishes, and refuses the other and new participants", async () => {
+it("accepts a repeated commit, but no abort or new participant, while committing", async () => {
   const { coordinator, participants, clock } = bench();
   const txn = coordinator.open(1000, undefined);
   coordinator.addPartitions(txn, [TOPIC]);
@@ -138,7 +138,7 @@ it("takes the same action again while it finishes, and refuses the other and new
   expect(coordinator.metadata(txn)).toBeUndefined();
 });
 
-it("tries only what failed again, later each time", async () => {
+it("retries only failed participants, with backoff", async () => {
   const { coordinator, participants, clock } = bench();
   const txn = coordinator.open(100_000, undefined);
   coordinator.addPartitions(txn, [TOPIC, `${TOPIC}2`]);
@@ -158,7 +158,7 @@ it("tries only what failed again, later each time", async () => {
   expect(participants.seen.slice(2)).toEqual([`abort (0,0) ${TOPIC}`, `abort (0,0) ${TOPIC}`]);
 });
 
-it("reports a participant that refuses for good, and keeps trying in the background", async () => {
+it("reports a non-retryable participant error and retries in the background", async () => {
   const { coordinator, participants, clock } = bench();
   const txn = coordinator.open(100_000, undefined);
   coordinator.addSubscriptions(txn, [{ topic: TOPIC, subscription: "s" }]);
@@ -172,7 +172,7 @@ it("reports a participant that refuses for good, and keeps trying in the backgro
   expect(coordinator.metadata(txn)).toBeUndefined();
 });
 
-it("aborts at the timeout, which is in ms, and only what is still open", async () => {
+it("aborts open transactions at their timeout in milliseconds", async () => {
   const { coordinator, participants, clock } = bench();
   const timed = coordinator.open(1500, undefined);
   const committed = coordinator.open(1500, undefined);
@@ -190,7 +190,7 @@ it("aborts at the timeout, which is in ms, and only what is still open", async (
   expect(clock.pendingTimers).toBe(0);
 });
 
-it("tries an abort for a timeout again when a participant fails", async () => {
+it("retries a timeout abort when a participant fails", async () => {
   const { coordinator, participants, clock } = bench();
   const txn = coordinator.open(0, undefined);
   coordinator.addPartitions(txn, [TOPIC]);
@@ -204,7 +204,7 @@ it("tries an abort for a timeout again when a participant fails", async () => {
   expect(coordinator.metadata(txn)).toBeUndefined();
 });
 
-it("shows a transaction's metadata as the admin API does", () => {
+it("returns a transaction's metadata for the admin API", () => {
   const { coordinator } = bench();
   const txn = coordinator.open(4000, "me");
   coordinator.addPartitions(txn, [`${TOPIC}b`, `${TOPIC}a`]);
@@ -220,7 +220,7 @@ it("shows a transaction's metadata as the admin API does", () => {
   });
 });
 
-it("goes on with an open transaction after a restart, until its old timeout", async () => {
+it("keeps an open transaction and its deadline across a restart", async () => {
   const before = bench();
   const txn = before.coordinator.open(3000, "me");
   before.coordinator.addPartitions(txn, [TOPIC]);
@@ -238,7 +238,7 @@ it("goes on with an open transaction after a restart, until its old timeout", as
   expect(participants.seen.sort()).toEqual([`abort (0,0) ${TOPIC}`, `abort (0,0) ${TOPIC} s`]);
 });
 
-it("finishes after a restart what was decided before it", async () => {
+it("completes a pending commit after a restart", async () => {
   const before = bench();
   const txn = before.coordinator.open(3000, undefined);
   before.coordinator.addPartitions(txn, [TOPIC]);
@@ -255,7 +255,7 @@ it("finishes after a restart what was decided before it", async () => {
   expect(coordinator.metadata(txn)).toBeUndefined();
 });
 
-it("gives no id out twice, also after a hard stop, and leaves none out after an orderly one", () => {
+it("never reuses an id after a crash, and skips none after a clean shutdown", () => {
   const first = bench();
   first.coordinator.open(1000, undefined);
   first.coordinator.close();
@@ -277,7 +277,7 @@ it("bounds open transactions and participants", async () => {
   expect(coordinator.open(1000, undefined).leastBits).toBe(2);
 });
 
-it("waits for the storage before it lets participants act", async () => {
+it("persists the decision before notifying participants", async () => {
   const { storage, coordinator, participants, clock } = bench();
   const txn = coordinator.open(1000, undefined);
   coordinator.addPartitions(txn, [TOPIC]);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
-it("stands still until it is moved", () => {
+it("runs no timers until advanced", () => {
   const clock = new ManualClock(1000);
   let fired = 0;
   clock.setTimeout(() => fired++, 0);
@@ -11,7 +11,7 @@ it("stands still until it is moved", () => {
   expect(fired).toBe(1);
 });
 
-it("runs due timers in the order of their time, each at its own", () => {
+it("runs due timers in order, each at its scheduled time", () => {
   const clock = new ManualClock(0);
   const seen: string[] = [];
   clock.setTimeout(() => seen.push(`late ${clock.now()}`), 30);
@@ -23,7 +23,7 @@ it("runs due timers in the order of their time, each at its own", () => {
   expect(clock.nextTimerAtMs).toBe(31);
 });
 
-it("runs what a timer sets when it is due in the same move", () => {
+it("runs timers scheduled during the same advance", () => {
   const clock = new ManualClock(0);
   const seen: number[] = [];
   const tick = (): void => {
@@ -36,7 +36,7 @@ it("runs what a timer sets when it is due in the same move", () => {
   expect(clock.now()).toBe(35);
 });
 
-it("forgets a cleared timer, also one cleared by another", () => {
+it("skips a timer cleared by an earlier one", () => {
   const clock = new ManualClock(0);
   const seen: string[] = [];
   clock.setTimeout(() => clock.clearTimeout(second), 5);
@@ -47,7 +47,7 @@ it("forgets a cleared timer, also one cleared by another", () => {
   expect(clock.pendingTimers).toBe(0);
 });
 
-it("goes on after a callback that throws, and throws its error at the end", () => {
+it("runs the remaining timers before rethrowing a callback's error", () => {
   const clock = new ManualClock(0);
   let fired = 0;
   clock.setTimeout(() => {
@@ -59,7 +59,7 @@ it("goes on after a callback that throws, and throws its error at the end", () =
   expect(clock.now()).toBe(5);
 });
 
-it("can be set back, whereupon timers keep their moment", () => {
+it("keeps timer deadlines when set back", () => {
   const clock = new ManualClock(1000);
   let fired = 0;
   clock.setTimeout(() => fired++, 10);
@@ -70,14 +70,14 @@ it("can be set back, whereupon timers keep their moment", () => {
   expect(fired).toBe(1);
 });
 
-it("refuses to move by what is no duration", () => {
+it("rejects invalid durations and times", () => {
   const clock = new ManualClock(0);
   for (const ms of [-1, Number.NaN, Number.POSITIVE_INFINITY]) expect(() => clock.advance(ms)).toThrow(RangeError);
   expect(() => clock.set(Number.NaN)).toThrow(RangeError);
   expect(() => new ManualClock(Number.POSITIVE_INFINITY)).toThrow(RangeError);
 });
 
-it("does not hang on a timer that sets itself again at once", () => {
+it("throws on an endless chain of zero-delay timers", () => {
   const clock = new ManualClock(0);
   const again = (): void => {
     clock.setTimeout(again, 0);

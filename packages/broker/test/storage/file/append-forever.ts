@@ -1,5 +1,5 @@
-// Run as a program: appends to the storage in its first argument until it is killed, over several ledgers, and prints
-// `ledger entry` for each that was acknowledged. Deletes ledgers as it goes, so that the log is compacted too.
+// Appends to several ledgers in the given directory until killed, printing `ledger entry` for each confirmed append.
+// Also deletes ledgers to trigger log compaction.
 import { writeSync } from "node:fs";
 import { openFileStorage } from "../../../src/storage/file/file-storage.ts";
 import { silentLogger } from "../../../src/util/logger.ts";
@@ -35,7 +35,7 @@ function churn(): void {
   });
 }
 
-/** Standard output may be a pipe that does not block: when it is full, what it was given was not written. */
+/** Retries on EAGAIN, because stdout may be a non-blocking pipe. */
 function print(line: string): void {
   for (;;) {
     try {

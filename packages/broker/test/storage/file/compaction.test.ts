@@ -9,7 +9,7 @@ function bytesOf(folder: string): number {
   return segmentsOf(folder).reduce((sum, file) => sum + fs.statSync(file).size, 0);
 }
 
-/** A ledger that stays, many that go, documents that change and one that is deleted. */
+/** Writes a mix of live, overwritten and deleted ledgers and documents. */
 async function fill(storage: Storage, rounds: number): Promise<{ readonly kept: number; readonly texts: string[] }> {
   const kept = storage.ledgers.newLedgerId();
   const texts: string[] = [];
@@ -38,8 +38,8 @@ function expectAll(storage: Storage, kept: number, texts: readonly string[]): vo
   expect(storage.metadata.get("/changes")).toBe(texts.length - 1);
 }
 
-describe("compaction of the log", { timeout: 60_000 }, () => {
-  it("keeps the files near the size of what is alive", async () => {
+describe("log compaction", { timeout: 60_000 }, () => {
+  it("keeps the file size close to the live data", async () => {
     const folder = createFolder();
     const storage = await open(folder, OPTIONS);
     const { kept, texts } = await fill(storage, 200);
@@ -52,7 +52,7 @@ describe("compaction of the log", { timeout: 60_000 }, () => {
     await again.close();
   });
 
-  it("leaves a log that reads the same when it ends after any step", async () => {
+  it("loses nothing when interrupted at any step", async () => {
     const counting = new FailingFiles();
     const whole = createFolder();
     const reference = await open(whole, OPTIONS, counting);
@@ -80,7 +80,7 @@ describe("compaction of the log", { timeout: 60_000 }, () => {
           storage.ledgers.deleteLedger(gone);
         }
       } catch {
-        // The disk is gone from here on.
+        // The simulated disk failure.
       }
       await files.idle();
       const crashed = copyFolder(folder);
@@ -96,7 +96,7 @@ describe("compaction of the log", { timeout: 60_000 }, () => {
     }
   });
 
-  it("goes on taking appends meanwhile", async () => {
+  it("accepts appends while compacting", async () => {
     const folder = createFolder();
     const storage = await open(folder, { segmentBytes: 20_000 });
     const kept = storage.ledgers.newLedgerId();

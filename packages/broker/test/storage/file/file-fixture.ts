@@ -7,14 +7,14 @@ import { type LogFiles, logFiles } from "../../../src/storage/file/log-files.ts"
 import type { Storage } from "../../../src/storage/storage.ts";
 import { type Logger, silentLogger } from "../../../src/util/logger.ts";
 
-/** A new folder under the system's own for such; it is removed when the test is over. */
+/** Creates a temporary folder and removes it after the test. */
 export function createFolder(): string {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), "pulsewire-storage-"));
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** The same bytes in another folder, without the lock: what a crash at this moment would leave. */
+/** Copies a folder without its lock, simulating a crash. */
 export function copyFolder(folder: string): string {
   const copy = createFolder();
   for (const name of fs.readdirSync(folder)) {
@@ -44,29 +44,26 @@ export function store(storage: Storage, ledgerId: number, entryId: number, text:
   });
 }
 
-/** What a ledger holds, as texts. */
 export function ledgerTexts(storage: Storage, ledgerId: number): string[] {
   const { entries } = storage.ledgers.extent(ledgerId);
   return Array.from({ length: entries }, (_, i) => storage.ledgers.read(ledgerId, i)?.bytes.toString() ?? "missing");
 }
 
-/** Collects warnings. */
 export function createWarnings(): { readonly logger: Logger; readonly warnings: string[] } {
   const warnings: string[] = [];
   return { warnings, logger: { ...silentLogger, warn: (message) => warnings.push(message) } };
 }
 
-/** Real files until a step that a test chooses; from then on each step fails, as on a computer that has lost power. */
+/** Real files that fail from a chosen step on, simulating power loss. */
 export class FailingFiles implements LogFiles {
-  /** Steps made so far. */
   steps = 0;
-  /** Number of steps that still work. */
+  /** The last step that succeeds. */
   failFrom = Number.POSITIVE_INFINITY;
-  /** Number of the first step that works again. */
+  /** The first step that succeeds again. */
   healAt = Number.POSITIVE_INFINITY;
   /** A failing write leaves this many bytes behind. */
   partialBytes = 0;
-  readonly #underWay: Set<Promise<unknown>> = new Set();
+  readonly #pending: Set<Promise<unknown>> = new Set();
 
   create: LogFiles["create"] = (file) => this.#step(() => logFiles.create(file));
   openExisting: LogFiles["openExisting"] = (file) => this.#step(() => logFiles.openExisting(file));
@@ -82,17 +79,17 @@ export class FailingFiles implements LogFiles {
       () => logFiles.write(handle, bytes.subarray(0, this.partialBytes), offset),
     );
 
-  /** Resolves when no step is under way: the files stand still. */
+  /** Resolves once no file operation is in progress. */
   async idle(): Promise<void> {
-    while (this.#underWay.size > 0) await Promise.allSettled(this.#underWay);
+    while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
   }
 
   #step<T>(work: () => Promise<T>, failing?: () => Promise<void>): Promise<T> {
     this.steps++;
     const works = this.steps <= this.failFrom || this.steps >= this.healAt;
     const step = works ? work() : this.#fail(failing);
-    this.#underWay.add(step);
-    const over = (): void => void this.#underWay.delete(step);
+    this.#pending.add(step);
+    const over = (): void => void this.#pending.delete(step);
     step.then(over, over);
     return step;
   }

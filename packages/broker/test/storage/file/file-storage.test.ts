@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 describe("file storage", { timeout: 60_000 }, () => {
-  it("has entries and documents again after it was closed", async () => {
+  it("restores entries and documents when reopened", async () => {
     const folder = createFolder();
     const first = await openHere(folder);
     const id = first.ledgers.newLedgerId();
@@ -45,7 +45,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(second.usedBytes).toBeGreaterThan(0);
   });
 
-  it("writes nothing more once it is halted, and tells those who wait", async () => {
+  it("stops writing and rejects pending calls once halted", async () => {
     const folder = createFolder();
     const first = await openHere(folder);
     const id = first.ledgers.newLedgerId();
@@ -64,7 +64,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect([second.metadata.get("/kept"), second.metadata.get("/lost")]).toEqual([1, undefined]);
   });
 
-  it("never gives a ledger id twice, not even that of a deleted ledger", async () => {
+  it("never reuses a ledger id, even after deletion", async () => {
     const folder = createFolder();
     const first = await openHere(folder);
     const id = first.ledgers.newLedgerId();
@@ -76,7 +76,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(second.ledgers.newLedgerId()).toBe(id + 1);
   });
 
-  it("answers the appends of a ledger in order, refused ones too", async () => {
+  it("completes appends in order, including rejected ones", async () => {
     const storage = await openHere(createFolder(), { maxBytes: 250 });
     const id = storage.ledgers.newLedgerId();
     const answers: string[] = [];
@@ -94,7 +94,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     await store(storage, next, 0, "x".repeat(60));
   });
 
-  it("drops a last record that was cut anywhere, with a warning, and goes on after it", async () => {
+  it("drops a truncated last record with a warning and resumes writing", async () => {
     const folder = createFolder();
     const storage = await openHere(folder);
     const id = storage.ledgers.newLedgerId();
@@ -110,7 +110,7 @@ describe("file storage", { timeout: 60_000 }, () => {
       const reopened = await open(crashed, { logger });
       const complete = ledgerTexts(reopened, id);
       expect(complete.slice(0, 1)).toEqual(["first"]);
-      // The record of the commit is twenty bytes; an entry in front of it may have made it.
+      // The commit record is 20 bytes, so the entry before it may be complete.
       expect(complete.length).toBe(size >= after - 20 ? 2 : 1);
       expect(warnings.length).toBe(size === before || size === after - 20 ? 0 : 1);
       await store(reopened, id, complete.length, "third");
@@ -122,7 +122,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     }
   });
 
-  it("refuses any flipped bit in what was complete, naming file and offset", async () => {
+  it("reports a flipped bit in committed data with its file and offset", async () => {
     const folder = createFolder();
     const storage = await openHere(folder);
     const id = storage.ledgers.newLedgerId();
@@ -130,7 +130,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     await storage.close();
     const file = segmentsOf(folder)[0] ?? "";
     const bytes = fs.readFileSync(file);
-    // The last twenty bytes are the mark of the orderly end: damage there costs nothing.
+    // The last 20 bytes mark a clean shutdown; corrupting them loses no data.
     for (let at = 0; at < bytes.length - 20; at++) {
       const damaged = copyFolder(folder);
       const changed = Buffer.from(bytes);
@@ -162,7 +162,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it("is not misled by a message that holds a log when the write of it is cut short", async () => {
+  it("does not mistake a truncated message's payload for log records", async () => {
     const other = createFolder();
     const source = await open(other);
     const sourceId = source.ledgers.newLedgerId();
@@ -183,7 +183,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(ledgerTexts(await openHere(crashed), id)).toEqual(["first"]);
   });
 
-  it("tells damage that appears while it runs instead of returning wrong bytes", async () => {
+  it("detects corruption on read", async () => {
     const folder = createFolder();
     const storage = await openHere(folder);
     const id = storage.ledgers.newLedgerId();
@@ -214,7 +214,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(ledgerTexts(storage, id)).toEqual(Array.from({ length: 500 }, (_, i) => text(i)));
   });
 
-  it("lets a topic's ledgers go on after a crash", async () => {
+  it("recovers a topic's ledgers after a crash", async () => {
     const folder = createFolder();
     const ledger = openLedger(await openHere(folder));
     for (const name of ["a", "b", "c"]) await appended(ledger, name);
@@ -232,7 +232,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(textsOf(openLedger(crashed))).toEqual(["f"]);
   });
 
-  it("refuses a format version it does not know", async () => {
+  it("rejects an unknown format version", async () => {
     const folder = createFolder();
     await (await open(folder)).close();
     const manifest = `${folder}/manifest.json`;
@@ -243,7 +243,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     });
   });
 
-  it("refuses a log with a missing segment or no manifest", async () => {
+  it("rejects a log with a missing segment or manifest", async () => {
     const folder = createFolder();
     const storage = await openHere(folder, { segmentBytes: 200 });
     const id = storage.ledgers.newLedgerId();
@@ -296,7 +296,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     expect(files.steps - steps).toBe(2);
   });
 
-  it("leaves nothing waiting and can be closed twice", async () => {
+  it("drains on close, which is idempotent", async () => {
     const folder = createFolder();
     const storage = await open(folder);
     const id = storage.ledgers.newLedgerId();

@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { lockFolder } from "../../../src/storage/file/folder-lock.ts";
 import { createFolder, open } from "./file-fixture.ts";
 
-describe("lock of a data folder", () => {
-  it("keeps a second storage of this process out until the first is closed", async () => {
+describe("data directory lock", () => {
+  it("excludes a second storage in the same process until the first closes", async () => {
     const folder = createFolder();
     const first = await open(folder);
     await expect(open(folder)).rejects.toMatchObject({
@@ -18,7 +18,7 @@ describe("lock of a data folder", () => {
     expect(fs.existsSync(`${folder}/lock`)).toBe(false);
   });
 
-  it("names the other process that has the folder, and takes over when that has ended", async () => {
+  it("names the owning process and takes over after it exits", async () => {
     const folder = createFolder();
     const other = spawn(process.execPath, ["-e", "setInterval(() => {}, 1000)"], { stdio: "ignore" });
     await once(other, "spawn");
@@ -31,21 +31,21 @@ describe("lock of a data folder", () => {
     lockFolder(folder).release();
   });
 
-  it("takes over the lock of a process whose number this one has got", () => {
+  it("takes over a stale lock with a reused process id", () => {
     const folder = createFolder();
     fs.writeFileSync(`${folder}/lock`, `${process.pid}\nof an earlier boot 1\n`);
     lockFolder(folder).release();
     expect(fs.readdirSync(folder)).toEqual([]);
   });
 
-  it("takes over a lock that names nobody", () => {
+  it("takes over an empty lock file", () => {
     const folder = createFolder();
     fs.writeFileSync(`${folder}/lock`, "");
     lockFolder(folder).release();
   });
 });
 
-/** A lock as the process itself would write it: taken from this process's own, with the other's start. */
+/** Builds the lock file that process `pid` would write. */
 function lockTextOf(pid: number): string {
   const folder = createFolder();
   const lock = lockFolder(folder);

@@ -7,7 +7,7 @@ import { createFolder, ledgerTexts, open, segmentsOf } from "./file-fixture.ts";
 const PROGRAM = fileURLToPath(new URL("append-forever.ts", import.meta.url));
 const ROUNDS = 5;
 
-/** Runs the program until it has acknowledged `count` entries, kills it and returns what it had acknowledged by then. */
+/** Kills the program after `count` confirmed appends. Returns the last confirmed entry of each ledger. */
 async function runAndKill(folder: string, count: number): Promise<ReadonlyMap<number, number>> {
   const child = spawn(process.execPath, ["--import", "tsx", PROGRAM, folder], { stdio: ["ignore", "pipe", "pipe"] });
   let text = "";
@@ -33,7 +33,7 @@ async function runAndKill(folder: string, count: number): Promise<ReadonlyMap<nu
   return acknowledged;
 }
 
-it("has every acknowledged entry, in order, after its process was killed", { timeout: 120_000 }, async () => {
+it("keeps every confirmed entry, in order, after SIGKILL", { timeout: 120_000 }, async () => {
   const folder = createFolder();
   const all = new Map<number, number>();
   for (let round = 0; round < ROUNDS; round++) {

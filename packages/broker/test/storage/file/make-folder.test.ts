@@ -11,18 +11,18 @@ beforeAll(async () => {
 });
 afterAll(async () => await rm(root, { recursive: true, force: true }));
 
-it("makes what is missing and tells the first that it made", async () => {
+it("creates missing folders and returns the first one created", async () => {
   expect(await makeFolder(path.join(root, "a", "b", "c"))).toBe(path.join(root, "a"));
   expect(await makeFolder(path.join(root, "a", "b", "d"))).toBe(path.join(root, "a", "b", "d"));
   expect(await makeFolder(path.join(root, "a", "b"))).toBeUndefined();
 });
 
-it("refuses a path through a file", async () => {
+it("rejects a path through a file", async () => {
   await writeFile(path.join(root, "file"), "");
   await expect(makeFolder(path.join(root, "file"))).rejects.toMatchObject({ code: "EEXIST" });
   await expect(makeFolder(path.join(root, "file", "x"))).rejects.toMatchObject({ code: "ENOTDIR" });
 });
 
-it.skipIf(!existsSync("/proc/self"))("ends where a folder takes none inside", async () => {
+it.skipIf(!existsSync("/proc/self"))("fails instead of looping when the parent allows no subfolders", async () => {
   await expect(makeFolder("/proc/none/deeper")).rejects.toMatchObject({ code: "ENOENT" });
 });

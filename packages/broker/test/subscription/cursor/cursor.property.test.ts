@@ -7,7 +7,7 @@ import { createRandom, TopicFixture } from "../subscription-fixture.ts";
 
 const BATCH = 40;
 
-/** What a cursor is to do, told the long way: one set of unacknowledged messages per entry. */
+/** A reference cursor with one set of unacknowledged messages per entry. */
 class Model {
   readonly entries = new Map<string, { readonly position: Position; readonly left: Set<number> }>();
 
@@ -40,7 +40,7 @@ function check(cursor: Cursor, model: Model): void {
     const { ledgerId, entryId } = position;
     const set = cursor.ackSetOf(ledgerId, entryId);
     if (left.size > 0) isBelow = false;
-    // The mark-delete position stands at the last entry before the first that is not acknowledged.
+    // The mark-delete position precedes the first unacknowledged entry.
     const isRight =
       cursor.isAcknowledged(ledgerId, entryId) === (left.size === 0) &&
       (set?.remaining ?? (left.size === 0 ? 0 : BATCH)) === left.size &&
@@ -104,7 +104,7 @@ function run(seed: number): void {
         break;
       }
       case 7:
-        // Neither what is not there yet nor what never was does anything.
+        // Acknowledging unknown or future positions has no effect.
         cursor.acknowledge(picked.ledgerId, 1000);
         cursor.acknowledge(picked.ledgerId + 1000, 0);
         cursor.acknowledgeCumulative({ ledgerId: picked.ledgerId + 1000, entryId: 0 });
@@ -130,7 +130,7 @@ function run(seed: number): void {
   }
 }
 
-it("agrees with a model that knows each message, also after being stored and read again", { timeout: 60_000 }, () => {
+it("matches a per-message model, including after serialization", { timeout: 60_000 }, () => {
   for (let seed = 1; seed <= 12; seed++) {
     try {
       run(seed);

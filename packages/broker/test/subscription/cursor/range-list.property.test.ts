@@ -21,7 +21,7 @@ function expectSame(list: RangeList, numbers: ReadonlySet<number>): void {
 }
 
 describe(`a list of ranges (seed ${FUZZ_SEED})`, () => {
-  it("holds what a set of numbers holds after the same changes", { timeout: 60_000 }, () => {
+  it("matches a Set under random operations", { timeout: 60_000 }, () => {
     const random = new Random(FUZZ_SEED);
     for (let run = 0; run < 8; run++) {
       const list = new RangeList();
@@ -59,7 +59,7 @@ describe(`a list of ranges (seed ${FUZZ_SEED})`, () => {
     }
   });
 
-  it("takes and gives a million ranges in any order", { timeout: 60_000 }, () => {
+  it("adds and removes a million ranges", { timeout: 60_000 }, () => {
     const list = new RangeList();
     const count = 1_000_000;
     for (let i = count - 1; i >= 0; i--) list.add(2 * i + 1);

@@ -44,7 +44,7 @@ const sticky = (start: number, end: number, allowOutOfOrderDelivery = false): Pa
 });
 
 describe("a key-shared subscription", () => {
-  it("keeps each key with one consumer, by ordering key before partition key", async () => {
+  it("keeps each key with one consumer, preferring the ordering key", async () => {
     const { topic, subscription } = open();
     const all = [await attach(subscription, 1000), await attach(subscription, 1000)];
     for (let i = 0; i < 200; i++) {
@@ -66,7 +66,7 @@ describe("a key-shared subscription", () => {
     expect(two?.size).toBeGreaterThan(0);
   });
 
-  it("goes on for others while one consumer takes nothing", async () => {
+  it("keeps serving other consumers while one has no permits", async () => {
     const { topic, subscription } = open();
     const all = [await attach(subscription, 0), await attach(subscription, 1000)];
     for (let i = 0; i < 40; i++) topic.publish(`k${i % 20}`, { partitionKey: `k${i % 20}` });
@@ -79,7 +79,7 @@ describe("a key-shared subscription", () => {
     expect(all[0]?.client.texts).toHaveLength(40 - served);
   });
 
-  it("holds a key that has moved until its old consumer is done with it", async () => {
+  it("blocks a moved key until its previous consumer acknowledges", async () => {
     const { topic, subscription } = open();
     const old = await attach(subscription, 1000);
     const first = Array.from({ length: 30 }, (_, i) => topic.publish(`${i}-1`, { partitionKey: `${i}` }));
@@ -97,7 +97,7 @@ describe("a key-shared subscription", () => {
     }
   });
 
-  it("does not hold it where order does not matter", async () => {
+  it("does not block moved keys with allowOutOfOrderDelivery", async () => {
     const keySharedMeta = { keySharedMode: KeySharedMode.AUTO_SPLIT, allowOutOfOrderDelivery: true };
     const { topic, subscription } = open();
     await attach(subscription, 1000, { keySharedMeta });
@@ -110,7 +110,7 @@ describe("a key-shared subscription", () => {
     await expect(attach(subscription, 1)).rejects.toMatchObject({ serverError: 5 });
   });
 
-  it("serves named ranges and refuses overlapping ones after asking whether the holder lives", async () => {
+  it("serves sticky ranges and rejects an overlap after a liveness check", async () => {
     const { topic, subscription } = open();
     const low = await attach(subscription, 1000, sticky(0, 30_000));
     await expect(attach(subscription, 1, sticky(30_000, 40_000))).rejects.toMatchObject({
@@ -148,10 +148,7 @@ describe("a key-shared subscription", () => {
   });
 });
 
-/**
- * While a message of a key is unacknowledged at one consumer, no other consumer is sent a message of that key; and new
- * messages of a key come in order.
- */
+/** A key's unacknowledged messages are all at one consumer, and its new messages arrive in order. */
 for (const useConsistentHashing of [true, false]) {
   it(`keeps the order per key under random traffic (consistent hashing: ${useConsistentHashing})`, {
     timeout: 60_000,
@@ -186,7 +183,7 @@ for (const useConsistentHashing of [true, false]) {
           }
         };
       };
-      const letGo = (client: FakeConnection): void => {
+      const release = (client: FakeConnection): void => {
         for (const held of holders.values()) {
           for (const [entryId, holder] of held) if (holder === client) held.delete(entryId);
         }
@@ -203,10 +200,10 @@ for (const useConsistentHashing of [true, false]) {
             }
             break;
           case 1:
-            // Never the last one: with it all begins anew.
+            // Keep one consumer, because the dispatcher resets when the last one leaves.
             if (one !== undefined && attached.length > 1 && random(2) === 0) {
               attached.splice(attached.indexOf(one), 1);
-              letGo(one.client);
+              release(one.client);
               one.consumer.close();
             }
             break;
@@ -228,7 +225,7 @@ for (const useConsistentHashing of [true, false]) {
             break;
           case 7:
             if (one === undefined || random(4) > 0) break;
-            letGo(one.client);
+            release(one.client);
             one.consumer.redeliver([], undefined);
             break;
           default:
@@ -241,7 +238,7 @@ for (const useConsistentHashing of [true, false]) {
       }
       expect(wrong, `seed ${seed}`).toEqual([]);
       expect(subscription.backlog, `seed ${seed}`).toBe(published - acked.size);
-      // With permits and acknowledgements for all, nothing stays behind.
+      // The backlog must drain once all consumers have permits and acknowledge.
       for (let i = 0; i < 60 && subscription.backlog > 0; i++) {
         if (attached.length === 0) attached.push(await attach(subscription, 8));
         for (const { client, consumer } of attached) {

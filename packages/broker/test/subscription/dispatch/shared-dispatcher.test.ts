@@ -37,7 +37,7 @@ function ack(consumer: AttachedConsumer, position: Position, ackSet?: readonly n
 }
 
 describe("a shared subscription", () => {
-  it("goes round the consumers that have permits", async () => {
+  it("dispatches round-robin to consumers with permits", async () => {
     const { topic, subscription } = open();
     const one = await attach(subscription, 2);
     const two = await attach(subscription, 10);
@@ -57,7 +57,7 @@ describe("a shared subscription", () => {
     expect(low.client.texts).toEqual(["c"]);
   });
 
-  it("counts redeliveries from 1 and sends them before anything new", async () => {
+  it("counts redeliveries from 1 and sends them before new messages", async () => {
     const { topic, subscription } = open();
     const { client, consumer } = await attach(subscription, 2);
     const a = topic.publish("a");
@@ -80,7 +80,7 @@ describe("a shared subscription", () => {
     ]);
   });
 
-  it("gives what a consumer leaves behind to the others without counting it, and starts to count anew after the last one", async () => {
+  it("does not count redelivery after a disconnect, and resets counts when all consumers leave", async () => {
     const { topic, subscription } = open();
     const one = await attach(subscription, 10);
     topic.publish("a");
@@ -98,7 +98,7 @@ describe("a shared subscription", () => {
     expect(three.consumer.consumerStats(1).unackedMessages).toBe(1);
   });
 
-  it("ignores cumulative acknowledgements and unknown ids in silence", async () => {
+  it("ignores cumulative acknowledgements and unknown ids", async () => {
     const { topic, subscription } = open();
     const { consumer } = await attach(subscription, 10);
     const a = topic.publish("a");
@@ -113,7 +113,7 @@ describe("a shared subscription", () => {
     expect(subscription.backlog).toBe(1);
   });
 
-  it("sends only what is left of a batch, and charges only that", async () => {
+  it("redelivers and uses permits for only the unacknowledged part of a batch", async () => {
     const { topic, subscription } = open();
     const { client, consumer } = await attach(subscription, 10);
     const batch = topic.publish("batch", { numMessagesInBatch: 10 });
@@ -131,7 +131,7 @@ describe("a shared subscription", () => {
     expect(consumer.consumerStats(1).unackedMessages).toBe(0);
   });
 
-  it("redelivers whole batches when batch indexes are not acknowledged", async () => {
+  it("redelivers whole batches when batch index acknowledgement is off", async () => {
     const { topic, subscription } = open({ config: { batchIndexAckEnabled: false } });
     const { client, consumer } = await attach(subscription, 100);
     const batch = topic.publish("batch", { numMessagesInBatch: 10 });
@@ -158,7 +158,7 @@ describe("a shared subscription", () => {
     expect(client.texts).toHaveLength(6);
   });
 
-  it("pauses the subscription as a whole at its own limit", async () => {
+  it("pauses the whole subscription at its unacknowledged limit", async () => {
     const { topic, subscription } = open({ policies: { maxUnackedMessagesPerSubscription: 4 } });
     const one = await attach(subscription, 100);
     const two = await attach(subscription, 100);
@@ -166,14 +166,14 @@ describe("a shared subscription", () => {
     await settle();
     expect(one.client.texts.length + two.client.texts.length).toBe(4);
     expect(subscription.stats()["blockedSubscriptionOnUnackedMsgs"]).toBe(true);
-    // Anybody may acknowledge what another one has.
+    // A consumer may acknowledge another consumer's messages.
     await ack(two.consumer, positions[0] as Position);
     await ack(two.consumer, positions[1] as Position);
     await settle();
     expect(one.client.texts.length + two.client.texts.length).toBe(6);
   });
 
-  it("delays messages until their time without blocking others", async () => {
+  it("holds delayed messages without blocking others", async () => {
     const { topic, subscription } = open();
     const { client } = await attach(subscription, 100);
     topic.publish("late", { deliverAtTime: topic.clock.now() + 2000 });
@@ -206,13 +206,13 @@ describe("a shared subscription", () => {
     expect(clients.flatMap(({ client }) => client.texts)).toHaveLength(10);
   });
 
-  it("refuses more consumers than the policies allow", async () => {
+  it("rejects consumers over the policy limit", async () => {
     const { subscription } = open({ policies: { maxConsumersPerSubscription: 1 } });
     await attach(subscription, 1);
     await expect(attach(subscription, 1)).rejects.toMatchObject({ serverError: 5 });
   });
 
-  it("does not deliver what a transaction has acknowledged, and delivers it again when that aborts", async () => {
+  it("withholds messages acknowledged in a transaction and redelivers them on abort", async () => {
     const { topic, subscription } = open();
     const { client, consumer } = await attach(subscription, 100);
     const [a, b] = [topic.publish("a"), topic.publish("b")];
@@ -234,7 +234,7 @@ describe("a shared subscription", () => {
   });
 });
 
-/** Whatever happens, permits given = permits left + messages sent that were to be charged, and nothing is lost. */
+/** Permits granted = permits left + messages sent. */
 it("conserves permits and messages under random traffic", { timeout: 60_000 }, async () => {
   for (let seed = 1; seed <= 15; seed++) {
     const random = createRandom(seed);

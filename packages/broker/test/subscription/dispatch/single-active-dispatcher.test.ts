@@ -4,7 +4,7 @@ import { createDurableSubscription } from "../../../src/subscription/durable-sub
 import { FakeConnection, settle, subscribeRequest, TopicFixture } from "../subscription-fixture.ts";
 
 describe("an exclusive subscription", () => {
-  it("sends whole entries while permits are left, and charges messages", async () => {
+  it("sends whole entries while permits remain, using one permit per message", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "earliest"));
     const client = new FakeConnection();
@@ -30,14 +30,14 @@ describe("an exclusive subscription", () => {
     ]);
   });
 
-  it("refuses FLOW for nothing", async () => {
+  it("rejects a FLOW of zero permits", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
     expect(() => consumer.flow(0)).toThrow("FLOW");
   });
 
-  it("pings the holder before it refuses another one, and gives a dead one's place away", async () => {
+  it("pings the current consumer before rejecting a second, and replaces a dead one", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const holder = new FakeConnection();
@@ -50,7 +50,7 @@ describe("an exclusive subscription", () => {
     expect(subscription.consumers).toEqual([third]);
   });
 
-  it("lets one of two in that come at once", async () => {
+  it("accepts one of two concurrent consumers", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const outcomes = await Promise.allSettled(
@@ -59,7 +59,7 @@ describe("an exclusive subscription", () => {
     expect(outcomes.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
   });
 
-  it("refuses another type while somebody is attached, and takes it afterwards", async () => {
+  it("changes type only when no consumer is attached", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
@@ -73,7 +73,7 @@ describe("an exclusive subscription", () => {
     expect(subscription.type).toBe("Shared");
   });
 
-  it("sends everything unacknowledged again, whatever ids are named, with an epoch that only grows", async () => {
+  it("redelivers all unacknowledged messages regardless of ids, and never lowers the epoch", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const client = new FakeConnection();
@@ -110,7 +110,7 @@ describe("an exclusive subscription", () => {
     expect(client.texts).toEqual(["a", "b"]);
   });
 
-  it("skips and acknowledges markers, aborted messages and what cannot be read, at no permit", async () => {
+  it("skips and acknowledges markers and aborted messages without using permits", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const client = new FakeConnection();
@@ -128,7 +128,7 @@ describe("an exclusive subscription", () => {
     expect(subscription.backlog).toBe(1);
   });
 
-  it("never sends beyond the position that may be read", async () => {
+  it("never sends beyond the max read position", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const client = new FakeConnection();
@@ -144,7 +144,7 @@ describe("an exclusive subscription", () => {
     expect(client.texts).toEqual(["a", "b"]);
   });
 
-  it("tells of the end of the topic once everything is acknowledged", async () => {
+  it("reports the end of the topic once everything is acknowledged", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const client = new FakeConnection();
@@ -160,7 +160,7 @@ describe("an exclusive subscription", () => {
 });
 
 describe("a failover subscription", () => {
-  it("tells the first consumer after the delay, later ones at once", async () => {
+  it("notifies the first consumer after the delay and later ones immediately", async () => {
     const topic = new TopicFixture({ topic: "hm-failover" });
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const b = new FakeConnection();
@@ -177,7 +177,7 @@ describe("a failover subscription", () => {
     expect(b.commands).toHaveLength(1);
   });
 
-  it("picks by partition index among those of the best priority level", async () => {
+  it("selects by partition index within the highest priority", async () => {
     const topic = new TopicFixture({ topic: "t-partition-1", config: { activeConsumerFailoverDelayMs: 0 } });
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const clients = new Map<string, FakeConnection>();
@@ -198,7 +198,7 @@ describe("a failover subscription", () => {
     expect([...clients].filter(([, { texts }]) => texts.length > 0).map(([name]) => name)).toEqual(["c"]);
   });
 
-  it("sends what was not acknowledged to the next active consumer", async () => {
+  it("redelivers unacknowledged messages to the next active consumer", async () => {
     const topic = new TopicFixture({ topic: "t-partition-0" });
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
     const [first, second] = [new FakeConnection(), new FakeConnection()];

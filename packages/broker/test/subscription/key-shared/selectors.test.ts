@@ -14,7 +14,7 @@ function owners(selector: StickyKeySelector<KeyConsumer>): (KeyConsumer | undefi
   return Array.from({ length: 65_535 }, (_, i) => selector.select(i + 1));
 }
 
-/** The ranges that are shown are those that are served. */
+/** Asserts that `rangesOf` agrees with `select`. */
 function expectRangesToMatch(selector: StickyKeySelector<KeyConsumer>, consumers: readonly KeyConsumer[]): void {
   const served = owners(selector);
   for (const consumer of consumers) {
@@ -28,7 +28,7 @@ function expectRangesToMatch(selector: StickyKeySelector<KeyConsumer>, consumers
 }
 
 describe("a consistent hash ring", () => {
-  it("spreads all hashes, moves only what it must, and gives back the same when a consumer comes again", () => {
+  it("spreads hashes, moves only a leaving consumer's, and restores them when it returns", () => {
     const selector = new ConsistentHashSelector<KeyConsumer>(100);
     const consumers = ["a", "b", "b"].map((name) => named(name));
     for (const consumer of consumers) selector.add(consumer);
@@ -58,7 +58,7 @@ describe("a consistent hash ring", () => {
 });
 
 describe("splitting ranges", () => {
-  it("halves the largest range, the newcomer taking the lower half", () => {
+  it("gives a new consumer the lower half of the largest range", () => {
     const selector = new RangeSplitSelector<KeyConsumer>();
     const [a, b, c] = [named("a"), named("b"), named("c")];
     selector.add(a);
@@ -75,8 +75,8 @@ describe("splitting ranges", () => {
   });
 });
 
-describe("ranges that consumers name", () => {
-  it("are served with both ends, and what nobody named by nobody", () => {
+describe("sticky ranges", () => {
+  it("are inclusive and leave unclaimed hashes unassigned", () => {
     const selector = new StickyRangeSelector<KeyConsumer>();
     const [a, b] = [
       named("a", [
