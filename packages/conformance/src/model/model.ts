@@ -171,6 +171,11 @@ export class Model {
     if (this.#hadFault) this.fault("disconnect");
   }
 
+  /** Failover consumers reattach one by one, and the broker rewinds when a later one takes over. */
+  consumerDeactivated(): void {
+    if (this.#hadFault) for (const m of this.messages) m.mayBeRedelivered ||= m.state !== "settled";
+  }
+
   drained(): void {
     for (const m of this.messages) if (m.state === "processed") m.state = "settled";
     this.#requests = [...this.#lateRequests];

@@ -292,6 +292,7 @@ class Runner implements ApplicationContext {
       this.#deliveredEntries.add(`${ledgerId}:${entryId}`);
     }
     if (type === "PRODUCER" || type === "SUBSCRIBE") this.model.attaching();
+    if (command.type === "ACTIVE_CONSUMER_CHANGE" && !command.body.isActive) this.model.consumerDeactivated();
     if (this.#cut?.at !== type || this.#cut.index-- > 0) return pass;
     this.#cut = undefined;
     this.log(`connection cut in ${type}`);
