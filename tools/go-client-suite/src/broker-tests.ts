@@ -1,7 +1,7 @@
 /**
- * The Go client's tests that need a broker and pass on Apache Pulsar 4.0.7 without TLS, authentication and Docker. Left out
- * are those that need one of these (39), the ones that pass without any broker (68), and TestNegativeAckPrecisionBitCnt,
- * which fails on Apache Pulsar itself.
+ * The Go client's tests that need a broker and pass on Apache Pulsar 4.0.7. Excludes those that need TLS,
+ * authentication or Docker (39), those that need no broker (68), and TestNegativeAckPrecisionBitCnt, which fails on
+ * Apache Pulsar too.
  */
 export const BROKER_TESTS: readonly string[] = [
   "TestAckIDList",
@@ -218,8 +218,8 @@ export const BROKER_TESTS: readonly string[] = [
 ];
 
 /**
- * Whether these pass is a matter of chance on any broker: they count how keys happen to spread over consumers, or seek while the
- * reader may still be detached, since it has just sought by itself to begin with the last message.
+ * Nondeterministic on any broker: they depend on how keys spread over consumers, or seek while the reader is still
+ * reconnecting from its initial seek.
  */
 export const CHANCE_TESTS: ReadonlySet<string> = new Set([
   "TestConsumerKeyShared",
@@ -229,5 +229,5 @@ export const CHANCE_TESTS: ReadonlySet<string> = new Set([
   "TestReaderWithSeekByID",
 ]);
 
-/** These lower the quota of the namespace that all others use, too, and so have to run by themselves. */
+/** These lower the shared namespace's quota, so they run alone. */
 export const LONE_TESTS: ReadonlySet<string> = new Set(["TestSendContextExpired", "TestSendTimeout"]);

@@ -2,7 +2,6 @@ import { EmbeddedBroker } from "@pulsewire/broker";
 import type { TestProject } from "vitest/node";
 import { prepareSuite, type SuiteProgram } from "./suite-program.ts";
 
-/** What the test file learns: the compiled suite, or why there is none. */
 export type SuiteState =
   | { readonly kind: "ready"; readonly program: SuiteProgram }
   | { readonly kind: "missing"; readonly reason: string };
@@ -13,13 +12,13 @@ declare module "vitest" {
   }
 }
 
-/** The tests have these ports written into them. */
+/** The Go tests hard-code these ports. */
 const PORT = 6650;
 const WEB_SERVICE_PORT = 8080;
 
 /**
- * Compiles the suite and starts the broker it expects: see README.md. With GO_CLIENT_SUITE_BROKER=running, the broker on
- * those ports is used as it is: so Apache Pulsar can be asked for its verdict.
+ * Compiles the suite and starts the embedded broker. GO_CLIENT_SUITE_BROKER=running uses an existing broker instead,
+ * such as Apache Pulsar.
  */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   let program: SuiteProgram;

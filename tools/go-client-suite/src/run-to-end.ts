@@ -2,10 +2,10 @@ import { spawn } from "node:child_process";
 
 const SHOWN_CHARACTERS = 12_000;
 
-/** A program that ended with another code than 0; its message holds the end of what was printed. */
+/** A program exited with a non-zero code. The message includes the end of its output. */
 export class ProgramFailed extends Error {}
 
-/** Runs a program to its end and resolves with its standard output. @throws ProgramFailed */
+/** Runs a program and resolves with its standard output. @throws ProgramFailed */
 export async function runToEnd(
   file: string,
   args: readonly string[],
@@ -27,6 +27,6 @@ export async function runToEnd(
     child.once("close", (exitCode, killedBy) => resolve(exitCode ?? killedBy ?? "unknown"));
   });
   if (code !== 0)
-    throw new ProgramFailed(`${file} ${args.join(" ")} ended with ${code}:\n${all.slice(-SHOWN_CHARACTERS)}`);
+    throw new ProgramFailed(`${file} ${args.join(" ")} exited with ${code}:\n${all.slice(-SHOWN_CHARACTERS)}`);
   return output;
 }

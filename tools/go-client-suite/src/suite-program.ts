@@ -4,23 +4,22 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { runToEnd } from "./run-to-end.ts";
 
-/** The release whose tests are run. */
 const version = "v0.19.0";
 const module = "github.com/apache/pulsar-client-go";
 
 /** The compiled tests of the Go client. */
 export interface SuiteProgram {
   readonly file: string;
-  /** Folder that the tests are run in: they read files beside their sources. */
+  /** The working directory. The tests read files next to their sources. */
   readonly folder: string;
 }
 
 /** Downloads the Go client through the module proxy and compiles its tests, once per machine. */
-export async function prepareSuite(say: (line: string) => void): Promise<SuiteProgram> {
+export async function prepareSuite(log: (line: string) => void): Promise<SuiteProgram> {
   const cache = process.env["PULSEWIRE_CACHE"] || join(homedir(), ".cache", "pulsewire");
   const target = join(cache, `go-client-suite-${version}-patched`);
   if (!existsSync(target)) {
-    say(`compiling the tests of ${module} ${version} in ${target} (once)`);
+    log(`compiling the tests of ${module} ${version} in ${target} (once)`);
     await build(target);
   }
   const file = join(target, "suite.test");
@@ -29,17 +28,19 @@ export async function prepareSuite(say: (line: string) => void): Promise<SuitePr
 }
 
 async function build(target: string): Promise<void> {
-  const half = `${target}.${process.pid}`;
-  await rm(half, { recursive: true, force: true });
-  await mkdir(half, { recursive: true });
-  const found: unknown = JSON.parse(await runToEnd("go", ["mod", "download", "-json", `${module}@${version}`], half));
-  const source = join(half, "source");
+  const staging = `${target}.${process.pid}`;
+  await rm(staging, { recursive: true, force: true });
+  await mkdir(staging, { recursive: true });
+  const found: unknown = JSON.parse(
+    await runToEnd("go", ["mod", "download", "-json", `${module}@${version}`], staging),
+  );
+  const source = join(staging, "source");
   await cp(folderOf(found), source, { recursive: true });
   await makeWritable(source);
   await avoidIdleSweep(source);
-  await runToEnd("go", ["test", "-c", "-o", join(half, "suite.test"), "./pulsar"], source);
+  await runToEnd("go", ["test", "-c", "-o", join(staging, "suite.test"), "./pulsar"], source);
   await rm(target, { recursive: true, force: true });
-  await rename(half, target);
+  await rename(staging, target);
 }
 
 /**
@@ -58,7 +59,7 @@ function folderOf(download: unknown): string {
   throw new Error(`go mod download did not name a folder: ${JSON.stringify(download)}`);
 }
 
-/** Go keeps modules read-only; so would be the copy. */
+/** Go's module cache is read-only, and a copy keeps those permissions. */
 async function makeWritable(folder: string): Promise<void> {
   await chmod(folder, 0o755);
   for (const entry of await readdir(folder, { withFileTypes: true })) {

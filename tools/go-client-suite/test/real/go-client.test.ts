@@ -4,7 +4,10 @@ import { runToEnd } from "../../src/run-to-end.ts";
 
 const suite = inject("suite");
 const TEST_TIMEOUT_SECONDS = 120;
-/** With three keys and two consumers every fourth run, or more, has all keys at one of them: eight such runs are no chance any more. */
+/**
+ * With three keys and two consumers, at least one run in four sends all keys to one consumer. Eight in a row is very
+ * unlikely.
+ */
 const CHANCE_RETRIES = 7;
 
 if (suite.kind === "missing") {
