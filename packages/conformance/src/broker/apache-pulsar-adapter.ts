@@ -4,7 +4,7 @@ import type { SharedBrokerState } from "./shared-broker.ts";
 
 const name = "apache-pulsar";
 
-/** Apache Pulsar, the shared one as the global setup left it. */
+/** Creates the adapter for Apache Pulsar. The global setup provides the shared instance. */
 export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapter {
   return {
     name,
@@ -29,7 +29,7 @@ function missing(state: SharedBrokerState, capability: Capability): string | und
       return state.reason;
     case "external":
       return capability === "cluster"
-        ? "the broker of PULSAR_SERVICE_URL cannot be made a cluster by this suite"
-        : "the broker of PULSAR_SERVICE_URL cannot be restarted, killed or configured by this suite";
+        ? "the suite cannot start a cluster when PULSAR_SERVICE_URL is set"
+        : "the suite cannot restart, kill or configure the broker at PULSAR_SERVICE_URL";
   }
 }

@@ -1,30 +1,27 @@
 import type { AdminClient, BrokerHandle, Standalone, StandaloneOptions, StartOptions } from "@pulsewire/apache-pulsar";
 
-/** The brokers that the suite knows. */
 export type BrokerName = "apache-pulsar" | "embedded";
 
-/** What a behaviour may need beyond a broker that answers. */
+/** A requirement of a test that the shared broker cannot meet. */
 export type Capability = "own-instance" | "cluster";
 
-/** A broker that a behaviour runs against. */
 export interface BrokerUnderTest {
   readonly name: BrokerName;
   /** `pulsar://host:port`. */
   readonly serviceUrl: string;
-  /** `http://host:port` of admin REST. */
+  /** `http://host:port` of the admin REST API. */
   readonly adminUrl: string;
   readonly admin: AdminClient;
 }
 
-/** What a broker of one's own may be started with. */
 export type OwnBrokerOptions = StartOptions & Pick<StandaloneOptions, "advertisedListeners">;
 
-/** How a broker process is stopped and started; data and ports stay. */
+/** Lifecycle of a broker process. Data and ports survive a restart. */
 export type Restartable = Pick<Standalone, "state" | "start" | "stop" | "kill" | "restart">;
 
 /**
- * A broker that only one test file uses: it may be stopped, restarted and killed, each time keeping its data, and have
- * any setting, TLS and tokens.
+ * A broker dedicated to one test file. It supports custom settings, TLS and tokens, and keeps its data when it is
+ * stopped, restarted or killed.
  */
 export type OwnBroker = Restartable &
   Pick<
@@ -40,29 +37,28 @@ export type OwnBroker = Restartable &
     | "close"
   >;
 
-/** One broker of a cluster. */
 export type ClusterBroker = Pick<
   BrokerHandle,
   "serviceUrl" | "adminUrl" | "admin" | "state" | "start" | "stop" | "kill"
 >;
 
-/** Two or more brokers over the same topics. */
+/** Two or more brokers that serve the same topics. */
 export interface OwnCluster {
   readonly brokers: readonly ClusterBroker[];
-  /** `pulsar://` with all brokers. */
+  /** A `pulsar://` URL that lists every broker. */
   readonly serviceUrl: string;
   close(): Promise<void>;
 }
 
-/** One kind of broker: how it is reached and started. */
+/** Locates and starts one kind of broker. */
 export interface BrokerAdapter {
   readonly name: BrokerName;
-  /** The one that all files share. */
+  /** The instance that all test files share. */
   readonly shared: BrokerUnderTest;
-  /** Why a capability is missing in this run, or undefined where it is there. */
+  /** Returns why a capability is unavailable in this run, or undefined if it is available. */
   missing(capability: Capability): string | undefined;
-  /** Starts an instance for the caller alone. */
+  /** Starts a dedicated broker. */
   startOwn(options?: OwnBrokerOptions): Promise<OwnBroker>;
-  /** Starts a cluster for the caller alone. */
+  /** Starts a dedicated cluster. */
   startCluster(options?: StartOptions & { readonly brokers?: number }): Promise<OwnCluster>;
 }

@@ -3,7 +3,6 @@ import type { BrokerAdapter } from "./broker-adapter.ts";
 import { createEmbeddedAdapter } from "./embedded-adapter.ts";
 import type { SharedBrokerState } from "./shared-broker.ts";
 
-/** The adapter of a broker that the global setup found. */
 export function createAdapter(state: SharedBrokerState): BrokerAdapter {
   switch (state.name) {
     case "apache-pulsar":

@@ -7,7 +7,7 @@ import type { SharedBrokerState } from "./shared-broker.ts";
 
 const name = "embedded";
 
-/** The embedded broker: the shared one lives in the process of the global setup, own ones in processes of their own. */
+/** The shared embedded broker runs in the global setup's process. Dedicated brokers run in child processes. */
 export function createEmbeddedAdapter(state: SharedBrokerState): BrokerAdapter {
   return {
     name,

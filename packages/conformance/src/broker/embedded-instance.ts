@@ -11,7 +11,7 @@ import { toEmbeddedConfig } from "./embedded-settings.ts";
 
 const program = fileURLToPath(new URL("embedded-process.mjs", import.meta.url));
 
-/** What the process says once it listens. */
+/** Sent by the child process once it is listening. */
 interface Listening {
   readonly serviceUrl: string;
   readonly serviceUrlTls: string | undefined;
@@ -23,7 +23,7 @@ type State =
   | { readonly kind: "stopped" }
   | { readonly kind: "running"; readonly child: ChildProcess; readonly ended: Promise<void> };
 
-/** An embedded broker in a process of its own, with its data in a folder, so that it can be killed in earnest. */
+/** An embedded broker that runs in a child process and stores its data on disk, so tests can SIGKILL it. */
 export class EmbeddedInstance implements OwnBroker {
   readonly tls: TlsFiles | undefined;
   readonly #folder: string;
@@ -47,7 +47,7 @@ export class EmbeddedInstance implements OwnBroker {
     this.#options = options;
   }
 
-  /** Starts one with what can be said of any broker: settings, TLS, tokens, authorization. */
+  /** Starts an instance from the broker-independent options: settings, TLS, tokens and authorization. */
   static async start({
     config,
     tls,
@@ -129,7 +129,7 @@ export class EmbeddedInstance implements OwnBroker {
     this.#state = { kind: "running", child, ended };
     this.#listening = await new Promise<Listening>((resolve, reject) => {
       child.once("message", (message) => resolve(message as Listening));
-      void ended.then(() => reject(new Error("the embedded broker ended while it started")));
+      void ended.then(() => reject(new Error("the embedded broker exited during startup")));
     });
   }
 

@@ -1,5 +1,5 @@
-// An embedded broker in a process of its own: options come as the argument, addresses go back as the first message, any
-// message ends it. It ends with its parent too.
+// Runs an embedded broker as a child process. Takes JSON options as its argument and sends its addresses to the parent.
+// Exits on any IPC message or when the parent exits.
 import { EmbeddedBroker } from "@pulsewire/broker";
 
 const broker = await EmbeddedBroker.start(JSON.parse(process.argv[2]));

@@ -1,12 +1,11 @@
-/** What a stream of server-sent events has given. */
 export interface EventsReceived {
   readonly status: number;
   readonly data: readonly string[];
-  /** Id of the last block, which a client comes back with. */
+  /** The id that a client sends as `Last-Event-ID` when it reconnects. */
   readonly lastEventId: string;
 }
 
-/** Reads a stream until it has given so many events or has ended, then leaves it. */
+/** Reads `count` server-sent events, or fewer if the stream ends, then disconnects. */
 export async function readEvents(url: string, count: number, lastEventId = ""): Promise<EventsReceived> {
   const gone = new AbortController();
   const headers: Record<string, string> = lastEventId === "" ? {} : { "Last-Event-ID": lastEventId };

@@ -2,37 +2,36 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { type FrameAction, type FrameHook, type ProxiedFrame, pass } from "./frame-hook.ts";
 import { type ConnectionOwner, ProxiedConnection } from "./proxied-connection.ts";
 
-/** Options of {@link startFaultProxy}. */
 export interface FaultProxyOptions {
-  /** `pulsar://host:port` of the broker; the scheme of the proxy's own address is the same. */
+  /** `pulsar://host:port` of the broker. The proxy's URL uses the same scheme. */
   readonly target: string;
-  /** False for TLS, whose bytes hold no frames that could be read. Default: true. */
+  /** Set to false for TLS, where frames cannot be parsed. Default: true. */
   readonly readsFrames?: boolean | undefined;
 }
 
 /**
- * A TCP proxy between client and broker that breaks connections on request: cut at any byte, stalled, split, delayed,
- * refused, or with frames dropped, changed and added. A broker with a loopback address answers lookups with "through
- * the service URL", so that a client stays on the proxy.
+ * A TCP proxy that injects faults between client and broker. It can cut (at any byte), stall, split, delay or refuse
+ * connections, and drop, change or add frames. Clients stay on the proxy because a broker with a loopback address sets
+ * `proxyThroughServiceUrl` in its lookup responses.
  */
 export interface FaultProxy extends AsyncDisposable {
-  /** What the client connects to. */
+  /** The URL that clients connect to. */
   readonly serviceUrl: string;
-  /** The connections that are open, oldest first. */
+  /** Open connections, oldest first. */
   readonly connections: readonly ProxiedConnection[];
-  /** Connections accepted so far, those that are closed included. */
+  /** Number of connections accepted so far, including closed ones. */
   readonly acceptedConnections: number;
-  /** Calls `hook` for each frame from now on; the returned function ends that. */
+  /** Calls `hook` for each frame. Returns a function that removes the hook. */
   onFrame(hook: FrameHook): () => void;
-  /** Calls `listener` for each new connection before a byte of it has passed; the returned function ends that. */
+  /** Calls `listener` for each new connection before any data flows. Returns a function that removes the listener. */
   onConnection(listener: (connection: ProxiedConnection) => void): () => void;
-  /** Refuses new connections (closed as soon as they are accepted) until told otherwise. */
+  /** While enabled, resets new connections as soon as they are accepted. */
   refuse(isRefusing: boolean): void;
   /** Sends new connections to another broker address, e.g. after a restart on another port. */
   retarget(target: string): void;
-  /** Cuts all connections that are open. */
+  /** Cuts all open connections. */
   cutAll(options?: { readonly reset?: boolean }): void;
-  /** Cuts everything and stops listening. */
+  /** Cuts all connections and stops listening. */
   close(): Promise<void>;
 }
 

@@ -1,25 +1,24 @@
 import type { Command, CommandType } from "@pulsewire/protocol";
 import type { ProxiedConnection } from "./proxied-connection.ts";
 
-/** Which way bytes go through the proxy. */
 export type Direction = "toBroker" | "toClient";
 
-/** A whole frame on its way through the proxy. */
+/** A complete frame passing through the proxy. */
 export interface ProxiedFrame {
   readonly direction: Direction;
   readonly connection: ProxiedConnection;
-  /** All bytes of the frame, its sizes included. Not to be changed. */
+  /** The frame, including its size fields. Do not modify. */
   readonly bytes: Buffer;
-  /** Offset in `bytes` at which the payload part begins; the length of `bytes` where there is none. */
+  /** Offset of the payload section in `bytes`, or `bytes.length` if there is no payload. */
   readonly payloadStart: number;
-  /** The command, decoded when first asked for. */
+  /** Decoded on first access. */
   readonly command: Command;
   readonly type: CommandType;
 }
 
 /**
- * What becomes of a frame: passed on, dropped, replaced by other bytes (none, one or several frames, or garbage), or the
- * connection is cut after the first `bytes` bytes of it: 0 cuts before the frame, its length right behind it.
+ * Tells the proxy how to handle a frame. `replace` accepts any bytes: zero or more frames, or garbage. `cut` closes the
+ * connection after the first `bytes` bytes: 0 cuts before the frame, and the frame's length cuts right after it.
  */
 export type FrameAction =
   | { readonly kind: "pass" }
@@ -27,8 +26,7 @@ export type FrameAction =
   | { readonly kind: "replace"; readonly bytes: readonly Uint8Array[] }
   | { readonly kind: "cut"; readonly bytes: number };
 
-/** Called for each frame of every connection, in order; the first hook that does not pass decides. */
+/** Called in order for each frame on every connection. The first hook that doesn't return `pass` wins. */
 export type FrameHook = (frame: ProxiedFrame) => FrameAction;
 
-/** The action that changes nothing. */
 export const pass: FrameAction = { kind: "pass" };

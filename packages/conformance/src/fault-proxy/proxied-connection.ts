@@ -3,18 +3,17 @@ import type { Direction, FrameAction, ProxiedFrame } from "./frame-hook.ts";
 import { Relay } from "./relay.ts";
 import type { Shape } from "./shaped-writer.ts";
 
-/** What a connection needs from its proxy. */
 export interface ConnectionOwner {
   readonly target: { readonly host: string; readonly port: number };
   readonly readsFrames: boolean;
-  /** Asks the hooks. */
+  /** Runs the frame hooks. */
   decide(frame: ProxiedFrame): FrameAction;
   onClose(connection: ProxiedConnection): void;
 }
 
-/** A client's connection through the proxy: two sockets and the two directions between them. */
+/** One proxied connection: a client socket, a broker socket and a relay in each direction. */
 export class ProxiedConnection {
-  /** Counts the connections of a proxy from 0. */
+  /** Zero-based, in the order the proxy accepted the connections. */
   readonly id: number;
   readonly #client: Socket;
   readonly #broker: Socket;
@@ -34,7 +33,7 @@ export class ProxiedConnection {
       toClient: new Relay("toClient", this, { source: broker, target: client }, events, owner.readsFrames),
     };
     for (const socket of [client, broker]) {
-      // Resets are what this proxy is for; "close" follows, upon which the other side is closed too.
+      // Resets are expected. The "close" event that follows closes the other side.
       socket.on("error", () => undefined);
     }
     this.#closed = new Promise((resolve) => {
@@ -55,17 +54,17 @@ export class ProxiedConnection {
     return this.#closed;
   }
 
-  /** Frames passed on in a direction. */
+  /** Returns the number of frames forwarded. */
   frames(direction: Direction): number {
     return this.#relays[direction].frames;
   }
 
-  /** Bytes passed on in a direction. */
+  /** Returns the number of bytes forwarded. */
   bytes(direction: Direction): number {
     return this.#relays[direction].bytes;
   }
 
-  /** Closes both sides at once; with `reset` both see a reset instead of an end. */
+  /** Closes both sockets immediately. With `reset`, both peers get RST instead of FIN. */
   cut(options: { readonly reset?: boolean } = {}): void {
     for (const socket of [this.#client, this.#broker]) {
       if (options.reset === true && !socket.destroyed && !socket.connecting) socket.resetAndDestroy();
@@ -73,27 +72,27 @@ export class ProxiedConnection {
     }
   }
 
-  /** Passes on `bytes` more bytes in a direction, then cuts, wherever in a frame that is. */
+  /** Forwards `bytes` more bytes, then cuts the connection, even in the middle of a frame. */
   cutAfter(direction: Direction, bytes: number): void {
     this.#relays[direction].cutAfter(bytes);
   }
 
-  /** Stops a direction: nothing is read, nothing is lost, both sockets stay open. */
+  /** Pauses one direction without losing data or closing either socket. */
   stall(direction: Direction): void {
     this.#relays[direction].stall();
   }
 
-  /** Ends a stall: what waited is passed on. */
+  /** Ends a stall and forwards the buffered data. */
   resume(direction: Direction): void {
     this.#relays[direction].resume();
   }
 
-  /** Splits or delays a direction from now on; `{}` ends that. */
+  /** Splits or delays writes in one direction. Pass `{}` to stop. */
   shape(direction: Direction, shape: Shape): void {
     this.#relays[direction].shape(shape);
   }
 
-  /** Adds bytes of the test's own behind the frames passed on so far. */
+  /** Inserts bytes after the frames forwarded so far. */
   inject(direction: Direction, bytes: Uint8Array): void {
     this.#relays[direction].inject(bytes);
   }

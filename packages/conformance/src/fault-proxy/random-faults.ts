@@ -3,7 +3,7 @@ import { type FrameAction, pass } from "./frame-hook.ts";
 
 const HIT_TYPES = ["SEND", "SEND_RECEIPT", "MESSAGE", "ACK", "FLOW", "SUBSCRIBE", "PRODUCER", "SUCCESS", "CONNECTED"];
 
-/** Numbers from 0 to 1 that a seed fixes (mulberry32). */
+/** Returns a seeded generator of numbers in [0, 1) (mulberry32). */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -14,7 +14,7 @@ export function seededRandom(seed: number): () => number {
   };
 }
 
-/** Breaks, stalls or splits what goes through a proxy, in ways that chance picks; resolves when that is over. */
+/** Cuts, stalls or splits the proxy's traffic at random. Resolves once the fault has been applied. */
 export async function randomFault(proxy: FaultProxy, random: () => number): Promise<void> {
   const pick = <T>(of: readonly T[]): T | undefined => of[Math.floor(random() * of.length)];
   const kind = random();
@@ -33,7 +33,7 @@ export async function randomFault(proxy: FaultProxy, random: () => number): Prom
   }
 }
 
-/** Cuts inside the next frame of that type, at a part of its length, unless none comes for a while. */
+/** Cuts the next frame of `type` at a fraction of its length. Gives up if no such frame arrives soon. */
 async function cutAtFrame(proxy: FaultProxy, type: string, part: number): Promise<void> {
   let onHit = (): void => {};
   const isHit = new Promise<void>((resolve) => {

@@ -4,17 +4,16 @@ import type { Direction, FrameAction, ProxiedFrame } from "./frame-hook.ts";
 import type { ProxiedConnection } from "./proxied-connection.ts";
 import { type Shape, ShapedWriter } from "./shaped-writer.ts";
 
-/** Far above any broker's limit: it is not for the proxy to refuse a frame. */
+/** Far above any broker's limit, so the proxy never rejects a frame itself. */
 const maxMessageSizeBytes = 256 * 1024 * 1024;
 
-/** What a relay reports to its connection. */
 export interface RelayEvents {
   onFrame(frame: ProxiedFrame): FrameAction;
-  /** The bytes before the cut are on their way. */
+  /** Called once the bytes before the cut have been written. */
   onCut(): void;
 }
 
-/** One direction of a connection: cuts the bytes into frames, asks the hooks, and writes what they leave. */
+/** One direction of a connection: splits the stream into frames, runs the hooks and writes the result. */
 export class Relay {
   readonly direction: Direction;
   readonly #connection: ProxiedConnection;
@@ -25,7 +24,7 @@ export class Relay {
   #frames = 0;
   #isCutting = false;
 
-  /** @param readsFrames false passes bytes on as they come, e.g. those of TLS; hooks are then never called */
+  /** @param readsFrames if false, forwards bytes unparsed (for TLS) and never calls the hooks */
   constructor(
     direction: Direction,
     connection: ProxiedConnection,
@@ -47,12 +46,12 @@ export class Relay {
     this.#source.on("close", () => this.#writer.end());
   }
 
-  /** Frames passed on so far. */
+  /** Frames forwarded so far. */
   get frames(): number {
     return this.#frames;
   }
 
-  /** Bytes passed on so far. */
+  /** Bytes forwarded so far. */
   get bytes(): number {
     return this.#writer.writtenBytes;
   }

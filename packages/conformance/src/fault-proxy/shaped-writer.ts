@@ -1,17 +1,16 @@
 import type { Socket } from "node:net";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 
-/** How bytes are handed to a socket. */
 export interface Shape {
-  /** Largest number of bytes written at once; a turn of the event loop passes between two writes. Default: no limit. */
+  /** Maximum bytes per write. Writes are one event loop turn apart. Default: no limit. */
   readonly chunkBytes?: number | undefined;
-  /** Milliseconds before each write. Default: 0. */
+  /** Delay before each write. Default: 0. */
   readonly delayMs?: number | undefined;
 }
 
 /**
- * Hands bytes to one socket in order, as its shape says: stalled, in tiny pieces, late, or only up to a limit. It knows
- * nothing of frames. The sender is held back while anything waits here, so memory stays small.
+ * Writes bytes to a socket in order, optionally stalled, split, delayed or truncated. Not aware of frames. Applies
+ * backpressure while anything is queued, which bounds memory use.
  */
 export class ShapedWriter {
   readonly #target: Socket;
@@ -26,8 +25,8 @@ export class ShapedWriter {
   #writtenBytes = 0;
 
   /**
-   * @param onLimit called once when the last byte before the limit was handed to the operating system
-   * @param onIdle called whenever nothing waits any more
+   * @param onLimit called once, after the last byte before the limit is flushed to the operating system
+   * @param onIdle called whenever the queue is empty
    */
   constructor(target: Socket, onLimit: () => void, onIdle: () => void) {
     this.#target = target;
@@ -35,12 +34,11 @@ export class ShapedWriter {
     this.#onIdle = onIdle;
   }
 
-  /** Bytes handed to the socket so far. */
   get writtenBytes(): number {
     return this.#writtenBytes;
   }
 
-  /** True while bytes wait: the sender should be held back. */
+  /** True while the source should be paused. */
   get isBusy(): boolean {
     return this.#queue.length > 0 || this.#isStalled || this.#isPumping;
   }
@@ -64,19 +62,19 @@ export class ShapedWriter {
     this.#pump();
   }
 
-  /** Closes the socket once everything that waits has been written. */
+  /** Closes the socket after the queue has drained. */
   end(): void {
     this.#isEnding = true;
     this.#pump();
   }
 
-  /** Lets `bytes` more bytes through and no further ones. */
+  /** Allows only `bytes` more bytes. */
   limit(bytes: number): void {
     this.#remainingBytes = bytes;
     if (bytes === 0) this.#onLimit();
   }
 
-  /** Lets through what waits already, then `bytes` more, and no further ones. */
+  /** Allows only the queued data plus `bytes` more bytes. */
   limitAfterQueued(bytes: number): void {
     this.limit(this.#queue.reduce((sum, piece) => sum + piece.length, bytes));
   }
@@ -125,7 +123,7 @@ export class ShapedWriter {
         this.#target.off("close", done);
         resolve();
       };
-      // A write below the high-water mark never drains, so its own callback is awaited instead.
+      // A write below the high-water mark emits no "drain", so wait for a write callback as well.
       this.#target.write("", done);
       this.#target.once("drain", done);
       this.#target.once("close", done);

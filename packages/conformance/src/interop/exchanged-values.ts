@@ -2,13 +2,13 @@ import { type KeyValue, type ProtobufCodec, Schema } from "@pulsewire/client";
 import protobuf from "protobufjs";
 import descriptors from "protobufjs/ext/descriptor.js";
 
-/** Values of one schema, and the form in which the peers tell them. */
+/** Sample values for one schema, in our representation and in the peers'. */
 export interface ExchangedValues {
-  /** Name of the schema, as the peers know it. */
+  /** The schema's name in the peer protocol. */
   readonly name: string;
   readonly schema: Schema<unknown>;
   readonly values: readonly { readonly ours: unknown; readonly theirs: unknown }[];
-  /** Whether they can be read without knowing the schema. */
+  /** Whether the values can be decoded without knowing the schema in advance. */
   readonly isSelfDescribing: boolean;
 }
 
@@ -23,8 +23,8 @@ interface Timestamp {
   readonly nanos: number;
 }
 
-// Another name than the peers have, and another order of the fields than Java's. The Python client insists on the names of
-// records inside of others.
+// The record name differs from the peers', and the field order differs from Java's. The Python client requires the
+// names of nested records to match.
 const READING = {
   type: "record",
   name: "Measured",
@@ -106,12 +106,11 @@ const theirPair = ({ key, value }: KeyValue<string, Reading>): object => ({
   value: value === null ? null : theirReading(value),
 });
 
-/** JSON keeps no type: what fits into a number is one. */
+/** JSON has no 64-bit integer type, so safe integers decode as numbers. */
 const inJson = (value: bigint): number | bigint =>
   value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER ? Number(value) : value;
 const jsonReadings = readings.map(({ value, ...rest }) => ({ ...rest, value: inJson(value) }));
 
-/** One for each schema that values are exchanged in. */
 export const exchangedValues: readonly ExchangedValues[] = [
   of("STRING", Schema.string, ["", "text", "한국어 🙂"]),
   of("BOOLEAN", Schema.boolean, [true, false]),

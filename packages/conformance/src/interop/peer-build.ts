@@ -7,25 +7,24 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { report } from "../run/strict-mode.ts";
 
-/** Sources of the peers' programs. */
+/** Contains the source code of the peer programs. */
 export const interopFolder: string = fileURLToPath(new URL("../../interop", import.meta.url));
 
-/** How a peer's program is run. */
 export interface PeerCommand {
   readonly command: string;
   readonly args: readonly string[];
 }
 
-/** Where built peers are kept: `$PULSEWIRE_CACHE`, else `~/.cache/pulsewire`. */
+/** Returns the cache folder for built peers. */
 function cacheFolder(): string {
   return process.env["PULSEWIRE_CACHE"] || join(homedir(), ".cache", "pulsewire");
 }
 
 /**
- * The folder with a built peer, named after the content of its sources. `build` fills it where it is not there yet; a
- * half-built folder is never taken for a built one.
+ * Returns the build folder of a peer, named after a hash of its sources. Calls `build` unless a complete build is
+ * cached.
  *
- * @param place `final` builds where the folder stays, for what cannot be moved (a Python environment)
+ * @param place `final` builds in place, for output that cannot be moved (a Python virtual environment)
  */
 export async function builtOnce(
   peer: string,
@@ -48,11 +47,11 @@ export async function builtOnce(
     await rm(folder, { recursive: true, force: true });
     await rename(target, folder);
   }
-  report(`the ${peer} peer is built`);
+  report(`built the ${peer} peer`);
   return folder;
 }
 
-/** Runs a program to its end; fails with the end of what it printed. Resolves with its standard output. */
+/** Runs a program and resolves with its stdout. On failure, rejects with the tail of its output. */
 export async function run(command: string, args: readonly string[], cwd: string): Promise<string> {
   const child = spawn(command, args, { cwd, stdio: ["ignore", "pipe", "pipe"] });
   let output = "";
@@ -69,7 +68,7 @@ export async function run(command: string, args: readonly string[], cwd: string)
     child.once("close", (exitCode, signal) => resolve(exitCode ?? signal ?? "unknown"));
   });
   if (code !== 0) {
-    throw new Error(`${command} ${args.join(" ")} ended with ${String(code)}:\n${all.slice(-4000)}`);
+    throw new Error(`${command} ${args.join(" ")} exited with ${String(code)}:\n${all.slice(-4000)}`);
   }
   return output;
 }

@@ -2,10 +2,10 @@ import { join } from "node:path";
 import { builtOnce, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 
 /**
- * Builds a Java program of `interop/<project>`.
+ * Builds the Java program in `interop/<project>`.
  *
- * @param sources its files, which the build depends on
- * @param main its main class
+ * @param sources the files that the build depends on
+ * @param main the main class
  */
 export async function buildJava(project: string, sources: readonly string[], main: string): Promise<PeerCommand> {
   const home = process.env["JAVA_HOME"];
@@ -16,7 +16,7 @@ export async function buildJava(project: string, sources: readonly string[], mai
     const goals = ["compile", "dependency:copy-dependencies"];
     await run("mvn", ["-q", "-B", "-f", pom, `-Dpeer.build=${target}`, ...goals], target);
   });
-  // What was built once stays when Java goes.
+  // A cached build can outlive the Java installation.
   await run(java, ["-version"], folder);
   const classPath = [join(folder, "classes"), join(folder, "dependency", "*")].join(
     process.platform === "win32" ? ";" : ":",
@@ -25,7 +25,7 @@ export async function buildJava(project: string, sources: readonly string[], mai
   return { command: java, args: [...memory, "-cp", classPath, main] };
 }
 
-/** Makes the environment with the Python client and resolves with its interpreter. */
+/** Creates a virtual environment with the Python client and returns the path of its interpreter. */
 export async function buildPythonEnvironment(): Promise<string> {
   const bin = process.platform === "win32" ? "Scripts" : "bin";
   const requirements = join(interopFolder, "python", "requirements.txt");
@@ -37,7 +37,6 @@ export async function buildPythonEnvironment(): Promise<string> {
   return join(folder, bin, "python");
 }
 
-/** Builds the Go program. */
 export async function buildGo(): Promise<PeerCommand> {
   const sources = ["go/go.mod", "go/go.sum", "go/main.go", "go/produce.go", "go/consume.go", "go/keys.go"];
   const program = process.platform === "win32" ? "peer.exe" : "peer";

@@ -2,7 +2,6 @@ import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { PeerCommand } from "./peer-build.ts";
 
-/** The names that Pulsar's clients have for the compressions. */
 export type CompressionName = "NONE" | "LZ4" | "ZLIB" | "ZSTD" | "SNAPPY";
 
 /** A message to produce. Binary fields are base64. */
@@ -11,7 +10,7 @@ export interface PeerMessage {
   readonly payload: string | null;
   readonly key?: string;
   readonly properties?: Readonly<Record<string, string>>;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the Unix epoch. */
   readonly eventTime?: number;
 }
 
@@ -22,34 +21,32 @@ export interface PeerReceivedMessage extends PeerMessage {
   readonly producerName: string;
 }
 
-/** What a peer is asked to produce. */
 export interface PeerProduceRequest {
   readonly topic: string;
   readonly batching: boolean;
   readonly compression: CompressionName;
   readonly messages: readonly PeerMessage[];
-  /** Default false. Cuts what is beyond the broker's limit; only without batching. */
+  /** Splits messages that exceed the broker's size limit. Requires batching to be off. Default: false. */
   readonly chunking?: boolean;
-  /** Public keys in PEM (SPKI) by name; encrypts for all of them. Python: one. */
+  /** PEM (SPKI) public keys by name. Messages are encrypted for all of them. Python supports only one. */
   readonly publicKeys?: Readonly<Record<string, string>>;
-  /** Java and Go only: what {@link Peer.begin} gave. */
+  /** Java and Go only: a name returned by {@link Peer.begin}. */
   readonly transaction?: string;
 }
 
-/** What a peer is asked to subscribe to. */
 export interface PeerSubscribeRequest {
   readonly topic: string;
   readonly subscription: string;
   readonly type: "Exclusive" | "Shared" | "Failover" | "Key_Shared";
   /** Default: 1000. */
   readonly receiverQueueSize?: number;
-  /** Java only: turns retry letters on, and dead letters after so many. */
+  /** Java only: enables the retry topic, and dead-letters a message after this many retries. */
   readonly maxReconsumeTimes?: number;
-  /** Private keys in PEM by name, PKCS#1 for Go. Python: one, for all names. */
+  /** PEM private keys by name (PKCS#1 for Go). Python uses a single key for all names. */
   readonly privateKeys?: Readonly<Record<string, string>>;
 }
 
-/** Which values a peer is to receive, of a subscription that begins at the earliest message. */
+/** The subscription starts at the earliest message. */
 export interface PeerValuesRequest {
   readonly topic: string;
   readonly subscription: string;
@@ -67,16 +64,15 @@ interface Answer {
   readonly values?: readonly unknown[];
 }
 
-/** A consumer of a peer. */
 export interface PeerConsumer {
-  /** Receives and acknowledges up to `count` messages, in a transaction if given; fewer when none came for `timeoutMs`. */
+  /** Receives and acknowledges `count` messages, optionally in a transaction. Stops early if idle for `timeoutMs`. */
   receive(count: number, timeoutMs: number, transaction?: string): Promise<readonly PeerReceivedMessage[]>;
-  /** Java only: receives a message and has it consumed later. */
+  /** Java only: receives a message and sends it to the retry topic. */
   reconsumeLater(delayMs: number, timeoutMs: number): Promise<PeerReceivedMessage | undefined>;
   close(): Promise<void>;
 }
 
-/** Another client's program, driven over its standard input and output as interop/README.md says. */
+/** Drives another vendor's client over stdin and stdout. See interop/README.md for the protocol. */
 export class Peer implements AsyncDisposable {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #waiting = new Map<number, { resolve: (answer: Answer) => void; reject: (error: Error) => void }>();
@@ -91,41 +87,40 @@ export class Peer implements AsyncDisposable {
     });
     this.#child.stdin.on("error", () => undefined);
     this.#child.once("error", (error) => this.#fail(error));
-    this.#child.once("close", (code) => this.#fail(new Error(`the peer ended with ${String(code)}: ${this.#errors}`)));
+    this.#child.once("close", (code) => this.#fail(new Error(`the peer exited with ${String(code)}: ${this.#errors}`)));
     createInterface({ input: this.#child.stdout }).on("line", (line) => this.#onAnswer(JSON.parse(line) as Answer));
   }
 
-  /** Starts the program and connects it to a broker. Java and Go have transactions when asked for them. */
+  /** Starts the program and connects it to a broker. Only Java and Go support `transactions`. */
   static async start(program: PeerCommand, serviceUrl: string, more: { transactions?: true } = {}): Promise<Peer> {
     const peer = new Peer(program);
     await peer.#request("connect", { serviceUrl, ...more });
     return peer;
   }
 
-  /** Java and Go only: opens a transaction and gives it a name. */
+  /** Java and Go only: opens a transaction and returns its name. */
   async begin(): Promise<string> {
     const transaction = `transaction-${String(this.#nextId)}`;
     await this.#request("begin", { transaction });
     return transaction;
   }
 
-  /** Ends a transaction. */
   async end(transaction: string, action: "commit" | "abort"): Promise<void> {
     await this.#request("end", { transaction, action });
   }
 
-  /** Produces messages; resolves with the bytes of their ids. */
+  /** Produces messages and returns their serialized ids. */
   async produce(request: PeerProduceRequest): Promise<readonly Buffer[]> {
     const { messageIds = [] } = await this.#request("produce", request);
     return messageIds.map((id) => Buffer.from(id, "base64"));
   }
 
-  /** Java and Python: produces values with one of the client's own schemas. */
+  /** Java and Python only: produces values with one of the peer's schemas. */
   async produceValues(topic: string, schema: string, values: readonly unknown[]): Promise<void> {
     await this.#request("produceValues", { topic, schema, values });
   }
 
-  /** Java and Python: receives values with one of the client's own schemas; fewer when none came for `timeoutMs`. */
+  /** Java and Python only: receives values with one of the peer's schemas. Stops early if idle for `timeoutMs`. */
   async receiveValues(request: PeerValuesRequest): Promise<readonly unknown[]> {
     return (await this.#request("receiveValues", request)).values ?? [];
   }
@@ -144,7 +139,7 @@ export class Peer implements AsyncDisposable {
     };
   }
 
-  /** Java only: what a table view of a topic has, by key. */
+  /** Java only: returns the contents of a table view. */
   async readTable(topic: string): Promise<ReadonlyMap<string, string>> {
     const { entries = [] } = await this.#request("readTable", { topic });
     return new Map(entries.map(({ key, payload }) => [key, Buffer.from(payload, "base64").toString()]));
@@ -171,7 +166,7 @@ export class Peer implements AsyncDisposable {
     const waiting = this.#waiting.get(answer.id);
     this.#waiting.delete(answer.id);
     if (answer.error === undefined) waiting?.resolve(answer);
-    else waiting?.reject(new Error(`the peer answered: ${answer.error}`));
+    else waiting?.reject(new Error(`the peer returned an error: ${answer.error}`));
   }
 
   #fail(error: Error): void {

@@ -3,16 +3,15 @@ import { isStrict, report } from "../run/strict-mode.ts";
 import { interopFolder, type PeerCommand } from "./peer-build.ts";
 import { buildGo, buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 
-/** The other clients that messages are exchanged with. */
+/** Other vendors' clients that the suite exchanges messages with. */
 export type PeerName = "java" | "python" | "go";
 
-/** A peer as the global setup found it. */
+/** Result of building a peer in the global setup. */
 export type PeerState =
   | { readonly kind: "ready"; readonly name: PeerName; readonly program: PeerCommand }
   | { readonly kind: "missing"; readonly name: PeerName; readonly reason: string };
 
 declare module "vitest" {
-  // The names under which the global setup hands values to the test files.
   interface ProvidedContext {
     readonly peers: readonly PeerState[];
   }
@@ -28,7 +27,7 @@ const builders: Readonly<Record<PeerName, () => Promise<PeerCommand>>> = {
   go: buildGo,
 };
 
-/** Builds each peer once per machine. One that cannot be built is skipped with the reason, or fails a strict run. */
+/** Builds each peer once per machine. A failed build skips the peer, or fails the run in strict mode. */
 export async function preparePeers(): Promise<readonly PeerState[]> {
   const states: PeerState[] = [];
   for (const name of Object.keys(builders) as PeerName[]) {
@@ -36,8 +35,8 @@ export async function preparePeers(): Promise<readonly PeerState[]> {
       states.push({ kind: "ready", name, program: await builders[name]() });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      if (isStrict()) throw new Error(`the ${name} peer cannot be built: ${reason}`, { cause: error });
-      report(`the exchange with the ${name} client is skipped: ${reason}`);
+      if (isStrict()) throw new Error(`failed to build the ${name} peer: ${reason}`, { cause: error });
+      report(`skipping interop tests with the ${name} client: ${reason}`);
       states.push({ kind: "missing", name, reason: reason.split("\n", 1)[0] ?? "" });
     }
   }

@@ -3,10 +3,10 @@ import { isStrict, report } from "../run/strict-mode.ts";
 import { builtOnce, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 import { buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 
-/** Other vendors' clients that run scenarios of their own. */
+/** Other vendors' clients that run standalone scenarios. */
 export type ScenarioPeer = "java" | "python" | "rust" | "pulsar-flex";
 
-/** A client's program of scenarios as the global setup found it. */
+/** Result of building a scenario program in the global setup. */
 export type ScenarioState =
   | {
       readonly kind: "ready";
@@ -17,7 +17,6 @@ export type ScenarioState =
   | { readonly kind: "missing"; readonly peer: ScenarioPeer; readonly reason: string };
 
 declare module "vitest" {
-  // The names under which the global setup hands values to the test files.
   interface ProvidedContext {
     readonly scenarios: readonly ScenarioState[];
   }
@@ -43,7 +42,7 @@ const javaSources = [
   ),
 ];
 
-/** Builds each program once per machine. One that cannot be built is skipped with the reason, or fails a strict run. */
+/** Builds each program once per machine. A failed build skips its scenarios, or fails the run in strict mode. */
 export async function prepareScenarios(): Promise<readonly ScenarioState[]> {
   const states: ScenarioState[] = [];
   for (const peer of Object.keys(builders) as ScenarioPeer[]) {
@@ -53,8 +52,8 @@ export async function prepareScenarios(): Promise<readonly ScenarioState[]> {
       states.push({ kind: "ready", peer, program, names: listed.trim().split(/\s+/) });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      if (isStrict()) throw new Error(`the scenarios of ${peer} cannot be built: ${reason}`, { cause: error });
-      report(`the scenarios of ${peer} are skipped: ${reason}`);
+      if (isStrict()) throw new Error(`failed to build the ${peer} scenarios: ${reason}`, { cause: error });
+      report(`skipping the ${peer} scenarios: ${reason}`);
       states.push({ kind: "missing", peer, reason: reason.split("\n", 1)[0] ?? "" });
     }
   }

@@ -3,7 +3,7 @@ import { createInterface } from "node:readline";
 import type { BrokerUnderTest } from "../broker/broker-adapter.ts";
 import { interopFolder, type PeerCommand } from "./peer-build.ts";
 
-/** One run of a client's scenarios against a broker: all in one process, one after the other. */
+/** Runs a client's scenarios against a broker, sequentially in one process. */
 export class ScenarioRun {
   readonly #child;
   readonly #outcomes = new Map<string, string>();
@@ -19,19 +19,18 @@ export class ScenarioRun {
       this.#errors = `${this.#errors}${text}`.slice(-4000);
     });
     this.#child.once("error", (error) => this.#end(String(error)));
-    this.#child.once("close", (code, signal) => this.#end(`the program ended with ${String(code ?? signal)}`));
+    this.#child.once("close", (code, signal) => this.#end(`the program exited with ${String(code ?? signal)}`));
   }
 
-  /** Resolves when the scenario went well. */
+  /** Resolves when the scenario passes and rejects when it fails. */
   async passed(name: string): Promise<void> {
     while (!this.#outcomes.has(name) && !this.#isOver) {
       await new Promise<void>((resolve) => this.#waiting.set(name, resolve));
     }
-    const outcome = this.#outcomes.get(name) ?? `no outcome:\n${this.#errors}`;
+    const outcome = this.#outcomes.get(name) ?? `the scenario reported no result:\n${this.#errors}`;
     if (outcome !== "ok") throw new Error(outcome);
   }
 
-  /** Ends the program, whatever it does. */
   close(): void {
     this.#child.kill("SIGKILL");
   }

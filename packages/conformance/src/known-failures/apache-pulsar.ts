@@ -1,4 +1,4 @@
 import type { KnownFailures } from "./known-failures.ts";
 
-/** Apache Pulsar is the judge, so nothing may stand here but a fault of the broker itself. */
+/** Apache Pulsar is the reference, so list only bugs in the broker itself. */
 export const apachePulsarFailures: KnownFailures = {};

@@ -1,6 +1,7 @@
 import type { KnownFailures } from "./known-failures.ts";
 
-/** What the embedded broker does otherwise than Apache Pulsar, each with the reason. */
+/** Known differences between the embedded broker and Apache Pulsar. */
 export const embeddedFailures: KnownFailures = {
-  "a cluster of two brokers > loses nothing when the bundle of a topic is split": "its bundles are not split",
+  "a cluster of two brokers > loses nothing when the bundle of a topic is split":
+    "the embedded broker does not split bundles",
 };

@@ -3,8 +3,8 @@ import { apachePulsarFailures } from "./apache-pulsar.ts";
 import { embeddedFailures } from "./embedded.ts";
 
 /**
- * Behaviours that a broker is known not to show: `"<title of the group> > <name of the behaviour>"` and the reason. Such
- * a test is expected to fail, and a run is red when it passes after all.
+ * Maps `"<group title> > <test title>"` to the reason the test fails on a broker. The run fails if a listed test
+ * passes.
  */
 export type KnownFailures = Readonly<Record<string, string>>;
 
@@ -13,7 +13,7 @@ const byBroker: Readonly<Record<BrokerName, KnownFailures>> = {
   embedded: embeddedFailures,
 };
 
-/** The reason why a behaviour is expected to fail on a broker, or undefined where it is expected to pass. */
+/** Returns why a test is expected to fail on a broker, or undefined if it should pass. */
 export function knownFailure(broker: BrokerName, group: string, behaviour: string): string | undefined {
   return byBroker[broker][`${group} > ${behaviour}`];
 }

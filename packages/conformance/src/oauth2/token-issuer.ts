@@ -2,27 +2,25 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 
-/** What an issuer is made of. */
 export interface TokenIssuerOptions {
   /** The only client that gets tokens. */
   readonly clientId: string;
   readonly clientSecret: string;
-  /** Makes a token for the client; `lifeMs` is what the issuer says of it. */
+  /** Creates a token. The issuer reports `lifeMs` as `expires_in`. */
   readonly createToken: () => { readonly token: string; readonly lifeMs: number };
-  /** Certificate and key of its own, for https. */
+  /** Enables HTTPS. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
 }
 
-/** A running issuer. */
 export interface TokenIssuer {
-  /** What clients call `issuerUrl`. */
+  /** The client's `issuerUrl`. */
   readonly url: string;
-  /** Tokens given so far. */
+  /** Number of tokens issued. */
   readonly issued: number;
   close(): Promise<void>;
 }
 
-/** Starts an OAuth 2.0 issuer that gives tokens for a client's id and secret. */
+/** Starts an OAuth 2.0 issuer that supports the client credentials grant. */
 export async function startTokenIssuer(options: TokenIssuerOptions): Promise<TokenIssuer> {
   const { clientId, clientSecret, createToken, tls } = options;
   const scheme = tls === undefined ? "http" : "https";

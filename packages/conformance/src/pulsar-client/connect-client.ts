@@ -1,7 +1,7 @@
 import Pulsar from "@pulsewire/pulsar-client";
 import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-context.ts";
 
-/** A client with the official API, closed at the end of the behaviour unless that has closed it. */
+/** Creates a `pulsar-client` client and closes it after the test, if it is still open. */
 export function connectClient(
   context: BehaviourContext<BehaviourBroker>,
   config: Partial<Pulsar.ClientConfigBase> & { readonly serviceUrl?: string } = {},
@@ -11,19 +11,17 @@ export function connectClient(
   return client;
 }
 
-/** Payloads of messages as text. */
 export function textsOf(messages: readonly Pulsar.Message[]): string[] {
   return messages.map((message) => message.getData().toString());
 }
 
-/** Receives that many messages. */
 export async function receiveTexts(consumer: Pick<Pulsar.Consumer, "receive">, count: number): Promise<string[]> {
   const messages: Pulsar.Message[] = [];
   while (messages.length < count) messages.push(await consumer.receive(20_000));
   return textsOf(messages);
 }
 
-/** Sends texts without waiting in between, then waits for all receipts. */
+/** Sends the strings concurrently and waits for all receipts. */
 export async function sendTexts(producer: Pulsar.Producer, texts: readonly string[]): Promise<Pulsar.MessageId[]> {
   return await Promise.all(texts.map((text) => producer.send({ data: Buffer.from(text) })));
 }

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, type TlsOptions } from "node:tls";
 
-/** An address before a broker that can be closed, so that nobody is there, and opened again. */
+/** A TCP proxy in front of a broker that can stop listening and reopen on the same port. */
 export class Gate {
   readonly #target: URL;
   readonly #tls: TlsOptions | undefined;
@@ -11,8 +11,8 @@ export class Gate {
   #port = 0;
 
   /**
-   * @param target service URL of the broker, without TLS
-   * @param tls what to show to clients that speak TLS; without it none does
+   * @param target the broker's plaintext service URL
+   * @param tls if set, the proxy terminates TLS
    */
   constructor(target: string, tls?: TlsOptions) {
     this.#target = new URL(target);

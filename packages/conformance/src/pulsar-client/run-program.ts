@@ -5,8 +5,8 @@ import { promisify } from "node:util";
 const run = promisify(execFile);
 
 /**
- * Runs one of the programs in interop/pulsar-client, which know this repository's packages by the name `pulsar-client` only;
- * resolves with the lines it wrote once it has ended by itself. Rejects when it failed, or said anything on stderr.
+ * Runs a program from interop/pulsar-client. These programs import this repository's code only as `pulsar-client`.
+ * Resolves with the lines of stdout once the program exits on its own. Rejects if it fails or writes to stderr.
  */
 export async function runProgram(
   name: string,

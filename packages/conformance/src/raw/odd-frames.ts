@@ -1,4 +1,4 @@
-/** A frame with a payload part that has no checksum, or a given one, right or wrong. */
+/** Encodes a payload frame with no checksum, or with the given one, which may be wrong. */
 export function unchecksummed(
   command: Uint8Array,
   metadata: Uint8Array,

@@ -14,14 +14,14 @@ import {
   parseServiceUrl,
 } from "@pulsewire/protocol";
 
-/** A command as it came; `entry` with MESSAGE only. */
+/** A received command. Only MESSAGE has an `entry`. */
 export interface Received<T extends CommandType = CommandType> {
   readonly type: T;
   readonly body: CommandBodies[T];
   readonly entry: Entry | undefined;
 }
 
-/** The body of a request without its id, which the client gives it. */
+/** A request body without the request id, which the client assigns. */
 export type RequestBody<T extends CommandType> = Omit<CommandBodies[T], "requestId">;
 
 interface Waiter {
@@ -30,13 +30,13 @@ interface Waiter {
   readonly reject: (error: Error) => void;
 }
 
-/** How long an answer may take that must come. */
+/** Timeout for an expected command. */
 const answerMs = 30_000;
 
-/** How long is waited for what must not come. */
+/** How long to wait before concluding that a command won't arrive. */
 const absenceMs = 250;
 
-/** What a client of the newest version says first. */
+/** The CONNECT of an up-to-date client. */
 const handshakeDefaults: CommandConnect = {
   clientVersion: "raw",
   authMethodName: "none",
@@ -45,11 +45,11 @@ const handshakeDefaults: CommandConnect = {
 };
 
 /**
- * A client that does only what it is told, frame by frame, so that behaviours can say what no proper client would. The one
- * thing it does by itself is to answer PING, unless told not to. What comes is kept in order until it is expected.
+ * A frame-level client that lets tests send commands a well-behaved client never would. It sends nothing on its own
+ * except PONG, which can be disabled. Incoming commands are queued in order until a test takes them.
  */
 export class RawClient {
-  /** What the broker answered to CONNECT. */
+  /** The broker's response to CONNECT. */
   connected: CommandConnected | undefined;
   answersPings = true;
   readonly #socket: Socket;
@@ -73,7 +73,7 @@ export class RawClient {
     });
   }
 
-  /** Opens a socket and says nothing. */
+  /** Opens a socket without a handshake. */
   static async open(serviceUrl: string): Promise<RawClient> {
     const host = parseServiceUrl(serviceUrl).hosts[0];
     if (host === undefined) throw new Error(`${serviceUrl} has no host`);
@@ -85,7 +85,7 @@ export class RawClient {
     return new RawClient(socket);
   }
 
-  /** Opens a socket and shakes hands as told. */
+  /** Opens a socket and performs the handshake. */
   static async connect(serviceUrl: string, handshake: Partial<CommandConnect> = {}): Promise<RawClient> {
     const client = await RawClient.open(serviceUrl);
     await client.handshake(handshake);
@@ -118,12 +118,12 @@ export class RawClient {
     return requestId;
   }
 
-  /** Sends a request and waits for whatever has its id. */
+  /** Sends a request and waits for its response, of any type. */
   async request<T extends CommandType>(type: T, body: RequestBody<T>): Promise<Received> {
     return await this.answer(this.sendRequest(type, body));
   }
 
-  /** Sends a request and waits for its answer of that type; any other answer is a failure. */
+  /** Sends a request and waits for its response. Rejects if the response has another type. */
   async ask<T extends CommandType, A extends CommandType>(
     type: T,
     body: RequestBody<T>,
@@ -131,15 +131,15 @@ export class RawClient {
   ): Promise<CommandBodies[A]> {
     const received = await this.request(type, body);
     if (received.type === answer) return (received as Received<A>).body;
-    throw new Error(`${type} was answered by ${describeCommand(received)} instead of ${answer}`);
+    throw new Error(`expected ${answer} in response to ${type}, got ${describeCommand(received)}`);
   }
 
-  /** Waits for what has that request id. */
+  /** Waits for the response to a request. */
   async answer(requestId: Int64): Promise<Received> {
-    return await this.#take(`the answer to request ${String(requestId)}`, (received) => idOf(received) === requestId);
+    return await this.#take(`the response to request ${String(requestId)}`, (received) => idOf(received) === requestId);
   }
 
-  /** Waits for the next command of a type, passing over others, which stay. */
+  /** Waits for the next matching command. Other commands stay queued. */
   async expect<T extends CommandType>(
     type: T,
     accepts: (body: CommandBodies[T]) => boolean = () => true,
@@ -149,12 +149,12 @@ export class RawClient {
     return (await this.#take(type, matches, timeoutMs)) as Received<T>;
   }
 
-  /** Waits for the next command of any type but PING and PONG. */
+  /** Waits for the next command other than PING and PONG. */
   async next(): Promise<Received> {
     return await this.#take("a command", ({ type }) => type !== "PING" && type !== "PONG");
   }
 
-  /** Fails when a command of that type is there, or comes within a while. */
+  /** Rejects if a matching command is queued or arrives within `quietMs`. */
   async expectNone<T extends CommandType>(
     type: T,
     accepts: (body: CommandBodies[T]) => boolean = () => true,
@@ -169,13 +169,13 @@ export class RawClient {
     throw new Error(`unexpected ${describeCommand(found)}`);
   }
 
-  /** Resolves once the broker has answered everything sent before, as far as it answers in order. */
+  /** Resolves once the broker has responded to all earlier commands that it handles in order. */
   async barrier(): Promise<void> {
     this.send("PING", {});
     await this.expect("PONG");
   }
 
-  /** Resolves once the connection is closed; fails when it is not within a while. */
+  /** Waits for the connection to close. */
   async untilClosed(timeoutMs = answerMs): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
@@ -188,7 +188,7 @@ export class RawClient {
     }
   }
 
-  /** Types of what has come and was not expected. */
+  /** Types of the queued commands. */
   get pendingTypes(): readonly CommandType[] {
     return this.#received.map(({ type }) => type);
   }
@@ -205,7 +205,7 @@ export class RawClient {
       this.#received.splice(index, 1);
       return found;
     }
-    if (this.#isClosed) throw new Error(`the connection was closed before ${what} came; ${this.#pending()}`);
+    if (this.#isClosed) throw new Error(`the connection closed while waiting for ${what}; ${this.#pending()}`);
     return await new Promise((resolve, reject) => {
       const settled = (): void => {
         clearTimeout(timer);
@@ -222,15 +222,18 @@ export class RawClient {
           reject(error);
         },
       };
-      const timer = setTimeout(() => waiter.reject(new Error(`${what} did not come; ${this.#pending()}`)), timeoutMs);
+      const timer = setTimeout(
+        () => waiter.reject(new Error(`timed out after ${timeoutMs} ms waiting for ${what}; ${this.#pending()}`)),
+        timeoutMs,
+      );
       this.#waiters.add(waiter);
     });
   }
 
   #pending(): string {
     return this.#received.length === 0
-      ? "nothing else did"
-      : `there is ${this.#received.map(describeCommand).join(", ")}`;
+      ? "no other commands are queued"
+      : `queued commands: ${this.#received.map(describeCommand).join(", ")}`;
   }
 
   #onData(chunk: Buffer): void {
@@ -254,7 +257,7 @@ export class RawClient {
 
   #onClose(): void {
     this.#isClosed = true;
-    // Each takes itself out of the set, which the iteration allows.
+    // Each waiter removes itself from the set, which is safe during iteration.
     for (const waiter of this.#waiters) waiter.reject(new Error(`the connection was closed; ${this.#pending()}`));
   }
 }

@@ -13,7 +13,6 @@ import { lookUp } from "./look-up.ts";
 import type { RawClient, Received } from "./raw-client.ts";
 import { refusal } from "./refusal.ts";
 
-/** A MESSAGE that came. */
 export interface RawMessage {
   readonly id: MessageIdData;
   readonly redeliveryCount: number | undefined;
@@ -24,7 +23,7 @@ export interface RawMessage {
   readonly texts: readonly string[];
 }
 
-/** Where a message lies, as an ACK must name it. */
+/** The fields that identify a message in an ACK. */
 export type AckedId = Pick<MessageIdData, "ledgerId" | "entryId"> & Partial<MessageIdData>;
 
 let lastConsumerId = 0;
@@ -45,29 +44,28 @@ export class RawConsumer {
     this.client.send("FLOW", { consumerId: this.consumerId, messagePermits });
   }
 
-  /** Waits for the next message. */
   async next(): Promise<RawMessage> {
     return toRawMessage(await this.client.expect("MESSAGE", ({ consumerId }) => consumerId === this.consumerId));
   }
 
-  /** Waits for that many entries. */
+  /** Waits for the given number of entries. */
   async receive(entries: number): Promise<RawMessage[]> {
     const messages: RawMessage[] = [];
     while (messages.length < entries) messages.push(await this.next());
     return messages;
   }
 
-  /** Waits for that many entries and gives back what is in them. */
+  /** Waits for the given number of entries and returns their payloads. */
   async receiveTexts(entries: number): Promise<string[]> {
     return (await this.receive(entries)).flatMap(({ texts }) => texts);
   }
 
-  /** Fails when a message is there or comes within a while. */
+  /** Rejects if a message is queued or arrives within `quietMs`. */
   async expectNone(quietMs?: number): Promise<void> {
     await this.client.expectNone("MESSAGE", ({ consumerId }) => consumerId === this.consumerId, quietMs);
   }
 
-  /** Waits until nothing comes for a while, and gives back what came. */
+  /** Collects messages until none arrives for `quietMs`. */
   async receiveRest(quietMs = 250): Promise<RawMessage[]> {
     const messages: RawMessage[] = [];
     for (;;) {
@@ -81,7 +79,7 @@ export class RawConsumer {
     }
   }
 
-  /** Acknowledges ids one by one, and waits for the broker's word. */
+  /** Sends an individual acknowledgement and waits for the response. */
   async ack(ids: readonly AckedId[], fields: Partial<CommandAck> = {}): Promise<Received> {
     return await this.client.request("ACK", {
       consumerId: this.consumerId,
@@ -91,12 +89,12 @@ export class RawConsumer {
     });
   }
 
-  /** Acknowledges everything up to an id, and waits for the broker's word. */
+  /** Sends a cumulative acknowledgement and waits for the response. */
   async ackCumulative(id: AckedId): Promise<Received> {
     return await this.ack([id], { ackType: AckType.Cumulative });
   }
 
-  /** Asks for messages again; without ids for all. */
+  /** Requests redelivery of the given messages, or of all messages if `ids` is empty. */
   redeliver(ids: readonly MessageIdData[] = [], consumerEpoch?: number): void {
     this.client.send("REDELIVER_UNACKNOWLEDGED_MESSAGES", {
       consumerId: this.consumerId,
@@ -105,14 +103,14 @@ export class RawConsumer {
     });
   }
 
-  /** Seeks, waits until the broker has cut the consumer off and answered, and subscribes again. */
+  /** Seeks, waits for the response and for CLOSE_CONSUMER, then resubscribes. */
   async seek(target: Pick<CommandSeek, "messageId" | "messagePublishTime">): Promise<void> {
     await this.client.ask("SEEK", { consumerId: this.consumerId, ...target }, "SUCCESS");
     await this.client.expect("CLOSE_CONSUMER", ({ consumerId }) => consumerId === this.consumerId);
     await this.subscribeAgain();
   }
 
-  /** Sends the same SUBSCRIBE once more. */
+  /** Resends the original SUBSCRIBE. */
   async subscribeAgain(): Promise<void> {
     await this.client.ask("SUBSCRIBE", this.#subscribe, "SUCCESS");
   }
@@ -122,7 +120,7 @@ export class RawConsumer {
   }
 }
 
-/** Looks the topic up and subscribes; Exclusive and from the latest message on unless told otherwise. */
+/** Looks up the topic and subscribes. Defaults to Exclusive, starting at the latest message. */
 export async function subscribe(
   client: RawClient,
   topic: string,
@@ -134,7 +132,7 @@ export async function subscribe(
   return new RawConsumer(client, body);
 }
 
-/** Looks the topic up, subscribes, which must be refused, and gives back the name of the error. */
+/** Looks up the topic, sends a SUBSCRIBE that must fail, and returns the error name. */
 export async function subscribeRefusal(
   client: RawClient,
   topic: string,
@@ -150,7 +148,7 @@ function subscribeBody(topic: string, options: Partial<CommandSubscribe>): Omit<
 }
 
 function toRawMessage({ body, entry }: Received<"MESSAGE">): RawMessage {
-  if (entry === undefined) throw new Error("MESSAGE came without payload");
+  if (entry === undefined) throw new Error("MESSAGE has no payload");
   return {
     id: body.messageId,
     redeliveryCount: body.redeliveryCount,

@@ -14,10 +14,9 @@ import { lookUp } from "./look-up.ts";
 import type { RawClient } from "./raw-client.ts";
 import { refusal } from "./refusal.ts";
 
-/** A message of a batch: its text, or its text with fields. */
+/** A message in a batch: a payload string, optionally with metadata. */
 export type BatchedMessage = string | (SingleMessageFields & { readonly text: string });
 
-/** What may be said beside the payload. */
 export interface SendFields {
   readonly metadata?: Partial<MessageMetadata>;
   readonly send?: Partial<CommandSend>;
@@ -43,14 +42,14 @@ export class RawProducer {
     return await this.receipt(this.write(text, fields));
   }
 
-  /** Sends one message and gives back the id that its receipt has. */
+  /** Sends one message and returns its id. */
   async sendForId(text: string, fields: SendFields = {}): Promise<MessageIdData> {
     const { messageId } = await this.send(text, fields);
     if (messageId === undefined) throw new Error("the receipt has no message id");
     return { ledgerId: messageId.ledgerId, entryId: messageId.entryId };
   }
 
-  /** Sends several messages one after the other, each in an entry of its own. */
+  /** Sends the messages sequentially, one entry each. */
   async sendAll(texts: readonly string[], fields: SendFields = {}): Promise<MessageIdData[]> {
     const ids: MessageIdData[] = [];
     for (const text of texts) ids.push(await this.sendForId(text, fields));
@@ -64,7 +63,7 @@ export class RawProducer {
     return { ledgerId: messageId.ledgerId, entryId: messageId.entryId };
   }
 
-  /** Sends a message without waiting; gives back its sequence id. */
+  /** Sends a message without waiting and returns its sequence id. */
   write(text: string | Uint8Array, fields: SendFields = {}): Int64 {
     const payload = Buffer.from(text);
     const sequenceId = fields.send?.sequenceId ?? ++this.#sequenceId;
@@ -73,7 +72,7 @@ export class RawProducer {
     return sequenceId;
   }
 
-  /** Sends a batch without waiting; gives back its sequence id. */
+  /** Sends a batch without waiting and returns its sequence id. */
   writeBatch(messages: readonly BatchedMessage[], fields: SendFields = {}): Int64 {
     const batch = new BatchWriter();
     for (const message of messages) {
@@ -88,14 +87,13 @@ export class RawProducer {
     return sequenceId;
   }
 
-  /** Waits for the receipt of a sequence id. */
   async receipt(sequenceId: Int64): Promise<CommandSendReceipt> {
     const isMine = (body: CommandSendReceipt): boolean =>
       body.producerId === this.producerId && body.sequenceId === sequenceId;
     return (await this.client.expect("SEND_RECEIPT", isMine)).body;
   }
 
-  /** The metadata of a message, with what is wanted otherwise. */
+  /** Returns default message metadata with overrides applied. */
   metadata(sequenceId: Int64, wanted: Partial<MessageMetadata> = {}): MessageMetadata {
     return { producerName: this.success.producerName, sequenceId, publishTime: Date.now(), ...wanted };
   }
@@ -105,7 +103,7 @@ export class RawProducer {
   }
 }
 
-/** Looks the topic up and creates a producer on it. */
+/** Looks up the topic and creates a producer. */
 export async function createProducer(
   client: RawClient,
   topic: string,
@@ -117,7 +115,7 @@ export async function createProducer(
   return new RawProducer(client, producerId, success);
 }
 
-/** Looks the topic up, asks for a producer that must be refused, and gives back the name of the error. */
+/** Looks up the topic, sends a PRODUCER that must fail, and returns the error name. */
 export async function producerRefusal(
   client: RawClient,
   topic: string,

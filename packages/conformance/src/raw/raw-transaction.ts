@@ -9,12 +9,13 @@ const coordinator = "persistent://pulsar/system/transaction_coordinator_assign-p
 const openingMs = 60_000;
 
 /**
- * What a broker answers while it cannot open the coordinator: it does not have the partition (yet), or the log of transactions cannot
- * be recovered yet. The latter happens to Apache Pulsar right after it was killed and started again, and has no error of its own.
+ * Errors returned while the coordinator is unavailable: the broker doesn't own the partition yet, or cannot recover the
+ * transaction log yet. Apache Pulsar hits the latter right after a kill and restart, and has no specific error code for
+ * it.
  */
 const passing: ReadonlySet<number> = new Set([ServerError.UnknownError, ServerError.ServiceNotReady]);
 
-/** The two halves of a transaction's id, as commands and metadata carry them. */
+/** The two halves of a transaction id, as used in commands and metadata. */
 export interface TxnIdBits {
   readonly txnidLeastBits: Int64;
   readonly txnidMostBits: Int64;
@@ -30,24 +31,24 @@ export class RawTransaction {
     this.id = id;
   }
 
-  /** Says that the transaction writes to topics. */
+  /** Registers topics that the transaction writes to. */
   async addTopics(...partitions: readonly string[]): Promise<void> {
     const { error } = await this.client.ask(
       "ADD_PARTITION_TO_TXN",
       { ...this.id, partitions },
       "ADD_PARTITION_TO_TXN_RESPONSE",
     );
-    if (error !== undefined) throw new Error(`the topic was not added: ${error}`);
+    if (error !== undefined) throw new Error(`failed to add the topic to the transaction: ${error}`);
   }
 
-  /** Says that the transaction acknowledges on a subscription. */
+  /** Registers a subscription that the transaction acknowledges on. */
   async addSubscription(topic: string, subscription = "s"): Promise<void> {
     const { error } = await this.client.ask(
       "ADD_SUBSCRIPTION_TO_TXN",
       { ...this.id, subscription: [{ topic, subscription }] },
       "ADD_SUBSCRIPTION_TO_TXN_RESPONSE",
     );
-    if (error !== undefined) throw new Error(`the subscription was not added: ${error}`);
+    if (error !== undefined) throw new Error(`failed to add the subscription to the transaction: ${error}`);
   }
 
   async commit(): Promise<CommandEndTxnResponse> {
@@ -63,7 +64,7 @@ export class RawTransaction {
   }
 }
 
-/** Makes the connection one of the coordinator's clients, once the broker has opened the coordinator. */
+/** Connects to the transaction coordinator, retrying until it is available. */
 export async function connectCoordinator(client: RawClient): Promise<void> {
   const end = performance.now() + openingMs;
   for (;;) {
@@ -72,19 +73,18 @@ export async function connectCoordinator(client: RawClient): Promise<void> {
     const { error, message = "" } = answer;
     if (error === undefined) return;
     if (!passing.has(error) || performance.now() > end) {
-      throw new Error(`the coordinator is not there: ${serverErrorName(error)}: ${message}`);
+      throw new Error(`the transaction coordinator is unavailable: ${serverErrorName(error)}: ${message}`);
     }
     await setTimeout(100);
   }
 }
 
-/** Opens a transaction; 60 s unless told otherwise. */
 export async function openTransaction(client: RawClient, ttlMs = 60_000): Promise<RawTransaction> {
   await connectCoordinator(client);
   const opened = await client.ask("NEW_TXN", { txnTtlSeconds: ttlMs, tcId: 0 }, "NEW_TXN_RESPONSE");
   const { txnidLeastBits, txnidMostBits } = opened;
   if (txnidLeastBits === undefined || txnidMostBits === undefined) {
-    throw new Error(`no transaction was opened: ${opened.message ?? ""}`);
+    throw new Error(`failed to open a transaction: ${opened.message ?? ""}`);
   }
   return new RawTransaction(client, { txnidLeastBits, txnidMostBits });
 }

@@ -5,7 +5,7 @@ import { chosenBrokers } from "./chosen-brokers.ts";
 import { type ProvidedBroker, provideBroker } from "./provide-broker.ts";
 import { hasPeers } from "./strict-mode.ts";
 
-/** Starts the brokers that all test files share, or takes those of the environment, and builds the peer clients. */
+/** Starts the shared brokers, unless the environment names an external one, and builds the peer clients. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const provided: ProvidedBroker[] = [];
   const close = async (): Promise<void> => {

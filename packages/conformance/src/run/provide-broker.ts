@@ -4,13 +4,13 @@ import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { isStrict, report } from "./strict-mode.ts";
 
-/** A broker for all test files, and how it ends. */
+/** A broker that all test files share. */
 export interface ProvidedBroker {
   readonly state: SharedBrokerState;
   close(): Promise<void>;
 }
 
-/** Starts the broker of that name, or takes the one of the environment. */
+/** Starts the named broker, unless the environment names an external one. */
 export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
   switch (name) {
     case "embedded":
@@ -33,9 +33,9 @@ async function provideApachePulsar(): Promise<ProvidedBroker> {
     const { ok, problems } = await checkRequirements();
     if (!ok) {
       const reason = problems.join("; ");
-      if (isStrict()) throw new Error(`Apache Pulsar cannot be started: ${reason}`);
-      report(`behaviours of Apache Pulsar are skipped, since it cannot be started: ${reason}`);
-      report("set PULSAR_SERVICE_URL and PULSAR_ADMIN_URL to use a broker that runs elsewhere");
+      if (isStrict()) throw new Error(`cannot start Apache Pulsar: ${reason}`);
+      report(`skipping the Apache Pulsar tests because it cannot be started: ${reason}`);
+      report("set PULSAR_SERVICE_URL and PULSAR_ADMIN_URL to use an external broker");
       return { state: { kind: "missing", name, reason }, close: async () => undefined };
     }
   }

@@ -7,7 +7,6 @@ import { RawClient } from "../raw/raw-client.ts";
 import { reportLog } from "./log-report.ts";
 import { reportTopic } from "./topic-report.ts";
 
-/** Where a behaviour runs. */
 export interface BehaviourBroker {
   readonly serviceUrl: string;
   readonly admin: AdminClient;
@@ -15,12 +14,12 @@ export interface BehaviourBroker {
   readonly logFile?: string;
 }
 
-/** What each behaviour gets: a topic of its own, and things that are closed for it at its end. */
+/** Gives each test a unique topic and resources that are closed when it ends. Arrow methods can be destructured. */
 export class BehaviourContext<B extends BehaviourBroker> {
   readonly broker: B;
-  /** Aborts when the behaviour's time is up. */
+  /** Aborts when the test times out. */
   readonly signal: AbortSignal;
-  /** A topic that nothing else uses; created by its first use. */
+  /** A unique topic, auto-created on first use. */
   readonly topic: string;
   readonly #topics: string[] = [];
   readonly #closing: (() => Promise<unknown>)[] = [];
@@ -35,42 +34,42 @@ export class BehaviourContext<B extends BehaviourBroker> {
     return this.broker.admin;
   }
 
-  /** Another topic that nothing else uses. May be taken out of the context. */
+  /** Returns another unique topic name. */
   readonly newTopic = (namespace = "public/default"): string => {
     const topic = `persistent://${namespace}/conformance-${randomBytes(6).toString("hex")}`;
     this.#topics.push(topic);
     return topic;
   };
 
-  /** A client of the broker, or of another address, closed at the end. May be taken out of the context. */
+  /** Creates a client, by default for the broker under test. */
   readonly connect = (options: ClientSettings & { readonly serviceUrl?: string } = {}): PulsarClient => {
     const client = new PulsarClient({ serviceUrl: this.broker.serviceUrl, ...options });
     this.onEnd(() => client.close());
     return client;
   };
 
-  /** A connection of the broker on which nothing happens by itself, hands shaken; closed at the end. */
+  /** Opens a raw connection and performs the handshake. */
   readonly connectRaw = async (handshake: Partial<CommandConnect> = {}): Promise<RawClient> => {
     const client = await this.openRaw();
     await client.handshake(handshake);
     return client;
   };
 
-  /** A socket of the broker on which nothing was said; closed at the end. */
+  /** Opens a raw connection without a handshake. */
   readonly openRaw = async (): Promise<RawClient> => {
     const client = await RawClient.open(this.broker.serviceUrl);
     this.onEnd(() => client.close());
     return client;
   };
 
-  /** A fault proxy before the broker, closed at the end. */
+  /** Starts a fault proxy in front of the broker. */
   async startProxy(): Promise<FaultProxy> {
     const proxy = await startFaultProxy({ target: this.broker.serviceUrl });
     this.onEnd(() => proxy.close());
     return proxy;
   }
 
-  /** Has something done at the end, whether the behaviour was shown or not; the last comes first. */
+  /** Registers a cleanup action. Actions run in reverse order, whether the test passed or failed. */
   onEnd(action: () => Promise<unknown>): void {
     this.#closing.push(action);
   }
@@ -83,7 +82,7 @@ export class BehaviourContext<B extends BehaviourBroker> {
     failure.message += `\n\nBroker state at ${new Date().toISOString()}:\n${reports.join("\n")}`;
   }
 
-  /** Does what is left to be done at the end; fails with the first failure, after all was tried. */
+  /** Runs every cleanup action, then throws the first error, if any. */
   async end(): Promise<void> {
     const failures: unknown[] = [];
     for (const action of this.#closing.reverse()) {

@@ -2,7 +2,7 @@ import type { AdminClient } from "@pulsewire/apache-pulsar";
 import { expect } from "vitest";
 import { eventually } from "./eventually.ts";
 
-/** Has a topic compacted, and waits until it is. */
+/** Compacts a topic and waits for compaction to finish. */
 export async function compact(admin: AdminClient, topic: string): Promise<void> {
   const path = `/admin/v2/${topic.replace("://", "/")}/compaction`;
   await admin.request("PUT", path);

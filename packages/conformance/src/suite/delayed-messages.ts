@@ -1,20 +1,20 @@
 import { expect } from "vitest";
 
 /**
- * How many milliseconds before its time a delayed message may come. Apache Pulsar hands out whatever is due within a tick
- * of its timer (`delayedDeliveryTickTimeMillis`, 1000 by default) when it reads the topic for any other reason: seen up to 967 ms early
- * beside other messages, 90 ms with a tick of 100 ms, and never with `isDelayedDeliveryDeliverAtTimeStrict`.
+ * Returns how early a delayed message may arrive. Whenever Apache Pulsar reads a topic, it also dispatches messages
+ * that are due within one tick (`delayedDeliveryTickTimeMillis`, default 1000). Observed with other traffic: up to 967
+ * ms early, 90 ms with a 100 ms tick, and never with `isDelayedDeliveryDeliverAtTimeStrict`.
  */
 function earlinessMs(brokerName: string): number {
   return brokerName === "apache-pulsar" ? 1000 : 0;
 }
 
 /**
- * Receives every message of `due` and shows that none comes before its time. Their order is left open: behind a pause of the machine
- * several are due at once and come in the order of the topic.
+ * Receives every message in `due` and asserts that none is early. Order is not checked: if the machine stalls, several
+ * messages become due at once and arrive in topic order.
  *
- * @param due by text, in milliseconds as `Date.now()` tells them; 0 for a message that is not delayed
- * @param receive gives the text of the next message
+ * @param due maps each payload to its delivery time in epoch milliseconds, or 0 if it is not delayed
+ * @param receive returns the payload of the next message
  */
 export async function receiveWhenDue(
   broker: { readonly name: string },

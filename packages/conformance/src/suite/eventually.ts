@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 
-/** Shows something again and again until it holds; fails with its last failure once the time is up. */
+/** Retries an assertion until it passes. Throws its last error on timeout. */
 export async function eventually(show: () => Promise<void>, timeoutMs = 20_000): Promise<void> {
   const end = performance.now() + timeoutMs;
   for (;;) {

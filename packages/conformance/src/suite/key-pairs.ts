@@ -9,12 +9,12 @@ export interface KeyPair {
 const publicKeyEncoding = { type: "spki", format: "pem" } as const;
 const privateKeyEncoding = { type: "pkcs8", format: "pem" } as const;
 
-/** Makes an RSA key pair of 2048 bits, which every client can use. */
+/** Generates a 2048-bit RSA key pair, which every client supports. */
 export function createRsaKeyPair(): KeyPair {
   return generateKeyPairSync("rsa", { modulusLength: 2048, publicKeyEncoding, privateKeyEncoding });
 }
 
-/** Makes a key pair of the curve P-256. */
+/** Generates a P-256 key pair. */
 export function createCurveKeyPair(): KeyPair {
   return generateKeyPairSync("ec", { namedCurve: "P-256", publicKeyEncoding, privateKeyEncoding });
 }

@@ -15,7 +15,7 @@ interface Instance {
   process: ChildProcess;
 }
 
-/** Instances of a service of Nest, each a process behind a fault proxy of its own. */
+/** Instances of a Nest service, each in a separate process behind its own fault proxy. */
 export class NestInstances {
   readonly #topic: string;
   readonly #file: string;
@@ -28,7 +28,11 @@ export class NestInstances {
     this.#poisonEvery = poisonEvery;
   }
 
-  /** Starts them; they are ended with the behaviour. @param poisonEvery numbers that this divides can never be handled */
+  /**
+   * Starts one instance per proxy. They are killed when the test ends.
+   *
+   * @param poisonEvery the handler always fails for multiples of this number
+   */
   static async start(
     context: BehaviourContext<BehaviourBroker>,
     proxies: readonly FaultProxy[],
@@ -54,7 +58,7 @@ export class NestInstances {
     if (instance !== undefined) await cutConsumer(instance.proxy, reset);
   }
 
-  /** Kills an instance at once, and starts another in its place. */
+  /** Kills an instance and starts a replacement. */
   async replace(index: number): Promise<void> {
     const instance = this.#instances[index];
     if (instance === undefined) return;
@@ -62,7 +66,7 @@ export class NestInstances {
     instance.process = await this.#run(instance.proxy);
   }
 
-  /** The numbers of all events that were handled so far, in the order of their handling; some more than once. */
+  /** Returns the numbers of the events handled so far, in handling order, including duplicates. */
   async handled(): Promise<number[]> {
     const lines = (await readFile(this.#file, "utf8")).split("\n");
     return lines.slice(0, -1).map(Number);
@@ -72,7 +76,7 @@ export class NestInstances {
     const process = fork(PROGRAM, [serviceUrl, this.#topic, this.#file, String(this.#poisonEvery)], { execArgv: [] });
     await Promise.race([
       once(process, "message"),
-      once(process, "exit").then(([code]) => Promise.reject(new Error(`an instance ended with ${String(code)}`))),
+      once(process, "exit").then(([code]) => Promise.reject(new Error(`a Nest instance exited with ${String(code)}`))),
     ]);
     return process;
   }

@@ -8,16 +8,15 @@ import {
 } from "@pulsewire/nestjs";
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
-/** Back-offs short enough for a test. */
+/** A backoff that is short enough for tests. */
 export const soon = { minDelayMs: 100, maxDelayMs: 200 } as const;
 
-/** A microservice that runs, and its transport. */
 export interface NestService {
   readonly app: INestMicroservice;
   readonly server: PulsarServer;
 }
 
-/** Starts a microservice of Nest with these controllers; it is closed at the end of the behaviour. */
+/** Starts a Nest microservice and closes it when the test ends. */
 export async function startNestService(
   context: BehaviourContext<BehaviourBroker>,
   controllers: ModuleMetadata["controllers"],
@@ -34,7 +33,7 @@ export async function startNestService(
   return { app, server };
 }
 
-/** Nest's client, closed at the end of the behaviour. */
+/** Creates a Nest client proxy and closes it when the test ends. */
 export function connectNestClient(
   context: BehaviourContext<BehaviourBroker>,
   options: Partial<PulsarClientProxyOptions> = {},

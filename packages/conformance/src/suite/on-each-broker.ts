@@ -14,22 +14,22 @@ import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { knownFailure } from "../known-failures/known-failures.ts";
 import { type BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
-/** Declares one behaviour; `timeoutMs` is 60 000 by default. */
+/** Declares one test. `timeoutMs` defaults to 60,000. */
 export type DeclareBehaviour<B extends BehaviourBroker> = (
   name: string,
   show: (context: BehaviourContext<B>) => Promise<void>,
   timeoutMs?: number,
 ) => void;
 
-/** A cluster as behaviours see it: reached by its first broker. */
+/** `admin` uses the first running broker. */
 export interface ClusterUnderTest extends BehaviourBroker {
   readonly cluster: OwnCluster;
 }
 
 /**
- * Declares behaviours for the broker that all test files share, once for each kind of broker.
+ * Declares tests that run on the shared instance of each kind of broker.
  *
- * @param skipReason why they cannot be shown in this run although the broker is there
+ * @param skipReason if set, the tests are skipped even though the broker is available
  */
 export function onEachBroker(
   title: string,
@@ -47,7 +47,7 @@ export function onEachBroker(
   });
 }
 
-/** Declares behaviours for a broker that this group starts for itself, and may stop, kill and configure. */
+/** Declares tests that run on a dedicated broker, which they can configure, stop and kill. */
 export function onOwnBroker(
   title: string,
   options: OwnBrokerOptions,
@@ -64,7 +64,7 @@ export function onOwnBroker(
   });
 }
 
-/** Declares behaviours for a cluster that this group starts for itself. */
+/** Declares tests that run on a dedicated cluster. */
 export function onOwnCluster(
   title: string,
   options: StartOptions & { readonly brokers?: number },
@@ -110,7 +110,7 @@ function startedBefore<T>(start: () => Promise<T>, close: (instance: T) => Promi
     if (instance !== undefined) await close(instance);
   });
   return () => {
-    if (instance === undefined) throw new Error("the broker of this group is not there outside of its behaviours");
+    if (instance === undefined) throw new Error("this group's broker is only available inside its tests");
     return instance;
   };
 }
@@ -124,7 +124,7 @@ function declarer<B extends BehaviourBroker>(
     const failure = knownFailure(adapter.name, title, name);
     const run = async ({ signal, onTestFinished }: TestContext): Promise<void> => {
       const context = new BehaviourContext(broker(), signal);
-      // Unlike a `finally`, this also runs after a timeout, when `show` is still pending.
+      // Unlike a `finally`, this also runs after a timeout, when the test body is still pending.
       onTestFinished(async ({ task }) => {
         if (failure === undefined) await context.explain(task.result?.errors?.[0]);
         await context.end();

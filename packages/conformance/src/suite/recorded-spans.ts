@@ -8,14 +8,13 @@ import {
 import { PulsarInstrumentation } from "@pulsewire/client/opentelemetry";
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
-/** Spans of a behaviour. */
 export interface RecordedSpans {
   readonly instrumentation: PulsarInstrumentation;
-  /** What has ended since the last call. */
+  /** Returns the spans that ended since the last call. */
   readonly takeSpans: () => readonly ReadableSpan[];
 }
 
-/** Has every client of this process traced until the behaviour ends. */
+/** Traces every client in this process until the test ends. */
 export function recordSpans(behaviour: Pick<BehaviourContext<BehaviourBroker>, "onEnd">): RecordedSpans {
   const exporter = new InMemorySpanExporter();
   const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });

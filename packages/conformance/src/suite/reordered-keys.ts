@@ -3,7 +3,7 @@ import type { BrokerUnderTest } from "../broker/broker-adapter.ts";
 import type { FaultProxy } from "../fault-proxy/fault-proxy.ts";
 import { type FrameHook, pass } from "../fault-proxy/frame-hook.ts";
 
-/** By key, the positions of the entries that one consumer was sent after one SUBSCRIBE. */
+/** Positions of the entries sent to one consumer after one SUBSCRIBE, grouped by key. */
 type Deliveries = Map<string, bigint[]>;
 
 /**

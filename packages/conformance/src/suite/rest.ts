@@ -1,10 +1,10 @@
-/** An answer of admin REST: its status, and its body as JSON where it is some. */
+/** An admin REST response. The body is parsed if it is JSON. */
 export interface RestAnswer {
   readonly status: number;
   readonly body: unknown;
 }
 
-/** One request to admin REST whose answer may be any; redirects are not followed. */
+/** Sends an admin REST request. Accepts any status and does not follow redirects. */
 export async function rest(adminUrl: string, method: string, path: string, body?: unknown): Promise<RestAnswer> {
   const response = await fetch(new URL(path, adminUrl), {
     method,

@@ -1,6 +1,5 @@
 import type { Consumer, Producer, Reader, TableView } from "@pulsewire/client";
 
-/** What has a state, whatever it carries. */
 type Stateful =
   | Pick<Producer<unknown>, "on">
   | Pick<Consumer<unknown>, "on">
@@ -19,7 +18,7 @@ export async function nextState(of: Stateful, wanted: "ready" | "reconnecting" |
   });
 }
 
-/** Resolves once a producer, consumer or reader is ready, which may be now. */
+/** Resolves once a producer, consumer or reader is ready, or immediately if it already is. */
 export async function untilReady(of: Stateful & { readonly state: string }): Promise<void> {
   if (of.state !== "ready") await nextState(of, "ready");
 }

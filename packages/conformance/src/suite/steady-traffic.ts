@@ -1,18 +1,17 @@
 import type { Consumer, Producer } from "@pulsewire/client";
 
-/** What became of one producer's traffic. */
 export interface TrafficResult {
-  /** Numbers whose send was resolved by a receipt, in the order of the sends. */
+  /** The numbers that were sent successfully, in send order. */
   readonly resolved: readonly number[];
-  /** Codes of the errors that the other sends rejected with. */
+  /** Error codes of the failed sends. */
   readonly rejected: readonly string[];
 }
 
 const mostOpenSends = 500;
 
 /**
- * Sends the numbers from 0 on, one after the other but without waiting for receipts, while something goes wrong. The
- * rate leaves the other side room: a few sends per turn, then until the next millisecond timer.
+ * Sends 0, 1, 2, … without waiting for receipts while a test injects faults. Sleeps for 1 ms every few sends so that
+ * the receiving side can keep up.
  */
 export class SteadyTraffic {
   readonly #producer: Producer<Uint8Array>;
@@ -28,12 +27,11 @@ export class SteadyTraffic {
     this.#running = this.#run();
   }
 
-  /** Receipts so far. */
   get receipts(): number {
     return this.#resolved.length;
   }
 
-  /** Resolves when that many more receipts have come. */
+  /** Waits for `count` more receipts. */
   async moreReceipts(count: number): Promise<void> {
     const target = this.#resolved.length + count;
     while (this.#resolved.length < target) {
@@ -41,7 +39,7 @@ export class SteadyTraffic {
     }
   }
 
-  /** Ends the traffic and waits until every send has settled. */
+  /** Stops sending and waits for every send to settle. */
   async stop(): Promise<TrafficResult> {
     this.#isStopping = true;
     await this.#running;
@@ -51,7 +49,7 @@ export class SteadyTraffic {
 
   async #run(): Promise<void> {
     for (let number = 0; !this.#isStopping; number++) {
-      // Enough to see order and loss; an outage of a minute must not pile up a hundred thousand.
+      // The cap is enough to detect reordering and loss. Without it, a one-minute outage queues 100,000 sends.
       while (!this.#isStopping && number - this.#resolved.length - this.#rejected.length >= mostOpenSends) {
         await new Promise((resolve) => setTimeout(resolve, 1));
       }
@@ -72,7 +70,7 @@ export class SteadyTraffic {
   }
 }
 
-/** Receives and acknowledges numbers from the start on, so that the receiver queue never stays full. */
+/** Receives and acknowledges numbers in the background, so the receiver queue keeps draining. */
 export class NumberCollector {
   readonly #consumer: Consumer<Uint8Array>;
   readonly #received: number[] = [];
@@ -84,15 +82,15 @@ export class NumberCollector {
   constructor(consumer: Consumer<Uint8Array>) {
     this.#consumer = consumer;
     this.#running = this.#run();
-    // Told by all(), which waits for it.
+    // Errors surface in all(), which awaits this promise.
     this.#running.catch(() => undefined);
   }
 
-  /** Waits until all of `expected` have come; gives back everything that came, in order, and ends the collecting. */
+  /** Waits for every number in `expected`, then stops and returns everything received, in order. */
   async all(expected: readonly number[]): Promise<readonly number[]> {
     const missing = new Set(expected);
     for (;;) {
-      // Each pass looks only at what has come since the last one.
+      // Each pass checks only new arrivals.
       for (; this.#checked < this.#received.length; this.#checked++)
         missing.delete(this.#received[this.#checked] ?? -1);
       if (missing.size === 0) break;
@@ -115,7 +113,7 @@ export class NumberCollector {
   }
 }
 
-/** The numbers in the order of their first arrival. */
+/** Removes duplicates, keeping the order of first arrival. */
 export function firstArrivals(received: readonly number[]): number[] {
   return [...new Set(received)];
 }

@@ -28,8 +28,8 @@ const cursorFields = [
 ] as const;
 
 /**
- * Tells what a broker knows of a topic: where its cursors stand and what its consumers may get. It says whether a message that did not
- * come was kept back by the broker or by the client. Never fails: what cannot be had is said instead.
+ * Describes a topic's cursors and consumer permits, which show whether the broker or the client withheld a missing
+ * message. Never rejects: errors become part of the report.
  */
 export async function reportTopic(admin: AdminClient, topic: string): Promise<string> {
   try {

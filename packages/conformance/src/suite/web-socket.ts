@@ -7,10 +7,10 @@ import {
 } from "@pulsewire/websocket";
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
-/** How long a message may take that must come. */
+/** Timeout for an expected message. */
 const arrivalMs = 20_000;
 
-/** A client of the broker's WebSocket service, or of another address, closed at the end. */
+/** Creates a WebSocket client, by default for the broker under test, and closes it when the test ends. */
 export function connectWebSocket(
   context: BehaviourContext<BehaviourBroker & { readonly adminUrl: string }>,
   options: Partial<ClientOptions> = {},
@@ -21,7 +21,6 @@ export function connectWebSocket(
   return client;
 }
 
-/** Receives or reads that many messages. */
 export async function take<T>(from: Consumer<T> | Reader<T>, count: number): Promise<Message<T>[]> {
   const options = { timeoutMs: arrivalMs };
   const messages: Message<T>[] = [];

@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 
 const documentation = new URL("../../interop/websocket/documentation.md", import.meta.url);
 
-/** A program of Pulsar's documentation. */
+/** An example program from Pulsar's documentation. */
 export interface DocumentationProgram {
   readonly language: "python" | "js";
   readonly kind: "producer" | "consumer" | "reader";
   readonly source: string;
 }
 
-/** The programs, with this address and topic in place of theirs. */
+/** Returns the example programs with the given address and topic substituted. */
 export function documentationPrograms(address: string, topic: string): readonly DocumentationProgram[] {
   const text = readFileSync(documentation, "utf8");
   const blocks = text.matchAll(/^## \S+ (producer|consumer|reader)\n\n```(python|js)\n(.*?)^```$/gmsu);

@@ -3,7 +3,7 @@ import { RecordedSession, type SessionEnd } from "./recorded-session.ts";
 
 const PATIENCE_MS = 60_000;
 
-/** A message as a session is sent it. */
+/** A message delivered to a session. */
 export interface Delivery {
   readonly messageId: string;
   readonly payload: string;
@@ -11,7 +11,7 @@ export interface Delivery {
   readonly encryptionContext?: object;
 }
 
-/** A session of the WebSocket API, used as any client would. */
+/** A minimal client for the WebSocket API. */
 export class JsonSession {
   readonly ended: Promise<SessionEnd>;
   readonly #session: RecordedSession;
@@ -21,20 +21,20 @@ export class JsonSession {
     this.ended = session.ended;
   }
 
-  /** Opens `producer/...`, `consumer/...` or `reader/...`; fails unless the service lets it. */
+  /** Opens `producer/...`, `consumer/...` or `reader/...` and asserts that the upgrade succeeds. */
   static async open(url: string, path: string): Promise<JsonSession> {
     const session = new RecordedSession(`${url.replace(/^http/u, "ws")}/ws/v2/${path}`);
     expect(await session.answer).toMatchObject({ status: 101 });
     return new JsonSession(session);
   }
 
-  /** Publishes a text and resolves with the reply. */
+  /** Publishes a string and returns the reply. */
   async publish(text: string, members: object = {}): Promise<unknown> {
     this.say({ payload: Buffer.from(text).toString("base64"), ...members });
     return await this.#next();
   }
 
-  /** The next message, with its payload as text. */
+  /** Returns the next message with its payload decoded. */
   async receive(): Promise<Delivery> {
     const message = (await this.#next()) as Delivery;
     return { ...message, payload: Buffer.from(message.payload, "base64").toString() };
@@ -55,7 +55,7 @@ export class JsonSession {
 
   async #next(): Promise<unknown> {
     const text = await this.#session.next(PATIENCE_MS);
-    if (text === undefined) throw new Error("nothing came");
+    if (text === undefined) throw new Error(`timed out after ${PATIENCE_MS} ms waiting for a message`);
     return JSON.parse(text) as unknown;
   }
 }

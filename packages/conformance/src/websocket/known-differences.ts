@@ -1,19 +1,19 @@
-/** Transcripts of what only hurts in Apache Pulsar 4.0.7, and what our gateway does instead. */
+/** Transcripts that record a defect of Apache Pulsar 4.0.7, mapped to what our gateway does instead. */
 export const REPAIRED: ReadonlyMap<string, string> = new Map([
-  ["consumer-batched", "a batch that was acknowledged in part comes again without that part"],
-  ["consumer-pull-batched-ack-elsewhere", "several sessions may acknowledge one batch together"],
-  ["consumer-pull-prefetches", "a session takes no messages before its client has asked for any"],
-  ["consumer-timeout-fills-window", "messages whose ack timeout is over make room for others"],
-  ["encryption-client-side", "readers are told how a message was encrypted too"],
-  ["encryption-two-keys", "a message may have several recipients"],
-  ["reader-window-0", "a reader with receiverQueueSize=0 gets messages, one at a time"],
+  ["consumer-batched", "redelivers only the unacknowledged messages of a batch"],
+  ["consumer-pull-batched-ack-elsewhere", "lets several sessions acknowledge parts of one batch"],
+  ["consumer-pull-prefetches", "does not prefetch messages before the client requests any"],
+  ["consumer-timeout-fills-window", "frees the window when messages reach their ack timeout"],
+  ["encryption-client-side", "sends the encryption context to readers too"],
+  ["encryption-two-keys", "accepts a message encrypted for several recipients"],
+  ["reader-window-0", "delivers messages one at a time to a reader with receiverQueueSize=0"],
 ]);
 
-/** Transcripts of a service inside a broker that hold for no other, and of one by itself. */
+/** Transcripts that apply only to a broker's built-in service, or only to a standalone gateway. */
 export const OF_BROKERS: ReadonlySet<string> = new Set(["admin-proxy-stats-embedded"]);
 export const OF_GATEWAYS: ReadonlySet<string> = new Set(["admin-proxy-stats"]);
 
-/** Transcripts that are not replayed: they hold only where nothing takes longer than a second, or take a minute themselves. */
+/** Transcripts that are skipped because they depend on sub-second timing or take a minute to run. */
 export const LEFT_OUT: ReadonlySet<string> = new Set([
   "consumer-negative-ack",
   "policy-backlog-quota",

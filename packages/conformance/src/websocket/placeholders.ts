@@ -3,21 +3,21 @@ import { randomBytes } from "node:crypto";
 const ANY = "<any>";
 
 /**
- * What differs from one run of a transcript to the next: `{run}` is a text of this run's own, `<any>` anything, `<any:m1>`
- * anything that `$m1` stands for from then on, `<A*9>` nine letters A.
+ * Placeholders for values that vary between runs of a transcript. `{run}` is a string unique to this run, `<any>`
+ * matches anything, `<any:m1>` captures a value as `$m1`, and `<A*9>` expands to nine `A`s.
  */
 export class Placeholders {
   readonly #run: string = randomBytes(4).toString("hex");
   readonly #known: Map<string, string> = new Map();
 
-  /** A value to be sent, with texts filled in at any depth. */
+  /** Expands the placeholders in a value, recursively. */
   fill<T>(value: T): T {
     return this.#fill(value) as T;
   }
 
-  /** Where a value is not what is wanted: a path and both sides. Undefined where it is. */
+  /** Describes the first mismatch with its path and both values, or returns undefined if the values match. */
   difference(wanted: unknown, got: unknown, isUnordered = false, path = ""): string | undefined {
-    const differs = `${path || "the value"}: wanted ${JSON.stringify(wanted)}, got ${JSON.stringify(got)}`;
+    const differs = `${path || "the value"}: expected ${JSON.stringify(wanted)}, got ${JSON.stringify(got)}`;
     if (typeof wanted === "string") return this.#isText(wanted, got) ? undefined : differs;
     if (typeof wanted !== "object" || wanted === null) return Object.is(wanted, got) ? undefined : differs;
     if (typeof got !== "object" || got === null || Array.isArray(wanted) !== Array.isArray(got)) return differs;
@@ -28,7 +28,7 @@ export class Placeholders {
     }
     const members = new Map(Object.entries(wanted).map(([name, value]) => [this.fill(name), value]));
     const unexpected = Object.keys(got).find((name) => !members.has(name));
-    if (unexpected !== undefined) return `${path}.${unexpected}: not wanted, got ${JSON.stringify(got)}`;
+    if (unexpected !== undefined) return `${path}.${unexpected}: unexpected property in ${JSON.stringify(got)}`;
     for (const [name, value] of members) {
       const inner = this.difference(value, Reflect.get(got, name), isUnordered, `${path}.${name}`);
       if (inner !== undefined) return inner;

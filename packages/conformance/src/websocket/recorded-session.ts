@@ -1,20 +1,18 @@
 import type { IncomingMessage } from "node:http";
 import { type ClientOptions, WebSocket } from "ws";
 
-/** How a session ended, as its client sees it. */
 export interface SessionEnd {
   readonly code: number;
   readonly reason: string;
 }
 
-/** What came of an upgrade. */
 export interface UpgradeAnswer {
-  /** 101, or that of the refusal; 0 where the client itself gave up. */
+  /** The HTTP status (101 on success), or 0 on a client-side error. */
   readonly status: number;
   readonly body: string;
 }
 
-/** A client's session that remembers what it was sent, to be asked for one by one. */
+/** A WebSocket session that queues incoming messages so tests can read them one at a time. */
 export class RecordedSession {
   readonly webSocket: WebSocket;
   readonly answer: Promise<UpgradeAnswer>;
@@ -49,13 +47,13 @@ export class RecordedSession {
     });
   }
 
-  /** The next text. Undefined when none comes in time. Rejects when the session has ended instead. */
+  /** Returns the next message, or undefined on timeout. Rejects if the session has closed. */
   async next(timeoutMs: number): Promise<string | undefined> {
     const deadline = performance.now() + timeoutMs;
     for (;;) {
       const text = this.#texts.shift();
       if (text !== undefined) return text;
-      if (this.#end !== undefined) throw new Error(`the session has ended: ${JSON.stringify(this.#end)}`);
+      if (this.#end !== undefined) throw new Error(`the session has closed: ${JSON.stringify(this.#end)}`);
       const remainingMs = deadline - performance.now();
       if (remainingMs <= 0) return undefined;
       await new Promise<void>((resolve) => {

@@ -5,20 +5,20 @@ import { Placeholders } from "./placeholders.ts";
 import { RecordedSession } from "./recorded-session.ts";
 import type { HttpStep, SessionStep, Step, Transcript } from "./transcript.ts";
 
-/** Long enough for a busy computer: what is waited for comes, or the transcript is not what happens. */
+/** Long enough for a loaded machine, so a timeout means that the service deviates from the transcript. */
 const PATIENCE_MS = 30_000;
 
-/** Where a transcript is replayed, each `http://host:port`. */
+/** The service to replay a transcript against. Both URLs are `http://host:port`. */
 export interface WebSocketService {
   /** Serves the WebSocket API. */
   readonly url: string;
-  /** Serves admin REST. */
+  /** Serves the admin REST API. */
   readonly adminUrl: string;
 }
 
 /**
- * Does what a transcript's clients did and fails where the service answers otherwise. Wording is not compared. Where Apache
- * Pulsar drops a connection without a word (1006), a close frame that says why will do as well.
+ * Replays the client side of a transcript and rejects if the service responds differently. Error messages are not
+ * compared. Where Apache Pulsar drops the connection (1006), a close frame with a specific code is also accepted.
  */
 export async function replay({ steps }: Transcript, service: WebSocketService): Promise<void> {
   const player = new Player(service);
@@ -62,7 +62,7 @@ class Player {
 
   async #connect(step: Extract<SessionStep, { readonly connect: string }>): Promise<void> {
     const { upgrade = 0, extensions, clientSees, subprotocol } = step;
-    // What a session held is free again only when its end was noticed.
+    // Retry on 409: the service releases a previous session's resources only after it notices the close.
     const deadline = performance.now() + PATIENCE_MS;
     for (;;) {
       const session = this.#open(step);
@@ -71,7 +71,7 @@ class Player {
         await setTimeout(100);
         continue;
       }
-      if (status !== upgrade) throw new Error(`the upgrade was answered with ${status}: ${body.slice(0, 500)}`);
+      if (status !== upgrade) throw new Error(`unexpected upgrade status ${status}: ${body.slice(0, 500)}`);
       if (subprotocol !== undefined) this.#compare(clientSees, `error ${body}`);
       if (extensions !== undefined) this.#compare(extensions, session.webSocket.extensions);
       this.#sessions.set(step.on, session);
@@ -106,7 +106,7 @@ class Player {
     } else if ("recv" in step) await this.#receive(session, step.recv, step.within?.[0]);
     else if ("silent" in step) {
       const text = await session.next(step.silent);
-      if (text !== undefined) throw new Error(`wanted silence, got ${text}`);
+      if (text !== undefined) throw new Error(`expected no message, got ${text}`);
     } else if ("ping" in step) {
       const pong = once(webSocket, "pong");
       webSocket.ping(step.ping);
@@ -123,16 +123,16 @@ class Player {
   async #receive(session: RecordedSession, wanted: unknown, notBeforeMs = 0): Promise<void> {
     const start = performance.now();
     let text = await session.next(PATIENCE_MS);
-    // The broker tells of the end of a topic when it comes to it: the question is asked again.
+    // The broker reports the end of a topic asynchronously, so poll for it.
     while (isEndOfTopic(wanted) && text === '{"endOfTopic":false}' && performance.now() - start < PATIENCE_MS) {
       session.webSocket.send('{"type":"isEndOfTopic"}');
       text = await session.next(PATIENCE_MS);
     }
-    if (text === undefined) throw new Error("nothing came");
+    if (text === undefined) throw new Error(`timed out after ${PATIENCE_MS} ms waiting for a message`);
     const got: unknown = JSON.parse(text);
     this.#compare(withoutWording(wanted), withoutWording(got));
     const tookMs = performance.now() - start;
-    if (tookMs < notBeforeMs - 200) throw new Error(`came after ${tookMs} ms already`);
+    if (tookMs < notBeforeMs - 200) throw new Error(`the message arrived too early, after ${tookMs} ms`);
   }
 
   async #request({ http, status, reply, pick, unordered }: HttpStep): Promise<void> {
@@ -144,7 +144,7 @@ class Player {
       ...(body === undefined ? {} : { headers: { "content-type": "application/json" } }),
     });
     const text = await response.text();
-    if (response.status !== status) throw new Error(`answered with ${response.status}: ${text.slice(0, 200)}`);
+    if (response.status !== status) throw new Error(`unexpected status ${response.status}: ${text.slice(0, 200)}`);
     if (reply === undefined || reply === "<html error page>") return;
     let got: unknown = JSON.parse(text);
     for (const name of pick?.split(".") ?? []) got = memberOf(got, this.#texts.fill(name));
@@ -160,7 +160,7 @@ class Player {
 
   #session(name: string): RecordedSession {
     const session = this.#sessions.get(name);
-    if (session === undefined) throw new Error(`there is no session ${name}`);
+    if (session === undefined) throw new Error(`unknown session "${name}"`);
     return session;
   }
 }
@@ -173,7 +173,7 @@ function isEndOfTopic(wanted: unknown): boolean {
   return memberOf(wanted, "endOfTopic") === true;
 }
 
-/** Messages of errors are those of a parser or a virtual machine: that there is one is all that counts. */
+/** Error messages come from a parser or the JVM, so only their presence is compared. */
 function withoutWording(value: unknown): unknown {
   return typeof value === "object" && value !== null && "errorMsg" in value ? { ...value, errorMsg: "" } : value;
 }

@@ -3,15 +3,14 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type GatewayOptions, WebSocketGateway } from "@pulsewire/gateway";
 
-/** A gateway that listens on a port of its own. */
 export interface ServedGateway {
   readonly gateway: WebSocketGateway;
-  /** `http://host:port`, to which `/ws/v2/...` is added. */
+  /** `http://host:port`, without `/ws/v2/...`. */
   readonly url: string;
   readonly close: () => Promise<void>;
 }
 
-/** Serves a gateway to whatever its client connects to. */
+/** Serves a gateway on a free port. */
 export async function serveGateway(options: GatewayOptions): Promise<ServedGateway> {
   const gateway = new WebSocketGateway(options);
   const server = createServer((request, response) => gateway.handleRequest(request, response));

@@ -1,26 +1,26 @@
-/** An HTTP request to the broker, such as one of admin REST, and what of its answer counts. */
+/** An HTTP request to the broker, such as an admin REST call, and its expected response. */
 export interface HttpStep {
   readonly http: { readonly method: string; readonly path: string; readonly body?: unknown };
   readonly status: number;
   readonly reply?: unknown;
-  /** Where in the reply to look, with dots. Only the members that `reply` names are compared then. */
+  /** A dotted path into the response. If set, only the properties in `reply` are compared. */
   readonly pick?: string;
   readonly unordered?: boolean;
 }
 
-/** One thing that a client does or sees. `on` names its session. Times are milliseconds. */
+/** One client action or expectation. `on` names the session. Times are in milliseconds. */
 export type SessionStep = { readonly on: string } & (
   | {
       readonly connect: string;
-      /** 101, or the status of the refusal. */
+      /** The expected HTTP status (101 on success). */
       readonly upgrade?: number;
       readonly headers?: Readonly<Record<string, string>>;
-      /** Empty: no compression is offered. */
+      /** If empty, the client does not offer compression. */
       readonly offer?: string;
-      /** What was negotiated. */
+      /** The negotiated extensions. */
       readonly extensions?: string;
       readonly subprotocol?: string;
-      /** What becomes of the client, instead of `upgrade`. */
+      /** The expected client-side error, used instead of `upgrade`. */
       readonly clientSees?: string;
     }
   | { readonly send: unknown }
@@ -36,13 +36,12 @@ export type SessionStep = { readonly on: string } & (
     }
 );
 
-/** What was recorded: sessions, requests and pauses in their order. */
 export type Step = SessionStep | HttpStep | { readonly wait: number } | { readonly dropAll: true };
 
-/** Sessions of the WebSocket API as they went with Apache Pulsar. */
+/** WebSocket API sessions recorded against Apache Pulsar. */
 export interface Transcript {
   readonly name: string;
-  /** What is shown. */
+  /** Describes the behaviour that the transcript covers. */
   readonly seed: string;
   readonly steps: readonly Step[];
 }

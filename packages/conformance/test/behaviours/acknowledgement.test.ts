@@ -10,7 +10,7 @@ async function subscribe(client: PulsarClient, topic: string, more: object = {})
 }
 
 onEachBroker("acknowledgement", (behaviour) => {
-  behaviour("what is acknowledged one by one does not come again", async ({ connect, topic }) => {
+  behaviour("does not redeliver individually acknowledged messages", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingEnabled: false });
     await sendAll(producer, numbered(10));
@@ -23,7 +23,7 @@ onEachBroker("acknowledgement", (behaviour) => {
     expect(texts(await receiveRest(again))).toEqual([]);
   });
 
-  behaviour("an acknowledged message of a batch does not come again, its neighbours do", async ({ connect, topic }) => {
+  behaviour("redelivers only the unacknowledged messages of a batch", async ({ connect, topic }) => {
     const client = connect();
     await sendBatch(await createBatchProducer(client, topic), numbered(10));
     const first = await subscribe(client, topic);
@@ -36,43 +36,37 @@ onEachBroker("acknowledgement", (behaviour) => {
     expect(texts(await receiveRest(again))).toEqual([]);
   });
 
-  behaviour(
-    "a cumulative acknowledgement in the middle of a batch is kept to the message",
-    async ({ connect, topic }) => {
-      const client = connect();
-      const producer = await createBatchProducer(client, topic);
-      await sendBatch(producer, numbered(10));
-      await sendBatch(producer, numbered(10, 10));
-      const first = await subscribe(client, topic);
-      const messages = await receive(first, 20);
-      await first.acknowledgeCumulative(messages[14] ?? MessageId.earliest);
-      await first.close();
-      const again = await subscribe(client, topic);
-      expect(texts(await receive(again, 5))).toEqual(numbered(5, 15));
-      expect(texts(await receiveRest(again))).toEqual([]);
-    },
-  );
+  behaviour("applies a cumulative acknowledgement in the middle of a batch exactly", async ({ connect, topic }) => {
+    const client = connect();
+    const producer = await createBatchProducer(client, topic);
+    await sendBatch(producer, numbered(10));
+    await sendBatch(producer, numbered(10, 10));
+    const first = await subscribe(client, topic);
+    const messages = await receive(first, 20);
+    await first.acknowledgeCumulative(messages[14] ?? MessageId.earliest);
+    await first.close();
+    const again = await subscribe(client, topic);
+    expect(texts(await receive(again, 5))).toEqual(numbered(5, 15));
+    expect(texts(await receiveRest(again))).toEqual([]);
+  });
+
+  behaviour("redelivers the whole batch without batch index acknowledgement", async ({ connect, topic }) => {
+    const client = connect();
+    await sendBatch(await createBatchProducer(client, topic), numbered(10));
+    const first = await subscribe(client, topic, { batchIndexAckEnabled: false });
+    const messages = await receive(first, 10);
+    await first.acknowledge(messages.slice(0, 9));
+    await first.close();
+    const again = await subscribe(client, topic, { batchIndexAckEnabled: false });
+    const second = await receive(again, 10);
+    expect(texts(second)).toEqual(numbered(10));
+    await again.acknowledge(second);
+    await again.close();
+    expect(texts(await receiveRest(await subscribe(client, topic)))).toEqual([]);
+  });
 
   behaviour(
-    "without batch index acknowledgement a batch comes again as a whole, never less",
-    async ({ connect, topic }) => {
-      const client = connect();
-      await sendBatch(await createBatchProducer(client, topic), numbered(10));
-      const first = await subscribe(client, topic, { batchIndexAckEnabled: false });
-      const messages = await receive(first, 10);
-      await first.acknowledge(messages.slice(0, 9));
-      await first.close();
-      const again = await subscribe(client, topic, { batchIndexAckEnabled: false });
-      const second = await receive(again, 10);
-      expect(texts(second)).toEqual(numbered(10));
-      await again.acknowledge(second);
-      await again.close();
-      expect(texts(await receiveRest(await subscribe(client, topic)))).toEqual([]);
-    },
-  );
-
-  behaviour(
-    "close flushes what was acknowledged just before, and nothing that was only fetched",
+    "flushes pending acknowledgements on close and leaves prefetched messages unacknowledged",
     async ({ connect, topic }) => {
       const client = connect();
       const producer = await client.createProducer({ topic });
@@ -85,7 +79,7 @@ onEachBroker("acknowledgement", (behaviour) => {
     },
   );
 
-  behaviour("a receipt resolves once the broker has taken the acknowledgement", async ({ connect, topic }) => {
+  behaviour("waits for the broker's confirmation with ackReceiptEnabled", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     await sendAll(producer, numbered(10));
@@ -96,7 +90,7 @@ onEachBroker("acknowledgement", (behaviour) => {
     expect(texts(await receiveRest(await subscribe(client, topic)))).toEqual([]);
   });
 
-  behaviour("an id that was stored as bytes can be acknowledged later", async ({ connect, topic }) => {
+  behaviour("accepts a deserialized message id", async ({ connect, topic }) => {
     const client = connect();
     await sendBatch(await createBatchProducer(client, topic), numbered(4));
     const first = await subscribe(client, topic);
@@ -109,7 +103,7 @@ onEachBroker("acknowledgement", (behaviour) => {
     expect(texts(await receive(await subscribe(client, topic), 2))).toEqual(["m-2", "m-3"]);
   });
 
-  behaviour("the subscription has no backlog once everything was acknowledged", async ({ connect, topic, admin }) => {
+  behaviour("leaves no backlog once every message is acknowledged", async ({ connect, topic, admin }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await client.createProducer({ topic });
@@ -128,7 +122,7 @@ onEachBroker("acknowledgement", (behaviour) => {
 onEachBroker("redelivery", (behaviour) => {
   const shared = { subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 200 };
 
-  behaviour("a negatively acknowledged message comes again with a higher count", async ({ connect, topic }) => {
+  behaviour("increments the redelivery count after each negative acknowledgement", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic, shared);
     const producer = await client.createProducer({ topic, batchingEnabled: false });
@@ -145,36 +139,30 @@ onEachBroker("redelivery", (behaviour) => {
     }
   });
 
-  behaviour(
-    "one negatively acknowledged message of a batch comes again without its acknowledged neighbours",
-    async (context) => {
-      const { topic } = context;
-      const client = context.connect();
-      const consumer = await subscribe(client, topic, shared);
-      await sendBatch(await createBatchProducer(client, topic), numbered(10));
-      const messages = await receive(consumer, 10);
-      await consumer.acknowledge(messages.filter((_, index) => index !== 4));
-      const [, , , , fifth] = messages;
-      if (fifth !== undefined) consumer.negativeAcknowledge(fifth);
-      expect(texts(await receive(consumer, 1))).toEqual(["m-4"]);
-      expect(texts(await receiveRest(consumer))).toEqual([]);
-    },
-  );
+  behaviour("redelivers only the negatively acknowledged message of a batch", async (context) => {
+    const { topic } = context;
+    const client = context.connect();
+    const consumer = await subscribe(client, topic, shared);
+    await sendBatch(await createBatchProducer(client, topic), numbered(10));
+    const messages = await receive(consumer, 10);
+    await consumer.acknowledge(messages.filter((_, index) => index !== 4));
+    const [, , , , fifth] = messages;
+    if (fifth !== undefined) consumer.negativeAcknowledge(fifth);
+    expect(texts(await receive(consumer, 1))).toEqual(["m-4"]);
+    expect(texts(await receiveRest(consumer))).toEqual([]);
+  });
 
   for (const subscriptionType of ["Exclusive", "Shared"] as const) {
-    behaviour(
-      `redeliverUnacknowledgedMessages brings back what is unacknowledged on ${subscriptionType}`,
-      async (context) => {
-        const { topic } = context;
-        const client = context.connect();
-        const consumer = await subscribe(client, topic, { subscriptionType });
-        const producer = await client.createProducer({ topic, batchingEnabled: false });
-        await sendAll(producer, numbered(10));
-        const messages = await receive(consumer, 10);
-        await consumer.acknowledge(messages.slice(0, 4));
-        consumer.redeliverUnacknowledgedMessages();
-        expect(texts(await receive(consumer, 6)).sort()).toEqual(numbered(6, 4));
-      },
-    );
+    behaviour(`redelivers unacknowledged messages on request: ${subscriptionType}`, async (context) => {
+      const { topic } = context;
+      const client = context.connect();
+      const consumer = await subscribe(client, topic, { subscriptionType });
+      const producer = await client.createProducer({ topic, batchingEnabled: false });
+      await sendAll(producer, numbered(10));
+      const messages = await receive(consumer, 10);
+      await consumer.acknowledge(messages.slice(0, 4));
+      consumer.redeliverUnacknowledgedMessages();
+      expect(texts(await receive(consumer, 6)).sort()).toEqual(numbered(6, 4));
+    });
   }
 });

@@ -2,8 +2,8 @@ import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 
-onEachBroker("a service URL of the web service", (behaviour) => {
-  behaviour("serves a topic", async ({ broker, connect, topic }) => {
+onEachBroker("HTTP lookup", (behaviour) => {
+  behaviour("resolves a topic", async ({ broker, connect, topic }) => {
     const client = connect({ serviceUrl: broker.adminUrl });
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic });
@@ -12,7 +12,7 @@ onEachBroker("a service URL of the web service", (behaviour) => {
   });
 
   behaviour(
-    "serves a partitioned topic, and its name with what must be encoded",
+    "resolves a partitioned topic and a name that needs URL encoding",
     async ({ admin, broker, connect, topic }) => {
       const odd = `${topic}%25 ä?`;
       await admin.createPartitionedTopic(topic, 3);
@@ -29,7 +29,7 @@ onEachBroker("a service URL of the web service", (behaviour) => {
     },
   );
 
-  behaviour("finds the topics of a pattern", async ({ broker, connect, topic }) => {
+  behaviour("finds the topics that match a pattern", async ({ broker, connect, topic }) => {
     const client = connect({ serviceUrl: broker.adminUrl });
     const producers = await Promise.all([1, 2].map((n) => client.createProducer({ topic: `${topic}-${n}` })));
     const consumer = await client.subscribe({
@@ -41,15 +41,15 @@ onEachBroker("a service URL of the web service", (behaviour) => {
     expect(texts(await receive(consumer, 2))).toEqual(["x", "x"]);
   });
 
-  behaviour("tells that a namespace does not exist", async ({ broker, connect }) => {
+  behaviour("reports a missing namespace", async ({ broker, connect }) => {
     const client = connect({ serviceUrl: broker.adminUrl, operationTimeoutMs: 2000 });
     const making = client.createProducer({ topic: "persistent://public/no-such-namespace/t" });
     await expect(making).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
   });
 });
 
-onEachBroker("a listener that the broker does not have", (behaviour) => {
-  behaviour("is refused by name, over both kinds of lookup", async ({ broker, connect, topic }) => {
+onEachBroker("an unknown listener", (behaviour) => {
+  behaviour("is named in the error of both binary and HTTP lookups", async ({ broker, connect, topic }) => {
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       const client = connect({ serviceUrl, listenerName: "no-such-listener", operationTimeoutMs: 1000 });
       const refused = client.createProducer({ topic });
@@ -59,7 +59,7 @@ onEachBroker("a listener that the broker does not have", (behaviour) => {
 });
 
 onEachBroker("an idle connection", (behaviour) => {
-  behaviour("is released when nothing uses it any more, and made anew", async ({ connect, topic }) => {
+  behaviour("is closed once unused and reopened on demand", async ({ connect, topic }) => {
     const client = connect({ connectionMaxIdleMs: 300 });
     const ends: string[] = [];
     const released = new Promise<void>((resolve) => {
@@ -71,7 +71,7 @@ onEachBroker("an idle connection", (behaviour) => {
     const producer = await client.createProducer({ topic });
     await sendAll(producer, numbered(10));
     await new Promise((resolve) => setTimeout(resolve, 1500));
-    // The connection that serves the producer is still the one it began with.
+    // The producer keeps its original connection open.
     await sendAll(producer, numbered(10));
     await producer.close();
     await released;
@@ -81,24 +81,27 @@ onEachBroker("an idle connection", (behaviour) => {
   });
 });
 
-onEachBroker("another service URL of the same cluster", (behaviour) => {
-  behaviour("is taken under traffic without loss", async ({ broker, connect, topic }) => {
-    const client = connect();
-    const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
-    const consumer = await client.subscribe({ topic, subscription: "s" });
-    const sends: Promise<unknown>[] = [];
-    for (const [index, value] of numbered(500).entries()) {
-      sends.push(producer.send({ value: Buffer.from(value) }));
-      if (index % 100 === 50) client.updateServiceUrl(index % 200 === 50 ? broker.adminUrl : broker.serviceUrl);
-      if (index % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 1));
-    }
-    await Promise.all(sends);
-    const values = new Set<string>();
-    while (values.size < 500) {
-      const message = await consumer.receive();
-      values.add(message.data.toString());
-      await consumer.acknowledge(message);
-    }
-    expect([...values]).toEqual(numbered(500));
-  });
+onEachBroker("updateServiceUrl", (behaviour) => {
+  behaviour(
+    "switches URLs of the same cluster under load without losing messages",
+    async ({ broker, connect, topic }) => {
+      const client = connect();
+      const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
+      const consumer = await client.subscribe({ topic, subscription: "s" });
+      const sends: Promise<unknown>[] = [];
+      for (const [index, value] of numbered(500).entries()) {
+        sends.push(producer.send({ value: Buffer.from(value) }));
+        if (index % 100 === 50) client.updateServiceUrl(index % 200 === 50 ? broker.adminUrl : broker.serviceUrl);
+        if (index % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 1));
+      }
+      await Promise.all(sends);
+      const values = new Set<string>();
+      while (values.size < 500) {
+        const message = await consumer.receive();
+        values.add(message.data.toString());
+        await consumer.acknowledge(message);
+      }
+      expect([...values]).toEqual(numbered(500));
+    },
+  );
 });

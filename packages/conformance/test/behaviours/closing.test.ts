@@ -6,7 +6,7 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, readAvailable, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 
 onEachBroker("closing", (behaviour) => {
-  behaviour("a producer that closes publishes all 500 sends that nobody awaited", async ({ connect, topic }) => {
+  behaviour("publishes all 500 pending sends when a producer closes", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 2000 });
     const sends = Promise.allSettled(numbered(500).map((value) => producer.send({ value: Buffer.from(value) })));
@@ -16,7 +16,7 @@ onEachBroker("closing", (behaviour) => {
     expect(texts(await readAvailable(reader))).toEqual(numbered(500));
   });
 
-  behaviour("a producer that closes without draining settles every send", async ({ connect, topic }) => {
+  behaviour("rejects every pending send when a producer closes without draining", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 60_000 });
     const sends = Promise.allSettled(numbered(50).map((value) => producer.send({ value: Buffer.from(value) })));
@@ -26,7 +26,7 @@ onEachBroker("closing", (behaviour) => {
     }
   });
 
-  behaviour("the client's close drains its producers too", async ({ connect, topic }) => {
+  behaviour("drains producers when the client closes", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 2000 });
     const sends = Promise.all(numbered(100).map((value) => producer.send({ value: Buffer.from(value) })));
@@ -35,7 +35,7 @@ onEachBroker("closing", (behaviour) => {
   });
 
   for (const closes of ["consumer", "client"] as const) {
-    behaviour(`a receive that waits rejects when the ${closes} closes`, async ({ connect, topic }) => {
+    behaviour(`rejects a pending receive when the ${closes} closes`, async ({ connect, topic }) => {
       const client = connect();
       const consumer = await client.subscribe({ topic, subscription: "s" });
       const outcomes = Promise.allSettled([consumer.receive(), consumer.receive({ timeoutMs: 60_000 })]);
@@ -46,7 +46,7 @@ onEachBroker("closing", (behaviour) => {
     });
   }
 
-  behaviour("closing twice, at once or later, resolves", async ({ connect, topic }) => {
+  behaviour("allows concurrent and repeated calls to close", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -55,7 +55,7 @@ onEachBroker("closing", (behaviour) => {
     await client.close();
   });
 
-  behaviour("everything rejects with ALREADY_CLOSED after the close", async ({ connect, topic }) => {
+  behaviour("rejects later calls with ALREADY_CLOSED", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -69,22 +69,19 @@ onEachBroker("closing", (behaviour) => {
     await expect(client.subscribe({ topic, subscription: "s" })).rejects.toMatchObject(closed);
   });
 
-  behaviour(
-    "a consumer can be closed from inside its own loop and a producer from its own send",
-    async ({ connect, topic }) => {
-      const client = connect();
-      const consumer = await client.subscribe({ topic, subscription: "s" });
-      const producer = await client.createProducer({ topic });
-      await producer.send({ value: Buffer.from("x") }).then(() => producer.close());
-      for await (const message of consumer) {
-        await consumer.acknowledge(message);
-        await consumer.close();
-      }
-      expect(consumer.state).toBe("closed");
-    },
-  );
+  behaviour("closes a consumer inside its loop and a producer inside a send callback", async ({ connect, topic }) => {
+    const client = connect();
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    const producer = await client.createProducer({ topic });
+    await producer.send({ value: Buffer.from("x") }).then(() => producer.close());
+    for await (const message of consumer) {
+      await consumer.acknowledge(message);
+      await consumer.close();
+    }
+    expect(consumer.state).toBe("closed");
+  });
 
-  behaviour("nothing of the client is left at the broker", async ({ connect, topic, admin }) => {
+  behaviour("leaves no producers or consumers on the broker", async ({ connect, topic, admin }) => {
     const client = connect();
     await client.createProducer({ topic });
     await client.subscribe({ topic, subscription: "s" });
@@ -98,8 +95,8 @@ onEachBroker("closing", (behaviour) => {
   });
 });
 
-onEachBroker("waiting for messages", (behaviour) => {
-  behaviour("a receive times out with TIMEOUT and takes nothing from the next one", async ({ connect, topic }) => {
+onEachBroker("receive", (behaviour) => {
+  behaviour("rejects with TIMEOUT without consuming the next message", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const start = performance.now();
@@ -110,7 +107,7 @@ onEachBroker("waiting for messages", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["x"]);
   });
 
-  behaviour("an aborted receive rejects with the signal's reason and loses nothing", async ({ connect, topic }) => {
+  behaviour("rejects with the abort reason without losing messages", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const controller = new AbortController();
@@ -123,8 +120,7 @@ onEachBroker("waiting for messages", (behaviour) => {
     expect(texts(await receive(consumer, 3))).toEqual(numbered(3));
   });
 
-  // B42
-  behaviour("many receives that wait hold up nothing else of the process", async ({ connect, newTopic }) => {
+  behaviour("does not block the libuv thread pool while waiting", async ({ connect, newTopic }) => {
     const client = connect();
     const abort = new AbortController();
     setMaxListeners(20, abort.signal);
@@ -140,7 +136,7 @@ onEachBroker("waiting for messages", (behaviour) => {
     expect(new Set(await Promise.all(receives))).toEqual(new Set(["given up"]));
   });
 
-  behaviour("several receives are served in the order of the calls", async ({ connect, topic }) => {
+  behaviour("resolves concurrent calls in order", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const receives = Promise.all(numbered(5).map(() => consumer.receive()));

@@ -5,8 +5,8 @@ import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/
 
 const earliest = { subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
 
-onEachBroker("consumers of partitioned topics", (behaviour) => {
-  behaviour("get the messages of all partitions, each with its partition", async ({ connect, topic, admin }) => {
+onEachBroker("a partitioned consumer", (behaviour) => {
+  behaviour("receives from every partition and reports the partition index", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 3);
     const client = connect();
     const consumer = await client.subscribe({ topic, ...earliest });
@@ -17,24 +17,26 @@ onEachBroker("consumers of partitioned topics", (behaviour) => {
     expect(new Set(messages.map(({ messageId }) => messageId.partitionIndex))).toEqual(new Set([0, 1, 2]));
   });
 
-  // B69
-  behaviour("acknowledge at the partition a message came from", async ({ connect, topic, admin }) => {
-    await admin.createPartitionedTopic(topic, 3);
-    const client = connect();
-    const first = await client.subscribe({ topic, ...earliest });
-    await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(12));
-    const messages = await receive(first, 12);
-    await first.acknowledge(messages.slice(0, 3));
-    for (const { messageId } of messages.slice(3, 6)) {
-      await first.acknowledge(MessageId.fromBytes(messageId.toBytes()));
-    }
-    await first.close();
-    const again = await client.subscribe({ topic, ...earliest });
-    expect(texts(await receive(again, 6)).sort()).toEqual(texts(messages.slice(6)).sort());
-    expect(texts(await receiveRest(again))).toEqual([]);
-  });
+  behaviour(
+    "routes acknowledgements to the right partition, even for deserialized ids",
+    async ({ connect, topic, admin }) => {
+      await admin.createPartitionedTopic(topic, 3);
+      const client = connect();
+      const first = await client.subscribe({ topic, ...earliest });
+      await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(12));
+      const messages = await receive(first, 12);
+      await first.acknowledge(messages.slice(0, 3));
+      for (const { messageId } of messages.slice(3, 6)) {
+        await first.acknowledge(MessageId.fromBytes(messageId.toBytes()));
+      }
+      await first.close();
+      const again = await client.subscribe({ topic, ...earliest });
+      expect(texts(await receive(again, 6)).sort()).toEqual(texts(messages.slice(6)).sort());
+      expect(texts(await receiveRest(again))).toEqual([]);
+    },
+  );
 
-  behaviour("go back to the beginning of every partition", async ({ connect, topic, admin }) => {
+  behaviour("seeks every partition to the earliest position", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     const consumer = await client.subscribe({ topic, ...earliest });
@@ -45,7 +47,7 @@ onEachBroker("consumers of partitioned topics", (behaviour) => {
     await consumer.unsubscribe();
   });
 
-  behaviour("take up partitions that are added later", async ({ connect, topic, admin }) => {
+  behaviour("discovers new partitions", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 1);
     const client = connect();
     const consumer = await client.subscribe({ topic, ...earliest, autoUpdatePartitionsIntervalMs: 100 });

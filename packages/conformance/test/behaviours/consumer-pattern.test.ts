@@ -6,10 +6,10 @@ import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/
 
 const earliest = { subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
 
-// Longer than a behaviour: what is noticed was told of by the broker.
+// Longer than any test, so new topics can only be discovered through the broker's topic watcher.
 const never = { patternAutoDiscoveryPeriodMs: 600_000 } as const;
 
-// As often as a client may look.
+// The shortest allowed polling interval.
 const often = { patternAutoDiscoveryPeriodMs: 1000 } as const;
 
 async function publish(client: PulsarClient, topic: string, values: readonly string[]): Promise<void> {
@@ -24,8 +24,8 @@ async function untilTopics(consumer: Consumer<Uint8Array>, topics: readonly stri
   });
 }
 
-onEachBroker("consumers of a pattern", (behaviour) => {
-  behaviour("get the messages of the topics that match, of partitioned ones too, and of no others", async (context) => {
+onEachBroker("a pattern consumer", (behaviour) => {
+  behaviour("receives only from matching topics, including partitioned ones", async (context) => {
     const { connect, topic, admin } = context;
     const client = connect();
     await admin.createPartitionedTopic(`${topic}-p`, 2);
@@ -38,20 +38,20 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect(texts(await receiveRest(consumer))).toEqual([]);
   });
 
-  behaviour("may match nothing at first, and hear at once of a topic that is made", async ({ connect, topic }) => {
+  behaviour("starts with no matches and discovers new topics without polling", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topicsPattern: new RegExp(`${topic}-.*`), ...earliest, ...never });
     expect(consumer).toMatchObject({ state: "ready", topics: new Map() });
-    // The watcher may still be on its way; it brings along what was made before it.
+    // The watcher may not be registered yet, but its first response includes earlier topics.
     await publish(client, `${topic}-a`, numbered(3));
     expect(texts(await receive(consumer, 3))).toEqual(numbered(3));
     await publish(client, `${topic}-b`, ["b"]);
     expect(texts(await receive(consumer, 1))).toEqual(["b"]);
   });
 
-  behaviour("find by looking what nobody tells them of", async ({ connect, topic }) => {
+  behaviour("polls when the broker cannot watch the pattern", async ({ connect, topic }) => {
     const client = connect();
-    // No broker evaluates look-ahead, or a pattern that long.
+    // Brokers support neither lookahead nor patterns this long.
     const patterns = [
       `(?!.*-no$)${topic.replace("persistent://public/default/", "")}-.*`,
       `${topic}-(?:${"z".repeat(50)}|.*)`,
@@ -68,7 +68,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect([...(consumers[0]?.topics.keys() ?? [])]).toEqual([`${topic}-a`]);
   });
 
-  behaviour("take up partitions that are added later", async ({ connect, topic, admin }) => {
+  behaviour("discovers new partitions", async ({ connect, topic, admin }) => {
     const client = connect();
     await admin.createPartitionedTopic(`${topic}-p`, 1);
     const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...often });
@@ -80,8 +80,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect([...consumer.topics.keys()]).toEqual([`${topic}-p`]);
   });
 
-  // B19, B67
-  behaviour("leave a deleted topic, do not make it again, and go on finding others", async (context) => {
+  behaviour("drops a deleted topic without recreating it and keeps discovering others", async (context) => {
     const { connect, topic, admin } = context;
     const client = connect();
     const names = [1, 2, 3].map((number) => `${topic}-${number}`);
@@ -97,7 +96,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["again"]);
   });
 
-  behaviour("wait for a namespace that does not exist yet", async ({ connect, topic, admin }) => {
+  behaviour("waits for a namespace that does not exist yet", async ({ connect, topic, admin }) => {
     const namespace = `public/${topic.slice(topic.lastIndexOf("/") + 1)}`;
     const client = connect();
     const consumer = await client.subscribe({ topicsPattern: `${namespace}/.*`, ...earliest, ...often });
@@ -107,7 +106,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["x"]);
   });
 
-  behaviour("have topics of the other domain when they ask for them", async ({ connect, topic }) => {
+  behaviour("includes non-persistent topics on request", async ({ connect, topic }) => {
     const client = connect();
     const volatile = `${topic}-v`.replace("persistent://", "non-persistent://");
     await publish(client, `${topic}-p`, ["stored"]);
@@ -132,7 +131,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect(texts(await receive(all, 2)).sort()).toEqual(["not stored", "stored"]);
   });
 
-  behaviour("hear of new topics again after their connection was cut", async (context) => {
+  behaviour("resumes watching topics after a reconnect", async (context) => {
     const { topic, connect } = context;
     const proxy = await context.startProxy();
     const client = connect({ serviceUrl: proxy.serviceUrl });
@@ -145,8 +144,7 @@ onEachBroker("consumers of a pattern", (behaviour) => {
     expect(texts(again).sort()).toEqual(["a", "b"]);
   });
 
-  // B67
-  behaviour("go on with the others when one of the topics is taken by somebody else", async ({ connect, topic }) => {
+  behaviour("keeps consuming other topics when one has an exclusive consumer", async ({ connect, topic }) => {
     const client = connect();
     for (const name of ["a", "b"]) await publish(client, `${topic}-${name}`, [name]);
     const holder = await client.subscribe({ topic: `${topic}-a`, ...earliest });

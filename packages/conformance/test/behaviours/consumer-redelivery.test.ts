@@ -9,26 +9,22 @@ const shared = {
   subscriptionType: "Shared",
 } as const;
 
-onEachBroker("redelivery by the consumer", (behaviour) => {
-  // B55, B57
-  behaviour(
-    "a received message that nobody acknowledges comes again, the others do not",
-    async ({ connect, topic }) => {
-      const client = connect();
-      await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(3));
-      const consumer = await client.subscribe({ topic, ...shared, ackTimeoutMs: 1000, ackTimeoutTickMs: 200 });
-      const messages = await receive(consumer, 3);
-      const [forgotten, ...acknowledged] = messages;
-      await consumer.acknowledge(acknowledged);
-      const [again] = await receive(consumer, 1);
-      expect(again?.messageId.toString()).toBe(forgotten?.messageId.toString());
-      expect(again?.redeliveryCount).toBe(1);
-      await consumer.acknowledge(again ?? []);
-      expect(texts(await receiveRest(consumer, 1500))).toEqual([]);
-    },
-  );
+onEachBroker("consumer redelivery and flow control", (behaviour) => {
+  behaviour("redelivers only the unacknowledged message after the ack timeout", async ({ connect, topic }) => {
+    const client = connect();
+    await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(3));
+    const consumer = await client.subscribe({ topic, ...shared, ackTimeoutMs: 1000, ackTimeoutTickMs: 200 });
+    const messages = await receive(consumer, 3);
+    const [forgotten, ...acknowledged] = messages;
+    await consumer.acknowledge(acknowledged);
+    const [again] = await receive(consumer, 1);
+    expect(again?.messageId.toString()).toBe(forgotten?.messageId.toString());
+    expect(again?.redeliveryCount).toBe(1);
+    await consumer.acknowledge(again ?? []);
+    expect(texts(await receiveRest(consumer, 1500))).toEqual([]);
+  });
 
-  behaviour("a back-off spaces the deliveries of a refused message", async ({ connect, topic }) => {
+  behaviour("backs off between redeliveries of a negatively acknowledged message", async ({ connect, topic }) => {
     const client = connect();
     await sendAll(await client.createProducer({ topic }), ["a"]);
     const negativeAckRedeliveryBackoff = { minDelayMs: 200, maxDelayMs: 1000, multiplier: 4 };
@@ -45,20 +41,16 @@ onEachBroker("redelivery by the consumer", (behaviour) => {
     expect(third - second).toBeGreaterThanOrEqual(799);
   });
 
-  // B45
-  behaviour(
-    "without a receiver queue a consumer leaves to the others what it has not asked for",
-    async ({ connect, topic }) => {
-      const client = connect();
-      const slow = await client.subscribe({ topic, ...shared, receiverQueueSize: 0 });
-      const fast = await client.subscribe({ topic, ...shared });
-      const first = slow.receive({ timeoutMs: 20_000 });
-      await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(10));
-      expect(texts([await first, ...(await receive(fast, 9))]).sort()).toEqual(numbered(10));
-    },
-  );
+  behaviour("does not prefetch with a zero receiver queue", async ({ connect, topic }) => {
+    const client = connect();
+    const slow = await client.subscribe({ topic, ...shared, receiverQueueSize: 0 });
+    const fast = await client.subscribe({ topic, ...shared });
+    const first = slow.receive({ timeoutMs: 20_000 });
+    await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(10));
+    expect(texts([await first, ...(await receive(fast, 9))]).sort()).toEqual(numbered(10));
+  });
 
-  behaviour("without a receiver queue the messages of a batch come one by one", async ({ connect, topic }) => {
+  behaviour("delivers a batch one message at a time with a zero receiver queue", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, ...shared, receiverQueueSize: 0 });
     const producer = await createBatchProducer(client, topic);
@@ -67,15 +59,18 @@ onEachBroker("redelivery by the consumer", (behaviour) => {
     expect(texts(await receive(consumer, 20))).toEqual(numbered(20));
   });
 
-  behaviour("a paused consumer gets what it asked for and the rest after it resumes", async ({ connect, topic }) => {
-    const client = connect();
-    const consumer = await client.subscribe({ topic, ...shared, receiverQueueSize: 4 });
-    const producer = await client.createProducer({ topic, batchingEnabled: false });
-    consumer.pause();
-    await sendAll(producer, numbered(10));
-    expect(texts(await receive(consumer, 4))).toEqual(numbered(4));
-    expect(texts(await receiveRest(consumer))).toEqual([]);
-    consumer.resume();
-    expect(texts(await receive(consumer, 6))).toEqual(numbered(6, 4));
-  });
+  behaviour(
+    "uses only outstanding permits while paused and delivers the rest on resume",
+    async ({ connect, topic }) => {
+      const client = connect();
+      const consumer = await client.subscribe({ topic, ...shared, receiverQueueSize: 4 });
+      const producer = await client.createProducer({ topic, batchingEnabled: false });
+      consumer.pause();
+      await sendAll(producer, numbered(10));
+      expect(texts(await receive(consumer, 4))).toEqual(numbered(4));
+      expect(texts(await receiveRest(consumer))).toEqual([]);
+      consumer.resume();
+      expect(texts(await receive(consumer, 6))).toEqual(numbered(6, 4));
+    },
+  );
 });

@@ -12,26 +12,29 @@ async function publish(client: PulsarClient, topic: string, values: readonly str
   await producer.close();
 }
 
-onEachBroker("consumers of several topics", (behaviour) => {
-  behaviour("get the messages of plain, partitioned and non-persistent ones, each with its topic", async (context) => {
-    const { connect, newTopic, admin } = context;
-    const client = connect();
-    const [plain, partitioned] = [newTopic(), newTopic()];
-    const volatile = newTopic().replace("persistent://", "non-persistent://");
-    await admin.createPartitionedTopic(partitioned, 2);
-    const consumer = await client.subscribe({ topics: [plain, partitioned, volatile], ...earliest });
-    expect([...consumer.topics.keys()].sort()).toEqual([plain, partitioned, volatile].sort());
-    for (const topic of [plain, partitioned, volatile]) await publish(client, topic, [`${topic}#0`, `${topic}#1`]);
-    const messages = await receive(consumer, 6);
-    for (const message of messages) {
-      const [topic] = message.data.toString().split("#");
-      expect(message.topic.replace(/-partition-\d$/, "")).toBe(topic);
-      expect(message.messageId.topic).toBe(message.topic);
-    }
-    for (const topic of [plain, partitioned]) expect(await admin.subscriptions(topic)).toEqual(["s"]);
-  });
+onEachBroker("a multi-topic consumer", (behaviour) => {
+  behaviour(
+    "receives from plain, partitioned and non-persistent topics and reports each message's topic",
+    async (context) => {
+      const { connect, newTopic, admin } = context;
+      const client = connect();
+      const [plain, partitioned] = [newTopic(), newTopic()];
+      const volatile = newTopic().replace("persistent://", "non-persistent://");
+      await admin.createPartitionedTopic(partitioned, 2);
+      const consumer = await client.subscribe({ topics: [plain, partitioned, volatile], ...earliest });
+      expect([...consumer.topics.keys()].sort()).toEqual([plain, partitioned, volatile].sort());
+      for (const topic of [plain, partitioned, volatile]) await publish(client, topic, [`${topic}#0`, `${topic}#1`]);
+      const messages = await receive(consumer, 6);
+      for (const message of messages) {
+        const [topic] = message.data.toString().split("#");
+        expect(message.topic.replace(/-partition-\d$/, "")).toBe(topic);
+        expect(message.messageId.topic).toBe(message.topic);
+      }
+      for (const topic of [plain, partitioned]) expect(await admin.subscriptions(topic)).toEqual(["s"]);
+    },
+  );
 
-  behaviour("keep no subscription alive on any when one refuses", async ({ connect, newTopic, admin }) => {
+  behaviour("disconnects from every topic when one subscribe fails", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const [free, taken] = [newTopic(), newTopic()];
     await client.subscribe({ topic: taken, subscription: "s" });
@@ -46,7 +49,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     await client.subscribe({ topic: free, subscription: "s" });
   });
 
-  behaviour("acknowledge each message where it came from, cumulatively its topic alone", async (context) => {
+  behaviour("applies individual and cumulative acknowledgements only to the message's topic", async (context) => {
     const { connect, newTopic } = context;
     const client = connect();
     const topics = [newTopic(), newTopic()];
@@ -56,7 +59,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     const [ofA, ofB] = topics.map((topic) => messages.filter((message) => message.topic === topic));
     const fourth = ofA?.[3];
     const third = ofB?.[2];
-    if (fourth === undefined || third === undefined) throw new Error("six messages of each");
+    if (fourth === undefined || third === undefined) throw new Error("expected six messages per topic");
     await first.acknowledgeCumulative(fourth);
     await first.acknowledge(MessageId.fromBytes(third.messageId.toBytes()).withTopic(third.topic));
     await expect(first.acknowledge(MessageId.fromBytes(third.messageId.toBytes()))).rejects.toMatchObject({
@@ -70,7 +73,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     expect(texts(await receiveRest(second))).toEqual([]);
   });
 
-  behaviour("deliver again what was negatively acknowledged, and all when told to", async ({ connect, newTopic }) => {
+  behaviour("redelivers after a negative acknowledgement and on request", async ({ connect, newTopic }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()];
     const consumer = await client.subscribe({
@@ -90,7 +93,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
   });
 
   behaviour(
-    "seek by id in the topic of the id, by time in all, by a function in some",
+    "seeks one topic by id, all topics by time and selected topics by function",
     async ({ connect, newTopic }) => {
       const client = connect();
       const [a, b] = [newTopic(), newTopic()];
@@ -99,7 +102,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
       const messages = await receive(consumer, 8);
       await consumer.acknowledge(messages);
       const second = messages.filter(({ topic }) => topic === a)[1];
-      if (second === undefined) throw new Error("four messages of each");
+      if (second === undefined) throw new Error("expected four messages per topic");
       await consumer.seek(second.messageId);
       const afterId = await receive(consumer, 2);
       expect(afterId.map(({ topic }) => topic)).toEqual([a, a]);
@@ -112,7 +115,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     },
   );
 
-  behaviour("ask for nothing while they are paused", async ({ connect, newTopic }) => {
+  behaviour("requests no messages while paused", async ({ connect, newTopic }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()];
     const consumer = await client.subscribe({ topics, ...earliest, startPaused: true });
@@ -122,7 +125,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     expect(texts(await receive(consumer, 2)).sort()).toEqual([...topics].sort());
   });
 
-  behaviour("take up topics at run time and leave them", async ({ connect, newTopic, admin }) => {
+  behaviour("adds and removes topics at runtime", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const [a, b] = [newTopic(), newTopic()];
     await admin.createPartitionedTopic(b, 2);
@@ -138,7 +141,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     expect(texts(await receiveRest(consumer))).toEqual([]);
   });
 
-  behaviour("delete the subscriptions of all", async ({ connect, newTopic, admin }) => {
+  behaviour("unsubscribes from every topic", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()];
     const consumer = await client.subscribe({ topics, subscription: "s" });
@@ -147,7 +150,7 @@ onEachBroker("consumers of several topics", (behaviour) => {
     expect(consumer.state).toBe("closed");
   });
 
-  behaviour("go on after a topic was unloaded", async ({ connect, newTopic, admin }) => {
+  behaviour("continues after a topic is unloaded", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()];
     const consumer = await client.subscribe({ topics, ...earliest });

@@ -11,7 +11,7 @@ async function backlogOf(admin: Pick<AdminClient, "topicStats">, topic: string):
   return (subscriptions as Record<string, { readonly msgBacklog: number }>)["s"]?.msgBacklog;
 }
 
-/** One message that nobody can process, on a subscription of this type, until it is a dead letter; tells its deliveries. */
+/** Negatively acknowledges a poison message until it is dead-lettered. Returns a summary with the delivery count. */
 async function untilDead(
   { connect, newTopic, admin }: BehaviourContext<BehaviourBroker>,
   subscriptionType: SubscriptionType,
@@ -31,7 +31,7 @@ async function untilDead(
   });
   const dead = await client.subscribe({ topic: deadLetterTopic, subscription: "s" });
   const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 10_000 });
-  // All with one key, so that they share a partition, and an entry where they are batched.
+  // A common key puts the messages in one partition and, when batched, in one entry.
   const sent = (isBatched ? ["a", "bad", "c"] : ["bad"]).map((value) =>
     producer.send({ value: Buffer.from(value), key: "k" }),
   );
@@ -54,9 +54,8 @@ async function untilDead(
   return `${subscriptionType}, ${partitions} partitions, batched ${isBatched}: ${deliveries} deliveries, then ${letters.join()}`;
 }
 
-onEachBroker("a dead letter", (behaviour) => {
-  // B58
-  behaviour("is made after as many deliveries on a subscription of any type", async (context) => {
+onEachBroker("dead-lettering", (behaviour) => {
+  behaviour("allows the same number of deliveries on every subscription type", async (context) => {
     const types = ["Exclusive", "Failover", "Shared", "Key_Shared"] as const;
     const cases = types.flatMap((type) =>
       [0, 2].flatMap((partitions) => [true, false].map((isBatched) => [type, partitions, isBatched] as const)),
@@ -70,42 +69,35 @@ onEachBroker("a dead letter", (behaviour) => {
     );
   });
 
-  behaviour(
-    "is made at once when the application asks for it, or else the message stays as it was",
-    async (context) => {
-      const { connect, topic } = context;
-      const client = connect();
-      const settings = { subscription: "s", subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 100 } as const;
-      const deadLetterPolicy = { maxRedeliverCount: 16, initialSubscriptionName: "s" };
-      const consumer = await client.subscribe({ ...settings, topics: [topic, context.newTopic()], deadLetterPolicy });
-      const producer = await client.createProducer({ topic });
-      for (const value of ["good", "bad"]) await producer.send({ value: Buffer.from(value), key: value });
-      const [good, bad] = [
-        await consumer.receive({ timeoutMs: 10_000 }),
-        await consumer.receive({ timeoutMs: 10_000 }),
-      ];
-      await consumer.deadLetter(bad, { properties: { reason: "no such customer" } });
-      await consumer.acknowledge(good);
-      await expect.poll(() => backlogOf(context.admin, topic), { timeout: 10_000 }).toBe(0);
-      const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
-      const letter = await dead.receive({ timeoutMs: 10_000 });
-      expect([letter.data.toString(), letter.key, letter.properties["reason"]]).toEqual([
-        "bad",
-        "bad",
-        "no such customer",
-      ]);
+  behaviour("moves a message immediately on deadLetter(), or rejects without a policy", async (context) => {
+    const { connect, topic } = context;
+    const client = connect();
+    const settings = { subscription: "s", subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 100 } as const;
+    const deadLetterPolicy = { maxRedeliverCount: 16, initialSubscriptionName: "s" };
+    const consumer = await client.subscribe({ ...settings, topics: [topic, context.newTopic()], deadLetterPolicy });
+    const producer = await client.createProducer({ topic });
+    for (const value of ["good", "bad"]) await producer.send({ value: Buffer.from(value), key: value });
+    const [good, bad] = [await consumer.receive({ timeoutMs: 10_000 }), await consumer.receive({ timeoutMs: 10_000 })];
+    await consumer.deadLetter(bad, { properties: { reason: "no such customer" } });
+    await consumer.acknowledge(good);
+    await expect.poll(() => backlogOf(context.admin, topic), { timeout: 10_000 }).toBe(0);
+    const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
+    const letter = await dead.receive({ timeoutMs: 10_000 });
+    expect([letter.data.toString(), letter.key, letter.properties["reason"]]).toEqual([
+      "bad",
+      "bad",
+      "no such customer",
+    ]);
 
-      const without = await client.subscribe({ ...settings, topic, subscription: "without" });
-      await producer.send({ value: Buffer.from("kept") });
-      const kept = await without.receive({ timeoutMs: 10_000 });
-      await expect(without.deadLetter(kept)).rejects.toMatchObject({ code: "NOT_ALLOWED" });
-      without.negativeAcknowledge(kept);
-      expect((await without.receive({ timeoutMs: 10_000 })).data.toString()).toBe("kept");
-    },
-  );
+    const without = await client.subscribe({ ...settings, topic, subscription: "without" });
+    await producer.send({ value: Buffer.from("kept") });
+    const kept = await without.receive({ timeoutMs: 10_000 });
+    await expect(without.deadLetter(kept)).rejects.toMatchObject({ code: "NOT_ALLOWED" });
+    without.negativeAcknowledge(kept);
+    expect((await without.receive({ timeoutMs: 10_000 })).data.toString()).toBe("kept");
+  });
 
-  // B59
-  behaviour("is published with what the message had and where it came from, then acknowledged", async (context) => {
+  behaviour("preserves metadata, adds origin properties and acknowledges the original", async (context) => {
     const { connect, topic } = context;
     const client = connect();
     const consumer = await client.subscribe({
@@ -128,7 +120,7 @@ onEachBroker("a dead letter", (behaviour) => {
       expect(message.redeliveryCount).toBe(count);
       consumer.negativeAcknowledge(message);
     }
-    // The subscription was made together with the topic, so that nothing was missed.
+    // The initial subscription was created with the topic, so it missed nothing.
     const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "undertaker" });
     const letter = await dead.receive({ timeoutMs: 10_000 });
     expect(letter.data.toString()).toBe("bad");
@@ -146,7 +138,7 @@ onEachBroker("a dead letter", (behaviour) => {
     await expect.poll(() => backlogOf(context.admin, topic)).toBe(0);
   });
 
-  behaviour("is made of the messages of a batch that were not acknowledged", async ({ connect, topic }) => {
+  behaviour("moves only the unacknowledged messages of a batch", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,
@@ -175,7 +167,7 @@ onEachBroker("a dead letter", (behaviour) => {
     await expect(consumer.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
-  behaviour("is a chunked message whole, and a message without value", async ({ connect, topic }) => {
+  behaviour("preserves chunked messages and null values", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,
@@ -203,8 +195,7 @@ onEachBroker("a dead letter", (behaviour) => {
     await expect(consumer.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
-  // B59
-  behaviour("that cannot be published leaves its message on the subscription", async ({ connect, topic }) => {
+  behaviour("leaves the message on the subscription if publishing fails", async ({ connect, topic }) => {
     const client = connect({ operationTimeoutMs: 1000 });
     const consumer = await client.subscribe({
       topic,
@@ -226,8 +217,8 @@ onEachBroker("a dead letter", (behaviour) => {
   });
 });
 
-onEachBroker("a message to be consumed later", (behaviour) => {
-  behaviour("comes by the retry letter topic after its delay, so often, then is a dead letter", async (context) => {
+onEachBroker("reconsumeLater", (behaviour) => {
+  behaviour("redelivers through the retry topic after the delay, then dead-letters at the limit", async (context) => {
     const { connect, topic } = context;
     const client = connect();
     const consumer = await client.subscribe({
@@ -254,7 +245,7 @@ onEachBroker("a message to be consumed later", (behaviour) => {
       const before = Date.now();
       await consumer.reconsumeLater(message, 2000, { properties: { custom: `c${times}` } });
       message = await consumer.receive({ timeoutMs: 10_000 });
-      // The broker may deliver by a tick of a second too early.
+      // The broker may deliver up to one tick (1 s) early.
       expect(Date.now() - before).toBeGreaterThanOrEqual(900);
       expect(message.topic).toBe(`${topic}-s-RETRY`);
       expect([message.data.toString(), message.key]).toEqual(["slow", "k"]);
@@ -267,7 +258,7 @@ onEachBroker("a message to be consumed later", (behaviour) => {
     await expect.poll(() => backlogOf(context.admin, `${topic}-s-RETRY`)).toBe(0);
   });
 
-  behaviour("may be one of a list, or acknowledge all before it", async ({ connect, topic }) => {
+  behaviour("accepts a list and has a cumulative variant", async ({ connect, topic }) => {
     const client = connect();
     const options = { topic, subscription: "s", retryEnable: true, subscriptionType: "Failover" } as const;
     const consumer = await client.subscribe(options);
@@ -293,7 +284,7 @@ onEachBroker("a message to be consumed later", (behaviour) => {
     await expect(next.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
-  behaviour("is refused without retryEnable, for a delay that is none, and for an id", async ({ connect, topic }) => {
+  behaviour("rejects without retryEnable, with an invalid delay or with a message id", async ({ connect, topic }) => {
     const client = connect();
     const plain = await client.subscribe({ topic, subscription: "plain" });
     const retrying = await client.subscribe({ topic, subscription: "retrying", retryEnable: true });

@@ -24,7 +24,7 @@ const FOUR_HOURS_MS = 4 * 3_600_000;
 const forAll = { encryptionKeys: ["alice", "bob", "carol"], cryptoKeyReader: publicKeys } as const;
 const forAlice = { encryptionKeys: ["alice"], cryptoKeyReader: publicKeys } as const;
 
-/** A recipient's key reader, which has to look for its key first. */
+/** Returns an asynchronous key reader with one recipient's private key. */
 function holding(name: keyof typeof pairs): CryptoKeyReader {
   return {
     getPublicKey: () => undefined,
@@ -32,7 +32,7 @@ function holding(name: keyof typeof pairs): CryptoKeyReader {
   };
 }
 
-/** A clock on which four hours pass when a test says so, and everything else as always. */
+/** A real-time clock, except that tests can jump ahead and fire the four-hour key rotation timer. */
 class DayClock {
   #leapedMs = 0;
   #dueIn4h: () => void = () => {};
@@ -61,14 +61,14 @@ class DayClock {
   }
 }
 
-/** What a consumer could not read. */
+/** Collects a consumer's `unreadableMessage` events. */
 function unreadable(consumer: Consumer<Uint8Array>): UnreadableMessage[] {
   const events: UnreadableMessage[] = [];
   consumer.on("unreadableMessage", (event) => events.push(event));
   return events;
 }
 
-/** Receives messages and acknowledges each at once, so that no ack timeout brings it again. */
+/** Acknowledges each message as it arrives, so the ack timeout cannot redeliver it. */
 async function take(consumer: Consumer<Uint8Array>, count: number): Promise<Message<Uint8Array>[]> {
   const messages: Message<Uint8Array>[] = [];
   while (messages.length < count) {
@@ -86,7 +86,7 @@ function numberOfKeys(messages: readonly Message<unknown>[]): number {
 }
 
 onEachBroker("encrypted messages", (behaviour) => {
-  behaviour("are passed on by whoever cannot read them", async ({ connect, topic, newTopic }) => {
+  behaviour("can be forwarded without the key", async ({ connect, topic, newTopic }) => {
     const client = connect();
     const target = newTopic();
     const relay = await client.subscribe({ topic, subscription: "relay", cryptoFailureAction: "CONSUME" });
@@ -105,38 +105,41 @@ onEachBroker("encrypted messages", (behaviour) => {
     expect(texts(await receive(alice, 4))).toEqual(["alone", ...numbered(3)]);
   });
 
-  behaviour("are read by each recipient, alone and in batches, compressed and not", async ({ connect, topic }) => {
-    const client = connect();
-    const consumers = await Promise.all(
-      (["alice", "bob", "carol"] as const).map((name) =>
-        client.subscribe({ topic, subscription: name, cryptoKeyReader: holding(name) }),
-      ),
-    );
-    const sent: string[] = [];
-    for (const compressionType of ["NONE", "LZ4", "ZSTD"] as const) {
-      const producer = await client.createProducer({
-        topic,
-        ...forAll,
-        compressionType,
-        batchingMaxPublishDelayMs: 10_000,
-      });
-      const values = [`${compressionType} 0`, `${compressionType} 1`, "x".repeat(5000)];
-      const ids = await sendBatch(producer, values);
-      expect(ids.map(({ batchIndex }) => batchIndex)).toEqual([0, 1, 2]);
-      const [alone] = await sendBatch(producer, ["alone"]);
-      expect(alone?.batchIndex).toBe(-1);
-      sent.push(...values, "alone");
-      await producer.close();
-    }
-    for (const consumer of consumers) {
-      const messages = await receive(consumer, sent.length);
-      expect(texts(messages)).toEqual(sent);
-      expect([...(messages[0]?.encryptionContext?.keys.keys() ?? [])]).toEqual(["alice", "bob", "carol"]);
-      await consumer.acknowledge(messages);
-    }
-  });
+  behaviour(
+    "are decrypted by every recipient, with or without batching and compression",
+    async ({ connect, topic }) => {
+      const client = connect();
+      const consumers = await Promise.all(
+        (["alice", "bob", "carol"] as const).map((name) =>
+          client.subscribe({ topic, subscription: name, cryptoKeyReader: holding(name) }),
+        ),
+      );
+      const sent: string[] = [];
+      for (const compressionType of ["NONE", "LZ4", "ZSTD"] as const) {
+        const producer = await client.createProducer({
+          topic,
+          ...forAll,
+          compressionType,
+          batchingMaxPublishDelayMs: 10_000,
+        });
+        const values = [`${compressionType} 0`, `${compressionType} 1`, "x".repeat(5000)];
+        const ids = await sendBatch(producer, values);
+        expect(ids.map(({ batchIndex }) => batchIndex)).toEqual([0, 1, 2]);
+        const [alone] = await sendBatch(producer, ["alone"]);
+        expect(alone?.batchIndex).toBe(-1);
+        sent.push(...values, "alone");
+        await producer.close();
+      }
+      for (const consumer of consumers) {
+        const messages = await receive(consumer, sent.length);
+        expect(texts(messages)).toEqual(sent);
+        expect([...(messages[0]?.encryptionContext?.keys.keys() ?? [])]).toEqual(["alice", "bob", "carol"]);
+        await consumer.acknowledge(messages);
+      }
+    },
+  );
 
-  behaviour("beyond the broker's limit arrive whole in encrypted chunks", async ({ connect, topic }) => {
+  behaviour("are chunked and reassembled when they exceed the broker's size limit", async ({ connect, topic }) => {
     const client = connect();
     const cryptoKeyReader = holding("carol");
     const consumer = await client.subscribe({ topic, subscription: "s", cryptoKeyReader });
@@ -153,73 +156,77 @@ onEachBroker("encrypted messages", (behaviour) => {
     expect(messages[1]?.data.equals(large)).toBe(true);
   });
 
-  behaviour("go over all partitions with one data key, and come to a reader too", async ({ admin, connect, topic }) => {
-    await admin.createPartitionedTopic(topic, 3);
-    const client = connect();
-    let asked = 0;
-    const cryptoKeyReader: CryptoKeyReader = {
-      getPublicKey: () => undefined,
-      getPrivateKey: async () => {
-        asked += 1;
-        return { key: pairs.alice.privateKey };
-      },
-    };
-    const consumer = await client.subscribe({ topic, subscription: "s", cryptoKeyReader });
-    const producer = await client.createProducer({ topic, ...forAlice, batchingEnabled: false });
-    const values = numbered(60);
-    await sendAll(producer, values);
-    const messages = await receive(consumer, values.length);
-    expect(texts(messages).toSorted()).toEqual(values.toSorted());
-    expect([new Set(messages.map(({ topic: partition }) => partition)).size, numberOfKeys(messages)]).toEqual([3, 1]);
-    expect(asked).toBe(1);
-    const reader = await client.createReader({ topic, startMessageId: "earliest", cryptoKeyReader: holding("alice") });
-    expect(texts(await read(reader, values.length)).toSorted()).toEqual(values.toSorted());
-  });
-
   behaviour(
-    "get a new data key when its time is up and when the recipients change, in their order",
-    async (context) => {
-      const { broker, connect, topic } = context;
-      const clock = new DayClock();
-      const producing = new PulsarClient({ serviceUrl: broker.serviceUrl }, { clock });
-      context.onEnd(() => producing.close());
-      const subscription = { topic, subscriptionInitialPosition: "Earliest" } as const;
-      const producer = await producing.createProducer({ topic, ...forAlice, batchingMaxMessages: 7 });
-      const values = numbered(400);
-      const sends: Promise<unknown>[] = [];
-      for (const [index, value] of values.entries()) {
-        sends.push(producer.send({ value: Buffer.from(value) }));
-        if (index % 10 === 0) await sends.at(-1);
-        if (index === 100) clock.leap();
-        if (index === 200) await producer.setEncryptionKeys(["alice", "bob"]);
-        if (index === 300) await producer.setEncryptionKeys(["bob"]);
-      }
-      await Promise.all(sends);
+    "share one data key across partitions and are decrypted by readers too",
+    async ({ admin, connect, topic }) => {
+      await admin.createPartitionedTopic(topic, 3);
       const client = connect();
-      const bob = await client.subscribe({
-        ...subscription,
-        subscription: "bob",
-        cryptoKeyReader: holding("bob"),
-        startPaused: true,
-      });
-      const alice = await client.subscribe({
-        ...subscription,
-        subscription: "alice",
+      let asked = 0;
+      const cryptoKeyReader: CryptoKeyReader = {
+        getPublicKey: () => undefined,
+        getPrivateKey: async () => {
+          asked += 1;
+          return { key: pairs.alice.privateKey };
+        },
+      };
+      const consumer = await client.subscribe({ topic, subscription: "s", cryptoKeyReader });
+      const producer = await client.createProducer({ topic, ...forAlice, batchingEnabled: false });
+      const values = numbered(60);
+      await sendAll(producer, values);
+      const messages = await receive(consumer, values.length);
+      expect(texts(messages).toSorted()).toEqual(values.toSorted());
+      expect([new Set(messages.map(({ topic: partition }) => partition)).size, numberOfKeys(messages)]).toEqual([3, 1]);
+      expect(asked).toBe(1);
+      const reader = await client.createReader({
+        topic,
+        startMessageId: "earliest",
         cryptoKeyReader: holding("alice"),
       });
-      const forAliceOnly = unreadable(bob);
-      bob.resume();
-      const theirs = await receive(alice, 301);
-      expect(texts(theirs)).toEqual(values.slice(0, 301));
-      // One from the start, one after four hours, one with bob, who has the same one wrapped for himself.
-      expect(numberOfKeys(theirs)).toBe(4);
-      expect(texts(await receive(bob, 199))).toEqual(values.slice(201));
-      expect(forAliceOnly.length).toBeGreaterThan(0);
-      expect(await receiveRest(alice)).toEqual([]);
+      expect(texts(await read(reader, values.length)).toSorted()).toEqual(values.toSorted());
     },
   );
 
-  behaviour("are let onto a namespace that demands encryption, where others are refused", async (context) => {
+  behaviour("stay in order when the data key rotates or the recipients change", async (context) => {
+    const { broker, connect, topic } = context;
+    const clock = new DayClock();
+    const producing = new PulsarClient({ serviceUrl: broker.serviceUrl }, { clock });
+    context.onEnd(() => producing.close());
+    const subscription = { topic, subscriptionInitialPosition: "Earliest" } as const;
+    const producer = await producing.createProducer({ topic, ...forAlice, batchingMaxMessages: 7 });
+    const values = numbered(400);
+    const sends: Promise<unknown>[] = [];
+    for (const [index, value] of values.entries()) {
+      sends.push(producer.send({ value: Buffer.from(value) }));
+      if (index % 10 === 0) await sends.at(-1);
+      if (index === 100) clock.leap();
+      if (index === 200) await producer.setEncryptionKeys(["alice", "bob"]);
+      if (index === 300) await producer.setEncryptionKeys(["bob"]);
+    }
+    await Promise.all(sends);
+    const client = connect();
+    const bob = await client.subscribe({
+      ...subscription,
+      subscription: "bob",
+      cryptoKeyReader: holding("bob"),
+      startPaused: true,
+    });
+    const alice = await client.subscribe({
+      ...subscription,
+      subscription: "alice",
+      cryptoKeyReader: holding("alice"),
+    });
+    const forAliceOnly = unreadable(bob);
+    bob.resume();
+    const theirs = await receive(alice, 301);
+    expect(texts(theirs)).toEqual(values.slice(0, 301));
+    // The initial key, the key after four hours, and the key after adding bob, which is wrapped once per recipient.
+    expect(numberOfKeys(theirs)).toBe(4);
+    expect(texts(await receive(bob, 199))).toEqual(values.slice(201));
+    expect(forAliceOnly.length).toBeGreaterThan(0);
+    expect(await receiveRest(alice)).toEqual([]);
+  });
+
+  behaviour("are accepted by a namespace that requires encryption, unlike plaintext", async (context) => {
     const { admin, connect, newTopic } = context;
     const namespace = "public/secrets-only";
     await admin.createNamespace(namespace).catch(() => {});
@@ -231,7 +238,7 @@ onEachBroker("encrypted messages", (behaviour) => {
     await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "BROKER_METADATA" });
   });
 
-  behaviour("are dropped as duplicates when their sequence ids come again", async ({ admin, connect, newTopic }) => {
+  behaviour("are deduplicated by sequence id", async ({ admin, connect, newTopic }) => {
     const namespace = "public/deduplicated-secrets";
     await admin.createNamespace(namespace).catch(() => {});
     await admin.setNamespacePolicy(namespace, "deduplication", true);
@@ -245,7 +252,7 @@ onEachBroker("encrypted messages", (behaviour) => {
 
 onEachBroker("encrypted messages without the right key", (behaviour) => {
   behaviour(
-    "FAIL: stay on the subscription, take no permits, and come again once the key is there",
+    "FAIL: stay unacknowledged, return their permits and are redelivered once the key is available",
     async (context) => {
       const { connect, topic } = context;
       const client = connect();
@@ -267,7 +274,7 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
       const secret = await client.createProducer({ topic, ...forAlice, batchingMaxPublishDelayMs: 10_000 });
       const plain = await client.createProducer({ topic });
       for (let count = 0; count < 5; count++) await sendBatch(secret, [`s${count}-a`, `s${count}-b`]);
-      // More than the queue holds: without their permits these would never come.
+      // The encrypted messages exceed the queue size, so these arrive only if their permits are returned.
       await sendAll(plain, numbered(20));
       const readable = await take(consumer, 20);
       expect(texts(readable)).toEqual(numbered(20));
@@ -279,7 +286,7 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
     },
   );
 
-  behaviour("DISCARD: are acknowledged and never come again", async ({ admin, connect, topic }) => {
+  behaviour("DISCARD: are acknowledged and dropped", async ({ admin, connect, topic }) => {
     const client = connect();
     const options = { topic, subscription: "s", cryptoFailureAction: "DISCARD" } as const;
     const consumer = await client.subscribe({ ...options, cryptoKeyReader: holding("bob") });
@@ -297,7 +304,7 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
     });
   });
 
-  behaviour("CONSUME: are handed out as they are, batches as one message", async ({ connect, topic }) => {
+  behaviour("CONSUME: are delivered encrypted, with each batch as one message", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,
@@ -332,8 +339,8 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
   });
 });
 
-onEachBroker("messages that cannot be encrypted any more", (behaviour) => {
-  behaviour("reject with FAIL, and with SEND go out readable, until the keys are there again", async (context) => {
+onEachBroker("a producer whose public key becomes unavailable", (behaviour) => {
+  behaviour("rejects with FAIL, or sends plaintext with SEND, until the key is back", async (context) => {
     const { broker, connect, newTopic } = context;
     for (const cryptoFailureAction of ["FAIL", "SEND"] as const) {
       const topic = newTopic();
@@ -378,8 +385,8 @@ onEachBroker("messages that cannot be encrypted any more", (behaviour) => {
   });
 });
 
-onEachBroker("letters of encrypted messages", (behaviour) => {
-  behaviour("are encrypted for the recipients of the message, retried and dead", async ({ connect, topic }) => {
+onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) => {
+  behaviour("are encrypted for the original recipients", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,
@@ -409,7 +416,7 @@ onEachBroker("letters of encrypted messages", (behaviour) => {
     expect(texts(await receive(dead, 2)).toSorted()).toEqual(["secret a", "secret b"]);
   });
 
-  behaviour("are encrypted where the topic has a schema, from the first one on", async ({ connect, topic }) => {
+  behaviour("are all encrypted on a topic with a schema, including the first", async ({ connect, topic }) => {
     const client = connect();
     const schema = Schema.string;
     const consumer = await client.subscribe({
@@ -428,7 +435,7 @@ onEachBroker("letters of encrypted messages", (behaviour) => {
     expect(retried.every(({ encryptionContext }) => encryptionContext !== undefined)).toBe(true);
   });
 
-  behaviour("are for others, or readable, where the options of their producer say so", async ({ connect, topic }) => {
+  behaviour("use other keys, or none, if deadLetterProducer says so", async ({ connect, topic }) => {
     const client = connect();
     const ways = [
       {
@@ -458,7 +465,7 @@ onEachBroker("letters of encrypted messages", (behaviour) => {
     }
   });
 
-  behaviour("that could not be decrypted can still be, by whoever has the key", async ({ connect, topic }) => {
+  behaviour("remain decryptable when the consumer had no key", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,

@@ -8,7 +8,7 @@ import { readEvents } from "../../src/express/event-stream.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
-/** An application that listens until the end of the behaviour. */
+/** Serves an Express app until the test ends. */
 async function serve(
   context: BehaviourContext<BehaviourBroker>,
   build: (app: Express, pulsar: ExpressPulsar) => void,
@@ -30,7 +30,7 @@ const post = (url: string, body: unknown): Promise<Response> =>
   fetch(url, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
 
 onEachBroker("Express", (behaviour) => {
-  behaviour("publishes requests and streams them to clients that break off and come back", async (context) => {
+  behaviour("publishes requests and resumes event streams after a disconnect", async (context) => {
     const { topic } = context;
     await context.admin.createPartitionedTopic(topic, 3);
     const url = await serve(context, (app, pulsar) => {
@@ -50,7 +50,7 @@ onEachBroker("Express", (behaviour) => {
     expect(seen.toSorted()).toEqual(values.map((value) => `[${value}]`).toSorted());
   });
 
-  behaviour("streams several topics as one, and goes on in each of them", async (context) => {
+  behaviour("merges several topics into one stream and resumes each of them", async (context) => {
     const topics = ["one", "two"].map((name) => `${context.topic}-${name}`);
     await context.admin.createPartitionedTopic(`${context.topic}-two`, 2);
     const url = await serve(context, (app, pulsar) => {
@@ -72,7 +72,7 @@ onEachBroker("Express", (behaviour) => {
     expect(seen.toSorted()).toEqual(Array.from({ length: 12 }, (_, index) => `[${index}]`).toSorted());
   });
 
-  behaviour("answers 410 and 204 at the end of a terminated topic", async (context) => {
+  behaviour("responds with 410 and 204 at the end of a terminated topic", async (context) => {
     const { topic } = context;
     const url = await serve(context, (app, pulsar) => {
       app.post("/", express.json(), pulsar.publish({ topic }));

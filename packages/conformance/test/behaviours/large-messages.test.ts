@@ -133,18 +133,21 @@ onEachBroker("chunked messages", (behaviour) => {
     );
   }
 
-  behaviour("of 15 interleaved producers all arrive, and a repeated last chunk leaves no backlog", async (context) => {
-    const { topic } = context;
-    const consumer = await context.connect().subscribe({ topic, subscription: "s" });
-    const producer = await createProducer(await context.connectRaw(), topic);
-    const letters = "abcdefghijklmno".split("");
-    for (const chunkId of [0, 1]) for (const letter of letters) producer.write(letter, half(letter, chunkId));
-    await producer.send("o", half("o", 1));
-    const messages = await receive(consumer, letters.length);
-    expect(texts(messages)).toEqual(letters.map((letter) => letter.repeat(2)));
-    for (const message of messages) await consumer.acknowledgeCumulative(message);
-    await expectBacklog(consumer, 0);
-  });
+  behaviour(
+    "from 15 interleaved producers all arrive, and a repeated last chunk leaves no backlog",
+    async (context) => {
+      const { topic } = context;
+      const consumer = await context.connect().subscribe({ topic, subscription: "s" });
+      const producer = await createProducer(await context.connectRaw(), topic);
+      const letters = "abcdefghijklmno".split("");
+      for (const chunkId of [0, 1]) for (const letter of letters) producer.write(letter, half(letter, chunkId));
+      await producer.send("o", half("o", 1));
+      const messages = await receive(consumer, letters.length);
+      expect(texts(messages)).toEqual(letters.map((letter) => letter.repeat(2)));
+      for (const message of messages) await consumer.acknowledgeCumulative(message);
+      await expectBacklog(consumer, 0);
+    },
+  );
 });
 
 onEachBroker("compressed messages", (behaviour) => {

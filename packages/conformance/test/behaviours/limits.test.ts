@@ -7,7 +7,7 @@ const limitBytes = 5 * 1024 * 1024;
 onEachBroker("limits", (behaviour) => {
   for (const batchingEnabled of [true, false]) {
     behaviour(
-      `around 5 MiB each size is stored or refused, and the producer goes on, batching ${String(batchingEnabled)}`,
+      `stores or rejects each size near 5 MiB and keeps sending, batching ${String(batchingEnabled)}`,
       async (context) => {
         const { topic } = context;
         const client = context.connect();
@@ -32,7 +32,7 @@ onEachBroker("limits", (behaviour) => {
     );
   }
 
-  behaviour("an oversize message rejects alone, its neighbours in the batch are stored", async ({ connect, topic }) => {
+  behaviour("rejects an oversized message and stores the rest of its batch", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic });
@@ -47,34 +47,37 @@ onEachBroker("limits", (behaviour) => {
     expect(texts(await receive(consumer, 1002))).toEqual(["before", "after", ...numbered(1000)]);
   });
 
-  behaviour("a full pending queue refuses a send, or lets it wait its turn", async ({ connect, topic }) => {
-    const client = connect();
-    const refusing = await client.createProducer({ topic, maxPendingMessages: 10 });
-    const outcomes = await Promise.allSettled(
-      numbered(100).map((value) => refusing.send({ value: Buffer.from(value) })),
-    );
-    const refused = outcomes.filter((outcome) => outcome.status === "rejected");
-    expect(refused.length).toBeGreaterThan(0);
-    for (const outcome of refused) expect(outcome).toMatchObject({ reason: { code: "PRODUCER_QUEUE_IS_FULL" } });
-    const waitingTopic = `${topic}-waiting`;
-    const waiting = await client.createProducer({
-      topic: waitingTopic,
-      maxPendingMessages: 10,
-      blockIfQueueFull: true,
-    });
-    const consumer = await client.subscribe({
-      topic: waitingTopic,
-      subscription: "s",
-      subscriptionInitialPosition: "Earliest",
-    });
-    await sendAll(waiting, numbered(1000));
-    expect(texts(await receive(consumer, 1000))).toEqual(numbered(1000));
-    expect(waiting.statistics().pendingQueueSize).toBe(0);
-  });
+  behaviour(
+    "rejects sends when the pending queue is full, or waits with blockIfQueueFull",
+    async ({ connect, topic }) => {
+      const client = connect();
+      const refusing = await client.createProducer({ topic, maxPendingMessages: 10 });
+      const outcomes = await Promise.allSettled(
+        numbered(100).map((value) => refusing.send({ value: Buffer.from(value) })),
+      );
+      const refused = outcomes.filter((outcome) => outcome.status === "rejected");
+      expect(refused.length).toBeGreaterThan(0);
+      for (const outcome of refused) expect(outcome).toMatchObject({ reason: { code: "PRODUCER_QUEUE_IS_FULL" } });
+      const waitingTopic = `${topic}-waiting`;
+      const waiting = await client.createProducer({
+        topic: waitingTopic,
+        maxPendingMessages: 10,
+        blockIfQueueFull: true,
+      });
+      const consumer = await client.subscribe({
+        topic: waitingTopic,
+        subscription: "s",
+        subscriptionInitialPosition: "Earliest",
+      });
+      await sendAll(waiting, numbered(1000));
+      expect(texts(await receive(consumer, 1000))).toEqual(numbered(1000));
+      expect(waiting.statistics().pendingQueueSize).toBe(0);
+    },
+  );
 });
 
 onEachBroker("sending while disconnected", (behaviour) => {
-  behaviour("a send times out although there is no connection", async (context) => {
+  behaviour("enforces the send timeout", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const producer = await client.createProducer({ topic: context.topic, sendTimeoutMs: 1000 });
@@ -91,7 +94,7 @@ onEachBroker("sending while disconnected", (behaviour) => {
     await producer.send({ value: Buffer.from("back") });
   });
 
-  behaviour("a send waits for the connection and is stored once", async (context) => {
+  behaviour("waits for the connection and stores each message once", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await context.connect().subscribe({ topic: context.topic, subscription: "s" });

@@ -7,7 +7,7 @@ const textOf = (message: Message<Uint8Array>): string => message.data.toString()
 const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEachBroker("a message listener", (behaviour) => {
-  behaviour("gets every message in its order, one call after the other", async ({ connect, topic }) => {
+  behaviour("is called sequentially with every message in order", async ({ connect, topic }) => {
     const client = connect();
     const texts: string[] = [];
     let underWay = 0;
@@ -29,7 +29,7 @@ onEachBroker("a message listener", (behaviour) => {
     expect(() => consumer.messages()).toThrow(/messageListener/);
   });
 
-  behaviour("keeps the order of each key with several calls under way", async ({ connect, topic }) => {
+  behaviour("preserves per-key order across concurrent calls", async ({ connect, topic }) => {
     const client = connect();
     const byKey = new Map<string, number[]>();
     let underWay = 0;
@@ -61,7 +61,7 @@ onEachBroker("a message listener", (behaviour) => {
     for (const numbers of byKey.values()) expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   });
 
-  behaviour("that fails gets the message again, and the others meanwhile", async ({ connect, topic }) => {
+  behaviour("continues after an error and receives the failed message again", async ({ connect, topic }) => {
     const client = connect();
     const calls: string[] = [];
     const errors: unknown[] = [];
@@ -86,8 +86,7 @@ onEachBroker("a message listener", (behaviour) => {
     expect(errors).toEqual(["not today", "nor now"]);
   });
 
-  // B06
-  behaviour("may close its own consumer, and is not called again", async ({ connect, topic, newTopic }) => {
+  behaviour("can close its own consumer and is not called again", async ({ connect, topic, newTopic }) => {
     const client = connect();
     const partitioned = newTopic();
     for (const name of [topic, partitioned]) {
@@ -113,28 +112,24 @@ onEachBroker("a message listener", (behaviour) => {
     }
   });
 
-  // B39
-  behaviour(
-    "that is slow holds no more than its queue: the next consumer gets the rest",
-    async ({ connect, topic }) => {
-      const client = connect();
-      const options = { topic, subscription: "s", subscriptionType: "Shared", receiverQueueSize: 5 } as const;
-      let onEnd = (): void => {};
-      const ended = new Promise<void>((resolve) => {
-        onEnd = resolve;
-      });
-      const slow = await client.subscribe({ ...options, messageListener: () => ended });
-      await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(200));
-      const next = await client.subscribe(options);
-      for (let received = 0; received < 195; received++) {
-        await next.acknowledge(await next.receive({ timeoutMs: 10_000 }));
-      }
-      expect(slow.queuedMessages).toBeLessThan(5);
-      onEnd();
-    },
-  );
+  behaviour("applies backpressure when slow, leaving the backlog to other consumers", async ({ connect, topic }) => {
+    const client = connect();
+    const options = { topic, subscription: "s", subscriptionType: "Shared", receiverQueueSize: 5 } as const;
+    let onEnd = (): void => {};
+    const ended = new Promise<void>((resolve) => {
+      onEnd = resolve;
+    });
+    const slow = await client.subscribe({ ...options, messageListener: () => ended });
+    await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(200));
+    const next = await client.subscribe(options);
+    for (let received = 0; received < 195; received++) {
+      await next.acknowledge(await next.receive({ timeoutMs: 10_000 }));
+    }
+    expect(slow.queuedMessages).toBeLessThan(5);
+    onEnd();
+  });
 
-  behaviour("is waited for by a close from outside, with its acknowledgement", async ({ connect, topic }) => {
+  behaviour("finishes and acknowledges its current message before close resolves", async ({ connect, topic }) => {
     const client = connect();
     let isDone = false;
     let onCalled = (): void => {};
@@ -160,8 +155,8 @@ onEachBroker("a message listener", (behaviour) => {
   });
 });
 
-onEachBroker("a batch of received messages", (behaviour) => {
-  behaviour("ends with its number of messages, or with its bytes", async ({ connect, topic }) => {
+onEachBroker("batchReceive", (behaviour) => {
+  behaviour("stops at maxNumMessages or maxNumBytes", async ({ connect, topic }) => {
     const client = connect();
     const options = { topic, subscriptionType: "Shared" } as const;
     const batchReceivePolicy = { maxNumMessages: 7, timeoutMs: 10_000 };
@@ -178,7 +173,7 @@ onEachBroker("a batch of received messages", (behaviour) => {
     expect((await byBytes.batchReceive()).map(textOf)).toEqual(["aaaa", "bbbb", "cccc"]);
   });
 
-  behaviour("ends with its time, also without any", async ({ connect, newTopic }) => {
+  behaviour("returns at the timeout, even with no messages", async ({ connect, newTopic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topics: [newTopic(), newTopic()], subscription: "s" });
     expect(await consumer.batchReceive()).toEqual([]);
@@ -189,8 +184,7 @@ onEachBroker("a batch of received messages", (behaviour) => {
     expect(texts).toEqual(["a", "b"]);
   });
 
-  // B43
-  behaviour("may be larger than the receiver queue", async ({ connect, topic }) => {
+  behaviour("returns batches larger than the receiver queue", async ({ connect, topic }) => {
     const client = connect();
     const batchReceivePolicy = { maxNumMessages: 300, timeoutMs: 20_000 };
     const consumer = await client.subscribe({ topic, subscription: "s", receiverQueueSize: 50, batchReceivePolicy });
@@ -199,7 +193,7 @@ onEachBroker("a batch of received messages", (behaviour) => {
     expect((await batches).flat().map(textOf)).toEqual(numbered(600));
   });
 
-  behaviour("is given to several callers in their order", async ({ connect, topic }) => {
+  behaviour("resolves concurrent calls in order", async ({ connect, topic }) => {
     const client = connect();
     const batchReceivePolicy = { maxNumMessages: 2, timeoutMs: 10_000 };
     const consumer = await client.subscribe({ topic, subscription: "s", batchReceivePolicy });
@@ -210,8 +204,7 @@ onEachBroker("a batch of received messages", (behaviour) => {
     expect((await batches).map((batch) => batch.map(textOf))).toEqual(pairs);
   });
 
-  // B03
-  behaviour("is refused when the consumer or the client is closed, and given up by a signal", async (context) => {
+  behaviour("rejects on abort and when the consumer or client closes", async (context) => {
     const { connect, newTopic } = context;
     const client = connect();
     const batchReceivePolicy = { timeoutMs: 0, maxNumMessages: 10 };

@@ -5,11 +5,11 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, read, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 
-// All messages of such a topic have the same id.
+// Every message on a non-persistent topic has the same id.
 onEachBroker("a non-persistent topic", (behaviour) => {
   const cases = [
-    { name: "each of which is acknowledged", batchingEnabled: false, ackReceiptEnabled: false },
-    { name: "with receipts of the acknowledgements", batchingEnabled: false, ackReceiptEnabled: true },
+    { name: "with individual acknowledgements", batchingEnabled: false, ackReceiptEnabled: false },
+    { name: "with acknowledgement receipts", batchingEnabled: false, ackReceiptEnabled: true },
     { name: "in batches", batchingEnabled: true, ackReceiptEnabled: false },
   ];
   for (const { name, batchingEnabled, ackReceiptEnabled } of cases) {
@@ -41,7 +41,7 @@ onEachBroker("a non-persistent topic", (behaviour) => {
     expect(texts(await receive(consumer, 500))).toEqual(numbered(500));
   });
 
-  behaviour("is read on after a reconnect", async ({ connect, newTopic, admin }) => {
+  behaviour("keeps delivering to a reader after a reconnect", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const topic = nonPersistent(newTopic());
     const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive: true });
@@ -57,7 +57,7 @@ onEachBroker("a non-persistent topic", (behaviour) => {
 
   for (const subscriptionType of ["Shared", "Exclusive"] as const) {
     behaviour(
-      `brings nothing again, so nothing is dropped for it, ${subscriptionType}`,
+      `cannot redeliver, so a redelivery request keeps the receiver queue: ${subscriptionType}`,
       async ({ connect, newTopic }) => {
         const client = connect();
         const topic = nonPersistent(newTopic());
@@ -70,7 +70,7 @@ onEachBroker("a non-persistent topic", (behaviour) => {
     );
   }
 
-  behaviour("has no last message, and no place to seek", async ({ connect, newTopic }) => {
+  behaviour("has no last message id and ignores seeks", async ({ connect, newTopic }) => {
     const client = connect();
     const topic = nonPersistent(newTopic());
     const reader = await client.createReader({ topic, startTimestamp: Date.now() });

@@ -7,7 +7,7 @@ import { numbered, sendAll } from "../../src/suite/receiving.ts";
 import { recordSpans } from "../../src/suite/recorded-spans.ts";
 
 onEachBroker("observability", (behaviour) => {
-  behaviour("a trace goes from a send through a retry to the listener", async (context) => {
+  behaviour("propagates a trace from a send through a retry to the listener", async (context) => {
     const { connect, topic, admin } = context;
     const { takeSpans } = recordSpans(context);
     await admin.createPartitionedTopic(topic, 2);
@@ -41,7 +41,7 @@ onEachBroker("observability", (behaviour) => {
     expect(send?.attributes["messaging.destination.partition.id"]).toMatch(/^[01]$/u);
   });
 
-  behaviour("a batch links to the send of each of its messages", async (context) => {
+  behaviour("links a batch receive span to each message's send span", async (context) => {
     const { connect, topic } = context;
     const { takeSpans, instrumentation } = recordSpans(context);
     const client = connect();
@@ -58,7 +58,7 @@ onEachBroker("observability", (behaviour) => {
     expect(takeSpans().map((span) => span.parentSpanContext?.spanId)).toEqual(sends);
   });
 
-  behaviour("metrics for Prometheus count what went through, also of what is closed", async ({ connect, topic }) => {
+  behaviour("keeps Prometheus counters after producers and consumers close", async ({ connect, topic }) => {
     const client = connect();
     const metrics = new PrometheusMetrics(client);
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -77,7 +77,7 @@ onEachBroker("observability", (behaviour) => {
     expect(after).not.toContain("pulsar_client_producers{");
   });
 
-  behaviour("a health check tells a broker that answers from one that does not", async (context) => {
+  behaviour("detects an unresponsive broker in a health check", async (context) => {
     const { connect, topic, newTopic, admin } = context;
     const proxy = await context.startProxy();
     const client = connect({ serviceUrl: proxy.serviceUrl });
@@ -93,7 +93,7 @@ onEachBroker("observability", (behaviour) => {
       isHealthy: false,
       service: { isHealthy: false, error: { code: "TIMEOUT" } },
     });
-    // The close need not wait for answers then.
+    // Keeps close() from waiting on the stalled connections.
     proxy.cutAll();
   });
 });

@@ -18,7 +18,7 @@ onEachBroker("producing and consuming", (behaviour) => {
     expect(message?.redeliveryCount).toBe(0);
   });
 
-  behaviour("keeps the order of 5,000 sends from one place", async ({ connect, topic }) => {
+  behaviour("preserves the order of 5,000 concurrent sends", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic });
@@ -27,7 +27,7 @@ onEachBroker("producing and consuming", (behaviour) => {
     expect(texts(await receive(consumer, sent.length))).toEqual(sent);
   });
 
-  behaviour("puts the sends of a moment into one entry", async ({ connect, topic }) => {
+  behaviour("batches concurrent sends into one entry", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createBatchProducer(client, topic);
     const ids = await sendBatch(producer, numbered(10));
@@ -43,7 +43,7 @@ onEachBroker("producing and consuming", (behaviour) => {
     expect(ids.every((id) => id.batchIndex === -1)).toBe(true);
   });
 
-  behaviour("flush settles every send before it", async ({ connect, topic }) => {
+  behaviour("settles all earlier sends on flush", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createBatchProducer(client, topic);
     let settled = 0;
@@ -76,7 +76,7 @@ onEachBroker("producing and consuming", (behaviour) => {
       expect(third?.eventTime).toBeUndefined();
     });
 
-    behaviour(`tells a null value from an empty one, batching ${String(batchingEnabled)}`, async (context) => {
+    behaviour(`distinguishes null from empty values, batching ${String(batchingEnabled)}`, async (context) => {
       const { topic } = context;
       const client = context.connect();
       const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -94,7 +94,7 @@ onEachBroker("producing and consuming", (behaviour) => {
   }
 
   for (const compressionType of ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const) {
-    behaviour(`delivers what was compressed with ${compressionType}, batched and alone`, async ({ connect, topic }) => {
+    behaviour(`round-trips ${compressionType} compression with and without batching`, async ({ connect, topic }) => {
       const client = connect();
       const consumer = await client.subscribe({ topic, subscription: "s" });
       const batched = await client.createProducer({ topic, compressionType });
@@ -109,7 +109,7 @@ onEachBroker("producing and consuming", (behaviour) => {
     });
   }
 
-  behaviour("reads one topic by several subscriptions independently", async ({ connect, topic }) => {
+  behaviour("delivers to each subscription independently", async ({ connect, topic }) => {
     const client = connect();
     const one = await client.subscribe({ topic, subscription: "one" });
     const two = await client.subscribe({ topic, subscription: "two" });
@@ -158,18 +158,21 @@ onEachBroker("producing and consuming", (behaviour) => {
     expect(seen).toEqual(numbered(10));
   });
 
-  behaviour("delays a message for a Shared subscription and not its neighbours", async ({ broker, connect, topic }) => {
-    const client = connect();
-    const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
-    const producer = await client.createProducer({ topic });
-    const startMs = Date.now();
-    await Promise.all([
-      producer.send({ value: Buffer.from("a") }),
-      producer.send({ value: Buffer.from("b"), deliverAfterMs: 2000 }),
-      producer.send({ value: Buffer.from("not in this test"), deliverAfterMs: 3_600_000 }),
-      producer.send({ value: Buffer.from("c") }),
-    ]);
-    const due = { a: 0, b: startMs + 2000, c: 0 };
-    await receiveWhenDue(broker, due, async () => texts(await receive(consumer, 1)).join());
-  });
+  behaviour(
+    "delays one message on a Shared subscription without delaying others",
+    async ({ broker, connect, topic }) => {
+      const client = connect();
+      const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
+      const producer = await client.createProducer({ topic });
+      const startMs = Date.now();
+      await Promise.all([
+        producer.send({ value: Buffer.from("a") }),
+        producer.send({ value: Buffer.from("b"), deliverAfterMs: 2000 }),
+        producer.send({ value: Buffer.from("not in this test"), deliverAfterMs: 3_600_000 }),
+        producer.send({ value: Buffer.from("c") }),
+      ]);
+      const due = { a: 0, b: startMs + 2000, c: 0 };
+      await receiveWhenDue(broker, due, async () => texts(await receive(consumer, 1)).join());
+    },
+  );
 });

@@ -5,8 +5,8 @@ import { receive, texts } from "../../src/suite/receiving.ts";
 
 const x = Buffer.from("x");
 
-onEachBroker("producers and their topic", (behaviour) => {
-  behaviour("WaitForExclusive waits beyond the operation timeout", async ({ connect, topic }) => {
+onEachBroker("producer registration", (behaviour) => {
+  behaviour("waits beyond the operation timeout with WaitForExclusive", async ({ connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
     const waiting = connect({ operationTimeoutMs: 500 }).createProducer({ topic, accessMode: "WaitForExclusive" });
     await setTimeout(1000);
@@ -14,7 +14,7 @@ onEachBroker("producers and their topic", (behaviour) => {
     await (await waiting).send({ value: x });
   });
 
-  behaviour("a wait for a turn that is given up leaves nobody in the line", async ({ connect, topic }) => {
+  behaviour("removes an aborted WaitForExclusive producer from the queue", async ({ connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
     const client = connect();
     const givenUp = client.createProducer(
@@ -28,7 +28,7 @@ onEachBroker("producers and their topic", (behaviour) => {
     await (await next).send({ value: x });
   });
 
-  behaviour("an Exclusive producer keeps its turn when its topic is unloaded", async ({ admin, connect, topic }) => {
+  behaviour("keeps Exclusive access after a topic unload", async ({ admin, connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
     await holder.send({ value: x });
     await admin.unloadTopic(topic);
@@ -39,18 +39,15 @@ onEachBroker("producers and their topic", (behaviour) => {
     expect(holder.state).toBe("ready");
   });
 
-  behaviour(
-    "a producer that was pushed out stays out after its topic is unloaded",
-    async ({ admin, connect, topic }) => {
-      const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
-      const taker = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
-      await admin.unloadTopic(topic);
-      await expect(holder.send({ value: x })).rejects.toMatchObject({ code: "PRODUCER_FENCED" });
-      await taker.send({ value: x });
-    },
-  );
+  behaviour("keeps a producer fenced after a topic unload", async ({ admin, connect, topic }) => {
+    const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
+    const taker = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
+    await admin.unloadTopic(topic);
+    await expect(holder.send({ value: x })).rejects.toMatchObject({ code: "PRODUCER_FENCED" });
+    await taker.send({ value: x });
+  });
 
-  behaviour("the initial subscription misses no message", async ({ connect, topic }) => {
+  behaviour("creates the initial subscription before the first message", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, initialSubscriptionName: "from-the-start" });
     await producer.send({ value: Buffer.from("first") });
@@ -58,7 +55,7 @@ onEachBroker("producers and their topic", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["first"]);
   });
 
-  behaviour("name and properties are what the broker shows", async ({ admin, connect, topic }) => {
+  behaviour("sends the name and properties to the broker", async ({ admin, connect, topic }) => {
     const producer = await connect().createProducer({ topic, name: "p-1", properties: { place: "cellar" } });
     expect(producer.name).toBe("p-1");
     const stats = await admin.topicStats(topic);

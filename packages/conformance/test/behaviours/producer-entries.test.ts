@@ -3,9 +3,8 @@ import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive } from "../../src/suite/receiving.ts";
 
-onEachBroker("entries of producers", (behaviour) => {
-  // B26
-  behaviour("key-based batches keep each key on one consumer and in order", async ({ connect, topic }) => {
+onEachBroker("batching and chunking", (behaviour) => {
+  behaviour("keeps each key on one consumer and in order with key-based batching", async ({ connect, topic }) => {
     const client = connect();
     const subscription = { topic, subscription: "s", subscriptionType: "Key_Shared" } as const;
     const consumers = [await client.subscribe(subscription), await client.subscribe(subscription)];
@@ -37,7 +36,7 @@ onEachBroker("entries of producers", (behaviour) => {
     expect(new Set([...byKey.values()].map(([first]) => first?.consumer)).size).toBe(2);
   });
 
-  behaviour("a message beyond the broker's limit arrives whole with chunking", async ({ connect, topic }) => {
+  behaviour("chunks and reassembles a message that exceeds the broker's size limit", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic, chunkingEnabled: true });
@@ -57,23 +56,26 @@ onEachBroker("entries of producers", (behaviour) => {
     expect(messages[1]?.messageId.firstChunkMessageId?.toString()).toBe(id.firstChunkMessageId?.toString());
   });
 
-  behaviour("small chunks of a compressed message arrive whole, and without it they are refused", async (context) => {
-    const { connect, topic } = context;
-    const client = connect();
-    const consumer = await client.subscribe({ topic, subscription: "s" });
-    const producer = await client.createProducer({
-      topic,
-      chunkingEnabled: true,
-      chunkMaxMessageSizeBytes: 1000,
-      compressionType: "LZ4",
-      batchingEnabled: false,
-    });
-    const value = Buffer.concat([randomBytes(10_000), Buffer.alloc(10_000, 7)]);
-    await producer.send({ value });
-    expect((await receive(consumer, 1))[0]?.data.equals(value)).toBe(true);
-    const plain = await client.createProducer({ topic });
-    await expect(plain.send({ value: randomBytes(6 * 1024 * 1024) })).rejects.toMatchObject({
-      code: "MESSAGE_TOO_BIG",
-    });
-  });
+  behaviour(
+    "reassembles small compressed chunks and rejects an oversized message without chunking",
+    async (context) => {
+      const { connect, topic } = context;
+      const client = connect();
+      const consumer = await client.subscribe({ topic, subscription: "s" });
+      const producer = await client.createProducer({
+        topic,
+        chunkingEnabled: true,
+        chunkMaxMessageSizeBytes: 1000,
+        compressionType: "LZ4",
+        batchingEnabled: false,
+      });
+      const value = Buffer.concat([randomBytes(10_000), Buffer.alloc(10_000, 7)]);
+      await producer.send({ value });
+      expect((await receive(consumer, 1))[0]?.data.equals(value)).toBe(true);
+      const plain = await client.createProducer({ topic });
+      await expect(plain.send({ value: randomBytes(6 * 1024 * 1024) })).rejects.toMatchObject({
+        code: "MESSAGE_TOO_BIG",
+      });
+    },
+  );
 });

@@ -3,8 +3,8 @@ import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, texts } from "../../src/suite/receiving.ts";
 
-onEachBroker("producers of partitioned topics", (behaviour) => {
-  behaviour("a key goes where the Java client sends it, and its messages stay in order", async (context) => {
+onEachBroker("a partitioned producer", (behaviour) => {
+  behaviour("routes keys like the Java client and preserves their order", async (context) => {
     const { admin, connect, topic } = context;
     await admin.createPartitionedTopic(topic, 3);
     const client = connect();
@@ -20,7 +20,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     expect(foreign.partitionIndex).toBe(233 % 3);
   });
 
-  behaviour("messages without a key go round all partitions", async ({ admin, connect, topic }) => {
+  behaviour("routes messages without a key round-robin", async ({ admin, connect, topic }) => {
     await admin.createPartitionedTopic(topic, 4);
     const producer = await connect().createProducer({ topic, batchingEnabled: false });
     const ids = await Promise.all(numbered(8).map((value) => producer.send({ value: Buffer.from(value) })));
@@ -29,7 +29,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     expect(rounds.slice(4)).toEqual(rounds.slice(0, 4));
   });
 
-  behaviour("a router of the application decides for every message", async ({ admin, connect, topic }) => {
+  behaviour("uses a custom router for every message", async ({ admin, connect, topic }) => {
     await admin.createPartitionedTopic(topic, 3);
     const producer = await connect().createProducer({
       topic,
@@ -41,7 +41,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     expect(ids.map(({ partitionIndex }) => partitionIndex)).toEqual([2, 0]);
   });
 
-  behaviour("partitions that are added are published to", async ({ admin, connect, topic }) => {
+  behaviour("discovers new partitions", async ({ admin, connect, topic }) => {
     await admin.createPartitionedTopic(topic, 2);
     const producer = await connect().createProducer({
       topic,
@@ -55,7 +55,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     });
   });
 
-  behaviour("one partition that refuses the producer leaves none behind on the others", async (context) => {
+  behaviour("disconnects from every partition when one rejects it", async (context) => {
     const { admin, connect, topic } = context;
     await admin.createPartitionedTopic(topic, 3);
     const holder = await connect().createProducer({ topic: `${topic}-partition-1`, accessMode: "Exclusive" });
@@ -69,7 +69,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     await (await client.createProducer({ topic })).send({ value: Buffer.from("x") });
   });
 
-  behaviour("a lazy producer is on a partition from its first message on", async ({ admin, connect, topic }) => {
+  behaviour("connects to a partition on first use with lazy start", async ({ admin, connect, topic }) => {
     await admin.createPartitionedTopic(topic, 3);
     const producer = await connect().createProducer({
       topic,
@@ -90,7 +90,7 @@ onEachBroker("producers of partitioned topics", (behaviour) => {
     await eventually(async () => expect(await publishers()).toBe(0));
   });
 
-  behaviour("closing stores what every partition holds", async ({ admin, connect, topic }) => {
+  behaviour("flushes every partition on close", async ({ admin, connect, topic }) => {
     await admin.createPartitionedTopic(topic, 3);
     const client = connect();
     const producer = await client.createProducer({

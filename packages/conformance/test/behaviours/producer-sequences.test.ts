@@ -5,15 +5,15 @@ import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/
 
 const namespace = "public/deduplicated-producers";
 
-/** A topic whose messages are stored once for each name and sequence id. */
+/** Returns a new topic with deduplication enabled. */
 async function topicOf({ admin, newTopic }: BehaviourContext<BehaviourBroker>): Promise<string> {
   await admin.createNamespace(namespace).catch(() => {});
   await admin.setNamespacePolicy(namespace, "deduplication", true);
   return newTopic(namespace);
 }
 
-onEachBroker("sequence ids of producers", (behaviour) => {
-  behaviour("they go on where the last producer of the name ended", async (context) => {
+onEachBroker("producer sequence ids", (behaviour) => {
+  behaviour("resumes from the last sequence id of the same producer name", async (context) => {
     const topic = await topicOf(context);
     const before = await context.connect().createProducer({ topic, name: "p" });
     for (const value of ["0", "1", "2"]) await before.send({ value: Buffer.from(value) });
@@ -35,8 +35,7 @@ onEachBroker("sequence ids of producers", (behaviour) => {
     expect(await receiveRest(consumer)).toEqual([]);
   });
 
-  // B25
-  behaviour("a repeated one takes no new message along into its batch", async (context) => {
+  behaviour("does not batch new messages with a duplicate", async (context) => {
     const topic = await topicOf(context);
     const client = context.connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -47,7 +46,7 @@ onEachBroker("sequence ids of producers", (behaviour) => {
     expect(await receiveRest(consumer)).toEqual([]);
   });
 
-  behaviour("a producer that starts over does not batch new messages with stored ones", async (context) => {
+  behaviour("does not batch new messages with stored ones after starting over", async (context) => {
     const topic = await topicOf(context);
     const client = context.connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -59,7 +58,7 @@ onEachBroker("sequence ids of producers", (behaviour) => {
     expect(texts(await receive(consumer, 4))).toEqual(numbered(4));
   });
 
-  behaviour("the first is the one above initialSequenceId", async ({ connect, topic }) => {
+  behaviour("starts at initialSequenceId + 1", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic, initialSequenceId: 2n ** 60n });
@@ -67,8 +66,7 @@ onEachBroker("sequence ids of producers", (behaviour) => {
     expect((await receive(consumer, 1))[0]?.sequenceId).toBe(2n ** 60n + 1n);
   });
 
-  // B27
-  behaviour("a delay concerns its own message only, though batches are on", async ({ connect, topic }) => {
+  behaviour("does not apply a delivery delay to other batched messages", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
     const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 100 });

@@ -5,46 +5,46 @@ import { rest } from "../../../src/suite/rest.ts";
 
 const newNamespace = (): string => `public/rest-${randomBytes(6).toString("hex")}`;
 
-onEachBroker("namespaces over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: namespaces", (behaviour, { adminUrl }) => {
   const ask = (method: string, namespace: string, tail = "", body?: unknown) =>
     rest(adminUrl, method, `/admin/v2/namespaces/${namespace}${tail}`, body);
   const status = async (method: string, namespace: string, tail = "", body?: unknown) =>
     (await ask(method, namespace, tail, body)).status;
 
-  behaviour("are made once", async () => {
+  behaviour("creates a namespace and rejects a duplicate", async () => {
     const namespace = newNamespace();
     expect([await status("PUT", namespace), await status("PUT", namespace)]).toEqual([204, 409]);
   });
 
-  behaviour("of a missing tenant are not made", async () => {
+  behaviour("returns 404 for a missing tenant", async () => {
     expect(await status("PUT", "missing/namespace")).toBe(404);
   });
 
-  behaviour("are listed by tenant", async () => {
+  behaviour("lists a tenant's namespaces", async () => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     const { body } = await ask("GET", "public");
     expect(body).toEqual(expect.arrayContaining(["public/default", namespace]));
   });
 
-  behaviour("are deleted once", async () => {
+  behaviour("deletes a namespace, then returns 404", async () => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     expect([await status("DELETE", namespace), await status("DELETE", namespace)]).toEqual([204, 404]);
   });
 
-  behaviour("with topics are not deleted", async ({ admin }) => {
+  behaviour("refuses to delete a namespace that has topics", async ({ admin }) => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     await admin.createTopic(`persistent://${namespace}/t`);
     expect(await status("DELETE", namespace)).toBe(409);
   });
 
-  behaviour("that are missing have no policies", async () => {
+  behaviour("returns 404 for the policies of a missing namespace", async () => {
     expect(await status("GET", newNamespace())).toBe(404);
   });
 
-  behaviour("have policies with bundles", async () => {
+  behaviour("includes bundles in the policies", async () => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     expect((await ask("GET", namespace)).body).toMatchObject({
@@ -61,7 +61,7 @@ onEachBroker("namespaces over admin REST", (behaviour, { adminUrl }) => {
     ["maxConsumersPerTopic", 3, "POST"],
     ["schemaCompatibilityStrategy", "BACKWARD", "PUT"],
   ] as const) {
-    behaviour(`keep the policy ${policy}`, async () => {
+    behaviour(`stores the ${policy} policy`, async () => {
       const namespace = newNamespace();
       await status("PUT", namespace);
       expect(await status(method, namespace, `/${policy}`, value)).toBe(204);
@@ -71,7 +71,7 @@ onEachBroker("namespaces over admin REST", (behaviour, { adminUrl }) => {
     });
   }
 
-  behaviour("keep a backlog quota, and forget it", async () => {
+  behaviour("sets and removes a backlog quota", async () => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     const quota = { limitSize: 1000, limitTime: -1, policy: "producer_exception" };
@@ -82,33 +82,33 @@ onEachBroker("namespaces over admin REST", (behaviour, { adminUrl }) => {
     expect((await ask("GET", namespace, "/backlogQuotaMap")).body).not.toHaveProperty("destination_storage");
   });
 
-  behaviour("are unloaded", async () => {
+  behaviour("unloads a namespace", async () => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     expect(await status("PUT", namespace, "/unload")).toBe(204);
   });
 });
 
-onEachBroker("the broker over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: broker", (behaviour, { adminUrl }) => {
   const get = (path: string) => rest(adminUrl, "GET", path);
 
-  behaviour("is healthy", async () => {
+  behaviour("reports health and readiness", async () => {
     expect(await get("/admin/v2/brokers/health")).toEqual({ status: 200, body: "ok" });
     expect(await get("/admin/v2/brokers/ready")).toEqual({ status: 200, body: "ok" });
   });
 
-  behaviour("knows its clusters", async () => {
+  behaviour("lists clusters", async () => {
     expect((await get("/admin/v2/clusters")).body).toEqual(["standalone"]);
     expect((await get("/admin/v2/clusters/missing")).status).toBe(404);
   });
 
-  behaviour("knows its tenants", async () => {
+  behaviour("lists and describes tenants", async () => {
     expect((await get("/admin/v2/tenants")).body).toEqual(expect.arrayContaining(["public", "pulsar"]));
     expect((await get("/admin/v2/tenants/public")).body).toMatchObject({ allowedClusters: ["standalone"] });
     expect((await get("/admin/v2/tenants/missing")).status).toBe(404);
   });
 
-  behaviour("makes and deletes tenants", async () => {
+  behaviour("creates and deletes tenants", async () => {
     const path = `/admin/v2/tenants/t-${randomBytes(6).toString("hex")}`;
     const tenant = { adminRoles: ["a"], allowedClusters: ["standalone"] };
     const statuses: number[] = [];
@@ -118,7 +118,7 @@ onEachBroker("the broker over admin REST", (behaviour, { adminUrl }) => {
     expect(statuses).toEqual([204, 409, 204, 404]);
   });
 
-  behaviour("looks topics up", async ({ topic }) => {
+  behaviour("looks up a topic", async ({ topic }) => {
     const { status, body } = await get(`/lookup/v2/topic/${topic.replace("://", "/")}`);
     expect(status).toBe(200);
     expect(body).toMatchObject({
@@ -128,16 +128,16 @@ onEachBroker("the broker over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("tells a topic's bundle", async ({ topic }) => {
+  behaviour("returns a topic's bundle", async ({ topic }) => {
     const { body } = await get(`/lookup/v2/topic/${topic.replace("://", "/")}/bundle`);
     expect(body).toMatch(/^0x[0-9a-f]{8}_0x[0-9a-f]{8}$/u);
   });
 
-  behaviour("does not know other paths", async () => {
+  behaviour("returns 404 for an unknown path", async () => {
     expect((await get("/admin/v2/nothing-of-the-kind")).status).toBe(404);
   });
 
-  behaviour("gives metrics in Prometheus' text", async () => {
+  behaviour("serves metrics in the Prometheus text format", async () => {
     expect((await get("/metrics/")).body).toMatch(/^pulsar_/mu);
   });
 });

@@ -12,11 +12,11 @@ const compatible = {
 };
 const incompatible = { ...first, schema: definition({ name: "y", type: "int" }) };
 
-onEachBroker("schemas over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: schemas", (behaviour, { adminUrl }) => {
   const ask = (method: string, topic: string, tail = "", body?: unknown) =>
     rest(adminUrl, method, `/admin/v2/schemas/${topic.replace("persistent://", "")}${tail}`, body);
 
-  behaviour("are posted, and told with version and time", async ({ topic, admin }) => {
+  behaviour("stores a schema and returns it with its version and timestamp", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     expect(await ask("POST", topic, "/schema", first)).toMatchObject({
       status: 200,
@@ -28,7 +28,7 @@ onEachBroker("schemas over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("get versions", async ({ topic, admin }) => {
+  behaviour("keeps every schema version", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     await ask("POST", topic, "/schema", first);
     await ask("POST", topic, "/schema", compatible);
@@ -36,24 +36,24 @@ onEachBroker("schemas over admin REST", (behaviour, { adminUrl }) => {
     expect((await ask("GET", topic, "/schema/0")).body).toMatchObject({ version: 0, data: first.schema });
   });
 
-  behaviour("that do not fit are refused", async ({ topic, admin }) => {
+  behaviour("rejects an incompatible schema", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     await ask("POST", topic, "/schema", first);
     expect((await ask("POST", topic, "/schema", incompatible)).status).toBe(409);
   });
 
-  behaviour("tell that they would fit", async ({ topic, admin }) => {
+  behaviour("checks compatibility", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     await ask("POST", topic, "/schema", first);
     const answer = await ask("POST", topic, "/compatibility", compatible);
     expect(answer).toMatchObject({ status: 202, body: { compatibility: true, schemaCompatibilityStrategy: "FULL" } });
   });
 
-  behaviour("that are not there are not found", async ({ topic }) => {
+  behaviour("returns 404 for a missing schema", async ({ topic }) => {
     expect((await ask("GET", topic, "/schema")).status).toBe(404);
   });
 
-  behaviour("are deleted", async ({ topic, admin }) => {
+  behaviour("deletes a schema", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     await ask("POST", topic, "/schema", first);
     expect((await ask("DELETE", topic, "/schema")).status).toBe(200);

@@ -5,11 +5,11 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { rest } from "../../../src/suite/rest.ts";
 
-onEachBroker("statistics over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: statistics", (behaviour, { adminUrl }) => {
   const ask = async (topic: string, tail: string): Promise<unknown> =>
     (await rest(adminUrl, "GET", `/admin/v2/${topic.replace("://", "/")}${tail}`)).body;
 
-  behaviour("count what was sent to consumers and readers that have left", async ({ topic, connectRaw }) => {
+  behaviour("counts messages sent to closed consumers and readers", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subscription: "kept" });
     const reader = await subscribe(client, topic, { subscription: "gone", durable: false });
@@ -27,13 +27,13 @@ onEachBroker("statistics over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("name cursors as Java writes names in addresses", async ({ topic, connectRaw }) => {
+  behaviour("URL-encodes cursor names as Java does", async ({ topic, connectRaw }) => {
     await subscribe(await connectRaw(), topic, { subscription: "s/ü (x)" });
     expect(await ask(topic, "/internalStats")).toMatchObject({ cursors: { "s%2F%C3%BC+%28x%29": { active: true } } });
     expect(await ask(topic, "/stats")).toMatchObject({ subscriptions: { "s/ü (x)": { type: "Exclusive" } } });
   });
 
-  behaviour("tell when the oldest message of a backlog was published, where asked", async ({ topic, connectRaw }) => {
+  behaviour("reports the earliest publish time in the backlog on request", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subscription: "s" });
     await (await createProducer(client, topic)).send("x");
@@ -45,7 +45,7 @@ onEachBroker("statistics over admin REST", (behaviour, { adminUrl }) => {
     expect(await timeOf("/stats?getEarliestTimeInBacklog=true")).toBeGreaterThan(0);
   });
 
-  behaviour("take the producers of a client for the partitions of a topic for one", async ({ topic, connectRaw }) => {
+  behaviour("merges a client's per-partition producers into one publisher", async ({ topic, connectRaw }) => {
     await rest(adminUrl, "PUT", `/admin/v2/${topic.replace("://", "/")}/partitions`, 2);
     const client = await connectRaw();
     for (const index of [0, 1])

@@ -6,25 +6,25 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { rest } from "../../../src/suite/rest.ts";
 
-onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: subscriptions", (behaviour, { adminUrl }) => {
   const ask = (method: string, topic: string, tail: string, body?: unknown) =>
     rest(adminUrl, method, `/admin/v2/${topic.replace("://", "/")}${tail}`, body);
   const status = async (method: string, topic: string, tail: string, body?: unknown) =>
     (await ask(method, topic, tail, body)).status;
   const earliest = { ledgerId: -1, entryId: -1, partitionIndex: -1 };
 
-  behaviour("are made once", async ({ topic, admin }) => {
+  behaviour("creates a subscription and rejects a duplicate", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     expect(await status("PUT", topic, "/subscription/a", earliest)).toBe(204);
     expect(await status("PUT", topic, "/subscription/a", earliest)).toBe(409);
     expect((await ask("GET", topic, "/subscriptions")).body).toEqual(["a"]);
   });
 
-  behaviour("of a missing topic are not told", async ({ topic }) => {
+  behaviour("returns 404 for a missing topic", async ({ topic }) => {
     expect(await status("GET", topic, "/subscriptions")).toBe(404);
   });
 
-  behaviour("made at the earliest have everything", async ({ topic, connectRaw }) => {
+  behaviour("creates a subscription at the earliest position", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await (await createProducer(client, topic)).sendAll(["a", "b"]);
     await status("PUT", topic, "/subscription/early", earliest);
@@ -33,14 +33,14 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("are deleted once", async ({ topic, admin }) => {
+  behaviour("deletes a subscription, then returns 404", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     await status("PUT", topic, "/subscription/a", earliest);
     expect(await status("DELETE", topic, "/subscription/a")).toBe(204);
     expect(await status("DELETE", topic, "/subscription/a")).toBe(404);
   });
 
-  behaviour("in use are not deleted but by force", async ({ topic, connectRaw }) => {
+  behaviour("requires force to delete an active subscription", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     expect(await status("DELETE", topic, "/subscription/s")).toBe(412);
@@ -48,7 +48,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     await client.expect("CLOSE_CONSUMER");
   });
 
-  behaviour("skip messages", async ({ topic, connectRaw }) => {
+  behaviour("skips messages", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -57,7 +57,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect((await consumer.receiveRest()).flatMap(({ texts }) => texts)).toEqual(["c"]);
   });
 
-  behaviour("skip all messages", async ({ topic, connectRaw, admin }) => {
+  behaviour("skips all messages", async ({ topic, connectRaw, admin }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -65,12 +65,12 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect(await admin.topicStats(topic)).toMatchObject({ subscriptions: { s: { msgBacklog: 0 } } });
   });
 
-  behaviour("that are missing skip nothing", async ({ topic, admin }) => {
+  behaviour("returns 404 when skipping on a missing subscription", async ({ topic, admin }) => {
     await admin.createTopic(topic);
     expect(await status("POST", topic, "/subscription/nobody/skip_all")).toBe(404);
   });
 
-  behaviour("go back to an id", async ({ topic, connectRaw }) => {
+  behaviour("resets the cursor to a message id", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -83,7 +83,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect(await again.receiveTexts(2)).toEqual(["b", "c"]);
   });
 
-  behaviour("go back to a time", async ({ topic, connectRaw }) => {
+  behaviour("resets the cursor to a timestamp", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
@@ -95,7 +95,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect(await again.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("let their messages be looked at", async ({ topic, connectRaw }) => {
+  behaviour("peeks at a message", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
@@ -103,7 +103,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     expect(await ask("GET", topic, "/subscription/s/position/1")).toMatchObject({ status: 200, body: "b" });
   });
 
-  behaviour("expire messages that are old enough", async ({ topic, connectRaw, admin }) => {
+  behaviour("expires messages by age", async ({ topic, connectRaw, admin }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     await (await createProducer(client, topic)).send("a");
@@ -114,7 +114,7 @@ onEachBroker("subscriptions over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("made at the latest have nothing", async ({ topic, connectRaw, admin }) => {
+  behaviour("creates a subscription at the latest position by default", async ({ topic, connectRaw, admin }) => {
     await (await createProducer(await connectRaw(), topic)).sendAll(["a", "b"]);
     await status("PUT", topic, "/subscription/late");
     expect(await admin.topicStats(topic)).toMatchObject({ subscriptions: { late: { msgBacklog: 0 } } });

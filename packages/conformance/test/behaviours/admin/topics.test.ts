@@ -6,22 +6,22 @@ import { rest } from "../../../src/suite/rest.ts";
 
 const pathOf = (topic: string): string => `/admin/v2/${topic.replace("://", "/")}`;
 
-onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: topics", (behaviour, { adminUrl }) => {
   const ask = (method: string, topic: string, tail = "", body?: unknown) =>
     rest(adminUrl, method, `${pathOf(topic)}${tail}`, body);
   const status = async (method: string, topic: string, tail = "", body?: unknown) =>
     (await ask(method, topic, tail, body)).status;
 
-  behaviour("are made once", async ({ topic }) => {
+  behaviour("creates a topic and rejects a duplicate", async ({ topic }) => {
     expect([await status("PUT", topic), await status("PUT", topic)]).toEqual([204, 409]);
   });
 
-  behaviour("are deleted once", async ({ topic }) => {
+  behaviour("deletes a topic, then returns 404", async ({ topic }) => {
     await status("PUT", topic);
     expect([await status("DELETE", topic), await status("DELETE", topic)]).toEqual([204, 404]);
   });
 
-  behaviour("with a subscription that is in use are not deleted but by force", async ({ topic, connectRaw }) => {
+  behaviour("requires force to delete a topic with an active subscription", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     expect(await status("DELETE", topic)).toBe(412);
@@ -29,59 +29,59 @@ onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
     await client.expect("CLOSE_CONSUMER");
   });
 
-  behaviour("with a producer are not deleted", async ({ topic, connectRaw }) => {
+  behaviour("refuses to delete a topic that has a producer", async ({ topic, connectRaw }) => {
     await createProducer(await connectRaw(), topic);
     expect(await status("DELETE", topic)).toBe(412);
   });
 
-  behaviour("in a namespace that is missing are not made", async ({ newTopic }) => {
+  behaviour("returns 404 for a missing namespace", async ({ newTopic }) => {
     expect(await status("PUT", newTopic("public/missing"))).toBe(404);
   });
 
-  behaviour("partitioned are made once", async ({ topic }) => {
+  behaviour("creates a partitioned topic and rejects a duplicate", async ({ topic }) => {
     expect([await status("PUT", topic, "/partitions", 3), await status("PUT", topic, "/partitions", 3)]).toEqual([
       204, 409,
     ]);
   });
 
-  behaviour("partitioned tell their number", async ({ topic }) => {
+  behaviour("returns the partition count", async ({ topic }) => {
     await status("PUT", topic, "/partitions", 3);
     expect(await ask("GET", topic, "/partitions")).toMatchObject({ status: 200, body: { partitions: 3 } });
   });
 
-  behaviour("partitioned without partitions are refused", async ({ topic }) => {
+  behaviour("rejects zero partitions", async ({ topic }) => {
     expect(await status("PUT", topic, "/partitions", 0)).toBe(406);
   });
 
-  behaviour("with -partition- in their name cannot be partitioned", async ({ topic }) => {
+  behaviour("rejects a partitioned topic with -partition- in its name", async ({ topic }) => {
     expect(await status("PUT", `${topic}-partition-1`, "/partitions", 2)).toBe(412);
   });
 
-  behaviour("partitioned grow, and do not shrink", async ({ topic }) => {
+  behaviour("increases the partition count but never decreases it", async ({ topic }) => {
     await status("PUT", topic, "/partitions", 2);
     expect(await status("POST", topic, "/partitions", 4)).toBe(204);
     expect(await status("POST", topic, "/partitions", 3)).toBe(422);
     expect((await ask("GET", topic, "/partitions")).body).toMatchObject({ partitions: 4 });
   });
 
-  behaviour("that are not partitioned do not grow", async ({ topic }) => {
+  behaviour("refuses to add partitions to a non-partitioned topic", async ({ topic }) => {
     await status("PUT", topic);
     expect(await status("POST", topic, "/partitions", 4)).toBe(409);
   });
 
-  behaviour("partitioned are deleted with their partitions", async ({ topic }) => {
+  behaviour("deletes a partitioned topic and its partitions", async ({ topic }) => {
     await status("PUT", topic, "/partitions", 2);
     expect(await status("DELETE", topic, "/partitions")).toBe(204);
     expect(await status("GET", `${topic}-partition-0`, "/stats")).toBe(404);
     expect(await status("DELETE", topic, "/partitions")).toBe(404);
   });
 
-  behaviour("that are missing have no partitions", async ({ topic }) => {
+  behaviour("reports no partitions for a missing topic", async ({ topic }) => {
     expect(await status("GET", topic, "/partitions?checkAllowAutoCreation=false")).toBe(404);
     expect((await ask("GET", topic, "/partitions?checkAllowAutoCreation=true")).body).toMatchObject({ partitions: 0 });
   });
 
-  behaviour("tell statistics", async ({ topic, connectRaw }) => {
+  behaviour("returns statistics", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subscription: "sub", consumerName: "con" });
     const producer = await createProducer(client, topic, { producerName: "pro" });
@@ -96,11 +96,11 @@ onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("that are missing tell no statistics", async ({ topic }) => {
+  behaviour("returns 404 for the statistics of a missing topic", async ({ topic }) => {
     expect(await status("GET", topic, "/stats")).toBe(404);
   });
 
-  behaviour("partitioned tell statistics of all", async ({ topic, connectRaw }) => {
+  behaviour("returns statistics for all partitions", async ({ topic, connectRaw }) => {
     await status("PUT", topic, "/partitions", 2);
     const client = await connectRaw();
     for (const index of [0, 1]) await (await createProducer(client, `${topic}-partition-${index}`)).send("x");
@@ -112,7 +112,7 @@ onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
     ]);
   });
 
-  behaviour("tell internal statistics", async ({ topic, connectRaw }) => {
+  behaviour("returns internal statistics", async ({ topic, connectRaw }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subscription: "sub" });
     const { ledgerId } = await (await createProducer(client, topic)).sendForId("x");
@@ -128,32 +128,32 @@ onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
     });
   });
 
-  behaviour("tell the id of their last message", async ({ topic, connectRaw }) => {
+  behaviour("returns the last message id", async ({ topic, connectRaw }) => {
     const ids = await (await createProducer(await connectRaw(), topic)).sendAll(["a", "b"]);
     expect((await ask("GET", topic, "/lastMessageId")).body).toMatchObject({ ...ids[1], partitionIndex: -1 });
   });
 
-  behaviour("end, and tell the last id", async ({ topic, connectRaw }) => {
+  behaviour("terminates a topic and returns the last message id", async ({ topic, connectRaw }) => {
     const ids = await (await createProducer(await connectRaw(), topic)).sendAll(["a", "b"]);
     const answer = await ask("POST", topic, "/terminate");
     expect(answer).toMatchObject({ status: 200, body: { ...ids[1], partitionIndex: -1 } });
   });
 
-  behaviour("partitioned do not end by the call for one", async ({ topic }) => {
+  behaviour("rejects a non-partitioned terminate call on a partitioned topic", async ({ topic }) => {
     await status("PUT", topic, "/partitions", 2);
     expect(await status("POST", topic, "/terminate")).toBe(405);
   });
 
-  behaviour("that are missing are not unloaded", async ({ topic }) => {
+  behaviour("returns 404 when unloading a missing topic", async ({ topic }) => {
     expect(await status("PUT", topic, "/unload")).toBe(404);
   });
 
-  behaviour("are unloaded", async ({ topic }) => {
+  behaviour("unloads a topic", async ({ topic }) => {
     await status("PUT", topic);
     expect(await status("PUT", topic, "/unload")).toBe(204);
   });
 
-  behaviour("are listed by namespace, partitions one by one", async ({ newTopic, admin }) => {
+  behaviour("lists a namespace's topics, including each partition", async ({ newTopic, admin }) => {
     const namespace = `public/rest-${newTopic().slice(-12)}`;
     await admin.createNamespace(namespace);
     await status("PUT", `persistent://${namespace}/one`);
@@ -166,7 +166,7 @@ onEachBroker("topics over admin REST", (behaviour, { adminUrl }) => {
     expect(await list(`/admin/v2/persistent/${namespace}/partitioned`)).toEqual([`persistent://${namespace}/many`]);
   });
 
-  behaviour("tell a message by its place, with headers that say what it is", async ({ topic, connectRaw }) => {
+  behaviour("returns a message by position, with its metadata in headers", async ({ topic, connectRaw }) => {
     const id = await (await createProducer(await connectRaw(), topic)).sendForId("hello", {
       metadata: { properties: [{ key: "k", value: "v" }] },
     });

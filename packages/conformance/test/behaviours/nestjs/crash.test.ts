@@ -11,8 +11,8 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const PROGRAM = fileURLToPath(new URL("mortal-service.mjs", import.meta.url));
 
-onEachBroker("a request whose service dies while it answers", (behaviour) => {
-  behaviour("is handled again by another instance, and its caller gets each reply once", async (context) => {
+onEachBroker("a request whose service crashes mid-response", (behaviour) => {
+  behaviour("is retried on another instance without duplicating replies", async (context) => {
     const { broker, topic } = context;
     const mortal = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
       stdio: ["ignore", "pipe", "inherit"],

@@ -16,7 +16,6 @@ import { createRsaKeyPair } from "../../../src/suite/key-pairs.ts";
 import { connectNestClient, soon, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-/** What a broker still has for a subscription. */
 async function backlogOf(
   { admin }: { readonly admin: { topicStats(topic: string): Promise<Record<string, unknown>> } },
   topic: string,
@@ -26,7 +25,7 @@ async function backlogOf(
   return (subscriptions as Record<string, { readonly msgBacklog: number }>)[subscription]?.msgBacklog;
 }
 
-/** The first dead letter of a topic. */
+/** Receives the first dead letter of a topic. */
 async function deadLetterOf(
   client: PulsarClient,
   topic: string,
@@ -36,38 +35,35 @@ async function deadLetterOf(
   return dead.receive({ timeoutMs: 20_000 });
 }
 
-onEachBroker("an event handler of Nest", (behaviour) => {
-  behaviour(
-    "has its message acknowledged when it returns, resolves or its stream ends, whatever it gives",
-    async (context) => {
-      const { topic } = context;
-      const seen: unknown[] = [];
+onEachBroker("a Nest event handler", (behaviour) => {
+  behaviour("acknowledges when it returns, resolves or completes, regardless of the value", async (context) => {
+    const { topic } = context;
+    const seen: unknown[] = [];
 
-      @Controller()
-      class Orders {
-        @EventPattern<string>(topic)
-        handle(@Payload() order: { kind: string }, @Ctx() message: PulsarContext): unknown {
-          seen.push([order.kind, message.getKey(), message.getProperties()]);
-          if (order.kind === "promise") return Promise.resolve("ignored");
-          if (order.kind === "stream") return of(1, 2, 3);
-          if (order.kind === "empty") return new Observable((subscriber) => subscriber.complete());
-          return undefined;
-        }
+    @Controller()
+    class Orders {
+      @EventPattern<string>(topic)
+      handle(@Payload() order: { kind: string }, @Ctx() message: PulsarContext): unknown {
+        seen.push([order.kind, message.getKey(), message.getProperties()]);
+        if (order.kind === "promise") return Promise.resolve("ignored");
+        if (order.kind === "stream") return of(1, 2, 3);
+        if (order.kind === "empty") return new Observable((subscriber) => subscriber.complete());
+        return undefined;
       }
-      await startNestService(context, [Orders], { concurrency: 1 });
-      const client = connectNestClient(context);
-      const options = { key: "k", properties: { source: "test" } };
-      for (const kind of ["plain", "promise", "stream", "empty"]) {
-        const receipt = await firstValueFrom(client.emit(topic, new PulsarRecord({ kind }, options)));
-        expect(receipt).toMatchObject({ topic, messageId: { entryId: expect.anything() as unknown } });
-      }
-      await expect.poll(() => seen.length, { timeout: 20_000 }).toBe(4);
-      expect(seen).toEqual(["plain", "promise", "stream", "empty"].map((kind) => [kind, "k", { source: "test" }]));
-      await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
-    },
-  );
+    }
+    await startNestService(context, [Orders], { concurrency: 1 });
+    const client = connectNestClient(context);
+    const options = { key: "k", properties: { source: "test" } };
+    for (const kind of ["plain", "promise", "stream", "empty"]) {
+      const receipt = await firstValueFrom(client.emit(topic, new PulsarRecord({ kind }, options)));
+      expect(receipt).toMatchObject({ topic, messageId: { entryId: expect.anything() as unknown } });
+    }
+    await expect.poll(() => seen.length, { timeout: 20_000 }).toBe(4);
+    expect(seen).toEqual(["plain", "promise", "stream", "empty"].map((kind) => [kind, "k", { source: "test" }]));
+    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+  });
 
-  behaviour("is called again after a failure, and its message becomes a dead letter in the end", async (context) => {
+  behaviour("is retried after a failure and dead-letters after maxAttempts", async (context) => {
     const { topic } = context;
     const attempts: [number, boolean][] = [];
 
@@ -94,7 +90,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
   });
 
-  behaviour("is called again by way of the retry topic, which counts the attempts", async (context) => {
+  behaviour("is retried through the retry topic, which tracks the attempts", async (context) => {
     const { topic } = context;
     const attempts: [number, string][] = [];
 
@@ -116,7 +112,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     ]);
   });
 
-  behaviour("keeps the order of each key through its failures", async (context) => {
+  behaviour("preserves per-key order across retries", async (context) => {
     const { topic } = context;
     const seen: string[] = [];
 
@@ -141,7 +137,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect(seen.filter((value) => value.startsWith("b"))).toEqual(["b1", "b2", "b2", "b2", "b3"]);
   });
 
-  behaviour("decides by what it throws: a dead letter at once, or done", async (context) => {
+  behaviour("can throw to dead-letter or skip a message immediately", async (context) => {
     const { topic } = context;
     let calls = 0;
 
@@ -162,69 +158,63 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect(calls).toBe(2);
   });
 
-  behaviour(
-    "is not called with what cannot be decoded, nor with a request: those are dead letters",
-    async (context) => {
-      const { topic } = context;
-      const seen: unknown[] = [];
+  behaviour("is not called for undecodable messages or requests, which are dead-lettered", async (context) => {
+    const { topic } = context;
+    const seen: unknown[] = [];
 
-      @Controller()
-      class Orders {
-        @PulsarEvent(topic)
-        handle(@Payload() value: unknown): void {
-          seen.push(value);
-        }
+    @Controller()
+    class Orders {
+      @PulsarEvent(topic)
+      handle(@Payload() value: unknown): void {
+        seen.push(value);
       }
-      await startNestService(context, [Orders]);
-      const client = context.connect();
-      const producer = await client.createProducer({ topic });
-      await producer.send({ value: Buffer.from("{ no json"), key: "k" });
-      await producer.send({ value: Buffer.from("1"), properties: { "pw-kind": "req" } });
-      await producer.send({ value: Buffer.from("2") });
-      const dead = await client.subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
-      const letters = [await dead.receive({ timeoutMs: 20_000 }), await dead.receive({ timeoutMs: 20_000 })];
-      expect(letters.map(({ data }) => data.toString()).sort()).toEqual(["1", "{ no json"]);
-      await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
-      expect(seen).toEqual([2]);
-    },
-  );
+    }
+    await startNestService(context, [Orders]);
+    const client = context.connect();
+    const producer = await client.createProducer({ topic });
+    await producer.send({ value: Buffer.from("{ no json"), key: "k" });
+    await producer.send({ value: Buffer.from("1"), properties: { "pw-kind": "req" } });
+    await producer.send({ value: Buffer.from("2") });
+    const dead = await client.subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
+    const letters = [await dead.receive({ timeoutMs: 20_000 }), await dead.receive({ timeoutMs: 20_000 })];
+    expect(letters.map(({ data }) => data.toString()).sort()).toEqual(["1", "{ no json"]);
+    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    expect(seen).toEqual([2]);
+  });
 
-  behaviour(
-    "makes dead letters that keep the schema, the key and the encryption of their messages",
-    async (context) => {
-      const { topic } = context;
-      const { publicKey, privateKey } = createRsaKeyPair();
-      const cryptoKeyReader = new MemoryCryptoKeyReader({
-        publicKeys: { us: publicKey },
-        privateKeys: { us: privateKey },
-      });
-      const schema = Schema.json({
-        definition: { type: "record", name: "Order", fields: [{ name: "id", type: "int" }] },
-      });
+  behaviour("preserves schema, key and encryption in dead letters", async (context) => {
+    const { topic } = context;
+    const { publicKey, privateKey } = createRsaKeyPair();
+    const cryptoKeyReader = new MemoryCryptoKeyReader({
+      publicKeys: { us: publicKey },
+      privateKeys: { us: privateKey },
+    });
+    const schema = Schema.json({
+      definition: { type: "record", name: "Order", fields: [{ name: "id", type: "int" }] },
+    });
 
-      @Controller()
-      class Orders {
-        @PulsarEvent(topic, { schema: schema as Schema<unknown>, consumer: { cryptoKeyReader } })
-        handle(@Payload() { id }: { id: number }): void {
-          throw new PulsarDeadLetterException(`no order ${id}`);
-        }
+    @Controller()
+    class Orders {
+      @PulsarEvent(topic, { schema: schema as Schema<unknown>, consumer: { cryptoKeyReader } })
+      handle(@Payload() { id }: { id: number }): void {
+        throw new PulsarDeadLetterException(`no order ${id}`);
       }
-      await startNestService(context, [Orders]);
-      const producer = { schema: schema as Schema<unknown>, encryptionKeys: ["us"], cryptoKeyReader };
-      const record = new PulsarRecord({ id: 7 }, { key: "ada", properties: { source: "shop" }, eventTime: 77 });
-      await firstValueFrom(connectNestClient(context, { producer }).emit(topic, record));
-      const client = context.connect();
-      const dead = { topic: `${topic}-service-DLQ`, subscription: "service" };
-      const consumer = await client.subscribe({ ...dead, schema, cryptoKeyReader });
-      const letter = await consumer.receive({ timeoutMs: 20_000 });
-      expect([letter.value, letter.key, letter.eventTime]).toEqual([{ id: 7 }, "ada", 77]);
-      expect(letter.properties).toMatchObject({ source: "shop", "pw-reason": "no order 7", REAL_TOPIC: topic });
-      expect([...(letter.encryptionContext?.keys.keys() ?? [])]).toEqual(["us"]);
-      expect(letter.schemaVersion).toBeDefined();
-    },
-  );
+    }
+    await startNestService(context, [Orders]);
+    const producer = { schema: schema as Schema<unknown>, encryptionKeys: ["us"], cryptoKeyReader };
+    const record = new PulsarRecord({ id: 7 }, { key: "ada", properties: { source: "shop" }, eventTime: 77 });
+    await firstValueFrom(connectNestClient(context, { producer }).emit(topic, record));
+    const client = context.connect();
+    const dead = { topic: `${topic}-service-DLQ`, subscription: "service" };
+    const consumer = await client.subscribe({ ...dead, schema, cryptoKeyReader });
+    const letter = await consumer.receive({ timeoutMs: 20_000 });
+    expect([letter.value, letter.key, letter.eventTime]).toEqual([{ id: 7 }, "ada", 77]);
+    expect(letter.properties).toMatchObject({ source: "shop", "pw-reason": "no order 7", REAL_TOPIC: topic });
+    expect([...(letter.encryptionContext?.keys.keys() ?? [])]).toEqual(["us"]);
+    expect(letter.schemaVersion).toBeDefined();
+  });
 
-  behaviour("comes again without end where there are no dead letters", async (context) => {
+  behaviour("is retried indefinitely when dead-lettering is off", async (context) => {
     const { topic } = context;
     let calls = 0;
 
@@ -246,7 +236,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect([calls, exhausted]).toEqual([4, 3]);
   });
 
-  behaviour("does not disturb another one: after a failure only that one is called again", async (context) => {
+  behaviour("is retried without rerunning the topic's other handlers", async (context) => {
     const { topic } = context;
     const calls: string[] = [];
 
@@ -276,7 +266,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect(calls.filter((name) => name === "second").length).toBeGreaterThan(1);
   });
 
-  behaviour("settles its messages itself in manual mode, also after it has returned", async (context) => {
+  behaviour("settles messages itself in manual mode, even after returning", async (context) => {
     const { topic } = context;
     const held: PulsarContext[] = [];
 
@@ -301,7 +291,7 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect((await deadLetterOf(context.connect(), topic)).data.toString()).toBe('"b"');
   });
 
-  behaviour("has failed when it takes too long, and is told so by a signal", async (context) => {
+  behaviour("fails on timeout and has its signal aborted", async (context) => {
     const { topic } = context;
     let aborted = 0;
 
@@ -322,78 +312,72 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     expect(aborted).toBe(2);
   });
 
-  behaviour(
-    "is protected by guards, whose refusal makes a dead letter, and filters, which may settle a failure",
-    async (context) => {
-      const [guarded, filtered] = [context.newTopic(), context.newTopic()];
-      let calls = 0;
+  behaviour("dead-letters when a guard rejects and acknowledges when a filter handles the error", async (context) => {
+    const [guarded, filtered] = [context.newTopic(), context.newTopic()];
+    let calls = 0;
 
-      @Controller()
-      class Orders {
-        @PulsarEvent(guarded)
-        @UseGuards({ canActivate: () => false })
-        guarded(): void {
-          calls += 100;
-        }
-
-        @PulsarEvent(filtered)
-        @UseFilters({ catch: () => of("handled") })
-        filtered(): void {
-          calls += 1;
-          throw new Error("seen to by the filter");
-        }
+    @Controller()
+    class Orders {
+      @PulsarEvent(guarded)
+      @UseGuards({ canActivate: () => false })
+      guarded(): void {
+        calls += 100;
       }
-      await startNestService(context, [Orders]);
-      const client = connectNestClient(context);
-      await firstValueFrom(client.emit(guarded, 1));
-      await firstValueFrom(client.emit(filtered, 2));
-      expect((await deadLetterOf(context.connect(), guarded)).data.toString()).toBe("1");
-      await expect.poll(() => backlogOf(context, filtered), { timeout: 20_000 }).toBe(0);
-      expect(calls).toBe(1);
-    },
-  );
 
-  behaviour(
-    "gets the topics of a pattern, the events of a filter, and a broadcast in each instance",
-    async (context) => {
-      const { topic } = context;
-      const seen: string[] = [];
-      const matching = new RegExp(`${topic}-(eu|us)`);
-
-      @Controller()
-      class Orders {
-        @PulsarEvent(matching, { subscriptionInitialPosition: "Earliest" })
-        every(@Payload() value: string): void {
-          seen.push(`pattern ${value}`);
-        }
-
-        @PulsarEvent(topic, { filter: { property: "type", equals: "created" } })
-        created(@Payload() value: string): void {
-          seen.push(`created ${value}`);
-        }
-
-        @PulsarEvent(topic, { filter: { property: "type", equals: "paid" } })
-        paid(@Payload() value: string): void {
-          seen.push(`paid ${value}`);
-        }
-
-        @PulsarEvent(topic, { broadcast: true })
-        all(@Payload() value: string): void {
-          seen.push(`all ${value}`);
-        }
+      @PulsarEvent(filtered)
+      @UseFilters({ catch: () => of("handled") })
+      filtered(): void {
+        calls += 1;
+        throw new Error("seen to by the filter");
       }
-      const client = connectNestClient(context);
-      await firstValueFrom(client.emit(`${topic}-eu`, "before"));
-      await startNestService(context, [Orders]);
-      await startNestService(context, [Orders]);
-      await firstValueFrom(client.emit(topic, new PulsarRecord("1", { properties: { type: "created" } })));
-      await firstValueFrom(client.emit(topic, new PulsarRecord("2", { properties: { type: "paid" } })));
-      const expected = ["all 1", "all 1", "all 2", "all 2", "created 1", "paid 2", "pattern before"];
-      await expect.poll(() => [...seen].sort(), { timeout: 20_000 }).toEqual(expected);
-    },
-  );
+    }
+    await startNestService(context, [Orders]);
+    const client = connectNestClient(context);
+    await firstValueFrom(client.emit(guarded, 1));
+    await firstValueFrom(client.emit(filtered, 2));
+    expect((await deadLetterOf(context.connect(), guarded)).data.toString()).toBe("1");
+    await expect.poll(() => backlogOf(context, filtered), { timeout: 20_000 }).toBe(0);
+    expect(calls).toBe(1);
+  });
 
-  behaviour("may say when its message comes again, in every retry mode", async (context) => {
+  behaviour("supports topic patterns, property filters and broadcast to every instance", async (context) => {
+    const { topic } = context;
+    const seen: string[] = [];
+    const matching = new RegExp(`${topic}-(eu|us)`);
+
+    @Controller()
+    class Orders {
+      @PulsarEvent(matching, { subscriptionInitialPosition: "Earliest" })
+      every(@Payload() value: string): void {
+        seen.push(`pattern ${value}`);
+      }
+
+      @PulsarEvent(topic, { filter: { property: "type", equals: "created" } })
+      created(@Payload() value: string): void {
+        seen.push(`created ${value}`);
+      }
+
+      @PulsarEvent(topic, { filter: { property: "type", equals: "paid" } })
+      paid(@Payload() value: string): void {
+        seen.push(`paid ${value}`);
+      }
+
+      @PulsarEvent(topic, { broadcast: true })
+      all(@Payload() value: string): void {
+        seen.push(`all ${value}`);
+      }
+    }
+    const client = connectNestClient(context);
+    await firstValueFrom(client.emit(`${topic}-eu`, "before"));
+    await startNestService(context, [Orders]);
+    await startNestService(context, [Orders]);
+    await firstValueFrom(client.emit(topic, new PulsarRecord("1", { properties: { type: "created" } })));
+    await firstValueFrom(client.emit(topic, new PulsarRecord("2", { properties: { type: "paid" } })));
+    const expected = ["all 1", "all 1", "all 2", "all 2", "created 1", "paid 2", "pattern before"];
+    await expect.poll(() => [...seen].sort(), { timeout: 20_000 }).toEqual(expected);
+  });
+
+  behaviour("can set the retry delay in every retry mode", async (context) => {
     const modes = ["nack", "retryTopic", "inline"] as const;
     const [nack, retryTopic, inline] = modes.map(() => context.newTopic());
     const calls = new Map<string, number[]>();
@@ -428,12 +412,12 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     for (const topic of [nack, retryTopic, inline]) await firstValueFrom(client.emit(topic, 1));
     await expect.poll(() => [...calls.values()].map((times) => times.length), { timeout: 30_000 }).toEqual([2, 2, 2]);
     for (const [mode, [first = 0, second = 0]] of calls) {
-      // Apache Pulsar looks for delayed messages once a second.
+      // Apache Pulsar checks for due messages once a second.
       expect(second - first, mode).toBeGreaterThan(mode === "retryTopic" ? 490 : 1490);
     }
   });
 
-  behaviour("does not get its own dead letters back, though its pattern matches their topic", async (context) => {
+  behaviour("does not consume its own dead letter topic when the pattern matches it", async (context) => {
     const { topic } = context;
     const seen: string[] = [];
 
@@ -453,14 +437,14 @@ onEachBroker("an event handler of Nest", (behaviour) => {
     await firstValueFrom(client.emit(`${topic}-a`, "bad"));
     await startNestService(context, [Orders]);
     expect((await deadLetterOf(context.connect(), `${topic}-a`)).data.toString()).toBe('"bad"');
-    // By the time that this one is found, the topic of the dead letters would have been found too.
+    // By the time this topic is discovered, the dead letter topic would have been discovered too.
     await firstValueFrom(client.emit(`${topic}-b`, "good"));
     await expect.poll(() => seen, { timeout: 30_000 }).toEqual(["bad of -a", "good of -b"]);
     const { subscriptions } = await context.admin.topicStats(`${topic}-a-service-DLQ`);
     expect(Object.keys(subscriptions as object)).toEqual(["service"]);
   });
 
-  behaviour("gets several events at a time, and those of a batch that failed one by one", async (context) => {
+  behaviour("receives batches and retries a failed batch one event at a time", async (context) => {
     const { topic } = context;
     const batches: string[][] = [];
 

@@ -8,8 +8,8 @@ import { expect } from "vitest";
 import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-onEachBroker("a microservice of Nest", (behaviour) => {
-  behaviour("lets its handlers end when it closes, and leaves the rest to the other instances", async (context) => {
+onEachBroker("a Nest microservice", (behaviour) => {
+  behaviour("drains running handlers on close and leaves the backlog to other instances", async (context) => {
     const { topic } = context;
     const done: string[] = [];
 
@@ -44,7 +44,7 @@ onEachBroker("a microservice of Nest", (behaviour) => {
     expect(new Set(done.map((text) => text.split(" ")[1])).size).toBe(6);
   });
 
-  behaviour("gives up a handler that does not end in time; its message comes again", async (context) => {
+  behaviour("abandons a handler after drainTimeoutMs, so its message is redelivered", async (context) => {
     const { topic } = context;
     let isBusy = false;
 
@@ -64,29 +64,26 @@ onEachBroker("a microservice of Nest", (behaviour) => {
     expect((await consumer.receive({ timeoutMs: 20_000 })).data.toString()).toBe('"held"');
   });
 
-  behaviour(
-    "says clearly why it cannot start beside another instance, or another version of itself",
-    async (context) => {
-      const { topic } = context;
-      const startWith = (subscriptionType: SubscriptionType): Promise<unknown> => {
-        @Controller()
-        class Ledger {
-          @PulsarEvent(topic, { subscriptionType })
-          handle(): void {}
-        }
-        return startNestService(context, [Ledger]).catch(({ code, message }: PulsarError) => `${code}: ${message}`);
-      };
-      await startWith("Exclusive");
-      expect(await startWith("Exclusive")).toMatch(
-        new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Exclusive now: .`, "u"),
-      );
-      expect(await startWith("Shared")).toMatch(
-        new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Shared now: .`, "u"),
-      );
-    },
-  );
+  behaviour("reports a clear error when its subscription conflicts with another instance", async (context) => {
+    const { topic } = context;
+    const startWith = (subscriptionType: SubscriptionType): Promise<unknown> => {
+      @Controller()
+      class Ledger {
+        @PulsarEvent(topic, { subscriptionType })
+        handle(): void {}
+      }
+      return startNestService(context, [Ledger]).catch(({ code, message }: PulsarError) => `${code}: ${message}`);
+    };
+    await startWith("Exclusive");
+    expect(await startWith("Exclusive")).toMatch(
+      new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Exclusive now: .`, "u"),
+    );
+    expect(await startWith("Shared")).toMatch(
+      new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Shared now: .`, "u"),
+    );
+  });
 
-  behaviour("goes on after its connections were cut", async (context) => {
+  behaviour("recovers after its connections are cut", async (context) => {
     const { topic } = context;
     const proxy = await context.startProxy();
 

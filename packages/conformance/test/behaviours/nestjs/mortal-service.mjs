@@ -1,4 +1,4 @@
-// A service of Nest that gives two replies of a stream and no end: it is killed before.
+// A Nest service that streams two replies and never completes, so a test can kill it mid-response.
 import { Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { PulsarRequest, PulsarServer } from "@pulsewire/nestjs";

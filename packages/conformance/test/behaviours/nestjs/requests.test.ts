@@ -18,8 +18,8 @@ import { expect } from "vitest";
 import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-onEachBroker("a request handler of Nest", (behaviour) => {
-  behaviour("answers with its value, a promise's, or each of a stream, in order", async (context) => {
+onEachBroker("a Nest request handler", (behaviour) => {
+  behaviour("replies with a value, a resolved promise or each value of a stream in order", async (context) => {
     const { topic } = context;
 
     @Controller()
@@ -48,7 +48,7 @@ onEachBroker("a request handler of Nest", (behaviour) => {
   });
 
   behaviour(
-    "is found by an object as its pattern, and gets key, properties and what Nest's hook adds",
+    "matches an object pattern and receives the key, properties and dispatch hook metadata",
     async (context) => {
       const pattern = { cmd: `sum/${context.topic.slice(-12)}`, version: 2 };
 
@@ -70,7 +70,7 @@ onEachBroker("a request handler of Nest", (behaviour) => {
     },
   );
 
-  behaviour("tells the caller its errors in the forms of Nest, after the values before them", async (context) => {
+  behaviour("returns errors in Nest's format, after any earlier values", async (context) => {
     const { topic } = context;
     const guarded = context.newTopic();
 
@@ -110,31 +110,28 @@ onEachBroker("a request handler of Nest", (behaviour) => {
     expect(values).toEqual([1, 2]);
   });
 
-  behaviour(
-    "may ask for another try instead of answering, and does not handle what nobody waits for",
-    async (context) => {
-      const { topic } = context;
-      const calls: string[] = [];
+  behaviour("can request a retry and is not called for expired requests", async (context) => {
+    const { topic } = context;
+    const calls: string[] = [];
 
-      @Controller()
-      class Patient {
-        @PulsarRequest(topic, { subscriptionInitialPosition: "Earliest" })
-        answer(@Payload() value: string, @Ctx() request: PulsarContext): string {
-          calls.push(`${value} ${request.getAttempt()}`);
-          if (request.getAttempt() === 1) throw new PulsarRetriableException("the cache is cold");
-          return value.toUpperCase();
-        }
+    @Controller()
+    class Patient {
+      @PulsarRequest(topic, { subscriptionInitialPosition: "Earliest" })
+      answer(@Payload() value: string, @Ctx() request: PulsarContext): string {
+        calls.push(`${value} ${request.getAttempt()}`);
+        if (request.getAttempt() === 1) throw new PulsarRetriableException("the cache is cold");
+        return value.toUpperCase();
       }
-      const client = connectNestClient(context);
-      const late = client.send(topic, new PulsarRecord("late", { requestTimeoutMs: 100 }));
-      await expect(lastValueFrom(late)).rejects.toMatchObject({ code: "TIMEOUT", topic });
-      await startNestService(context, [Patient]);
-      expect(await lastValueFrom(client.send(topic, "warm"))).toBe("WARM");
-      expect(calls).toEqual(["warm 1", "warm 2"]);
-    },
-  );
+    }
+    const client = connectNestClient(context);
+    const late = client.send(topic, new PulsarRecord("late", { requestTimeoutMs: 100 }));
+    await expect(lastValueFrom(late)).rejects.toMatchObject({ code: "TIMEOUT", topic });
+    await startNestService(context, [Patient]);
+    expect(await lastValueFrom(client.send(topic, "warm"))).toBe("WARM");
+    expect(calls).toEqual(["warm 1", "warm 2"]);
+  });
 
-  behaviour("ends with a stream that its caller has left, and makes room for others", async (context) => {
+  behaviour("cancels a stream and frees its slot when the caller unsubscribes", async (context) => {
     const { topic } = context;
     let ended = 0;
 
@@ -157,7 +154,7 @@ onEachBroker("a request handler of Nest", (behaviour) => {
     expect(ended).toBe(1);
   });
 
-  behaviour("gives each of many callers the answers to its own requests", async (context) => {
+  behaviour("routes concurrent replies to the right callers", async (context) => {
     const { topic } = context;
 
     @Controller()

@@ -1,4 +1,4 @@
-// A service of Nest that is ended by a signal. It tells on its standard output what it does, a line for each step.
+// A Nest service that shuts down on a signal. It prints one line to stdout for each step.
 import { writeSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Module } from "@nestjs/common";

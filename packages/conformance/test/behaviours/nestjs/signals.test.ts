@@ -10,7 +10,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const PROGRAM = fileURLToPath(new URL("signalled-service.mjs", import.meta.url));
 
-/** A process of the service that listens. */
+/** Starts the service and waits until it is listening. */
 async function startProcess(context: BehaviourContext<BehaviourBroker>) {
   const { broker, topic } = context;
   const service = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
@@ -29,14 +29,14 @@ async function startProcess(context: BehaviourContext<BehaviourBroker>) {
   return { service, ended, lines, numbers };
 }
 
-onEachBroker("a process of a Nest service that gets SIGTERM", (behaviour) => {
-  behaviour("ends the events that it has begun, leaves the others to the next one, and exits", async (context) => {
+onEachBroker("a Nest service that receives SIGTERM", (behaviour) => {
+  behaviour("finishes in-flight events, leaves the rest to the next instance and exits", async (context) => {
     const first = await startProcess(context);
     const events = Array.from({ length: 40 }, (_, index) => index);
     await firstValueFrom(connectNestClient(context).emitBatch(context.topic, events));
     await expect.poll(() => first.numbers("begun").length, { timeout: 30_000 }).toBeGreaterThan(0);
     first.service.kill("SIGTERM");
-    // Nest ends its process by the same signal, once everything is closed.
+    // Nest re-raises the signal after shutting down.
     expect(await first.ended).toEqual([null, "SIGTERM"]);
     const stored = first.numbers("stored");
     expect(stored.length).toBeLessThan(events.length);

@@ -11,7 +11,7 @@ import { recordSpans } from "../../../src/suite/recorded-spans.ts";
 const currentTrace = (): string | undefined => trace.getActiveSpan()?.spanContext().traceId;
 
 onEachBroker("a trace", (behaviour) => {
-  behaviour("goes from a request to its handler, and on to those of the events that it emits", async (context) => {
+  behaviour("propagates from a request to its handler and to the events that it emits", async (context) => {
     recordSpans(context);
     const [requests, events] = [context.topic, context.newTopic()];
     const seen: (string | undefined)[] = [];
@@ -40,7 +40,7 @@ onEachBroker("a trace", (behaviour) => {
     expect(seen).toEqual([span.spanContext().traceId, span.spanContext().traceId]);
   });
 
-  behaviour("shows which handler has failed, and that of a batch goes on from its first event", async (context) => {
+  behaviour("records handler failures and continues from the first event of a batch", async (context) => {
     const { takeSpans } = recordSpans(context);
     const [single, several] = [context.topic, context.newTopic()];
     const inBatch: (string | undefined)[] = [];

@@ -6,7 +6,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const ten = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
-/** What the subscription still has, as a new consumer sees it: texts and ack sets. */
+/** Resubscribes and returns the payloads and ack sets of the remaining backlog. */
 async function left(consumer: RawConsumer): Promise<(readonly [readonly string[], readonly unknown[]])[]> {
   await consumer.close();
   await consumer.subscribeAgain();
@@ -14,8 +14,8 @@ async function left(consumer: RawConsumer): Promise<(readonly [readonly string[]
   return (await consumer.receiveRest()).map(({ texts, ackSet }) => [texts, ackSet] as const);
 }
 
-onEachBroker("acknowledgement on the wire", (behaviour) => {
-  behaviour("is answered with the consumer's id and no error", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: acknowledgement", (behaviour) => {
+  behaviour("responds with the consumer id and no error", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -26,7 +26,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(body).not.toHaveProperty("error", expect.anything());
   });
 
-  behaviour("without a request id has no answer", async ({ connectRaw, topic }) => {
+  behaviour("does not respond without a request id", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const id = await (await createProducer(client, topic)).sendForId("x");
@@ -34,7 +34,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     await client.expectNone("ACK_RESPONSE");
   });
 
-  behaviour("of several ids in one command works", async ({ connectRaw, topic }) => {
+  behaviour("accepts several ids in one command", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
@@ -42,7 +42,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[["b"], []]]);
   });
 
-  behaviour("cumulative takes all before with it", async ({ connectRaw, topic }) => {
+  behaviour("applies a cumulative ack to all earlier entries", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
@@ -50,7 +50,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[["d"], []]]);
   });
 
-  behaviour("an earlier cumulative one changes nothing", async ({ connectRaw, topic }) => {
+  behaviour("ignores a cumulative ack before the current position", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
@@ -63,7 +63,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     ["Shared", SubType.Shared],
     ["Key_Shared", SubType.Key_Shared],
   ] as const) {
-    behaviour(`cumulative on ${name} is answered without error and ignored`, async ({ connectRaw, topic }) => {
+    behaviour(`silently ignores a cumulative ack on ${name}`, async ({ connectRaw, topic }) => {
       const client = await connectRaw();
       const consumer = await subscribe(client, topic, { subType });
       const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
@@ -73,7 +73,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     });
   }
 
-  behaviour("cumulative with several ids is ignored", async ({ connectRaw, topic }) => {
+  behaviour("ignores a cumulative ack with several ids", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
@@ -82,7 +82,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toHaveLength(2);
   });
 
-  behaviour("of ids that do not exist is answered without error", async ({ connectRaw, topic }) => {
+  behaviour("accepts nonexistent ids without an error", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const { type, body } = await consumer.ack([{ ledgerId: 999_999, entryId: 7 }]);
@@ -90,7 +90,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(body).not.toHaveProperty("error", expect.anything());
   });
 
-  behaviour("by an unknown consumer has no answer", async ({ connectRaw }) => {
+  behaviour("does not respond to an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     const messageId = [{ ledgerId: 0, entryId: 0 }];
     client.sendRequest("ACK", { consumerId: 4711, ackType: 0, messageId });
@@ -98,7 +98,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     await client.expectNone("ACK_RESPONSE");
   });
 
-  behaviour("of a part of a batch leaves the rest, told by the ack set", async ({ connectRaw, topic }) => {
+  behaviour("redelivers a partly acknowledged batch with its ack set", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const id = await (await createProducer(client, topic)).sendBatch(ten);
@@ -106,7 +106,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[ten, [1022]]]);
   });
 
-  behaviour("of parts of a batch adds up, in any order and in one command", async ({ connectRaw, topic }) => {
+  behaviour("merges ack sets sent in any order in one command", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     const id = await (await createProducer(client, topic)).sendBatch(ten);
@@ -115,7 +115,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[ten, [502]]]);
   });
 
-  behaviour("of all parts of a batch is one of the batch", async ({ connectRaw, topic }) => {
+  behaviour("acknowledges a batch once all its messages are acknowledged", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     const id = await (await createProducer(client, topic)).sendBatch(["a", "b"]);
@@ -124,14 +124,14 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([]);
   });
 
-  behaviour("of a whole batch needs no ack set", async ({ connectRaw, topic }) => {
+  behaviour("acknowledges a whole batch when there is no ack set", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     await consumer.ack([await (await createProducer(client, topic)).sendBatch(ten)]);
     expect(await left(consumer)).toEqual([]);
   });
 
-  behaviour("cumulative inside of a batch takes the batches before with it", async ({ connectRaw, topic }) => {
+  behaviour("applies a cumulative ack inside a batch to earlier batches", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const producer = await createProducer(client, topic);
@@ -141,7 +141,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[ten, [960]]]);
   });
 
-  behaviour("of a batch of more than 64 messages has words with a sign", async ({ connectRaw, topic }) => {
+  behaviour("uses signed ack set words for batches of more than 64 messages", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     const seventy = Array.from({ length: 70 }, (_, index) => String(index));
@@ -150,7 +150,7 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await left(consumer)).toEqual([[seventy, [-2, 63]]]);
   });
 
-  behaviour("is told as backlog by the topic's statistics", async ({ connectRaw, topic, admin }) => {
+  behaviour("updates the backlog in the topic statistics", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -158,11 +158,12 @@ onEachBroker("acknowledgement on the wire", (behaviour) => {
     expect(await admin.topicStats(topic)).toMatchObject({ subscriptions: { s: { msgBacklog: 1 } } });
   });
 
-  behaviour("of entries survives an unload of the topic", async ({ connectRaw, topic, admin }) => {
+  behaviour("keeps acknowledgements across a topic unload", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     const producer = await createProducer(client, topic);
-    // First what is not acknowledged: of a mark-delete position that moves, Apache Pulsar may lose the last second at an unload.
+    // Keep the mark-delete position fixed by leaving the first entry unacknowledged. On unload, Apache Pulsar may lose
+    // the last second of mark-delete updates.
     await producer.sendBatch(["b", "c", "d"]);
     const ids = await producer.sendAll(["e", "f"]);
     await consumer.ack(ids);

@@ -6,14 +6,14 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 async function put(producer: RawProducer, key: string, text: string): Promise<void> {
   const nullValue = text === "" ? true : undefined;
-  // Compaction tells an empty payload by this size, which other clients always send.
+  // Compaction detects an empty payload from `uncompressedSize`, which other clients always send.
   await producer.send(text, { metadata: { partitionKey: key, nullValue, uncompressedSize: text.length } });
 }
 
 const fromStart = { durable: false, startMessageId: { ledgerId: -1, entryId: -1 } };
 
-onEachBroker("compaction on the wire", (behaviour) => {
-  behaviour("leaves the last message of each key to who reads compacted", async (context) => {
+onEachBroker("protocol: compaction", (behaviour) => {
+  behaviour("delivers the last message per key with readCompacted", async (context) => {
     const client = await context.connectRaw();
     const producer = await createProducer(client, context.topic);
     for (const text of ["1", "2", "3"]) {
@@ -26,7 +26,7 @@ onEachBroker("compaction on the wire", (behaviour) => {
     expect((await reader.receiveRest(500)).flatMap(({ texts }) => texts)).toEqual(["a3", "b3"]);
   });
 
-  behaviour("leaves everything to who does not", async (context) => {
+  behaviour("delivers every message without readCompacted", async (context) => {
     const client = await context.connectRaw();
     const producer = await createProducer(client, context.topic);
     await put(producer, "a", "1");
@@ -49,7 +49,7 @@ onEachBroker("compaction on the wire", (behaviour) => {
     expect((await reader.receiveRest(500)).flatMap(({ texts }) => texts)).toEqual(["2"]);
   });
 
-  behaviour("is followed by what was sent since", async (context) => {
+  behaviour("delivers newer messages after the compacted ones", async (context) => {
     const client = await context.connectRaw();
     const producer = await createProducer(client, context.topic);
     await put(producer, "a", "1");
@@ -61,7 +61,7 @@ onEachBroker("compaction on the wire", (behaviour) => {
     expect(await reader.receiveTexts(2)).toEqual(["2", "3"]);
   });
 
-  behaviour("keeps ids as they were", async (context) => {
+  behaviour("preserves message ids", async (context) => {
     const client = await context.connectRaw();
     const producer = await createProducer(client, context.topic);
     await put(producer, "a", "1");

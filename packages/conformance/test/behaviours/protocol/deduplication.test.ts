@@ -21,8 +21,8 @@ async function entryOf(producer: RawProducer, sequenceId: number, highestSequenc
   return receipt.messageId?.entryId;
 }
 
-onEachBroker("deduplication on the wire", (behaviour) => {
-  behaviour("a repeated sequence id is receipted with entry -1", async (context) => {
+onEachBroker("protocol: deduplication", (behaviour) => {
+  behaviour("returns entry -1 for a duplicate sequence id", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     expect(await entryOf(producer, 0)).toBe(0);
@@ -30,7 +30,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect([messageId?.ledgerId, messageId?.entryId]).toEqual([-1, -1]);
   });
 
-  behaviour("a repeated message is stored once", async (context) => {
+  behaviour("stores a duplicate message once", async (context) => {
     const topic = await topicOf(context);
     const client = await context.connectRaw();
     const consumer = await subscribe(client, topic);
@@ -43,7 +43,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     await consumer.expectNone();
   });
 
-  behaviour("gaps are fine, and what lies in them is a duplicate", async (context) => {
+  behaviour("allows gaps and treats ids inside a gap as duplicates", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     expect(await entryOf(producer, 10)).toBe(0);
@@ -51,7 +51,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect(await entryOf(producer, 15)).toBe(-1);
   });
 
-  behaviour("a producer of the same name learns the last sequence id", async (context) => {
+  behaviour("returns the last sequence id to a producer with the same name", async (context) => {
     const topic = await topicOf(context);
     const first = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     await entryOf(first, 41);
@@ -61,7 +61,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect(await entryOf(again, 41)).toBe(-1);
   });
 
-  behaviour("another name has ids of its own", async (context) => {
+  behaviour("tracks sequence ids per producer name", async (context) => {
     const topic = await topicOf(context);
     const client = await context.connectRaw();
     await entryOf(await createProducer(client, topic, { producerName: "p" }), 41);
@@ -70,7 +70,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect(await entryOf(other, 0)).toBe(1);
   });
 
-  behaviour("a batch counts by its highest sequence id", async (context) => {
+  behaviour("tracks a batch by its highest sequence id", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     const ids = { sequenceId: 0, highestSequenceId: 9 };
@@ -81,7 +81,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect(await entryOf(producer, 10)).toBe(1);
   });
 
-  behaviour("the receipt of a batch tells its highest sequence id", async (context) => {
+  behaviour("includes the highest sequence id in a batch's receipt", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     const ids = { sequenceId: 0, highestSequenceId: 2 };
@@ -89,7 +89,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect((await producer.receipt(0)).highestSequenceId).toBe(2);
   });
 
-  behaviour("a repeated batch is receipted with entry -1", async (context) => {
+  behaviour("returns entry -1 for a duplicate batch", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     const ids = { sequenceId: 0, highestSequenceId: 2 };
@@ -97,7 +97,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect((await producer.sendBatch(["a", "b", "c"], { send: ids, metadata: ids })).entryId).toBe(-1);
   });
 
-  behaviour("a highest id below the first is as good as none", async (context) => {
+  behaviour("ignores a highest sequence id that is below the first", async (context) => {
     const topic = await topicOf(context);
     const producer = await createProducer(await context.connectRaw(), topic, { producerName: "p" });
     expect(await entryOf(producer, 5, 0)).toBe(0);
@@ -105,7 +105,7 @@ onEachBroker("deduplication on the wire", (behaviour) => {
     expect(await entryOf(producer, 6)).toBe(1);
   });
 
-  behaviour("what was seen survives an unload of the topic", async (context) => {
+  behaviour("keeps sequence ids across a topic unload", async (context) => {
     const topic = await topicOf(context);
     const client = await context.connectRaw();
     const producer = await createProducer(client, topic, { producerName: "p" });

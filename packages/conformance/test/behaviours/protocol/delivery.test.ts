@@ -5,12 +5,12 @@ import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.t
 import { receiveWhenDue } from "../../../src/suite/delayed-messages.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-onEachBroker("delayed delivery on the wire", (behaviour) => {
+onEachBroker("protocol: delayed delivery", (behaviour) => {
   for (const [name, subType] of [
     ["Shared", SubType.Shared],
     ["Key_Shared", SubType.Key_Shared],
   ] as const) {
-    behaviour(`holds a message back from ${name} until its time`, async ({ broker, connectRaw, topic }) => {
+    behaviour(`holds a message until it is due on ${name}`, async ({ broker, connectRaw, topic }) => {
       const client = await connectRaw();
       const consumer = await subscribe(client, topic, { subType });
       consumer.flow(10);
@@ -24,7 +24,7 @@ onEachBroker("delayed delivery on the wire", (behaviour) => {
     });
   }
 
-  behaviour("is nothing to Exclusive", async ({ connectRaw, topic }) => {
+  behaviour("ignores the delay on Exclusive", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -33,7 +33,7 @@ onEachBroker("delayed delivery on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["late"]);
   });
 
-  behaviour("in the past is now", async ({ connectRaw, topic }) => {
+  behaviour("delivers immediately when the time is in the past", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     consumer.flow(10);
@@ -41,7 +41,7 @@ onEachBroker("delayed delivery on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["x"]);
   });
 
-  behaviour("comes by time, not in the order of sending", async ({ connectRaw, topic }) => {
+  behaviour("delivers in order of due time, not send order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     consumer.flow(10);
@@ -53,8 +53,8 @@ onEachBroker("delayed delivery on the wire", (behaviour) => {
   });
 });
 
-onEachBroker("the end of a topic on the wire", (behaviour) => {
-  behaviour("closes its producers and lets none in again", async ({ connectRaw, topic, admin }) => {
+onEachBroker("protocol: topic termination", (behaviour) => {
+  behaviour("closes producers and rejects new ones", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const { producerId } = await createProducer(client, topic);
     await admin.terminateTopic(topic);
@@ -62,7 +62,7 @@ onEachBroker("the end of a topic on the wire", (behaviour) => {
     expect(await producerRefusal(client, topic)).toBe("TopicTerminatedError");
   });
 
-  behaviour("is told to a consumer once it has acknowledged everything", async ({ connectRaw, topic, admin }) => {
+  behaviour("notifies a consumer once it has acknowledged everything", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -74,7 +74,7 @@ onEachBroker("the end of a topic on the wire", (behaviour) => {
     expect(consumerId).toBe(consumer.consumerId);
   });
 
-  behaviour("is told at once to a consumer that has nothing to do", async ({ connectRaw, topic, admin }) => {
+  behaviour("notifies a consumer without a backlog immediately", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -82,7 +82,7 @@ onEachBroker("the end of a topic on the wire", (behaviour) => {
     await client.expect("REACHED_END_OF_TOPIC");
   });
 
-  behaviour("is not told while something is left to deliver", async ({ connectRaw, topic, admin }) => {
+  behaviour("does not notify a consumer that has a backlog", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     await (await createProducer(client, topic)).send("x");
@@ -90,7 +90,7 @@ onEachBroker("the end of a topic on the wire", (behaviour) => {
     await client.expectNone("REACHED_END_OF_TOPIC");
   });
 
-  behaviour("lets consumers in, who read what is there", async ({ connectRaw, topic, admin }) => {
+  behaviour("lets new consumers read the stored messages", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     await (await createProducer(client, topic)).sendAll(["a", "b"]);
     await admin.terminateTopic(topic);
@@ -100,10 +100,10 @@ onEachBroker("the end of a topic on the wire", (behaviour) => {
   });
 });
 
-onEachBroker("topics that are not stored", (behaviour) => {
+onEachBroker("protocol: non-persistent topics", (behaviour) => {
   const volatile = (topic: string): string => topic.replace("persistent://", "non-persistent://");
 
-  behaviour("deliver to who is there", async ({ connectRaw, topic }) => {
+  behaviour("delivers to connected consumers", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, volatile(topic));
     consumer.flow(10);
@@ -111,7 +111,7 @@ onEachBroker("topics that are not stored", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("answer every send with 0:0", async ({ connectRaw, topic }) => {
+  behaviour("returns message id 0:0 for every send", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     (await subscribe(client, volatile(topic))).flow(10);
     const ids = await (await createProducer(client, volatile(topic))).sendAll(["a", "b"]);
@@ -121,7 +121,7 @@ onEachBroker("topics that are not stored", (behaviour) => {
     ]);
   });
 
-  behaviour("drop what nobody has permits for", async ({ connectRaw, topic }) => {
+  behaviour("drops messages when no consumer has permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, volatile(topic));
     const producer = await createProducer(client, volatile(topic));
@@ -133,7 +133,7 @@ onEachBroker("topics that are not stored", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["seen"]);
   });
 
-  behaviour("have no entry metadata", async ({ connectRaw, topic }) => {
+  behaviour("adds no broker entry metadata", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, volatile(topic));
     consumer.flow(10);
@@ -141,7 +141,7 @@ onEachBroker("topics that are not stored", (behaviour) => {
     expect((await consumer.next()).entry.brokerEntryMetadata).toBeUndefined();
   });
 
-  behaviour("give each subscription every message", async ({ connectRaw, topic }) => {
+  behaviour("delivers every message to each subscription", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, volatile(topic), { subscription: "a" });
     const second = await subscribe(client, volatile(topic), { subscription: "b" });
@@ -152,13 +152,13 @@ onEachBroker("topics that are not stored", (behaviour) => {
     expect([await first.receiveTexts(1), await second.receiveTexts(1)]).toEqual([["x"], ["x"]]);
   });
 
-  behaviour("refuse a second Exclusive consumer", async ({ connectRaw, topic }) => {
+  behaviour("rejects a second Exclusive consumer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, volatile(topic));
     expect(await subscribeRefusal(await connectRaw(), volatile(topic))).toBe("ConsumerBusy");
   });
 
-  behaviour("forget a subscription with its last consumer", async ({ connectRaw, topic }) => {
+  behaviour("removes a subscription when its last consumer closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, volatile(topic));
     await consumer.close();
@@ -169,8 +169,8 @@ onEachBroker("topics that are not stored", (behaviour) => {
   });
 });
 
-onEachBroker("entry metadata", (behaviour) => {
-  behaviour("tells when the broker took a message, and its index", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: broker entry metadata", (behaviour) => {
+  behaviour("includes the broker timestamp and the index", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -184,7 +184,7 @@ onEachBroker("entry metadata", (behaviour) => {
     expect(timestamp).toBeLessThanOrEqual(Date.now() + 1000);
   });
 
-  behaviour("counts messages, and tells the index of the last one of a batch", async ({ connectRaw, topic }) => {
+  behaviour("counts messages and uses the last index for a batch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(100);
@@ -196,10 +196,10 @@ onEachBroker("entry metadata", (behaviour) => {
   });
 
   for (const [who, handshake] of [
-    ["that did not ask for it", { featureFlags: { supportsBrokerEntryMetadata: false } }],
+    ["without the feature flag", { featureFlags: { supportsBrokerEntryMetadata: false } }],
     ["below version 18", { protocolVersion: 17 }],
   ] as const) {
-    behaviour(`is kept from a client ${who}`, async ({ connectRaw, topic }) => {
+    behaviour(`is omitted for a client ${who}`, async ({ connectRaw, topic }) => {
       const consumer = await subscribe(await connectRaw(handshake), topic);
       consumer.flow(10);
       await (await createProducer(await connectRaw(), topic)).send("a");

@@ -6,8 +6,8 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Failover, Key_Shared, Shared } = SubType;
 
-onEachBroker("failover on the wire", (behaviour) => {
-  behaviour("tells the first consumer that it is active, and later ones that they are not", async (context) => {
+onEachBroker("protocol: Failover", (behaviour) => {
+  behaviour("reports the first consumer as active and later ones as inactive", async (context) => {
     const { connectRaw, topic } = context;
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Failover, consumerName: "a" });
@@ -18,7 +18,7 @@ onEachBroker("failover on the wire", (behaviour) => {
     expect([passive.consumerId, passive.isActive ?? false]).toEqual([second.consumerId, false]);
   });
 
-  behaviour("makes the next one active when the active one leaves", async ({ connectRaw, topic }) => {
+  behaviour("activates the next consumer when the active one closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Failover, consumerName: "a" });
     const second = await subscribe(client, topic, { subType: Failover, consumerName: "b", priorityLevel: 1 });
@@ -28,7 +28,7 @@ onEachBroker("failover on the wire", (behaviour) => {
     await client.expect("ACTIVE_CONSUMER_CHANGE", isSecond);
   });
 
-  behaviour("prefers the better priority level, whoever came first", async ({ connectRaw, topic }) => {
+  behaviour("prefers the higher priority regardless of join order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subType: Failover, consumerName: "a", priorityLevel: 1 });
     await client.expect("ACTIVE_CONSUMER_CHANGE");
@@ -38,7 +38,7 @@ onEachBroker("failover on the wire", (behaviour) => {
     await client.expect("ACTIVE_CONSUMER_CHANGE", isBetter);
   });
 
-  behaviour("gives what the active one left to the next, in order", async ({ connectRaw, topic }) => {
+  behaviour("redelivers unacknowledged messages to the next consumer in order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Failover, consumerName: "a" });
     const second = await subscribe(client, topic, { subType: Failover, consumerName: "b", priorityLevel: 1 });
@@ -51,7 +51,7 @@ onEachBroker("failover on the wire", (behaviour) => {
     expect(await second.receiveTexts(2)).toEqual(["b", "c"]);
   });
 
-  behaviour("gives the passive one nothing", async ({ connectRaw, topic }) => {
+  behaviour("delivers nothing to an inactive consumer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Failover, consumerName: "a" });
     const second = await subscribe(client, topic, { subType: Failover, consumerName: "b", priorityLevel: 1 });
@@ -62,7 +62,7 @@ onEachBroker("failover on the wire", (behaviour) => {
     expect((await first.next()).texts).toEqual(["x"]);
   });
 
-  behaviour("says nothing of activity to other types", async ({ connectRaw, topic }) => {
+  behaviour("sends no ACTIVE_CONSUMER_CHANGE on other subscription types", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subType: Shared });
     await client.expectNone("ACTIVE_CONSUMER_CHANGE");
@@ -80,8 +80,8 @@ const sticky = (start: number, end: number) => ({
   keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start, end }] },
 });
 
-onEachBroker("Key_Shared on the wire", (behaviour) => {
-  behaviour("sticky ranges get the keys whose hash lies in them", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: Key_Shared", (behaviour) => {
+  behaviour("routes keys by sticky hash range", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const low = await subscribe(client, topic, sticky(0, 32_767));
     const high = await subscribe(client, topic, sticky(32_768, 65_535));
@@ -93,7 +93,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect((await high.receiveRest(50)).flatMap(({ texts }) => texts)).toEqual(keys.filter((key) => !isLow(key)));
   });
 
-  behaviour("keys of a range that nobody has wait", async ({ connectRaw, topic }) => {
+  behaviour("holds keys whose range has no consumer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const low = await subscribe(client, topic, sticky(0, 32_767));
     low.flow(100);
@@ -105,7 +105,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect(await high.receiveTexts(keys.length - lowKeys.length)).toHaveLength(keys.length - lowKeys.length);
   });
 
-  behaviour("split ranges give every key to one consumer, and none to nobody", async ({ connectRaw, topic }) => {
+  behaviour("assigns every key to exactly one consumer with auto-split", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Key_Shared, consumerName: "a" });
     const second = await subscribe(client, topic, { subType: Key_Shared, consumerName: "b" });
@@ -120,7 +120,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect(Math.min(mine.length, others.length)).toBeGreaterThan(0);
   });
 
-  behaviour("an ordering key comes before the key", async ({ connectRaw, topic }) => {
+  behaviour("prefers the ordering key over the partition key", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const low = await subscribe(client, topic, sticky(0, 32_767));
     low.flow(100);
@@ -133,7 +133,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect((await low.receiveRest()).flatMap(({ texts }) => texts)).toEqual(lowKeys);
   });
 
-  behaviour("a key in base64 counts by its bytes", async ({ connectRaw, topic }) => {
+  behaviour("hashes the decoded bytes of a base64 key", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const low = await subscribe(client, topic, sticky(0, 32_767));
     low.flow(100);
@@ -147,7 +147,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect((await low.receiveRest()).flatMap(({ texts }) => texts)).toEqual(lowKeys);
   });
 
-  behaviour("a key stays in order when it is delivered again", async ({ connectRaw, topic }) => {
+  behaviour("preserves per-key order on redelivery", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Key_Shared });
     consumer.flow(100);
@@ -158,7 +158,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(3)).toEqual(["1", "2", "3"]);
   });
 
-  behaviour("keys of one that leaves go to those that stay, in order", async ({ connectRaw, topic }) => {
+  behaviour("moves a closed consumer's keys to the others in order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Key_Shared, consumerName: "a" });
     first.flow(100);
@@ -171,7 +171,7 @@ onEachBroker("Key_Shared on the wire", (behaviour) => {
     expect(await second.receiveTexts(3)).toEqual(["1", "2", "3"]);
   });
 
-  behaviour("one that joins gets no message of a key that another has unacknowledged", async (context) => {
+  behaviour("withholds a key from a new consumer until its earlier messages are acknowledged", async (context) => {
     const { connectRaw, topic } = context;
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Key_Shared, consumerName: "a" });

@@ -11,13 +11,13 @@ onEachBroker("handshake", (behaviour) => {
     [21, 21],
     [99, 21],
   ] as const) {
-    behaviour(`version ${said} of the client makes it version ${agreed}`, async ({ connectRaw }) => {
+    behaviour(`negotiates version ${agreed} when the client offers ${said}`, async ({ connectRaw }) => {
       const client = await connectRaw({ protocolVersion: said });
       expect(client.connected?.protocolVersion).toBe(agreed);
     });
   }
 
-  behaviour("tells the largest message and what the broker can do", async ({ connectRaw }) => {
+  behaviour("reports the maximum message size and feature flags", async ({ connectRaw }) => {
     const { connected } = await connectRaw();
     expect(connected).toMatchObject({
       serverVersion: expect.stringMatching(/./u),
@@ -30,45 +30,45 @@ onEachBroker("handshake", (behaviour) => {
     });
   });
 
-  behaviour("any method of authentication is let in where none is asked for", async ({ connectRaw }) => {
+  behaviour("accepts any authentication method when authentication is off", async ({ connectRaw }) => {
     const client = await connectRaw({ authMethodName: "token", authData: Buffer.from("whatever") });
     expect(client.connected).toBeDefined();
   });
 
-  behaviour("any other first command closes the connection without an answer", async ({ openRaw, topic }) => {
+  behaviour("closes the connection silently if the first command is not CONNECT", async ({ openRaw, topic }) => {
     const client = await openRaw();
     client.send("LOOKUP", { topic, requestId: 1 });
     await client.untilClosed();
     expect(client.pendingTypes).toEqual([]);
   });
 
-  behaviour("a second CONNECT closes the connection without an answer", async ({ connectRaw }) => {
+  behaviour("closes the connection silently on a second CONNECT", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.send("CONNECT", { clientVersion: "raw" });
     await client.untilClosed();
     expect(client.pendingTypes).toEqual([]);
   });
 
-  behaviour("an unknown command closes the connection", async ({ connectRaw }) => {
+  behaviour("closes the connection on an unknown command", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.sendBytes(Buffer.from("00000008000000040863ca06", "hex"));
     await client.untilClosed();
   });
 
-  behaviour("a frame beyond the limit closes the connection without an answer", async ({ connectRaw }) => {
+  behaviour("closes the connection silently on an oversized frame", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.sendBytes(Buffer.from("7fffffff00000004", "hex"));
     await client.untilClosed();
     expect(client.pendingTypes).toEqual([]);
   });
 
-  behaviour("garbage closes the connection", async ({ openRaw }) => {
+  behaviour("closes the connection on garbage", async ({ openRaw }) => {
     const client = await openRaw();
     client.sendBytes(Buffer.from("GET / HTTP/1.1\r\nHost: x\r\n\r\n"));
     await client.untilClosed();
   });
 
-  behaviour("fields that nobody knows are passed over", async ({ openRaw }) => {
+  behaviour("ignores unknown fields", async ({ openRaw }) => {
     const client = await openRaw();
     const frame = encodeCommand("CONNECT", { clientVersion: "raw", protocolVersion: 21 });
     const command = Buffer.concat([frame.subarray(8), Buffer.from("ba3e03616263", "hex")]);
@@ -79,13 +79,13 @@ onEachBroker("handshake", (behaviour) => {
     expect((await client.expect("CONNECTED")).body.protocolVersion).toBe(21);
   });
 
-  behaviour("a frame may come byte by byte", async ({ openRaw }) => {
+  behaviour("accepts a frame one byte at a time", async ({ openRaw }) => {
     const client = await openRaw();
     for (const byte of encodeCommand("CONNECT", { clientVersion: "raw" })) client.sendBytes(Uint8Array.of(byte));
     await client.expect("CONNECTED");
   });
 
-  behaviour("two frames may come at once", async ({ openRaw }) => {
+  behaviour("accepts two frames in one write", async ({ openRaw }) => {
     const client = await openRaw();
     const connect = encodeCommand("CONNECT", { clientVersion: "raw" });
     client.sendBytes(Buffer.concat([connect, encodeCommand("PING", {})]));
@@ -93,26 +93,26 @@ onEachBroker("handshake", (behaviour) => {
     await client.expect("PONG");
   });
 
-  behaviour("PING is answered by PONG", async ({ connectRaw }) => {
+  behaviour("responds to PING with PONG", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.send("PING", {});
     expect((await client.expect("PONG")).body).toEqual({});
   });
 
-  behaviour("PONG that nobody asked for changes nothing", async ({ connectRaw }) => {
+  behaviour("ignores an unsolicited PONG", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.send("PONG", {});
     await client.barrier();
   });
 
-  behaviour("request ids come back with all 64 bits", async ({ connectRaw, topic }) => {
+  behaviour("echoes 64-bit request ids exactly", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const requestId = 4_611_686_018_427_387_903n;
     client.send("PARTITIONED_METADATA", { topic, requestId });
     expect((await client.answer(requestId)).type).toBe("PARTITIONED_METADATA_RESPONSE");
   });
 
-  behaviour("frames to a client below version 11 have no checksum", async ({ connectRaw, topic }) => {
+  behaviour("omits checksums for clients below version 11", async ({ connectRaw, topic }) => {
     const old = await connectRaw({ protocolVersion: 5 });
     const consumer = await subscribe(old, topic);
     consumer.flow(10);
@@ -124,19 +124,19 @@ onEachBroker("handshake", (behaviour) => {
 });
 
 onEachBroker("lookup", (behaviour) => {
-  behaviour("names the broker", async ({ connectRaw, topic }) => {
+  behaviour("returns the broker's URL", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic }, "LOOKUP_RESPONSE");
     expect(answer).toMatchObject({ brokerServiceUrl: expect.stringMatching(/^pulsar:\/\/.+:\d+$/u), response: 1 });
     expect(answer.error).toBeUndefined();
   });
 
-  behaviour("of one broker keeps clients on the address they know", async ({ connectRaw, topic }) => {
+  behaviour("sets proxyThroughServiceUrl on a standalone broker", async ({ connectRaw, topic }) => {
     const answer = await (await connectRaw()).ask("LOOKUP", { topic }, "LOOKUP_RESPONSE");
     expect(answer.proxyThroughServiceUrl).toBe(true);
   });
 
-  behaviour("is needed before PRODUCER", async ({ connectRaw, broker, admin, newTopic }) => {
+  behaviour("is required before PRODUCER", async ({ connectRaw, broker, admin, newTopic }) => {
     const namespace = `public/lookup-${newTopic().slice(-12)}`;
     await admin.createNamespace(namespace, { bundles: { numBundles: 64 } });
     const client = await connectRaw();
@@ -149,19 +149,19 @@ onEachBroker("lookup", (behaviour) => {
     expect(broker.serviceUrl).toMatch(/^pulsar:/u);
   });
 
-  behaviour("of a name that is none fails with InvalidTopicName", async ({ connectRaw }) => {
+  behaviour("returns InvalidTopicName for an invalid name", async ({ connectRaw }) => {
     const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic: "carrier-pigeon://a/b/c" }, "LOOKUP_RESPONSE");
     expect([answer.response, serverErrorName(answer.error ?? -1)]).toEqual([2, "InvalidTopicName"]);
   });
 
-  behaviour("by a listener that is unknown fails with ServiceNotReady", async ({ connectRaw, topic }) => {
+  behaviour("returns ServiceNotReady for an unknown listener", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic, advertisedListenerName: "nobody" }, "LOOKUP_RESPONSE");
     expect([answer.response, serverErrorName(answer.error ?? -1)]).toEqual([2, "ServiceNotReady"]);
   });
 
-  behaviour("by a listener without a name is by none", async ({ connectRaw, topic }) => {
+  behaviour("ignores an empty listener name", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic, advertisedListenerName: "" }, "LOOKUP_RESPONSE");
     expect(answer.response).toBe(1);

@@ -14,64 +14,61 @@ async function partitions(
   return answer.response === 1 ? serverErrorName(answer.error ?? -1) : answer.partitions;
 }
 
-onEachBroker("partition metadata", (behaviour) => {
-  behaviour("of a topic that does not exist is 0", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: partition metadata", (behaviour) => {
+  behaviour("returns 0 for a missing topic", async ({ connectRaw, topic }) => {
     expect(await partitions(await connectRaw(), topic)).toBe(0);
   });
 
-  behaviour("of a plain topic is 0", async ({ connectRaw, topic, admin }) => {
+  behaviour("returns 0 for a non-partitioned topic", async ({ connectRaw, topic, admin }) => {
     await admin.createTopic(topic);
     expect(await partitions(await connectRaw(), topic)).toBe(0);
   });
 
-  behaviour("of a partitioned topic is its number of partitions", async ({ connectRaw, topic, admin }) => {
+  behaviour("returns the partition count of a partitioned topic", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 3);
     expect(await partitions(await connectRaw(), topic)).toBe(3);
   });
 
-  behaviour("grows when partitions are added", async ({ connectRaw, topic, admin }) => {
+  behaviour("reflects added partitions", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     await admin.updatePartitions(topic, 5);
     expect(await partitions(await connectRaw(), topic)).toBe(5);
   });
 
-  behaviour("of a partition is 0", async ({ connectRaw, topic, admin }) => {
+  behaviour("returns 0 for a single partition", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 3);
     expect(await partitions(await connectRaw(), `${topic}-partition-0`)).toBe(0);
   });
 
-  behaviour("of a partition beyond the last is TopicNotFound", async ({ connectRaw, topic, admin }) => {
+  behaviour("returns TopicNotFound for an out-of-range partition", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 3);
     expect(await partitions(await connectRaw(), `${topic}-partition-3`)).toBe("TopicNotFound");
   });
 
-  behaviour("of a topic that must not be created is TopicNotFound", async ({ connectRaw, topic }) => {
+  behaviour("returns TopicNotFound when auto-creation is off", async ({ connectRaw, topic }) => {
     const fields = { metadataAutoCreationEnabled: false };
     expect(await partitions(await connectRaw(), topic, fields)).toBe("TopicNotFound");
   });
 
-  behaviour("in a namespace that does not exist is TopicNotFound", async ({ connectRaw, newTopic }) => {
+  behaviour("returns TopicNotFound for a missing namespace", async ({ connectRaw, newTopic }) => {
     expect(await partitions(await connectRaw(), newTopic("public/missing"))).toBe("TopicNotFound");
   });
 
-  behaviour("of a name that is none is InvalidTopicName", async ({ connectRaw }) => {
+  behaviour("returns InvalidTopicName for an invalid name", async ({ connectRaw }) => {
     expect(await partitions(await connectRaw(), "carrier-pigeon://a/b/c")).toBe("InvalidTopicName");
   });
 
-  behaviour(
-    "is the broker's only hint: the name without partition may be used",
-    async ({ connectRaw, topic, admin }) => {
-      await admin.createPartitionedTopic(topic, 2);
-      const client = await connectRaw();
-      const consumer = await subscribe(client, topic);
-      consumer.flow(1);
-      const producer = await createProducer(client, topic);
-      await producer.send("plain");
-      expect((await consumer.next()).texts).toEqual(["plain"]);
-    },
-  );
+  behaviour("allows a partitioned topic's base name to be used directly", async ({ connectRaw, topic, admin }) => {
+    await admin.createPartitionedTopic(topic, 2);
+    const client = await connectRaw();
+    const consumer = await subscribe(client, topic);
+    consumer.flow(1);
+    const producer = await createProducer(client, topic);
+    await producer.send("plain");
+    expect((await consumer.next()).texts).toEqual(["plain"]);
+  });
 
-  behaviour("ids of messages tell the partition, receipts do not", async ({ connectRaw, topic, admin }) => {
+  behaviour("sets the partition in delivered message ids but not in receipts", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = await connectRaw();
     const consumer = await subscribe(client, `${topic}-partition-1`);
@@ -81,7 +78,7 @@ onEachBroker("partition metadata", (behaviour) => {
     expect((await consumer.next()).id.partition).toBe(1);
   });
 
-  behaviour("ids of a plain topic's messages tell partition -1", async ({ connectRaw, topic }) => {
+  behaviour("sets partition -1 on a non-partitioned topic", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(1);

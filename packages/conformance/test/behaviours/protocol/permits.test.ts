@@ -7,14 +7,14 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 const ten = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 onEachBroker("permits", (behaviour) => {
-  behaviour("nothing comes without", async ({ connectRaw, topic }) => {
+  behaviour("delivers nothing without permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     await (await createProducer(client, topic)).send("x");
     await consumer.expectNone();
   });
 
-  behaviour("as many come as were given", async ({ connectRaw, topic }) => {
+  behaviour("delivers one message per permit", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(3);
@@ -23,7 +23,7 @@ onEachBroker("permits", (behaviour) => {
     await consumer.expectNone();
   });
 
-  behaviour("add up", async ({ connectRaw, topic }) => {
+  behaviour("accumulates permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(2);
@@ -37,23 +37,26 @@ onEachBroker("permits", (behaviour) => {
     ["Exclusive", SubType.Exclusive],
     ["Shared", SubType.Shared],
   ] as const) {
-    behaviour(`one lets a batch of ten through to ${name}, and nine more owe`, async ({ connectRaw, topic }) => {
-      const client = await connectRaw();
-      const consumer = await subscribe(client, topic, { subType });
-      const producer = await createProducer(client, topic);
-      await producer.sendBatch(ten);
-      await producer.send("next");
-      consumer.flow(1);
-      expect((await consumer.next()).texts).toEqual(ten);
-      await consumer.expectNone();
-      consumer.flow(9);
-      await consumer.expectNone();
-      consumer.flow(1);
-      expect((await consumer.next()).texts).toEqual(["next"]);
-    });
+    behaviour(
+      `delivers a batch of ten for one permit and goes nine negative on ${name}`,
+      async ({ connectRaw, topic }) => {
+        const client = await connectRaw();
+        const consumer = await subscribe(client, topic, { subType });
+        const producer = await createProducer(client, topic);
+        await producer.sendBatch(ten);
+        await producer.send("next");
+        consumer.flow(1);
+        expect((await consumer.next()).texts).toEqual(ten);
+        await consumer.expectNone();
+        consumer.flow(9);
+        await consumer.expectNone();
+        consumer.flow(1);
+        expect((await consumer.next()).texts).toEqual(["next"]);
+      },
+    );
   }
 
-  behaviour("what they are down to is told by consumer stats", async ({ connectRaw, topic }) => {
+  behaviour("reports available permits in consumer statistics", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared, consumerName: "counted" });
     consumer.flow(10);
@@ -70,19 +73,19 @@ onEachBroker("permits", (behaviour) => {
     });
   });
 
-  behaviour("none at all closes the connection", async ({ connectRaw, topic }) => {
+  behaviour("closes the connection on a FLOW with zero permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     (await subscribe(client, topic)).flow(0);
     await client.untilClosed();
   });
 
-  behaviour("for an unknown consumer change nothing", async ({ connectRaw }) => {
+  behaviour("ignores permits for an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.send("FLOW", { consumerId: 4711, messagePermits: 10 });
     await client.barrier();
   });
 
-  behaviour("are gone after a re-subscription", async ({ connectRaw, topic }) => {
+  behaviour("resets permits on resubscribe", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -94,7 +97,7 @@ onEachBroker("permits", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["x"]);
   });
 
-  behaviour("of several Shared consumers share the messages", async ({ connectRaw, topic }) => {
+  behaviour("divides messages among Shared consumers by their permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: SubType.Shared, consumerName: "a" });
     const second = await subscribe(client, topic, { subType: SubType.Shared, consumerName: "b" });
@@ -107,7 +110,7 @@ onEachBroker("permits", (behaviour) => {
     await second.expectNone(1);
   });
 
-  behaviour("of a Shared consumer with the better priority are used first", async ({ connectRaw, topic }) => {
+  behaviour("uses the permits of the higher-priority Shared consumer first", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const shared = { subType: SubType.Shared };
     const worse = await subscribe(client, topic, { ...shared, priorityLevel: 1, consumerName: "worse" });

@@ -7,7 +7,7 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 import { namedListener } from "../pulsar-client/named-listener.ts";
 
-// Leads to the broker once that is there.
+// Retargeted to the broker once it has started.
 const outside = await startFaultProxy({ target: "pulsar://127.0.0.1:1" });
 afterAll(() => outside.close());
 
@@ -23,29 +23,29 @@ const settings = {
 
 const newNamespace = (): string => `public/policy-${randomBytes(6).toString("hex")}`;
 
-onOwnBroker("a broker with settings of its own", settings, (behaviour) => {
-  behaviour("tells its maximum message size", async ({ connectRaw }) => {
+onOwnBroker("a broker with custom settings", settings, (behaviour) => {
+  behaviour("reports its maximum message size", async ({ connectRaw }) => {
     expect((await connectRaw()).connected?.maxMessageSize).toBe(100_000);
   });
 
-  behaviour("pings, and cuts who does not answer", async ({ connectRaw }) => {
+  behaviour("disconnects a client that does not respond to PING", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.answersPings = false;
     await client.expect("PING");
     await client.untilClosed();
   });
 
-  behaviour("keeps who answers", async ({ connectRaw }) => {
+  behaviour("keeps a client that responds to PING", async ({ connectRaw }) => {
     const client = await connectRaw();
     for (let ping = 0; ping < 3; ping++) await client.expect("PING");
     expect(client.isClosed).toBe(false);
   });
 
-  behaviour("cuts who does not shake hands in time", async ({ openRaw }) => {
+  behaviour("disconnects a client when the handshake times out", async ({ openRaw }) => {
     await (await openRaw()).untilClosed();
   });
 
-  behaviour("keeps entry metadata to itself", async ({ connectRaw, topic }) => {
+  behaviour("does not expose broker entry metadata", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(1);
@@ -53,7 +53,7 @@ onOwnBroker("a broker with settings of its own", settings, (behaviour) => {
     expect((await consumer.next()).entry.brokerEntryMetadata).toBeUndefined();
   });
 
-  behaviour("refuses producers beyond a backlog quota", async ({ connectRaw, newTopic, admin }) => {
+  behaviour("rejects producers when the backlog quota is exceeded", async ({ connectRaw, newTopic, admin }) => {
     const namespace = newNamespace();
     await admin.createNamespace(namespace);
     const quota = { limitSize: 2000, limitTime: -1, policy: "producer_exception" };
@@ -69,7 +69,7 @@ onOwnBroker("a broker with settings of its own", settings, (behaviour) => {
     });
   });
 
-  behaviour("drops the oldest beyond a backlog quota that says so", async ({ connectRaw, newTopic, admin }) => {
+  behaviour("evicts the oldest messages with consumer_backlog_eviction", async ({ connectRaw, newTopic, admin }) => {
     const namespace = newNamespace();
     await admin.createNamespace(namespace);
     const quota = { limitSize: 2000, limitTime: -1, policy: "consumer_backlog_eviction" };
@@ -86,7 +86,7 @@ onOwnBroker("a broker with settings of its own", settings, (behaviour) => {
     });
   });
 
-  behaviour("refuses producers and consumers beyond their number", async ({ connectRaw, newTopic, admin }) => {
+  behaviour("enforces the producer and consumer limits", async ({ connectRaw, newTopic, admin }) => {
     const namespace = newNamespace();
     await admin.createNamespace(namespace);
     await admin.setNamespacePolicy(namespace, "maxProducersPerTopic", 1);
@@ -99,13 +99,13 @@ onOwnBroker("a broker with settings of its own", settings, (behaviour) => {
     expect(await subscribeRefusal(client, topic, { subscription: "other" })).toBe("ConsumerBusy");
   });
 
-  behaviour("makes no topic where that is switched off", async ({ connectRaw, newTopic, admin }) => {
+  behaviour("does not create topics when auto-creation is off", async ({ connectRaw, newTopic, admin }) => {
     const namespace = newNamespace();
     await admin.createNamespace(namespace);
     await admin.setNamespacePolicy(namespace, "autoTopicCreation", { allowAutoTopicCreation: false });
     expect(await producerRefusal(await connectRaw(), newTopic(namespace))).toBe("TopicNotFound");
   });
 
-  // Last: a broker that has just started may take long for its first message.
+  // Runs last because a freshly started broker can be slow to deliver its first message.
   namedListener(behaviour, outside);
 });

@@ -6,13 +6,13 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Shared, Exclusive, WaitForExclusive, ExclusiveWithFencing } = ProducerAccessMode;
 
-onEachBroker("exclusive access on the wire", (behaviour) => {
-  behaviour("a shared producer has no topic epoch", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: producer access modes", (behaviour) => {
+  behaviour("assigns no topic epoch to a Shared producer", async ({ connectRaw, topic }) => {
     const { success } = await createProducer(await connectRaw(), topic, { producerAccessMode: Shared });
     expect(success.topicEpoch).toBeUndefined();
   });
 
-  behaviour("topic epochs count the exclusive producers", async ({ connectRaw, topic }) => {
+  behaviour("increments the topic epoch for each Exclusive producer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const epochs: unknown[] = [];
     for (let round = 0; round < 3; round++) {
@@ -23,25 +23,25 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     expect(epochs).toEqual([0, 1, 2]);
   });
 
-  behaviour("a second exclusive producer is fenced", async ({ connectRaw, topic }) => {
+  behaviour("fences a second Exclusive producer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: Exclusive });
     expect(await producerRefusal(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
   });
 
-  behaviour("an exclusive producer is fenced by shared ones", async ({ connectRaw, topic }) => {
+  behaviour("fences an Exclusive producer when Shared ones are connected", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic);
     expect(await producerRefusal(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
   });
 
-  behaviour("a shared producer is kept out as busy", async ({ connectRaw, topic }) => {
+  behaviour("rejects a Shared producer with ProducerBusy during exclusive access", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: Exclusive });
     expect(await producerRefusal(client, topic)).toBe("ProducerBusy");
   });
 
-  behaviour("one that waits is told so, and again when its turn comes", async ({ connectRaw, topic }) => {
+  behaviour("responds to WaitForExclusive when queued and again when ready", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const holder = await createProducer(client, topic, { producerAccessMode: Exclusive });
     const other = await connectRaw();
@@ -56,13 +56,13 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     expect(ready.producerReady).not.toBe(false);
   });
 
-  behaviour("one that waits alone is ready at once", async ({ connectRaw, topic }) => {
+  behaviour("grants WaitForExclusive immediately on an unused topic", async ({ connectRaw, topic }) => {
     const { success } = await createProducer(await connectRaw(), topic, { producerAccessMode: WaitForExclusive });
     expect(success.producerReady).not.toBe(false);
     expect(success.topicEpoch).toBe(0);
   });
 
-  behaviour("those that wait get their turns in order", async ({ connectRaw, topic }) => {
+  behaviour("grants access to waiting producers in order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const holder = await createProducer(client, topic, { producerAccessMode: Exclusive });
     const waiting = { topic, producerAccessMode: WaitForExclusive };
@@ -77,7 +77,7 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     await client.answer(second);
   });
 
-  behaviour("one that is pushed out is told nothing, and its next SEND closes the connection", async (context) => {
+  behaviour("does not notify a fenced producer and disconnects on its next SEND", async (context) => {
     const { connectRaw, topic } = context;
     const client = await connectRaw();
     const holder = await createProducer(client, topic, { producerAccessMode: Exclusive });
@@ -89,14 +89,14 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     await taker.send("y");
   });
 
-  behaviour("fencing pushes shared producers out as well", async ({ connectRaw, topic }) => {
+  behaviour("fences Shared producers with ExclusiveWithFencing", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic);
     await createProducer(await connectRaw(), topic, { producerAccessMode: ExclusiveWithFencing });
     expect(await producerRefusal(client, topic, { producerName: "another" })).toBe("ProducerBusy");
   });
 
-  behaviour("one comes back with its epoch while nobody else had the topic", async ({ connectRaw, topic }) => {
+  behaviour("accepts a returning producer whose epoch is still current", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const mine = { producerName: "p", producerAccessMode: Exclusive };
     const first = await createProducer(client, topic, mine);
@@ -105,7 +105,7 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     expect(again.success.topicEpoch).toBe(0);
   });
 
-  behaviour("one with an outdated epoch is fenced", async ({ connectRaw, topic }) => {
+  behaviour("fences a producer with a stale epoch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const mine = { producerName: "p", producerAccessMode: Exclusive };
     const first = await createProducer(client, topic, mine);
@@ -115,7 +115,7 @@ onEachBroker("exclusive access on the wire", (behaviour) => {
     expect(await producerRefusal(client, topic, { ...mine, topicEpoch })).toBe("ProducerFenced");
   });
 
-  behaviour("the epoch survives an unload of the topic", async ({ connectRaw, topic, admin }) => {
+  behaviour("keeps the epoch across a topic unload", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: Exclusive });
     await admin.unloadTopic(topic);

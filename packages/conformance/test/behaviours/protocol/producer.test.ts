@@ -5,8 +5,8 @@ import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-onEachBroker("producer on the wire", (behaviour) => {
-  behaviour("gets a name, no sequence id and no schema version", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: producers", (behaviour) => {
+  behaviour("assigns a name, but no sequence id or schema version", async ({ connectRaw, topic }) => {
     const { success } = await createProducer(await connectRaw(), topic);
     expect(success.producerName).toMatch(/^standalone-\d+-\d+$/u);
     expect(success.lastSequenceId).toBe(-1);
@@ -14,39 +14,39 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect(success.producerReady).not.toBe(false);
   });
 
-  behaviour("made-up names are never used twice", async ({ connectRaw, topic }) => {
+  behaviour("generates unique names", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await createProducer(client, topic);
     const second = await createProducer(client, topic);
     expect(first.success.producerName).not.toBe(second.success.producerName);
   });
 
-  behaviour("keeps the name that it asks for", async ({ connectRaw, topic }) => {
+  behaviour("keeps a requested name", async ({ connectRaw, topic }) => {
     const { success } = await createProducer(await connectRaw(), topic, { producerName: "p" });
     expect(success.producerName).toBe("p");
   });
 
-  behaviour("of a name that is in use is refused with ProducerBusy", async ({ connectRaw, topic }) => {
+  behaviour("rejects a name in use with ProducerBusy", async ({ connectRaw, topic }) => {
     await createProducer(await connectRaw(), topic, { producerName: "p" });
     const other = await connectRaw();
     expect(await producerRefusal(other, topic, { producerName: "p" })).toBe("ProducerBusy");
   });
 
-  behaviour("of a name in use is refused even with a higher epoch", async ({ connectRaw, topic }) => {
+  behaviour("rejects a name in use even with a higher epoch", async ({ connectRaw, topic }) => {
     await createProducer(await connectRaw(), topic, { producerName: "p", epoch: 0 });
     const other = await connectRaw();
     const refused = producerRefusal(other, topic, { producerName: "p", epoch: 5, userProvidedProducerName: false });
     expect(await refused).toBe("ProducerBusy");
   });
 
-  behaviour("an id that is open already is confirmed again", async ({ connectRaw, topic }) => {
+  behaviour("accepts a repeated PRODUCER with the same id", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { success, producerId } = await createProducer(client, topic);
     const again = await client.ask("PRODUCER", { topic, producerId }, "PRODUCER_SUCCESS");
     expect([again.producerName, again.lastSequenceId]).toEqual([success.producerName, -1]);
   });
 
-  behaviour("receipts come in the order of the sends", async ({ connectRaw, topic }) => {
+  behaviour("returns receipts in send order", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     for (let index = 0; index < 50; index++) producer.write(`m-${index}`);
@@ -55,14 +55,14 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect(order).toEqual(Array.from({ length: 50 }, (_, index) => index));
   });
 
-  behaviour("entries of a topic are numbered one by one", async ({ connectRaw, topic }) => {
+  behaviour("assigns consecutive entry ids", async ({ connectRaw, topic }) => {
     const producer = await createProducer(await connectRaw(), topic);
     const ids = await producer.sendAll(["a", "b", "c"]);
     expect(ids.map(({ entryId }) => entryId)).toEqual([0, 1, 2]);
     expect(new Set(ids.map(({ ledgerId }) => ledgerId)).size).toBe(1);
   });
 
-  behaviour("sequence ids need no order without deduplication", async ({ connectRaw, topic }) => {
+  behaviour("accepts out-of-order sequence ids without deduplication", async ({ connectRaw, topic }) => {
     const producer = await createProducer(await connectRaw(), topic);
     for (const sequenceId of [7, 3, 3]) {
       const receipt = await producer.send("x", { send: { sequenceId } });
@@ -70,14 +70,14 @@ onEachBroker("producer on the wire", (behaviour) => {
     }
   });
 
-  behaviour("SEND by an unknown producer closes the connection", async ({ connectRaw, topic }) => {
+  behaviour("closes the connection on a SEND from an unknown producer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     producer.write("x", { send: { producerId: 4711 } });
     await client.untilClosed();
   });
 
-  behaviour("CLOSE_PRODUCER is answered after all receipts", async ({ connectRaw, topic }) => {
+  behaviour("responds to CLOSE_PRODUCER after all receipts", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     for (let index = 0; index < 20; index++) producer.write("x");
@@ -85,18 +85,18 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect(client.pendingTypes.filter((type) => type === "SEND_RECEIPT")).toHaveLength(20);
   });
 
-  behaviour("closing an unknown producer succeeds", async ({ connectRaw }) => {
+  behaviour("accepts CLOSE_PRODUCER for an unknown producer", async ({ connectRaw }) => {
     const client = await connectRaw();
     await client.ask("CLOSE_PRODUCER", { producerId: 4711 }, "SUCCESS");
   });
 
-  behaviour("a name is free once its producer is closed", async ({ connectRaw, topic }) => {
+  behaviour("releases a name when its producer closes", async ({ connectRaw, topic }) => {
     const first = await createProducer(await connectRaw(), topic, { producerName: "p" });
     await first.close();
     await createProducer(await connectRaw(), topic, { producerName: "p" });
   });
 
-  behaviour("a name is free once its connection is closed", async ({ connectRaw, topic }) => {
+  behaviour("releases a name when its connection closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerName: "p" });
     await client.close();
@@ -104,7 +104,7 @@ onEachBroker("producer on the wire", (behaviour) => {
     await createProducer(other, topic, { producerName: "p" });
   });
 
-  behaviour("a SEND without checksum is taken and handed on so", async ({ connectRaw, topic }) => {
+  behaviour("accepts and delivers a message without a checksum", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(1);
@@ -117,7 +117,7 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect([entry.checksum, texts]).toEqual([undefined, ["bare"]]);
   });
 
-  behaviour("a wrong checksum is answered by SEND_ERROR, and the next SEND is taken", async ({ connectRaw, topic }) => {
+  behaviour("returns SEND_ERROR for a bad checksum and accepts the next SEND", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     const command = encodeCommand("SEND", { producerId: producer.producerId, sequenceId: 7 }).subarray(8);
@@ -128,12 +128,12 @@ onEachBroker("producer on the wire", (behaviour) => {
     await producer.send("good");
   });
 
-  behaviour("a payload a little over the limit is still taken", async ({ connectRaw, topic }) => {
+  behaviour("accepts a payload slightly over the size limit", async ({ connectRaw, topic }) => {
     const producer = await createProducer(await connectRaw(), topic);
     await producer.send(Buffer.alloc(5_242_880 + 1000));
   });
 
-  behaviour("a frame over the limit and its margin closes the connection", async ({ connectRaw, topic }) => {
+  behaviour("closes the connection on a frame over the limit plus padding", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     producer.write(Buffer.alloc(5_242_880 + 11_000));
@@ -141,7 +141,7 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect(client.pendingTypes).not.toContain("SEND_RECEIPT");
   });
 
-  behaviour("an initial subscription has what is sent next", async ({ connectRaw, topic, admin }) => {
+  behaviour("retains new messages on the initial subscription", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic, { initialSubscriptionName: "first" });
     expect(await admin.subscriptions(topic)).toEqual(["first"]);
@@ -151,7 +151,7 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["kept"]);
   });
 
-  behaviour("metadata is handed on as it was sent", async ({ connectRaw, topic }) => {
+  behaviour("delivers metadata unchanged", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(1);
@@ -169,7 +169,7 @@ onEachBroker("producer on the wire", (behaviour) => {
     expect((await consumer.next()).entry.metadata).toMatchObject(metadata);
   });
 
-  behaviour("a null payload comes back as null", async ({ connectRaw, topic }) => {
+  behaviour("preserves a null payload", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(1);

@@ -8,8 +8,8 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 const earliest = { ledgerId: -1, entryId: -1 };
 const latest = { ledgerId: INT64_MAX, entryId: INT64_MAX };
 
-onEachBroker("reader on the wire", (behaviour) => {
-  behaviour("gets the entry it starts at, and all after it", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: readers", (behaviour) => {
+  behaviour("includes the entry at the start id", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
     const reader = await subscribe(client, topic, { durable: false, startMessageId: ids[1] });
@@ -17,7 +17,7 @@ onEachBroker("reader on the wire", (behaviour) => {
     expect(await reader.receiveTexts(2)).toEqual(["b", "c"]);
   });
 
-  behaviour("from the earliest gets everything", async ({ connectRaw, topic }) => {
+  behaviour("delivers everything when starting at earliest", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await (await createProducer(client, topic)).sendAll(["a", "b"]);
     const reader = await subscribe(client, topic, { durable: false, startMessageId: earliest });
@@ -25,7 +25,7 @@ onEachBroker("reader on the wire", (behaviour) => {
     expect(await reader.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("from the latest gets what is sent afterwards", async ({ connectRaw, topic }) => {
+  behaviour("delivers only new messages when starting at latest", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     await producer.send("a");
@@ -35,7 +35,7 @@ onEachBroker("reader on the wire", (behaviour) => {
     expect(await reader.receiveTexts(1)).toEqual(["b"]);
   });
 
-  behaviour("from the middle of a batch gets the whole entry", async ({ connectRaw, topic }) => {
+  behaviour("delivers the whole entry when starting inside a batch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     await producer.send("before");
@@ -56,7 +56,7 @@ onEachBroker("reader on the wire", (behaviour) => {
     expect(await admin.subscriptions(topic)).toEqual([]);
   });
 
-  behaviour("starts where it says each time, whatever was acknowledged", async ({ connectRaw, topic }) => {
+  behaviour("restarts at the start id regardless of acknowledgements", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
     const reader = await subscribe(client, topic, { durable: false, startMessageId: earliest });
@@ -84,33 +84,33 @@ async function lastId(consumer: RawConsumer): Promise<CommandGetLastMessageIdRes
   return await client.ask("GET_LAST_MESSAGE_ID", { consumerId }, "GET_LAST_MESSAGE_ID_RESPONSE");
 }
 
-onEachBroker("last message id", (behaviour) => {
-  behaviour("of an empty topic has entry -1", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: last message id", (behaviour) => {
+  behaviour("returns entry -1 for an empty topic", async ({ connectRaw, topic }) => {
     const { lastMessageId } = await lastId(await subscribe(await connectRaw(), topic));
     expect(lastMessageId.entryId).toBe(-1);
   });
 
-  behaviour("of a single message has batch index -1", async ({ connectRaw, topic }) => {
+  behaviour("returns batch index -1 for an unbatched message", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
     expect((await lastId(consumer)).lastMessageId).toMatchObject({ ...ids[1], partition: -1, batchIndex: -1 });
   });
 
-  behaviour("of a batch has the index of its last message", async ({ connectRaw, topic }) => {
+  behaviour("returns the last index of a batch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const id = await (await createProducer(client, topic)).sendBatch(["a", "b", "c"]);
     expect((await lastId(consumer)).lastMessageId).toMatchObject({ ...id, batchIndex: 2 });
   });
 
-  behaviour("of a partition has its index", async ({ connectRaw, topic, admin }) => {
+  behaviour("includes the partition index", async ({ connectRaw, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 3);
     const consumer = await subscribe(await connectRaw(), `${topic}-partition-2`);
     expect((await lastId(consumer)).lastMessageId.partition).toBe(2);
   });
 
-  behaviour("comes with what the subscription has acknowledged", async ({ connectRaw, topic }) => {
+  behaviour("includes the mark-delete position", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -118,13 +118,13 @@ onEachBroker("last message id", (behaviour) => {
     expect((await lastId(consumer)).consumerMarkDeletePosition).toMatchObject({ ...ids[1] });
   });
 
-  behaviour("of a topic that is not stored is refused", async ({ connectRaw, topic }) => {
+  behaviour("rejects a non-persistent topic", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic.replace("persistent", "non-persistent"));
     expect((await client.request("GET_LAST_MESSAGE_ID", { consumerId })).type).toBe("ERROR");
   });
 
-  behaviour("for an unknown consumer is refused", async ({ connectRaw }) => {
+  behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     expect(await refusal(client.request("GET_LAST_MESSAGE_ID", { consumerId: 4711 }))).toBe("MetadataError");
   });

@@ -6,8 +6,8 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Shared, Key_Shared, Failover } = SubType;
 
-onEachBroker("redelivery on the wire", (behaviour) => {
-  behaviour("to Exclusive gives everything unacknowledged again, in order", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: redelivery", (behaviour) => {
+  behaviour("redelivers all unacknowledged messages in order on Exclusive", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -18,7 +18,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "c"]);
   });
 
-  behaviour("to Exclusive passes over the ids it is asked for", async ({ connectRaw, topic }) => {
+  behaviour("ignores the requested ids and redelivers everything on Exclusive", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -28,7 +28,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("to Exclusive counts nothing", async ({ connectRaw, topic }) => {
+  behaviour("does not count redeliveries on Exclusive", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -42,7 +42,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     ["Shared", Shared],
     ["Key_Shared", Key_Shared],
   ] as const) {
-    behaviour(`to ${name} gives the ids it is asked for again, and counts`, async ({ connectRaw, topic }) => {
+    behaviour(`redelivers the requested ids and increments their count on ${name}`, async ({ connectRaw, topic }) => {
       const client = await connectRaw();
       const consumer = await subscribe(client, topic, { subType });
       consumer.flow(10);
@@ -62,7 +62,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     });
   }
 
-  behaviour("to Shared without ids gives all that this consumer has again", async ({ connectRaw, topic }) => {
+  behaviour("redelivers all of a Shared consumer's messages when no ids are given", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared });
     consumer.flow(10);
@@ -76,7 +76,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     ]);
   });
 
-  behaviour("to Shared of a batch that was acknowledged in part tells the rest", async ({ connectRaw, topic }) => {
+  behaviour("includes the ack set of a partly acknowledged batch on Shared", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared });
     consumer.flow(10);
@@ -88,7 +88,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect([ackSet, redeliveryCount]).toEqual([[0b110], 1]);
   });
 
-  behaviour("to Shared of what is acknowledged gives nothing", async ({ connectRaw, topic }) => {
+  behaviour("does not redeliver acknowledged messages on Shared", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared });
     consumer.flow(10);
@@ -99,7 +99,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     await consumer.expectNone();
   });
 
-  behaviour("does not count when a Shared consumer left with what it had", async ({ connectRaw, topic }) => {
+  behaviour("does not increment the count when a Shared consumer closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Shared });
     const second = await subscribe(client, topic, { subType: Shared });
@@ -111,7 +111,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect((await second.next()).redeliveryCount ?? 0).toBe(0);
   });
 
-  behaviour("counts anew once the last Shared consumer has left", async ({ connectRaw, topic }) => {
+  behaviour("resets the count when the last Shared consumer closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared });
     consumer.flow(10);
@@ -125,7 +125,7 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect((await consumer.next()).redeliveryCount ?? 0).toBe(0);
   });
 
-  behaviour("gives permits of Shared back only by FLOW", async ({ connectRaw, topic }) => {
+  behaviour("requires new permits on Shared", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared });
     consumer.flow(1);
@@ -137,30 +137,33 @@ onEachBroker("redelivery on the wire", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["a"]);
   });
 
-  behaviour("by an unknown consumer changes nothing", async ({ connectRaw }) => {
+  behaviour("ignores an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     client.send("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId: 4711 });
     await client.barrier();
   });
 });
 
-onEachBroker("consumer epochs", (behaviour) => {
+onEachBroker("protocol: consumer epochs", (behaviour) => {
   for (const [name, subType] of [
     ["Exclusive", SubType.Exclusive],
     ["Failover", Failover],
   ] as const) {
-    behaviour(`of ${name} are told with each message, and rise with redelivery`, async ({ connectRaw, topic }) => {
-      const client = await connectRaw();
-      const consumer = await subscribe(client, topic, { subType, consumerEpoch: 0 });
-      consumer.flow(10);
-      await (await createProducer(client, topic)).send("a");
-      expect((await consumer.next()).consumerEpoch).toBe(0);
-      consumer.redeliver([], 3);
-      expect((await consumer.next()).consumerEpoch).toBe(3);
-    });
+    behaviour(
+      `sends the epoch with each message and updates it on redelivery: ${name}`,
+      async ({ connectRaw, topic }) => {
+        const client = await connectRaw();
+        const consumer = await subscribe(client, topic, { subType, consumerEpoch: 0 });
+        consumer.flow(10);
+        await (await createProducer(client, topic)).send("a");
+        expect((await consumer.next()).consumerEpoch).toBe(0);
+        consumer.redeliver([], 3);
+        expect((await consumer.next()).consumerEpoch).toBe(3);
+      },
+    );
   }
 
-  behaviour("do not fall", async ({ connectRaw, topic }) => {
+  behaviour("never decreases the epoch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { consumerEpoch: 5 });
     consumer.flow(10);
@@ -174,7 +177,7 @@ onEachBroker("consumer epochs", (behaviour) => {
     expect(new Set(rest.map(({ consumerEpoch }) => consumerEpoch))).toEqual(new Set([5]));
   });
 
-  behaviour("are not told to who did not begin with one", async ({ connectRaw, topic }) => {
+  behaviour("omits the epoch if SUBSCRIBE had none", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -182,7 +185,7 @@ onEachBroker("consumer epochs", (behaviour) => {
     expect((await consumer.next()).consumerEpoch).toBeUndefined();
   });
 
-  behaviour("are not told to Shared", async ({ connectRaw, topic }) => {
+  behaviour("omits the epoch on Shared", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: Shared, consumerEpoch: 0 });
     consumer.flow(10);

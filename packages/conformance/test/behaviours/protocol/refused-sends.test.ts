@@ -24,8 +24,8 @@ async function receipts(client: RawClient, sequenceIds: readonly number[]): Prom
   }
 }
 
-onEachBroker("refused sends on the wire", (behaviour) => {
-  behaviour("a message with a wrong checksum disturbs none around it", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: rejected sends", (behaviour) => {
+  behaviour("stores the messages before and after one with a bad checksum", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     producer.write("a");
@@ -36,7 +36,7 @@ onEachBroker("refused sends on the wire", (behaviour) => {
     await receipts(client, [0, 1]);
   });
 
-  behaviour("a transaction goes by the command, not by the metadata", async ({ connectRaw, topic }) => {
+  behaviour("takes the transaction id from the command, not the metadata", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic, { txnEnabled: true });
     const consumer = await subscribe(await connectRaw(), topic, { initialPosition: 1 });
@@ -51,7 +51,7 @@ onEachBroker("refused sends on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["only in the command"]);
   });
 
-  behaviour("a producer id that was fenced is free for another try", async ({ connectRaw, topic }) => {
+  behaviour("releases the id of a fenced producer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: 1, producerId: 70 });
     await createProducer(await connectRaw(), topic, { producerAccessMode: 3 });
@@ -59,7 +59,7 @@ onEachBroker("refused sends on the wire", (behaviour) => {
     expect(await refusal(again)).toBe("ProducerFenced");
   });
 
-  behaviour("the metadata of a partition beyond the count are missing without a word", async (context) => {
+  behaviour("returns TopicNotFound with an empty message for an out-of-range partition", async (context) => {
     const { admin, connectRaw, topic } = context;
     await admin.createPartitionedTopic(topic, 3);
     const client = await connectRaw();

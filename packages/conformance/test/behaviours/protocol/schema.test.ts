@@ -23,9 +23,9 @@ const avro = (...fields: readonly Field[]): WireSchema => ({
 
 const x: Field = ["x", "int"];
 const first = avro(x);
-/** Readers of either can read the other. */
+/** Backward and forward compatible with `first`. */
 const compatible = avro(x, ["y", ["null", "int"], null]);
-/** Cannot be read by anything that knows only the first. */
+/** Cannot be read with `first`. */
 const incompatible = avro(["x", "string"]);
 const string: WireSchema = { name: "String", type: schemaTypeToWire("STRING"), schemaData: Buffer.alloc(0) };
 const version = (number: number): Buffer => {
@@ -41,8 +41,8 @@ async function topicWithStrategy(context: BehaviourContext<BehaviourBroker>, str
   return context.newTopic(namespace);
 }
 
-onEachBroker("schemas on the wire", (behaviour) => {
-  behaviour("of a producer are version 0, and the same again for the same", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: schemas", (behaviour) => {
+  behaviour("assigns version 0 and reuses it for an identical schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const one = await createProducer(client, topic, { schema: first });
     const two = await createProducer(client, topic, { schema: first });
@@ -52,51 +52,51 @@ onEachBroker("schemas on the wire", (behaviour) => {
     ]);
   });
 
-  behaviour("that fit make version 1", async ({ connectRaw, topic }) => {
+  behaviour("assigns version 1 to a compatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     const { success } = await createProducer(client, topic, { schema: compatible });
     expect(Buffer.from(success.schemaVersion ?? [])).toEqual(version(1));
   });
 
-  behaviour("that do not fit refuse a producer", async ({ connectRaw, topic }) => {
+  behaviour("rejects a producer with an incompatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     expect(await producerRefusal(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
   });
 
-  behaviour("that do not fit refuse a consumer", async ({ connectRaw, topic }) => {
+  behaviour("rejects a consumer with an incompatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     expect(await subscribeRefusal(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
   });
 
-  behaviour("of another type refuse a producer", async ({ connectRaw, topic }) => {
+  behaviour("rejects a producer with a different schema type", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     expect(await producerRefusal(client, topic, { schema: string })).toBe("IncompatibleSchema");
   });
 
-  behaviour("of a consumer become those of the topic", async ({ connectRaw, topic }) => {
+  behaviour("registers a consumer's schema on a new topic", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { schema: first });
     const answer = await client.ask("GET_SCHEMA", { topic }, "GET_SCHEMA_RESPONSE");
     expect(Buffer.from(answer.schema?.schemaData ?? []).toString()).toBe(record(x));
   });
 
-  behaviour("are not asked of a producer that has none", async ({ connectRaw, topic }) => {
+  behaviour("accepts a producer without a schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     const { success } = await createProducer(client, topic);
     expect(success.schemaVersion ?? Buffer.alloc(0)).toHaveLength(0);
   });
 
-  behaviour("that are Avro must be Avro", async ({ connectRaw, topic }) => {
+  behaviour("rejects an invalid Avro definition", async ({ connectRaw, topic }) => {
     const broken: WireSchema = { ...first, schemaData: Buffer.from("{") };
     expect(await producerRefusal(await connectRaw(), topic, { schema: broken })).toBe("IncompatibleSchema");
   });
 
-  behaviour("are given newest first, under the topic's name", async ({ connectRaw, topic }) => {
+  behaviour("returns the latest schema, named after the topic", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     await createProducer(client, topic, { schema: compatible });
@@ -106,7 +106,7 @@ onEachBroker("schemas on the wire", (behaviour) => {
     expect(Buffer.from(schemaVersion ?? [])).toEqual(version(1));
   });
 
-  behaviour("are given by version", async ({ connectRaw, topic }) => {
+  behaviour("returns a schema by version", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     await createProducer(client, topic, { schema: compatible });
@@ -114,7 +114,7 @@ onEachBroker("schemas on the wire", (behaviour) => {
     expect(Buffer.from(answer.schema?.schemaData ?? []).toString()).toBe(record(x));
   });
 
-  behaviour("keep their properties", async ({ connectRaw, topic }) => {
+  behaviour("preserves schema properties", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const properties = [{ key: "k", value: "v" }];
     await createProducer(client, topic, { schema: { ...first, properties } });
@@ -122,13 +122,13 @@ onEachBroker("schemas on the wire", (behaviour) => {
     expect(schema?.properties).toMatchObject(properties);
   });
 
-  behaviour("that are not there are TopicNotFound", async ({ connectRaw, topic }) => {
+  behaviour("returns TopicNotFound for a missing schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const answer = await client.ask("GET_SCHEMA", { topic }, "GET_SCHEMA_RESPONSE");
     expect(serverErrorName(answer.errorCode ?? -1)).toBe("TopicNotFound");
   });
 
-  behaviour("are made by GET_OR_CREATE_SCHEMA", async ({ connectRaw, topic }) => {
+  behaviour("registers a schema on GET_OR_CREATE_SCHEMA", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic);
     const asked = { topic, schema: first };
@@ -136,14 +136,14 @@ onEachBroker("schemas on the wire", (behaviour) => {
     expect(Buffer.from(answer.schemaVersion ?? [])).toEqual(version(0));
   });
 
-  behaviour("of a topic that is not there are not made", async ({ connectRaw, topic }) => {
+  behaviour("rejects GET_OR_CREATE_SCHEMA for a missing topic", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const asked = { topic, schema: first };
     const answer = await client.ask("GET_OR_CREATE_SCHEMA", asked, "GET_OR_CREATE_SCHEMA_RESPONSE");
     expect(serverErrorName(answer.errorCode ?? -1)).toBe("TopicNotFound");
   });
 
-  behaviour("that do not fit are not made", async ({ connectRaw, topic }) => {
+  behaviour("rejects GET_OR_CREATE_SCHEMA with an incompatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
     const asked = { topic, schema: incompatible };
@@ -151,7 +151,7 @@ onEachBroker("schemas on the wire", (behaviour) => {
     expect(serverErrorName(answer.errorCode ?? -1)).toBe("IncompatibleSchema");
   });
 
-  /** Adding a field without default can be read by old readers (forward); dropping one by new readers (backward). */
+  /** Adding a field without a default is forward compatible. Removing it is backward compatible. */
   const wider = avro(x, ["y", "int"]);
   for (const [strategy, from, to, verdict] of [
     ["BACKWARD", wider, first, "fits"],
@@ -163,7 +163,7 @@ onEachBroker("schemas on the wire", (behaviour) => {
     ["ALWAYS_INCOMPATIBLE", first, compatible, "IncompatibleSchema"],
   ] as const) {
     const change = from === wider ? "dropping a field" : to === wider ? "adding a field" : "any change";
-    behaviour(`with ${strategy}, ${change} gives: ${verdict}`, async (context) => {
+    behaviour(`checks ${change} under ${strategy}: ${verdict}`, async (context) => {
       const topic = await topicWithStrategy(context, strategy);
       const client = await context.connectRaw();
       await createProducer(client, topic, { schema: from });

@@ -9,7 +9,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 const earliest = { ledgerId: -1, entryId: -1 };
 const latest = { ledgerId: INT64_MAX, entryId: INT64_MAX };
 
-onEachBroker("seek on the wire", (behaviour) => {
+onEachBroker("protocol: seek", (behaviour) => {
   behaviour("closes the consumer, then succeeds", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
@@ -19,7 +19,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(first.body).toMatchObject({ consumerId: consumer.consumerId, requestId: -1 });
   });
 
-  behaviour("to an id goes on with that very message", async ({ connectRaw, topic }) => {
+  behaviour("includes the message at the target id", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -29,7 +29,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["b", "c"]);
   });
 
-  behaviour("to the earliest gives everything", async ({ connectRaw, topic }) => {
+  behaviour("delivers everything after a seek to earliest", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await (await createProducer(client, topic)).sendAll(["a", "b"]);
     const consumer = await subscribe(client, topic);
@@ -38,7 +38,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("to the latest gives only what is sent afterwards", async ({ connectRaw, topic }) => {
+  behaviour("delivers only new messages after a seek to latest", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const producer = await createProducer(client, topic);
@@ -49,7 +49,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["c"]);
   });
 
-  behaviour("to a time goes by when the broker took a message, not by its publish time", async (context) => {
+  behaviour("seeks by broker timestamp, not publish time", async (context) => {
     const client = await context.connectRaw();
     const consumer = await subscribe(client, context.topic);
     const producer = await createProducer(client, context.topic);
@@ -65,7 +65,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["b", "c"]);
   });
 
-  behaviour("to a time to come gives only what is sent afterwards", async ({ connectRaw, topic }) => {
+  behaviour("delivers only new messages after a seek to a future time", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const producer = await createProducer(client, topic);
@@ -76,17 +76,20 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["b"]);
   });
 
-  behaviour("into a batch gives the whole entry with the wanted part as ack set", async ({ connectRaw, topic }) => {
-    const client = await connectRaw();
-    const consumer = await subscribe(client, topic);
-    const id = await (await createProducer(client, topic)).sendBatch(["a", "b", "c", "d"]);
-    await consumer.seek({ messageId: { ...id, ackSet: [0b1100] } });
-    consumer.flow(10);
-    const { texts, ackSet } = await consumer.next();
-    expect([texts, ackSet]).toEqual([["a", "b", "c", "d"], [0b1100]]);
-  });
+  behaviour(
+    "delivers the whole entry with the requested ack set after a seek into a batch",
+    async ({ connectRaw, topic }) => {
+      const client = await connectRaw();
+      const consumer = await subscribe(client, topic);
+      const id = await (await createProducer(client, topic)).sendBatch(["a", "b", "c", "d"]);
+      await consumer.seek({ messageId: { ...id, ackSet: [0b1100] } });
+      consumer.flow(10);
+      const { texts, ackSet } = await consumer.next();
+      expect([texts, ackSet]).toEqual([["a", "b", "c", "d"], [0b1100]]);
+    },
+  );
 
-  behaviour("by batch index alone gives the whole batch", async ({ connectRaw, topic }) => {
+  behaviour("ignores a batch index without an ack set", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const id = await (await createProducer(client, topic)).sendBatch(["a", "b", "c", "d"]);
@@ -96,7 +99,7 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect([texts, ackSet]).toEqual([["a", "b", "c", "d"], []]);
   });
 
-  behaviour("forgets what was acknowledged behind the target", async ({ connectRaw, topic }) => {
+  behaviour("clears acknowledgements after the target", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c"]);
@@ -116,13 +119,13 @@ onEachBroker("seek on the wire", (behaviour) => {
     expect((await other.expect("CLOSE_CONSUMER")).body.consumerId).toBe(cut.consumerId);
   });
 
-  behaviour("without a target is refused", async ({ connectRaw, topic }) => {
+  behaviour("rejects a seek without a target", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic);
     expect(await refusal(client.request("SEEK", { consumerId }))).toBe("MetadataError");
   });
 
-  behaviour("of an unknown consumer is refused", async ({ connectRaw }) => {
+  behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     const refused = refusal(client.request("SEEK", { consumerId: 4711, messageId: earliest }));
     expect(await refused).toBe("MetadataError");

@@ -7,8 +7,8 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Exclusive, Shared, Failover, Key_Shared } = SubType;
 
-onEachBroker("subscription on the wire", (behaviour) => {
-  behaviour("a new one starts at the end unless told otherwise", async ({ connectRaw, topic }) => {
+onEachBroker("protocol: subscriptions", (behaviour) => {
+  behaviour("starts a new subscription at latest by default", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     await producer.send("before");
@@ -18,7 +18,7 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["after"]);
   });
 
-  behaviour("a new one starts at the beginning when asked to", async ({ connectRaw, topic }) => {
+  behaviour("starts a new subscription at earliest on request", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await (await createProducer(client, topic)).sendAll(["a", "b"]);
     const consumer = await subscribe(client, topic, { initialPosition: InitialPosition.Earliest });
@@ -26,7 +26,7 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["a", "b"]);
   });
 
-  behaviour("an old one goes on where it was, whatever the initial position", async ({ connectRaw, topic }) => {
+  behaviour("ignores the initial position for an existing subscription", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     const first = await subscribe(client, topic);
@@ -39,17 +39,17 @@ onEachBroker("subscription on the wire", (behaviour) => {
     await again.expectNone();
   });
 
-  behaviour("on a missing topic that must not be made is refused", async ({ connectRaw, topic }) => {
+  behaviour("rejects a missing topic when forceTopicCreation is false", async ({ connectRaw, topic }) => {
     const refused = subscribeRefusal(await connectRaw(), topic, { forceTopicCreation: false });
     expect(await refused).toBe("TopicNotFound");
   });
 
-  behaviour("with an id that is open already is confirmed again", async ({ connectRaw, topic }) => {
+  behaviour("accepts a repeated SUBSCRIBE with the same id", async ({ connectRaw, topic }) => {
     const consumer = await subscribe(await connectRaw(), topic);
     await consumer.subscribeAgain();
   });
 
-  behaviour("a second Exclusive consumer is refused after a look whether the first is alive", async (context) => {
+  behaviour("pings the first Exclusive consumer before rejecting a second", async (context) => {
     const holder = await context.connectRaw();
     holder.answersPings = false;
     await subscribe(holder, context.topic);
@@ -59,12 +59,12 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect(await refused).toBe("ConsumerBusy");
   });
 
-  behaviour("an Exclusive place is free once its consumer is closed", async ({ connectRaw, topic }) => {
+  behaviour("releases an Exclusive subscription when its consumer closes", async ({ connectRaw, topic }) => {
     await (await subscribe(await connectRaw(), topic)).close();
     await subscribe(await connectRaw(), topic);
   });
 
-  behaviour("an Exclusive place is free once its connection is closed", async ({ connectRaw, topic }) => {
+  behaviour("releases an Exclusive subscription when its connection closes", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, topic);
     await client.close();
@@ -78,14 +78,14 @@ onEachBroker("subscription on the wire", (behaviour) => {
     ["Failover", "Key_Shared"],
     ["Key_Shared", "Shared"],
   ] as const) {
-    behaviour(`of type ${first} does not take a ${second} consumer`, async ({ connectRaw, topic }) => {
+    behaviour(`rejects type ${second} while the subscription is ${first}`, async ({ connectRaw, topic }) => {
       const client = await connectRaw();
       await subscribe(client, topic, { subType: SubType[first] });
       expect(await subscribeRefusal(await connectRaw(), topic, { subType: SubType[second] })).toBe("ConsumerBusy");
     });
   }
 
-  behaviour("takes another type once nobody is there", async ({ connectRaw, topic }) => {
+  behaviour("allows a type change when there are no consumers", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     for (const subType of [Exclusive, Shared, Failover, Key_Shared]) {
       await (await subscribe(client, topic, { subType })).close();
@@ -96,19 +96,19 @@ onEachBroker("subscription on the wire", (behaviour) => {
     ["Shared", Shared],
     ["Key_Shared", Key_Shared],
   ] as const) {
-    behaviour(`does not read compacted with ${name}`, async ({ connectRaw, topic }) => {
+    behaviour(`rejects readCompacted on ${name}`, async ({ connectRaw, topic }) => {
       const refused = subscribeRefusal(await connectRaw(), topic, { subType, readCompacted: true });
       expect(await refused).toBe("NotAllowedError");
     });
   }
 
-  behaviour("sticky ranges must be there", async ({ connectRaw, topic }) => {
+  behaviour("rejects sticky mode without ranges", async ({ connectRaw, topic }) => {
     const keySharedMeta = { keySharedMode: KeySharedMode.STICKY };
     const refused = subscribeRefusal(await connectRaw(), topic, { subType: Key_Shared, keySharedMeta });
     expect(await refused).toBe("ConsumerAssignError");
   });
 
-  behaviour("sticky ranges must not overlap with others", async ({ connectRaw, topic }) => {
+  behaviour("rejects overlapping sticky ranges", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const sticky = (start: number, end: number) => ({
       subType: Key_Shared,
@@ -119,18 +119,18 @@ onEachBroker("subscription on the wire", (behaviour) => {
     await subscribe(client, topic, sticky(100, 200));
   });
 
-  behaviour("sticky and split ranges do not mix", async ({ connectRaw, topic }) => {
+  behaviour("rejects a mix of sticky and auto-split consumers", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subType: Key_Shared });
     const keySharedMeta = { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start: 0, end: 10 }] };
     expect(await subscribeRefusal(client, topic, { subType: Key_Shared, keySharedMeta })).toBe("ConsumerBusy");
   });
 
-  behaviour("closing an unknown consumer succeeds", async ({ connectRaw }) => {
+  behaviour("accepts CLOSE_CONSUMER for an unknown consumer", async ({ connectRaw }) => {
     await (await connectRaw()).ask("CLOSE_CONSUMER", { consumerId: 4711 }, "SUCCESS");
   });
 
-  behaviour("what a closed Shared consumer had goes to the others", async ({ connectRaw, topic }) => {
+  behaviour("redelivers a closed Shared consumer's messages to the others", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const first = await subscribe(client, topic, { subType: Shared, consumerName: "a" });
     first.flow(10);
@@ -142,7 +142,7 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect((await second.receiveTexts(3)).toSorted()).toEqual(["a", "b", "c"]);
   });
 
-  behaviour("an unload closes its consumers and producers with request id -1", async (context) => {
+  behaviour("closes consumers and producers with request id -1 on unload", async (context) => {
     const { connectRaw, topic, admin } = context;
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
@@ -154,7 +154,7 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect([producerClosed.producerId, producerClosed.requestId]).toEqual([producer.producerId, -1]);
   });
 
-  behaviour("a SEND after an unload is dropped without an answer", async ({ connectRaw, topic, admin }) => {
+  behaviour("silently drops a SEND after an unload", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     await admin.unloadTopic(topic);
@@ -165,7 +165,7 @@ onEachBroker("subscription on the wire", (behaviour) => {
     expect(client.isClosed).toBe(false);
   });
 
-  behaviour("a client below version 5 is cut off by an unload", async ({ connectRaw, topic, admin }) => {
+  behaviour("disconnects a client below version 5 on unload", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw({ protocolVersion: 4 });
     await createProducer(client, topic);
     await admin.unloadTopic(topic);
@@ -181,7 +181,7 @@ onEachBroker("unsubscribing", (behaviour) => {
     expect(await admin.subscriptions(topic)).toEqual([]);
   });
 
-  behaviour("starts a subscription of the same name anew", async ({ connectRaw, topic }) => {
+  behaviour("discards the backlog", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const producer = await createProducer(client, topic);
@@ -192,14 +192,14 @@ onEachBroker("unsubscribing", (behaviour) => {
     await again.expectNone();
   });
 
-  behaviour("is refused while another consumer is there", async ({ connectRaw, topic }) => {
+  behaviour("fails while another consumer is connected", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic, { subType: Shared });
     await subscribe(client, topic, { subType: Shared });
     expect(await refusal(client.request("UNSUBSCRIBE", { consumerId }))).toBe("MetadataError");
   });
 
-  behaviour("by force cuts the others off", async ({ connectRaw, topic, admin }) => {
+  behaviour("closes the other consumers when forced", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic, { subType: Shared });
     const other = await connectRaw();
@@ -209,7 +209,7 @@ onEachBroker("unsubscribing", (behaviour) => {
     expect(await admin.subscriptions(topic)).toEqual([]);
   });
 
-  behaviour("an unknown consumer is refused", async ({ connectRaw }) => {
+  behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
     expect(await refusal(client.request("UNSUBSCRIBE", { consumerId: 4711 }))).toBe("MetadataError");
   });

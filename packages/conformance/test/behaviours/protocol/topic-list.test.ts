@@ -5,7 +5,7 @@ import { refusal } from "../../../src/raw/refusal.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-/** A namespace of its own with two stored topics, one of them partitioned. */
+/** Creates a namespace with two persistent topics, one of them partitioned. */
 async function filledNamespace({ admin }: BehaviourContext<BehaviourBroker>): Promise<string> {
   const namespace = `public/list-${randomBytes(6).toString("hex")}`;
   await admin.createNamespace(namespace);
@@ -17,8 +17,8 @@ async function filledNamespace({ admin }: BehaviourContext<BehaviourBroker>): Pr
 const stored = (namespace: string): string[] =>
   ["many-partition-0", "many-partition-1", "one"].map((name) => `persistent://${namespace}/${name}`);
 
-onEachBroker("topic list on the wire", (behaviour) => {
-  behaviour("has topics and partitions, and their hash", async (context) => {
+onEachBroker("protocol: topic list", (behaviour) => {
+  behaviour("returns topics, partitions and their hash", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const body: Omit<CommandGetTopicsOfNamespace, "requestId"> = { namespace, mode: TopicsMode.PERSISTENT };
@@ -28,7 +28,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
     expect(answer.changed).not.toBe(false);
   });
 
-  behaviour("is not sent again to who has its hash", async (context) => {
+  behaviour("omits the list when the client's hash matches", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const body = { namespace, mode: TopicsMode.PERSISTENT, topicsHash: topicListHash(stored(namespace)) };
@@ -37,7 +37,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
   });
 
   for (const prefix of ["persistent://", ""]) {
-    behaviour(`is filtered by a pattern ${prefix === "" ? "without" : "with"} domain`, async (context) => {
+    behaviour(`filters by a pattern ${prefix === "" ? "without" : "with"} a domain`, async (context) => {
       const namespace = await filledNamespace(context);
       const client = await context.connectRaw();
       const topicsPattern = `${prefix}${namespace}/m.*`;
@@ -49,7 +49,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
     });
   }
 
-  behaviour("is not filtered by a pattern of more than 50 characters", async (context) => {
+  behaviour("ignores a pattern longer than 50 characters", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const topicsPattern = `persistent://${namespace}/${"m".repeat(60)}`;
@@ -58,14 +58,14 @@ onEachBroker("topic list on the wire", (behaviour) => {
     expect([answer.filtered ?? false, answer.topics?.length]).toEqual([false, 3]);
   });
 
-  behaviour("of an unknown namespace is empty", async ({ connectRaw }) => {
+  behaviour("returns an empty list for an unknown namespace", async ({ connectRaw }) => {
     const client = await connectRaw();
     const body = { namespace: "public/missing", mode: TopicsMode.PERSISTENT };
     const answer = await client.ask("GET_TOPICS_OF_NAMESPACE", body, "GET_TOPICS_OF_NAMESPACE_RESPONSE");
     expect([answer.topics ?? [], answer.topicsHash]).toEqual([[], "00000000"]);
   });
 
-  behaviour("is told to a watcher, and what changes after", async (context) => {
+  behaviour("sends a watcher the list and later updates", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const watch = { namespace, watcherId: 7, topicsPattern: `persistent://${namespace}/[mot].*` };
@@ -74,7 +74,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
     expect(success.topicsHash).toBe(topicListHash(stored(namespace)));
     const two = `persistent://${namespace}/two`;
     await context.admin.createTopic(two);
-    // Apache Pulsar may tell late of a topic that it has listed already.
+    // Apache Pulsar may send a late update for a topic that it has already listed.
     const added = (await client.expect("WATCH_TOPIC_UPDATE", ({ newTopics }) => newTopics?.includes(two) === true))
       .body;
     expect([added.watcherId, added.newTopics, added.deletedTopics ?? []]).toEqual([7, [two], []]);
@@ -85,7 +85,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
     expect(deleted.topicsHash).toBe(topicListHash(stored(namespace)));
   });
 
-  behaviour("is not listed to a watcher that has its hash", async (context) => {
+  behaviour("omits the list when a watcher's hash matches", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const topicsHash = topicListHash(stored(namespace));
@@ -94,22 +94,19 @@ onEachBroker("topic list on the wire", (behaviour) => {
     expect(success.topic ?? []).toEqual([]);
   });
 
-  behaviour(
-    "is told to a watcher with a pattern of 50 characters behind the domain, and not of more",
-    async (context) => {
-      const namespace = await filledNamespace(context);
-      const client = await context.connectRaw();
-      const text = `${namespace}/[mot].*`;
-      const longest = `persistent://${text}${".*".repeat(25).slice(0, 50 - text.length)}`;
-      const watch = { namespace, watcherId: 7, topicsPattern: longest };
-      const success = await client.ask("WATCH_TOPIC_LIST", watch, "WATCH_TOPIC_LIST_SUCCESS");
-      expect(success.topic?.toSorted()).toEqual(stored(namespace));
-      const tooLong = { ...watch, watcherId: 8, topicsPattern: `${longest}*` };
-      expect(await refusal(client.request("WATCH_TOPIC_LIST", tooLong))).toBe("NotAllowedError");
-    },
-  );
+  behaviour("limits a watcher's pattern to 50 characters after the domain", async (context) => {
+    const namespace = await filledNamespace(context);
+    const client = await context.connectRaw();
+    const text = `${namespace}/[mot].*`;
+    const longest = `persistent://${text}${".*".repeat(25).slice(0, 50 - text.length)}`;
+    const watch = { namespace, watcherId: 7, topicsPattern: longest };
+    const success = await client.ask("WATCH_TOPIC_LIST", watch, "WATCH_TOPIC_LIST_SUCCESS");
+    expect(success.topic?.toSorted()).toEqual(stored(namespace));
+    const tooLong = { ...watch, watcherId: 8, topicsPattern: `${longest}*` };
+    expect(await refusal(client.request("WATCH_TOPIC_LIST", tooLong))).toBe("NotAllowedError");
+  });
 
-  behaviour("what a watcher's pattern does not match is not told to it", async (context) => {
+  behaviour("sends no updates for topics that do not match", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const watch = { namespace, watcherId: 7, topicsPattern: `persistent://${namespace}/m.*` };
@@ -119,7 +116,7 @@ onEachBroker("topic list on the wire", (behaviour) => {
     await client.expectNone("WATCH_TOPIC_UPDATE", ({ newTopics }) => newTopics?.includes(two) === true);
   });
 
-  behaviour("is told no more to a watcher that was closed", async (context) => {
+  behaviour("sends no updates to a closed watcher", async (context) => {
     const namespace = await filledNamespace(context);
     const client = await context.connectRaw();
     const watch = { namespace, watcherId: 7, topicsPattern: `persistent://${namespace}/[mot].*` };

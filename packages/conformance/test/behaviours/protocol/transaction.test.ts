@@ -14,15 +14,15 @@ async function ackIn({ id }: RawTransaction, consumer: RawConsumer, ids: readonl
   return (await consumer.ack(ids, id)).body;
 }
 
-onEachBroker("transaction on the wire", (behaviour) => {
-  behaviour("ids have the coordinator above and a number of their own below", async ({ connectRaw }) => {
+onEachBroker("protocol: transactions", (behaviour) => {
+  behaviour("puts the coordinator id in the high bits and a counter in the low bits", async ({ connectRaw }) => {
     const client = await connectRaw();
     const [one, two] = [await openTransaction(client), await openTransaction(client)];
     expect([one.id.txnidMostBits, two.id.txnidMostBits]).toEqual([0, 0]);
     expect(two.id.txnidLeastBits).toBeGreaterThan(Number(one.id.txnidLeastBits));
   });
 
-  behaviour("messages are hidden until it is committed", async ({ connectRaw, topic }) => {
+  behaviour("hides messages until commit", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -37,7 +37,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     await consumer.expectNone();
   });
 
-  behaviour("messages never come when it is aborted", async ({ connectRaw, topic }) => {
+  behaviour("never delivers aborted messages", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -50,7 +50,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(1)).toEqual(["after"]);
   });
 
-  behaviour("holds back what was sent after its first message", async ({ connectRaw, topic }) => {
+  behaviour("holds back messages sent after an open transaction's first message", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -64,7 +64,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect(await consumer.receiveTexts(2)).toEqual(["inside", "outside"]);
   });
 
-  behaviour("spans topics", async ({ connectRaw, newTopic }) => {
+  behaviour("commits across topics", async ({ connectRaw, newTopic }) => {
     const client = await connectRaw();
     const topics = [newTopic(), newTopic()];
     const consumers: RawConsumer[] = [];
@@ -80,7 +80,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     for (const consumer of consumers) expect(await consumer.receiveTexts(1)).toEqual(["x"]);
   });
 
-  behaviour("acknowledges when it is committed", async ({ connectRaw, topic }) => {
+  behaviour("applies acknowledgements on commit", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -94,7 +94,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     await consumer.expectNone();
   });
 
-  behaviour("gives back what it acknowledged when it is aborted", async ({ connectRaw, topic }) => {
+  behaviour("rolls back acknowledgements on abort", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     consumer.flow(10);
@@ -108,7 +108,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect((await consumer.receiveTexts(2)).toSorted()).toEqual(["a", "b"]);
   });
 
-  behaviour("acknowledges a part of a batch", async ({ connectRaw, topic }) => {
+  behaviour("acknowledges part of a batch", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     consumer.flow(10);
@@ -122,7 +122,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["a", "b", "c"]);
   });
 
-  behaviour("does not acknowledge what another one has", async ({ connectRaw, topic }) => {
+  behaviour("rejects an acknowledgement held by another transaction", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic, { subType: SubType.Shared });
     consumer.flow(10);
@@ -136,21 +136,21 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect(serverErrorName(error ?? -1)).toBe("TransactionConflict");
   });
 
-  behaviour("that has ended is not found", async ({ connectRaw }) => {
+  behaviour("returns TransactionNotFound for a finished transaction", async ({ connectRaw }) => {
     const client = await connectRaw();
     const txn = await openTransaction(client);
     await txn.commit();
     expect(serverErrorName((await txn.commit()).error ?? -1)).toBe("TransactionNotFound");
   });
 
-  behaviour("that never was is not found", async ({ connectRaw, topic }) => {
+  behaviour("returns TransactionNotFound for an unknown transaction", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { client: same } = await openTransaction(client);
     const body = { txnidMostBits: 0, txnidLeastBits: 4_000_000, partitions: [topic] };
     expect(await refusal(same.request("ADD_PARTITION_TO_TXN", body))).toBe("TransactionNotFound");
   });
 
-  behaviour("is aborted after its time, which is in milliseconds", async ({ connectRaw, topic }) => {
+  behaviour("aborts after the timeout, which is in milliseconds", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
@@ -163,7 +163,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect(serverErrorName((await txn.commit()).error ?? -1)).toBe("TransactionNotFound");
   });
 
-  behaviour("leaves markers that nobody sees but that take ids", async ({ connectRaw, topic }) => {
+  behaviour("writes hidden markers that consume entry ids", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic, { txnEnabled: true });
     const txn = await openTransaction(client);
@@ -177,7 +177,7 @@ onEachBroker("transaction on the wire", (behaviour) => {
     expect((await consumer.next()).texts).toEqual(["b"]);
   });
 
-  behaviour("leaves the last message id at the last message", async ({ connectRaw, topic }) => {
+  behaviour("excludes aborted messages and markers from the last message id", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic);
     const producer = await createProducer(client, topic, { txnEnabled: true });

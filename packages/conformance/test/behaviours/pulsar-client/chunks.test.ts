@@ -5,7 +5,7 @@ import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-/** Sends the first or the second half of a message of two letters, and does not wait. */
+/** Sends one chunk of a two-character message without waiting. */
 function sendHalf(producer: RawProducer, message: string, chunkId: 0 | 1): ReturnType<RawProducer["write"]> {
   const chunk = { uuid: message, chunkId, numChunksFromMsg: 2, totalChunkMsgSize: 2 };
   return producer.write(message.slice(chunkId, chunkId + 1), { metadata: chunk });
@@ -17,8 +17,8 @@ async function takeText(consumer: Consumer): Promise<string> {
   return message.getData().toString();
 }
 
-onEachBroker("chunked messages with the official API", (behaviour) => {
-  behaviour("wait for their end up to a number, and the oldest comes again or is given up", async (context) => {
+onEachBroker("pulsar-client: chunking", (behaviour) => {
+  behaviour("redelivers or drops the oldest incomplete message at maxPendingChunkedMessage", async (context) => {
     const { admin, topic } = context;
     const client = connectClient(context);
     const subscribe = (subscription: string, config: Partial<ConsumerConfig> = {}): Promise<Consumer> =>
@@ -37,7 +37,7 @@ onEachBroker("chunked messages with the official API", (behaviour) => {
     sendHalf(producer, "cd", 0);
     await producer.receipt(sendHalf(producer, "cd", 1));
     expect([await takeText(patient), await takeText(hasty)]).toEqual(["cd", "cd"]);
-    // What is left is the first half of the other one, which only one of them has acknowledged.
+    // The first chunk of "ab" remains, and only one consumer has acknowledged it.
     await eventually(async () => {
       expect(await admin.topicStats(topic)).toMatchObject({
         subscriptions: { patient: { msgBacklog: 1 }, hasty: { msgBacklog: 0 } },

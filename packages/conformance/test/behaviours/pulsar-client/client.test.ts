@@ -7,9 +7,8 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
 
-onEachBroker("a client with the official API", (behaviour) => {
-  // B41
-  behaviour("goes on when listeners throw or reject, and logs that", async (context) => {
+onEachBroker("pulsar-client: Client", (behaviour) => {
+  behaviour("logs the error and continues when a listener throws or rejects", async (context) => {
     const { topic } = context;
     const lines: string[] = [];
     Client.setLogHandler(
@@ -37,7 +36,7 @@ onEachBroker("a client with the official API", (behaviour) => {
     });
   });
 
-  behaviour("gives a listener one message at a time, and its consumer", async (context) => {
+  behaviour("calls a listener with one message at a time and its consumer", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     let [atOnce, most] = [0, 0];
@@ -53,7 +52,7 @@ onEachBroker("a client with the official API", (behaviour) => {
         await its.acknowledge(message);
         atOnce -= 1;
         heard.push(message.getData().toString());
-        // B06
+        // Closing from inside the listener must not deadlock.
         if (heard.length === 20) await its.close();
       },
     });
@@ -66,7 +65,7 @@ onEachBroker("a client with the official API", (behaviour) => {
     expect(await receiveTexts(rest, 10)).toEqual(numbered(10, 20));
   });
 
-  behaviour("declares schemas, and leaves payloads alone", async (context) => {
+  behaviour("registers schemas and leaves payloads unchanged", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const root = Pulsar.ProtobufNativeSchema.createRootFromJson({
@@ -82,7 +81,7 @@ onEachBroker("a client with the official API", (behaviour) => {
     const order = root.lookupType("shop.Order");
     await producer.send({ data: Buffer.from(order.encode({ id: "o-1" }).finish()) });
     expect(order.decode((await consumer.receive(20_000)).getData())).toMatchObject({ id: "o-1" });
-    // A client that knows nothing of the type reads it by what the topic has.
+    // A client without the type can decode the message with the topic's schema.
     const { PulsarClient, Schema } = await import("@pulsewire/client");
     const native = new PulsarClient({ serviceUrl: context.broker.serviceUrl });
     context.onEnd(() => native.close());
@@ -94,11 +93,11 @@ onEachBroker("a client with the official API", (behaviour) => {
     await expect(client.createProducer({ topic, schema: avro })).rejects.toThrow(
       "Failed to create producer: IncompatibleSchema",
     );
-    // What the official client does not declare, this one does not either.
+    // Like the official client, this one does not register an Int32 schema.
     await client.createProducer({ topic, schema: { schemaType: "Int32" } });
   });
 
-  behaviour("goes to another cluster when its own is away, and back", async (context) => {
+  behaviour("fails over to a secondary cluster and switches back", async (context) => {
     const { topic, broker } = context;
     const gate = new Gate(broker.serviceUrl);
     await gate.open();

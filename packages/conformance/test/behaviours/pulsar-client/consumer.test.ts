@@ -6,15 +6,14 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
 
-/** Sends texts as one batch. */
 async function sendBatch(producer: Producer, texts: readonly string[]): Promise<void> {
   const sent = sendTexts(producer, texts);
   await producer.flush();
   await sent;
 }
 
-onEachBroker("a consumer with the official API", (behaviour) => {
-  behaviour("receives, waits as long as it is told, and stops when it is closed", async (context) => {
+onEachBroker("pulsar-client: Consumer", (behaviour) => {
+  behaviour("receives with an optional timeout and rejects after close", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({ topic, subscription: "s", consumerName: "me", receiverQueueSize: 1 });
@@ -27,11 +26,11 @@ onEachBroker("a consumer with the official API", (behaviour) => {
       retryable: true,
     });
     expect(performance.now() - start).toBeGreaterThan(190);
-    // Neither is a time: they wait for a message.
+    // A missing, zero or negative timeout waits indefinitely.
     const [first, second, third] = [consumer.receive(), consumer.receive(0), consumer.receive(-1)];
     await sendTexts(await client.createProducer({ topic }), ["a", "b"]);
     expect(textsOf([await first, await second])).toEqual(["a", "b"]);
-    // B03
+    // Pending receives must settle on close.
     const closed = Promise.all([
       expect(third).rejects.toThrow("Failed to receive message: AlreadyClosed"),
       expect(consumer.batchReceive()).rejects.toThrow("Failed to batch receive message: AlreadyClosed"),
@@ -43,7 +42,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     await expect(consumer.receive()).rejects.toThrow("Failed to receive message: AlreadyClosed");
   });
 
-  behaviour("acknowledges one by one and cumulatively, by message and by id", async (context) => {
+  behaviour("acknowledges individually and cumulatively, by message and by id", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const config: ConsumerConfig = { topic, subscription: "s", subscriptionInitialPosition: "Earliest" };
@@ -73,7 +72,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     );
   });
 
-  behaviour("lets a program end that acknowledges what it still had when it closed", async (context) => {
+  behaviour("causes no unhandled rejection when acknowledging after close", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const config: ConsumerConfig = { topic, subscription: "s", subscriptionInitialPosition: "Earliest" };
@@ -81,21 +80,21 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     const consumer = await client.subscribe(config);
     const message = await consumer.receive(20_000);
     await consumer.close();
-    // Nobody waits for these: an unhandled rejection would fail the test.
+    // Not awaited: an unhandled rejection would fail the test.
     void consumer.acknowledge(message);
     void consumer.acknowledgeId(message.getMessageId());
     void consumer.acknowledgeCumulative(message);
     void consumer.acknowledgeCumulativeId(message.getMessageId());
     consumer.negativeAcknowledge(message);
     expect(await receiveTexts(await client.subscribe(config), 1)).toEqual(["a"]);
-    // Those who do are told that it had no effect.
+    // Callers that do await still see the error.
     await expect(consumer.acknowledge(message)).rejects.toThrow("Failed to acknowledge: AlreadyClosed");
     await expect(consumer.acknowledgeId(message.getMessageId())).rejects.toThrow(
       "Failed to acknowledge id: AlreadyClosed",
     );
   });
 
-  behaviour("keeps what is acknowledged within a batch if it is told to", async (context) => {
+  behaviour("persists partial batch acknowledgements with batchIndexAckEnabled", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const producer = await client.createProducer({ topic, batchingMaxPublishDelayMs: 10_000 });
@@ -114,7 +113,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     }
   });
 
-  behaviour("asks for messages again, and puts aside what never works", async (context) => {
+  behaviour("redelivers negatively acknowledged messages, then dead-letters them", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const deadLetterPolicy = {
@@ -145,7 +144,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     expect(await receiveTexts(dead, 1)).toEqual(["bad"]);
   });
 
-  behaviour("receives in batches by its policy", async (context) => {
+  behaviour("follows the batch receive policy", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const batchReceivePolicy = { maxNumMessages: 3, timeoutMs: 20_000 };
@@ -157,7 +156,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     expect(textsOf(await consumer.batchReceive())).toEqual(numbered(3, 3));
   });
 
-  behaviour("seeks by message and by time", async (context) => {
+  behaviour("seeks by message id and by timestamp", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -180,7 +179,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     const patterns: Partial<ConsumerConfig>[] = [
       { topics: [...names, names[0] ?? ""] },
       { topicsPattern: `${context.topic}-[a-z]`, regexSubscriptionMode: "AllTopics" },
-      // Of the three the pattern counts.
+      // `topicsPattern` takes precedence over `topics` and `topic`.
       { topicsPattern: `${context.topic}-.*`, topics: ["persistent://public/none/x"], topic: context.topic },
     ];
     for (const [index, topics] of patterns.entries()) {
@@ -191,7 +190,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     }
   });
 
-  behaviour("shares keys by ranges of its own", async (context) => {
+  behaviour("supports sticky hash ranges", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const join = (start: number, end: number) =>
@@ -220,7 +219,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     await client.subscribe({ topic, subscription: "t", subscriptionType: "KeyShared", keySharedPolicy: spread });
   });
 
-  behaviour("unsubscribes: what comes meanwhile is gone", async (context) => {
+  behaviour("retains no messages after unsubscribe", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const config: ConsumerConfig = { topic, subscription: "s", properties: { a: "b" } };
@@ -232,7 +231,7 @@ onEachBroker("a consumer with the official API", (behaviour) => {
     expect(await receiveTexts(consumer, 1)).toEqual(["found"]);
   });
 
-  behaviour("refuses with the official client's words", async (context) => {
+  behaviour("uses the official client's error messages", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const subscribe = (config: object) =>

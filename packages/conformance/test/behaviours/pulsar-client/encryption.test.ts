@@ -12,7 +12,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { publicKey, privateKey } = createRsaKeyPair();
 
-/** As programs for the official client write them: no key is null. */
+/** Returns null for a missing key, as key readers written for the official client do. */
 class KeyVault extends CryptoKeyReader<EncryptionKeyAnswer> {
   readonly seen: unknown[] = [];
 
@@ -27,8 +27,8 @@ class KeyVault extends CryptoKeyReader<EncryptionKeyAnswer> {
   }
 }
 
-onEachBroker("encryption with the official API", (behaviour) => {
-  behaviour("goes by a key reader, and tells how a message was encrypted", async (context) => {
+onEachBroker("pulsar-client: encryption", (behaviour) => {
+  behaviour("uses a key reader and exposes the encryption context", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const cryptoKeyReader = new KeyVault();
@@ -58,7 +58,7 @@ onEachBroker("encryption with the official API", (behaviour) => {
     await expect(unknown).rejects.toThrow("Failed to create producer: CryptoError");
   });
 
-  behaviour("hands out, drops or keeps what cannot be decrypted", async (context) => {
+  behaviour("applies cryptoFailureAction to undecryptable messages", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumers = await Promise.all(

@@ -6,12 +6,12 @@ import { connectClient, sendTexts } from "../../../src/pulsar-client/connect-cli
 import type { BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
-/** @param outside what the broker advertises by that name */
+/** @param outside the proxy that the broker advertises as the "outside" listener */
 export function namedListener(behaviour: DeclareBehaviour<OwnBroker>, outside: FaultProxy): void {
   const show = async (context: BehaviourContext<OwnBroker>): Promise<void> => {
     const { broker, topic } = context;
     outside.retarget(broker.serviceUrl);
-    // Apache Pulsar's standalone has clients stay at the address that they know, and name there the one that they were led to.
+    // Apache Pulsar standalone keeps clients on the service URL, so the listener shows up only in `proxyToBrokerUrl`.
     const entrance = await context.startProxy();
     const named: (string | undefined)[] = [];
     entrance.onFrame(({ command }) => {
@@ -32,5 +32,5 @@ export function namedListener(behaviour: DeclareBehaviour<OwnBroker>, outside: F
     const lost = connectClient(context, { listenerName: "nowhere", operationTimeoutSeconds: 1 });
     await expect(lost.createProducer({ topic })).rejects.toThrow("Failed to create producer");
   };
-  behaviour("leads clients with the official API to the listener that they name", show, 180_000);
+  behaviour("directs pulsar-client to the requested listener", show, 180_000);
 }

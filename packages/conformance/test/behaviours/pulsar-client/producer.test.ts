@@ -4,9 +4,8 @@ import { connectClient, receiveTexts, sendTexts } from "../../../src/pulsar-clie
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
 
-onEachBroker("a producer with the official API", (behaviour) => {
-  // B31
-  behaviour("publishes everything that a message has, batched or not", async (context) => {
+onEachBroker("pulsar-client: Producer", (behaviour) => {
+  behaviour("publishes every message field, with and without batching", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -41,7 +40,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     }
   });
 
-  behaviour("says nothing where a message has nothing", async (context) => {
+  behaviour("returns empty values for unset fields", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -51,14 +50,14 @@ onEachBroker("a producer with the official API", (behaviour) => {
     expect(message.getData()).toEqual(Buffer.alloc(0));
     expect(JSON.stringify(message.getProperties())).toBe("{}");
     expect([message.getPartitionKey(), message.getOrderingKey(), message.getEventTimestamp()]).toEqual(["", "", 0]);
-    // The official client sends an empty payload in place of a text.
+    // The official client sends an empty payload when `data` is a string.
     await expect(producer.send({ data: "text" } as unknown as ProducerMessage)).rejects.toMatchObject({
       message: "Failed to send message: InvalidMessage",
       code: "INVALID_MESSAGE",
     });
   });
 
-  behaviour("places keys as the official client does, unless it is told otherwise", async (context) => {
+  behaviour("routes keys like the official client by default", async (context) => {
     const { admin, topic } = context;
     await admin.createPartitionedTopic(topic, 7);
     const client = connectClient(context);
@@ -69,14 +68,14 @@ onEachBroker("a producer with the official API", (behaviour) => {
       );
       return ids.map((id) => id.toString().split(",")[2] ?? "");
     };
-    // Where the C++ client sent them.
+    // The partitions that the C++ client chose.
     expect(await partitions({})).toEqual(["4", "2", "6"]);
     expect(await partitions({ messageRoutingMode: "UseSinglePartition" })).toEqual(["4", "2", "6"]);
     expect(await partitions({ hashingScheme: "JavaStringHash" })).toEqual(["6", "4", "2"]);
     expect((await partitions({ hashingScheme: "Murmur3_32Hash" })).slice(0, 2)).toEqual(["4", "6"]);
   });
 
-  behaviour("spreads messages without a key as its routing mode says", async (context) => {
+  behaviour("routes messages without a key by messageRoutingMode", async (context) => {
     const { admin, topic } = context;
     await admin.createPartitionedTopic(topic, 3);
     const client = connectClient(context);
@@ -93,7 +92,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     const ids = await sendTexts(custom, numbered(3));
     expect(ids.map((id) => id.toString().split(",")[2])).toEqual(["2", "1", "0"]);
     await expect(custom.send({ data: Buffer.from("m-3") })).rejects.toThrow("Failed to send message: UnknownError");
-    // A router without its mode has no say.
+    // A router is ignored unless the mode is CustomPartition.
     const ignored = await client.createProducer({ topic, messageRouter: () => 17 });
     await sendTexts(ignored, ["x"]);
   });
@@ -123,12 +122,12 @@ onEachBroker("a producer with the official API", (behaviour) => {
     );
     await byKey.flush();
     await Promise.all(sends);
-    // An entry for each key, in whatever order.
+    // One entry per key, in any order.
     const entries = (await receiveTexts(consumer, 6)).join("").match(/A0A5|B1B3|C2C4/gu);
     expect(entries?.sort()).toEqual(["A0A5", "B1B3", "C2C4"]);
   });
 
-  behaviour("delivers when it is told to", async (context) => {
+  behaviour("supports deliverAfter and deliverAt", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
@@ -138,11 +137,11 @@ onEachBroker("a producer with the official API", (behaviour) => {
     const latest = producer.send({ data: Buffer.from("latest"), deliverAfter: 1, deliverAt: start + 3000 });
     await Promise.all([later, latest, producer.send({ data: Buffer.from("now") })]);
     expect(await receiveTexts(consumer, 3)).toEqual(["now", "later", "latest"]);
-    // Apache Pulsar may be early by the tick of its tracker.
+    // Apache Pulsar may deliver up to one tick early.
     expect(Date.now() - start).toBeGreaterThanOrEqual(2000);
   });
 
-  behaviour("counts from its initial sequence id, and keeps within its bounds", async (context) => {
+  behaviour("honours initialSequenceId and maxPendingMessages", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const plain = await client.createProducer({ topic, initialSequenceId: 41, batchingMaxPublishDelayMs: 10_000 });
@@ -162,7 +161,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     await sendTexts(patient, numbered(20));
   });
 
-  behaviour("shares its topic as its access mode says, and tells by the official names why not", async (context) => {
+  behaviour("enforces access modes and reports the official result names", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const first = await client.createProducer({ topic, accessMode: "Exclusive" });
@@ -186,7 +185,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     await expect(last.flush()).rejects.toThrow("Failed to flush producer: AlreadyClosed");
   });
 
-  behaviour("refuses with the official client's words", async (context) => {
+  behaviour("uses the official client's error messages", async (context) => {
     const client = connectClient(context);
     const create = (config: object) => expect(client.createProducer(config as ProducerConfig)).rejects;
     await create({}).toThrow("Topic is required and must be specified as a string when creating producer");
@@ -196,7 +195,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     await create({ topic: context.topic, schema: { schemaType: "Text" } }).toThrow(
       new TypeError("Unknown schemaType: Text"),
     );
-    // B79: the official client takes the default without a word.
+    // The official client silently falls back to the default.
     await create({ topic: context.topic, hashingScheme: "murmur" }).toMatchObject({
       message: "Failed to create producer: InvalidConfiguration",
       cause: { problems: [{ option: "hashingScheme", given: '"murmur"' }] },
@@ -209,8 +208,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     await expect(producer.send({ data: Buffer.from("x") })).rejects.toThrow("Failed to send message: TopicTerminated");
   });
 
-  // B01
-  behaviour("sends what it holds when it is closed, and so does its client", async (context) => {
+  behaviour("flushes pending messages when the producer or client closes", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await connectClient(context).subscribe({ topic, subscription: "s" });
@@ -223,7 +221,7 @@ onEachBroker("a producer with the official API", (behaviour) => {
     expect(await client.close()).toBeNull();
     await second;
     expect(await receiveTexts(consumer, 1000)).toEqual(numbered(1000));
-    // B02
+    // A second close must reject in a way that the caller can catch.
     await expect(client.close()).rejects.toThrow("Failed to close client: AlreadyClosed");
     await expect(client.createProducer(config)).rejects.toThrow("Failed to create producer: AlreadyClosed");
   });

@@ -9,7 +9,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 const values = Array.from({ length: 10 }, (_, index) => `{"n":${index}}`);
 
 onEachBroker("programs written for the official client", (behaviour) => {
-  behaviour("publish, consume, listen and read, and end by themselves", async ({ broker, signal, topic }) => {
+  behaviour("publish, consume, listen, read and exit on their own", async ({ broker, signal, topic }) => {
     const run = (name: string) => runProgram(name, { SERVICE_URL: broker.serviceUrl, TOPIC: topic }, signal);
     expect(await run("producer.cjs")).toEqual(["sent"]);
     const [consumed, heard, read, readAloud] = await Promise.all(

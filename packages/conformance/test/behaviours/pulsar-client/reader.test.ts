@@ -6,16 +6,15 @@ import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
 
-/** The loop of every program that reads a topic to its end. */
+/** The usual loop for reading a topic to its end. */
 async function readToEnd(reader: Reader): Promise<string[]> {
   const read: string[] = [];
   while (reader.hasNext()) read.push(...textsOf([await reader.readNext(20_000)]));
   return read;
 }
 
-onEachBroker("a reader with the official API", (behaviour) => {
-  // B63
-  behaviour("reads a topic to its end, and knows where that is", async (context) => {
+onEachBroker("pulsar-client: Reader", (behaviour) => {
+  behaviour("reads until hasNext() reports the end of the topic", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const producer = await client.createProducer({ topic });
@@ -36,7 +35,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     const atTheEnd = await client.createReader({ ...config, startMessageId: MessageId.latest() });
     expect(atTheEnd.hasNext()).toBe(false);
 
-    // Asked again and again, it learns of what is new.
+    // Polling hasNext() picks up new messages.
     await sendTexts(producer, ["new"]);
     await eventually(async () => expect(reader.hasNext()).toBe(true));
     expect(await readToEnd(reader)).toEqual(["new"]);
@@ -45,7 +44,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     await expect(reader.readNext()).rejects.toThrow("Failed to receive message: AlreadyClosed");
   });
 
-  behaviour("knows the end too when it is asked after reading only", async (context) => {
+  behaviour("finds the end when hasNext() is first called after a read", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     await sendTexts(await client.createProducer({ topic, batchingEnabled: false }), numbered(10));
@@ -56,7 +55,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     expect(read).toEqual(numbered(10));
   });
 
-  behaviour("seeks by message and by time, and answers for the new place", async (context) => {
+  behaviour("updates hasNext() after a seek by id or timestamp", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const ids = await sendTexts(await client.createProducer({ topic, batchingEnabled: false }), numbered(10));
@@ -70,7 +69,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     expect(reader.hasNext()).toBe(false);
   });
 
-  behaviour("reads the last value of each key, as a consumer does too", async (context) => {
+  behaviour("supports readCompacted, as does Consumer", async (context) => {
     const { admin, topic } = context;
     const client = connectClient(context);
     const producer = await client.createProducer({ topic, batchingEnabled: false });
@@ -85,7 +84,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     expect(await receiveTexts(await client.subscribe(config), 2)).toEqual(["b1", "a2"]);
   });
 
-  behaviour("reads partitions to their end", async (context) => {
+  behaviour("reads a partitioned topic to its end", async (context) => {
     const { admin } = context;
     const client = connectClient(context);
     const topic = context.newTopic();
@@ -100,7 +99,7 @@ onEachBroker("a reader with the official API", (behaviour) => {
     await expect(client.getPartitionsForTopic("")).rejects.toThrow("Failed to GetPartitionsForTopic: InvalidTopicName");
   });
 
-  behaviour("refuses with the official client's words", async (context) => {
+  behaviour("uses the official client's error messages", async (context) => {
     const client = connectClient(context);
     const create = (config: object) => expect(client.createReader(config as ReaderConfig)).rejects;
     const startMessageId = MessageId.earliest();
