@@ -11,7 +11,9 @@ const common = {
   hookTimeout: 600_000,
 };
 
-/** Behaviours mostly wait, so more files run at once than there are cores. The long tests need the CPU and run afterwards. */
+/**
+ * Behaviour tests mostly wait, so they use more workers than there are cores. The CPU-bound long tests run afterwards.
+ */
 export default defineConfig({
   test: {
     globalSetup: ["src/run/global-setup.ts"],

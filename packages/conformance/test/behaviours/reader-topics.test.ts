@@ -6,12 +6,12 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, read, readAvailable, sendAll, texts } from "../../src/suite/receiving.ts";
 import { createBatchProducer } from "../../src/suite/sending.ts";
 
-/** What each of two partitions holds before the reader comes; a null stands for a tombstone. */
+/** Initial contents of the two partitions. `null` is a tombstone. */
 const contents: Readonly<Record<string, readonly [readonly (string | null)[], readonly (string | null)[]]>> = {
   "empty partitions": [[], []],
-  "one message in one of them": [["a-0"], []],
-  "a batch in each": [numbered(3), numbered(2, 10)],
-  "a tombstone last in each": [
+  "one message in one partition": [["a-0"], []],
+  "a batch in each partition": [numbered(3), numbered(2, 10)],
+  "a trailing tombstone in each partition": [
     ["a-0", null],
     ["b-0", "b-1", null],
   ],
@@ -25,7 +25,7 @@ async function fill(producer: Producer<Uint8Array>, values: readonly (string | n
   return await sent;
 }
 
-/** Fills each partition in its own batches. */
+/** Sends one batch to each partition. */
 async function fillPartitions(
   client: PulsarClient,
   topic: string,
@@ -40,14 +40,13 @@ async function fillPartitions(
   return ids;
 }
 
-onEachBroker("reader of partitions and topics", (behaviour) => {
-  // B63
+onEachBroker("a partitioned or multi-topic reader", (behaviour) => {
   for (const [name, values] of Object.entries(contents)) {
     const all = values.map((own) => own.map((value) => value ?? ""));
     for (const startMessageIdInclusive of [true, false]) {
       const kind = startMessageIdInclusive ? "inclusive" : "exclusive";
 
-      behaviour(`from earliest, ${kind}, reads all of ${name} and then has no more`, async (context) => {
+      behaviour(`reads from earliest (${kind}) to the end: ${name}`, async (context) => {
         const { connect, topic, admin } = context;
         await admin.createPartitionedTopic(topic, 2);
         const client = connect();
@@ -61,7 +60,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
         expect(texts(await readAvailable(reader)).sort()).toEqual(["new-0", "new-1"]);
       });
 
-      behaviour(`from latest, ${kind}, reads what that means on ${name} and then has no more`, async (context) => {
+      behaviour(`reads from latest (${kind}) to the end: ${name}`, async (context) => {
         const { connect, topic, admin } = context;
         await admin.createPartitionedTopic(topic, 2);
         const client = connect();
@@ -73,7 +72,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
         expect(texts(await readAvailable(reader))).toEqual(["new"]);
       });
 
-      behaviour(`from an id of each, ${kind}, reads the rest of ${name} and then has no more`, async (context) => {
+      behaviour(`reads from per-partition ids (${kind}) to the end: ${name}`, async (context) => {
         const { connect, topic, admin } = context;
         await admin.createPartitionedTopic(topic, 2);
         const client = connect();
@@ -110,7 +109,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(await admin.subscriptions(`${partitioned}-partition-0`)).toEqual([]);
   });
 
-  behaviour("goes where a seek sends it: by time, by id, by a function", async ({ connect, topic, admin }) => {
+  behaviour("seeks by timestamp, id and function", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     const ids = await fillPartitions(client, topic, [numbered(4), numbered(4, 10)]);
@@ -127,7 +126,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(await reader.hasMessageAvailable()).toBe(false);
   });
 
-  behaviour("begins at a time", async ({ connect, topic, admin }) => {
+  behaviour("starts at a timestamp", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     await fillPartitions(client, topic, [["old-0"], ["old-1"]]);
@@ -140,7 +139,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(texts(await readAvailable(ofOne))).toEqual(["new-0"]);
   });
 
-  behaviour("reads partitions that are added later from their beginning", async ({ connect, topic, admin }) => {
+  behaviour("reads new partitions from the beginning", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 1);
     const client = connect();
     const reader = await client.createReader({ topic, startMessageId: "latest", autoUpdatePartitionsIntervalMs: 500 });
@@ -149,7 +148,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(texts(await read(reader, 3)).sort()).toEqual(numbered(3));
   });
 
-  behaviour("has reached the end when all partitions are terminated and read", async ({ connect, topic, admin }) => {
+  behaviour("reaches the end once every partition is terminated and read", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     await fillPartitions(client, topic, [["a"], ["b"]]);
@@ -167,7 +166,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(await reader.hasMessageAvailable()).toBe(false);
   });
 
-  behaviour("goes on behind what it read after the topic was unloaded", async ({ connect, topic, admin }) => {
+  behaviour("resumes after the last message read when the topic is unloaded", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     await keepMessages(client, topic);
@@ -179,8 +178,7 @@ onEachBroker("reader of partitions and topics", (behaviour) => {
     expect(await reader.hasMessageAvailable()).toBe(false);
   });
 
-  // B63
-  behaviour("reads a compacted topic to its end, whatever was compacted away there", async (context) => {
+  behaviour("finds the end of a compacted topic even if its last messages were removed", async (context) => {
     const { connect, topic, admin } = context;
     await admin.createPartitionedTopic(topic, 3);
     const client = connect();

@@ -6,12 +6,12 @@ import { numbered, read, readAvailable, sendAll, texts } from "../../src/suite/r
 import { createBatchProducer, sendBatch } from "../../src/suite/sending.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 
-/** What a topic holds before the reader comes; a null stands for a tombstone. */
+/** Initial contents of the topic. `null` is a tombstone. */
 const contents: Readonly<Record<string, readonly (string | null)[]>> = {
   "an empty topic": [],
   "one message": ["m-0"],
   "a batch": numbered(5),
-  "a tombstone last": ["m-0", "m-1", null],
+  "a trailing tombstone": ["m-0", "m-1", null],
 };
 
 async function fill(producer: Producer<Uint8Array>, values: readonly (string | null)[]): Promise<MessageId[]> {
@@ -28,28 +28,25 @@ onEachBroker("reader", (behaviour) => {
     for (const startMessageIdInclusive of [true, false]) {
       const kind = startMessageIdInclusive ? "inclusive" : "exclusive";
 
-      behaviour(`from earliest, ${kind}, reads all of ${name} and then has no more`, async ({ connect, topic }) => {
+      behaviour(`reads from earliest (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
         const client = connect();
         await fill(await createBatchProducer(client, topic), values);
         const reader = await client.createReader({ topic, startMessageId: "earliest", startMessageIdInclusive });
         expect(texts(await readAvailable(reader))).toEqual(expected);
       });
 
-      behaviour(
-        `from latest, ${kind}, reads what that means on ${name} and then has no more`,
-        async ({ connect, topic }) => {
-          const client = connect();
-          const producer = await createBatchProducer(client, topic);
-          await fill(producer, values);
-          const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive });
-          expect(texts(await readAvailable(reader))).toEqual(startMessageIdInclusive ? expected.slice(-1) : []);
-          await fill(producer, ["new"]);
-          expect(texts(await readAvailable(reader))).toEqual(["new"]);
-        },
-      );
+      behaviour(`reads from latest (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
+        const client = connect();
+        const producer = await createBatchProducer(client, topic);
+        await fill(producer, values);
+        const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive });
+        expect(texts(await readAvailable(reader))).toEqual(startMessageIdInclusive ? expected.slice(-1) : []);
+        await fill(producer, ["new"]);
+        expect(texts(await readAvailable(reader))).toEqual(["new"]);
+      });
 
       if (values.length === 0) continue;
-      behaviour(`from an id, ${kind}, reads the rest of ${name} and then has no more`, async ({ connect, topic }) => {
+      behaviour(`reads from an id (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
         const client = connect();
         const ids = await fill(await createBatchProducer(client, topic), values);
         for (const [index, startMessageId] of ids.entries()) {
@@ -74,7 +71,7 @@ onEachBroker("reader", (behaviour) => {
     expect(await admin.subscriptions(topic)).toEqual([]);
   });
 
-  behaviour("iterates and waits at the end of the topic for more", async ({ connect, topic }) => {
+  behaviour("waits for new messages when iteration reaches the end", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     await sendAll(producer, numbered(5));
@@ -88,7 +85,7 @@ onEachBroker("reader", (behaviour) => {
     expect(seen).toEqual([...numbered(5), "later"]);
   });
 
-  behaviour("reads again from where a seek goes", async ({ connect, topic }) => {
+  behaviour("continues from the seek position", async ({ connect, topic }) => {
     const client = connect();
     await sendBatch(await createBatchProducer(client, topic), numbered(10));
     const reader = await client.createReader({ topic, startMessageId: "earliest" });
@@ -99,45 +96,39 @@ onEachBroker("reader", (behaviour) => {
     expect(texts(await readAvailable(reader))).toEqual(numbered(10));
   });
 
-  behaviour(
-    "goes on behind the last message it handed out after the topic was unloaded",
-    async ({ connect, topic, admin }) => {
-      const client = connect();
-      await keepMessages(client, topic);
-      await sendBatch(await createBatchProducer(client, topic), numbered(10));
-      const reader = await client.createReader({ topic, startMessageId: "earliest" });
-      expect(texts(await read(reader, 4))).toEqual(numbered(4));
-      const reconnected = new Promise<void>((resolve) => {
-        reader.on("stateChange", ({ state }) => {
-          if (state === "ready") resolve();
-        });
+  behaviour("resumes after the last message read when the topic is unloaded", async ({ connect, topic, admin }) => {
+    const client = connect();
+    await keepMessages(client, topic);
+    await sendBatch(await createBatchProducer(client, topic), numbered(10));
+    const reader = await client.createReader({ topic, startMessageId: "earliest" });
+    expect(texts(await read(reader, 4))).toEqual(numbered(4));
+    const reconnected = new Promise<void>((resolve) => {
+      reader.on("stateChange", ({ state }) => {
+        if (state === "ready") resolve();
       });
-      await admin.unloadTopic(topic);
-      await reconnected;
-      expect(texts(await readAvailable(reader))).toEqual(numbered(6, 4));
-    },
-  );
+    });
+    await admin.unloadTopic(topic);
+    await reconnected;
+    expect(texts(await readAvailable(reader))).toEqual(numbered(6, 4));
+  });
 
-  behaviour(
-    "from latest misses nothing that is published while it has no connection, also the first message",
-    async (context) => {
-      const { topic } = context;
-      const proxy = await context.startProxy();
-      const producer = await context.connect().createProducer({ topic });
-      await sendAll(producer, ["before"]);
-      const client = context.connect({ serviceUrl: proxy.serviceUrl });
-      const reader = await client.createReader({ topic, startMessageId: "latest" });
-      proxy.refuse(true);
-      const away = nextState(reader, "reconnecting");
-      proxy.cutAll();
-      await away;
-      await sendAll(producer, numbered(3));
-      proxy.refuse(false);
-      expect(texts(await read(reader, 3))).toEqual(numbered(3));
-    },
-  );
+  behaviour("misses nothing when it starts at latest and disconnects before its first message", async (context) => {
+    const { topic } = context;
+    const proxy = await context.startProxy();
+    const producer = await context.connect().createProducer({ topic });
+    await sendAll(producer, ["before"]);
+    const client = context.connect({ serviceUrl: proxy.serviceUrl });
+    const reader = await client.createReader({ topic, startMessageId: "latest" });
+    proxy.refuse(true);
+    const away = nextState(reader, "reconnecting");
+    proxy.cutAll();
+    await away;
+    await sendAll(producer, numbered(3));
+    proxy.refuse(false);
+    expect(texts(await read(reader, 3))).toEqual(numbered(3));
+  });
 
-  behaviour("calls its listener with every message, in place of readNext", async ({ connect, topic }) => {
+  behaviour("delivers every message to its listener and rejects readNext", async ({ connect, topic }) => {
     const client = connect();
     await sendAll(await client.createProducer({ topic }), numbered(20));
     const seen: string[] = [];
@@ -151,7 +142,7 @@ onEachBroker("reader", (behaviour) => {
     await expect(reader.readNext()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
   });
 
-  behaviour("begins a while back in time when asked to", async ({ connect, topic }) => {
+  behaviour("starts in the past with startMessageFromRollbackDurationMs", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     await sendAll(producer, numbered(5));
@@ -159,7 +150,7 @@ onEachBroker("reader", (behaviour) => {
     expect(texts(await read(reader, 5))).toEqual(numbered(5));
   });
 
-  behaviour("knows the id of the last message", async ({ connect, topic }) => {
+  behaviour("returns the last message id", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createBatchProducer(client, topic);
     const reader = await client.createReader({ topic, startMessageId: "earliest" });

@@ -3,26 +3,29 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll } from "../../src/suite/receiving.ts";
 
 onEachBroker("refusals", (behaviour) => {
-  behaviour("a producer in a missing namespace fails with TOPIC_NOT_FOUND at once", async ({ connect, newTopic }) => {
-    const start = performance.now();
-    await expect(connect().createProducer({ topic: newTopic("public/missing") })).rejects.toMatchObject({
-      code: "TOPIC_NOT_FOUND",
-    });
-    expect(performance.now() - start).toBeLessThan(5000);
-  });
+  behaviour(
+    "rejects a producer in a missing namespace immediately with TOPIC_NOT_FOUND",
+    async ({ connect, newTopic }) => {
+      const start = performance.now();
+      await expect(connect().createProducer({ topic: newTopic("public/missing") })).rejects.toMatchObject({
+        code: "TOPIC_NOT_FOUND",
+      });
+      expect(performance.now() - start).toBeLessThan(5000);
+    },
+  );
 
-  behaviour("a consumer that may not create its topic fails with TOPIC_NOT_FOUND", async ({ connect, topic }) => {
+  behaviour("rejects a consumer with TOPIC_NOT_FOUND when forceTopicCreation is false", async ({ connect, topic }) => {
     const subscribing = connect().subscribe({ topic, subscription: "s", forceTopicCreation: false });
     await expect(subscribing).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
   });
 
-  behaviour("a malformed topic name fails before anything is sent", async ({ connect }) => {
+  behaviour("rejects a malformed topic name before sending anything", async ({ connect }) => {
     await expect(connect().createProducer({ topic: "persistent://a/b" })).rejects.toMatchObject({
       code: expect.stringMatching(/^INVALID_/u),
     });
   });
 
-  behaviour("every wrong option is listed at once", async ({ connect, topic }) => {
+  behaviour("lists every invalid option in one error", async ({ connect, topic }) => {
     const producing = connect().createProducer({ topic, sendTimeoutMs: -1, batchingMaxMessages: 0 });
     await expect(producing).rejects.toMatchObject({
       code: "INVALID_CONFIGURATION",
@@ -30,12 +33,12 @@ onEachBroker("refusals", (behaviour) => {
     });
   });
 
-  behaviour("a second producer of the same name fails with PRODUCER_BUSY", async ({ connect, topic }) => {
+  behaviour("rejects a duplicate producer name with PRODUCER_BUSY", async ({ connect, topic }) => {
     await connect().createProducer({ topic, name: "p" });
     await expect(connect().createProducer({ topic, name: "p" })).rejects.toMatchObject({ code: "PRODUCER_BUSY" });
   });
 
-  behaviour("an Exclusive producer keeps others out", async ({ connect, topic }) => {
+  behaviour("rejects other producers while one has Exclusive access", async ({ connect, topic }) => {
     const producer = await connect().createProducer({ topic, accessMode: "Exclusive" });
     await expect(connect().createProducer({ topic, accessMode: "Exclusive" })).rejects.toMatchObject({
       code: "PRODUCER_FENCED",
@@ -44,7 +47,7 @@ onEachBroker("refusals", (behaviour) => {
     await producer.send({ value: Buffer.from("x") });
   });
 
-  behaviour("WaitForExclusive gets its turn when the holder closes", async ({ connect, topic }) => {
+  behaviour("grants WaitForExclusive when the current producer closes", async ({ connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
     const waiting = connect().createProducer({ topic, accessMode: "WaitForExclusive" });
     await holder.send({ value: Buffer.from("x") });
@@ -53,7 +56,7 @@ onEachBroker("refusals", (behaviour) => {
   });
 
   behaviour(
-    "ExclusiveWithFencing pushes the holder out, which learns it as PRODUCER_FENCED",
+    "fails the current producer with PRODUCER_FENCED after ExclusiveWithFencing",
     async ({ connect, topic }) => {
       const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
       const taker = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
@@ -64,7 +67,7 @@ onEachBroker("refusals", (behaviour) => {
   );
 
   behaviour(
-    "a dead address fails with a typed error within the operation timeout, and twice is no worse",
+    "rejects an unreachable address with a typed error and can still close twice",
     async ({ connect, topic }) => {
       const client = connect({ serviceUrl: "pulsar://127.0.0.1:1", operationTimeoutMs: 1000 });
       const failing = client.createProducer({ topic });
@@ -94,7 +97,7 @@ onEachBroker("a terminated topic", (behaviour) => {
     await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "TOPIC_TERMINATED" });
   });
 
-  behaviour("tells a consumer that has acknowledged everything", async ({ connect, topic, admin }) => {
+  behaviour("emits endOfTopic once a consumer has acknowledged everything", async ({ connect, topic, admin }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic });

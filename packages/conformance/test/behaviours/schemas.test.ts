@@ -12,7 +12,7 @@ const FIRST = {
     { name: "value", type: "long" },
   ],
 } as const;
-/** Both can read the other. */
+/** Backward and forward compatible with `FIRST`. */
 const SECOND = {
   ...FIRST,
   fields: [...FIRST.fields, { name: "unit", type: ["null", "string"], default: null }],
@@ -27,10 +27,10 @@ const second = Schema.avro(SECOND);
 const values = <T>(messages: readonly Message<T>[]): unknown[] =>
   messages.map(({ value }) => (typeof value === "object" && value !== null ? { ...value } : value));
 
-onEachBroker("a schema", (behaviour, { adminUrl }) => {
+onEachBroker("schemas", (behaviour, { adminUrl }) => {
   const schemasOf = (topic: string): string => `/admin/v2/schemas/${topic.replace("persistent://", "")}`;
 
-  behaviour("of each kind brings values across", async ({ connect, newTopic }) => {
+  behaviour("round-trips a value of each kind", async ({ connect, newTopic }) => {
     const client = connect();
     const across = async <T>(schema: Schema<T>, value: T): Promise<void> => {
       const topic = newTopic();
@@ -39,7 +39,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
       await producer.send({ value });
       const message = await consumer.receive({ timeoutMs: 20_000 });
       expect(message.value).toEqual(value);
-      // Bytes have no schema, and so no version.
+      // Raw bytes have no schema version.
       if (schema.info !== undefined) expect(message.schemaVersion).toEqual(Buffer.alloc(8));
     };
     await across(Schema.boolean, false);
@@ -51,7 +51,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     await across(Schema.keyValue(Schema.bytes, Schema.double, "SEPARATED"), { key: Buffer.from([0, 255]), value: 0.1 });
   });
 
-  behaviour("evolves: each message is read by the version that it was written with", async ({ connect, topic }) => {
+  behaviour("decodes each message with its writer's schema version", async ({ connect, topic }) => {
     const client = connect();
     const newest = await client.subscribe({ topic, subscription: "newest", schema: second });
     const any = await client.subscribe({ topic, subscription: "any", schema: Schema.autoConsume });
@@ -73,7 +73,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     ]);
   });
 
-  behaviour("that conflicts is refused with the version that it conflicts with", async ({ connect, topic }) => {
+  behaviour("rejects an incompatible schema and names the conflicting version", async ({ connect, topic }) => {
     const client = connect();
     await client.createProducer({ topic, schema: first });
     await client.createProducer({ topic, schema: second });
@@ -82,7 +82,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     await expect(client.subscribe({ topic, subscription: "s", schema: Schema.string })).rejects.toMatchObject(refusal);
   });
 
-  behaviour("that was deleted costs the values of its messages, not the messages", async ({ connect, topic }) => {
+  behaviour("delivers raw messages but cannot decode them after the schema is deleted", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,
@@ -113,7 +113,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     expect((await dead.receive({ timeoutMs: 20_000 })).data).toEqual(messages[0]?.data);
   });
 
-  behaviour("that cannot be had holds up its own topic only, and not for ever", async (context) => {
+  behaviour("blocks only the affected topic, until the timeout, when a schema lookup hangs", async (context) => {
     const proxy = await context.startProxy();
     const topics = [context.newTopic(), context.newTopic()] as const;
     proxy.onFrame(({ type, command }) => {
@@ -142,7 +142,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     expect(() => missing?.value).toThrowError(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
   });
 
-  behaviour("is found by the web service too", async ({ connect, newTopic }) => {
+  behaviour("fetches schemas over HTTP", async ({ connect, newTopic }) => {
     const client = connect({ serviceUrl: adminUrl });
     const pairs = Schema.keyValue(first, Schema.string);
     for (const schema of [second, pairs, Schema.int32] as readonly Schema<unknown>[]) {
@@ -158,7 +158,7 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
     }
   });
 
-  behaviour("is found for each of several topics", async ({ connect, newTopic }) => {
+  behaviour("fetches each topic's schema for a multi-topic consumer", async ({ connect, newTopic }) => {
     const client = connect();
     const topics = [newTopic(), newTopic()] as const;
     const consumer = await client.subscribe({ topics, subscription: "s", schema: Schema.autoConsume });
@@ -172,8 +172,8 @@ onEachBroker("a schema", (behaviour, { adminUrl }) => {
   });
 });
 
-onEachBroker("a pair", (behaviour) => {
-  behaviour("whose key is that of the message stays with its partition", async ({ connect, admin, topic }) => {
+onEachBroker("a key/value schema", (behaviour) => {
+  behaviour("routes by key with SEPARATED encoding", async ({ connect, admin, topic }) => {
     await admin.createPartitionedTopic(topic, 3);
     const client = connect();
     const schema = Schema.keyValue(Schema.string, Schema.int32, "SEPARATED");
@@ -195,7 +195,7 @@ onEachBroker("a pair", (behaviour) => {
     );
   });
 
-  behaviour("may lack either half", async ({ connect, newTopic }) => {
+  behaviour("allows a null key or value", async ({ connect, newTopic }) => {
     const client = connect();
     for (const encoding of ["INLINE", "SEPARATED"] as const) {
       const topic = newTopic();
@@ -213,8 +213,8 @@ onEachBroker("a pair", (behaviour) => {
   });
 });
 
-onEachBroker("a producer of bytes in the topic's schema", (behaviour) => {
-  behaviour("publishes what fits and refuses the rest", async ({ connect, topic }) => {
+onEachBroker("Schema.autoProduceBytes", (behaviour) => {
+  behaviour("validates payloads against the topic's schema", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", schema: first });
     const producer = await client.createProducer({ topic, schema: Schema.autoProduceBytes });
@@ -224,7 +224,7 @@ onEachBroker("a producer of bytes in the topic's schema", (behaviour) => {
     await expect(refused).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION" });
   });
 
-  behaviour("publishes anything where the topic has none", async ({ connect, topic }) => {
+  behaviour("accepts any payload when the topic has no schema", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", schema: Schema.autoConsume });
     const producer = await client.createProducer({ topic, schema: Schema.autoProduceBytes });
@@ -234,8 +234,8 @@ onEachBroker("a producer of bytes in the topic's schema", (behaviour) => {
   });
 });
 
-onEachBroker("a message with a schema of its own", (behaviour) => {
-  behaviour("registers it, keeps its place and has a batch without others", async ({ connect, topic }) => {
+onEachBroker("a per-message schema", (behaviour) => {
+  behaviour("is registered and batched separately without reordering messages", async ({ connect, topic }) => {
     const client = connect();
     const any = await client.subscribe({ topic, subscription: "s", schema: Schema.autoConsume });
     const producer = await client.createProducer({ topic, schema: first, batchingMaxPublishDelayMs: 1000 });
@@ -254,7 +254,7 @@ onEachBroker("a message with a schema of its own", (behaviour) => {
     expect(messages.map(({ value }) => value?.get("host"))).toEqual(["0", "1", "2", "3"]);
   });
 
-  behaviour("that conflicts is refused alone", async ({ connect, topic }) => {
+  behaviour("fails only its own message when it is incompatible", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", schema: first });
     const producer = await client.createProducer({ topic, schema: first });
@@ -274,7 +274,7 @@ onEachBroker("a message with a schema of its own", (behaviour) => {
     ]);
   });
 
-  behaviour("becomes a dead letter with that schema", async ({ connect, topic }) => {
+  behaviour("is preserved in a dead letter", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await client.subscribe({
       topic,

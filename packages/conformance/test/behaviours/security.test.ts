@@ -18,7 +18,7 @@ const secured = {
   config: { authenticationRefreshCheckSeconds: 2, proxyRoles: "proxy" },
 } as const;
 
-// One broker for all of them: a start takes longer than most behaviours.
+// These tests share one broker because startup takes longer than most of them.
 onOwnBroker("a broker with TLS, tokens, certificates and passwords", secured, (behaviour) => {
   for (const declare of [tls, certificates, tokens, expiry, oauth2, passwords, proxies, sessions, pulsarClient]) {
     declare(behaviour);

@@ -8,21 +8,18 @@ onEachBroker("seek", (behaviour) => {
   for (const startMessageIdInclusive of [true, false]) {
     const first = startMessageIdInclusive ? 5 : 6;
 
-    behaviour(
-      `to an id goes on ${startMessageIdInclusive ? "with" : "behind"} that message`,
-      async ({ connect, topic }) => {
-        const client = connect();
-        const producer = await client.createProducer({ topic, batchingEnabled: false });
-        const consumer = await client.subscribe({ topic, subscription: "s", startMessageIdInclusive });
-        await sendAll(producer, numbered(10));
-        const messages = await receive(consumer, 10);
-        await consumer.acknowledge(messages);
-        await consumer.seek(messages[5]?.messageId ?? MessageId.earliest);
-        expect(texts(await receive(consumer, 10 - first))).toEqual(numbered(10 - first, first));
-      },
-    );
+    behaviour(`resumes ${startMessageIdInclusive ? "at" : "after"} the target id`, async ({ connect, topic }) => {
+      const client = connect();
+      const producer = await client.createProducer({ topic, batchingEnabled: false });
+      const consumer = await client.subscribe({ topic, subscription: "s", startMessageIdInclusive });
+      await sendAll(producer, numbered(10));
+      const messages = await receive(consumer, 10);
+      await consumer.acknowledge(messages);
+      await consumer.seek(messages[5]?.messageId ?? MessageId.earliest);
+      expect(texts(await receive(consumer, 10 - first))).toEqual(numbered(10 - first, first));
+    });
 
-    behaviour(`inside a batch goes on ${startMessageIdInclusive ? "with" : "behind"} that message`, async (context) => {
+    behaviour(`resumes ${startMessageIdInclusive ? "at" : "after"} a target inside a batch`, async (context) => {
       const { topic } = context;
       const client = context.connect();
       const consumer = await client.subscribe({ topic, subscription: "s", startMessageIdInclusive });
@@ -37,7 +34,7 @@ onEachBroker("seek", (behaviour) => {
     });
   }
 
-  behaviour("to the earliest message brings everything back", async ({ connect, topic }) => {
+  behaviour("redelivers everything after a seek to earliest", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -47,7 +44,7 @@ onEachBroker("seek", (behaviour) => {
     expect(texts(await receive(consumer, 20))).toEqual(numbered(20));
   });
 
-  behaviour("to the latest message skips everything that is there", async ({ connect, topic }) => {
+  behaviour("skips the backlog after a seek to latest", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest" });
@@ -58,7 +55,7 @@ onEachBroker("seek", (behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["new"]);
   });
 
-  behaviour("to a time goes on with the first message published then or later", async ({ connect, topic }) => {
+  behaviour("resumes at the first message published at or after a timestamp", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingEnabled: false });
     const consumer = await client.subscribe({ topic, subscription: "s" });
@@ -73,7 +70,7 @@ onEachBroker("seek", (behaviour) => {
     expect(texts(await receive(consumer, 5))).toEqual(numbered(5, 5));
   });
 
-  behaviour("resolves each of 30 times in a row while messages keep coming", async ({ connect, topic }) => {
+  behaviour("completes 30 consecutive seeks under load", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s", startMessageIdInclusive: true });

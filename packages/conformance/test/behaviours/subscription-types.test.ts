@@ -3,7 +3,7 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
 onEachBroker("subscription types", (behaviour) => {
-  behaviour("Exclusive refuses a second consumer at once", async ({ connect, topic }) => {
+  behaviour("Exclusive rejects a second consumer immediately", async ({ connect, topic }) => {
     const client = connect();
     await client.subscribe({ topic, subscription: "s" });
     const start = performance.now();
@@ -11,7 +11,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(performance.now() - start).toBeLessThan(5000);
   });
 
-  behaviour("Exclusive lets the next consumer in once the first has closed", async ({ connect, topic }) => {
+  behaviour("Exclusive accepts a new consumer after the first closes", async ({ connect, topic }) => {
     const client = connect();
     const first = await client.subscribe({ topic, subscription: "s" });
     await first.close();
@@ -21,7 +21,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(texts(await receive(second, 1))).toEqual(["x"]);
   });
 
-  behaviour("refuses another type while a consumer is connected", async ({ connect, topic }) => {
+  behaviour("rejects a different type while a consumer is connected", async ({ connect, topic }) => {
     const client = connect();
     await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
     await expect(client.subscribe({ topic, subscription: "s", subscriptionType: "Failover" })).rejects.toMatchObject({
@@ -29,7 +29,7 @@ onEachBroker("subscription types", (behaviour) => {
     });
   });
 
-  behaviour("hands on what was not acknowledged when the type changes", async ({ connect, topic }) => {
+  behaviour("redelivers unacknowledged messages after the type changes", async ({ connect, topic }) => {
     const client = connect();
     const producer = await client.createProducer({ topic, batchingEnabled: false });
     const options = { topic, subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
@@ -46,7 +46,7 @@ onEachBroker("subscription types", (behaviour) => {
     }
   });
 
-  behaviour("Shared splits the messages, each to one consumer", async ({ connect, topic }) => {
+  behaviour("Shared delivers each message to exactly one consumer", async ({ connect, topic }) => {
     const options = { topic, subscription: "s", subscriptionType: "Shared", receiverQueueSize: 10 } as const;
     const consumers = [await connect().subscribe(options), await connect().subscribe(options)];
     const producer = await connect().createProducer({ topic, batchingEnabled: false });
@@ -71,7 +71,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(shares.every((share) => share.length > 0)).toBe(true);
   });
 
-  behaviour("Shared hands on what a closed consumer had not acknowledged", async ({ connect, topic }) => {
+  behaviour("Shared redelivers a closed consumer's unacknowledged messages", async ({ connect, topic }) => {
     const client = connect();
     const options = { topic, subscription: "s", subscriptionType: "Shared" } as const;
     const first = await client.subscribe(options);
@@ -83,7 +83,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(texts(await receive(second, 10)).sort()).toEqual(numbered(10).sort());
   });
 
-  behaviour("Failover gives all messages to one consumer, then to the next", async ({ connect, topic }) => {
+  behaviour("Failover delivers to one consumer and activates the next when it closes", async ({ connect, topic }) => {
     const producer = await connect().createProducer({ topic });
     const options = { topic, subscription: "s", subscriptionType: "Failover" } as const;
     const one = await connect().subscribe({ ...options, consumerName: "a" });
@@ -104,7 +104,7 @@ onEachBroker("subscription types", (behaviour) => {
         if (isActive) resolve();
       });
     });
-    // The standby's own wait, begun above, takes the first message.
+    // The standby's receive() from above is still pending and would take the first message.
     await active.close();
     await takesOver;
     expect(standby.isActive).toBe(true);
@@ -130,7 +130,7 @@ onEachBroker("subscription types", (behaviour) => {
     }
   });
 
-  behaviour("Key_Shared with sticky ranges gives the whole range to its owner", async ({ connect, topic }) => {
+  behaviour("Key_Shared routes each sticky range to its owner", async ({ connect, topic }) => {
     const sticky = (start: number, end: number) =>
       ({
         topic,
@@ -149,7 +149,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(texts([...lows, ...highs]).sort()).toEqual(numbered(50).sort());
   });
 
-  behaviour("a NonDurable subscription ends with its consumer", async ({ connect, topic, admin }) => {
+  behaviour("deletes a NonDurable subscription when its consumer closes", async ({ connect, topic, admin }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionMode: "NonDurable" });
     expect(await admin.subscriptions(topic)).toContain("s");
@@ -157,7 +157,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(await admin.subscriptions(topic)).not.toContain("s");
   });
 
-  behaviour("unsubscribe deletes the subscription with its backlog", async ({ connect, topic, admin }) => {
+  behaviour("deletes the subscription and its backlog on unsubscribe", async ({ connect, topic, admin }) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s" });
     const producer = await client.createProducer({ topic });
@@ -169,7 +169,7 @@ onEachBroker("subscription types", (behaviour) => {
     expect(texts(await receive(again, 1))).toEqual(["after"]);
   });
 
-  behaviour("unsubscribe is refused while others are attached, unless forced", async ({ connect, topic, admin }) => {
+  behaviour("requires force to unsubscribe while other consumers are connected", async ({ connect, topic, admin }) => {
     const options = { topic, subscription: "s", subscriptionType: "Shared" } as const;
     const one = await connect().subscribe(options);
     const other = connect({ backoff: { initialMs: 60_000 } });

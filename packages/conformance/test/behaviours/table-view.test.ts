@@ -6,7 +6,7 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
 type Pair = readonly [key: string | undefined, value: string | null];
 
-/** Sends what a table is made of; a null removes its key. */
+/** Publishes key/value pairs. A null value deletes the key. */
 async function put(producer: Producer<string>, ...pairs: readonly Pair[]): Promise<void> {
   await Promise.all(pairs.map(([key, value]) => producer.send({ key, value })));
 }
@@ -19,22 +19,19 @@ async function createView(client: PulsarClient, topic: string): Promise<TableVie
   return await client.createTableView({ topic, schema: Schema.string, autoUpdatePartitionsIntervalMs: 500 });
 }
 
-/** The entries by key. */
 function sorted(view: TableView<string>): (readonly [string, string])[] {
   return [...view].sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
 onEachBroker("table view", (behaviour) => {
-  // B71
-  behaviour("is there at once for an empty topic, partitioned or not", async ({ connect, newTopic, admin }) => {
+  behaviour("loads an empty topic immediately, partitioned or not", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const [plain, partitioned] = [newTopic(), newTopic()];
     await admin.createPartitionedTopic(partitioned, 3);
     for (const topic of [plain, partitioned]) expect((await createView(client, topic)).size).toBe(0);
   });
 
-  // B71
-  behaviour("has the last value of each key while a writer goes on, and misses nothing", async ({ connect, topic }) => {
+  behaviour("tracks the latest value per key and misses no updates made while loading", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createProducer(client, topic);
     await put(producer, ["k1", "a"], ["k2", "b"], ["k3", "c"], ["k2", null], [undefined, "of no key"]);
@@ -62,7 +59,7 @@ onEachBroker("table view", (behaviour) => {
     );
   });
 
-  behaviour("reads a compacted topic and what came behind, also when nothing is left of it", async (context) => {
+  behaviour("reads compacted and newer messages, even when compaction removed everything", async (context) => {
     const { connect, topic, admin, newTopic } = context;
     const client = connect();
     const producer = await createProducer(client, topic);
@@ -90,7 +87,7 @@ onEachBroker("table view", (behaviour) => {
     expect(sorted(empty)).toEqual([["a", "2"]]);
   });
 
-  behaviour("has all partitions, those that are added later included", async ({ connect, topic, admin }) => {
+  behaviour("reads every partition, including new ones", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     const keys = Array.from({ length: 20 }, (_, index) => `k-${String(index)}`);
@@ -103,7 +100,7 @@ onEachBroker("table view", (behaviour) => {
     expect(view.size).toBe(21);
   });
 
-  behaviour("tells changes to who iterates, and ends with the client", async ({ connect, topic }) => {
+  behaviour("yields changes until the client closes", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createProducer(client, topic);
     await put(producer, ["a", "1"]);
@@ -121,7 +118,7 @@ onEachBroker("table view", (behaviour) => {
     expect(view.state).toBe("closed");
   });
 
-  behaviour("follows a topic that keeps nothing from where it is", async ({ connect, topic }) => {
+  behaviour("follows new messages on a non-persistent topic", async ({ connect, topic }) => {
     const client = connect();
     const passing = topic.replace("persistent://", "non-persistent://");
     const view = await createView(client, passing);

@@ -20,14 +20,14 @@ function send(producer: Producer<Uint8Array>, text: string, transaction?: Transa
   return producer.send({ value: Buffer.from(text) }, { transaction });
 }
 
-onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
-  behaviour("are seen when it is committed, in their order, and not before", async ({ connect, topic }) => {
+onEachBroker("transactional messages", (behaviour: Behaviour) => {
+  behaviour("are delivered in order, only after commit", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await client.createProducer({ topic });
     const transaction = await client.newTransaction();
     expect([transaction.state, transaction.id.toString()]).toEqual(["OPEN", expect.stringMatching(/^\(\d+,\d+\)$/)]);
-    // Without waiting: the first ones go out once the coordinator knows of the topic.
+    // The first sends are queued until the topic is registered with the coordinator.
     await Promise.all(numbered(500).map((text) => send(producer, text, transaction)));
     expect(texts(await receiveRest(consumer))).toEqual([]);
     const committed = transaction.commit();
@@ -37,7 +37,7 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 500))).toEqual(numbered(500));
   });
 
-  behaviour("are never seen when it is aborted", async ({ connect, topic }) => {
+  behaviour("are never delivered after an abort", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await client.createProducer({ topic });
@@ -50,7 +50,7 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     expect(texts(await receiveRest(consumer))).toEqual([]);
   });
 
-  behaviour("do not block the topic when it is aborted after a connection cut", async (context) => {
+  behaviour("do not block the topic when aborted after a connection cut", async (context) => {
     // Apache Pulsar delays a topic's first transactional message for a snapshot, which is slowest in a new namespace.
     const namespace = `public/${randomUUID()}`;
     await context.admin.createNamespace(namespace);
@@ -78,10 +78,10 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["after"]);
   });
 
-  behaviour("stay unseen when the topic is loaded anew", async ({ connect, topic, admin }) => {
+  behaviour("stay hidden after the topic is reloaded", async ({ connect, topic, admin }) => {
     const client = connect();
     await keepMessages(client, topic);
-    // Made before there was any transaction.
+    // The producer predates every transaction.
     const producer = await client.createProducer({ topic });
     await send(producer, "before");
     const [aborted, open] = [await client.newTransaction(), await client.newTransaction()];
@@ -97,12 +97,12 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 2))).toEqual(["open", "after"]);
   });
 
-  behaviour("share no batch with others", async ({ connect, topic }) => {
+  behaviour("are batched only with messages of the same transaction", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await createBatchProducer(client, topic);
     const [one, two] = [await client.newTransaction(), await client.newTransaction()];
-    // The coordinator is to know of the topic: from then on everything keeps its order.
+    // Register the topic with the coordinator first, so later sends keep their order.
     const first = [send(producer, "1", one), send(producer, "2", two)];
     await producer.flush();
     await Promise.all(first);
@@ -120,7 +120,7 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 5))).toEqual(["1", "a", "1a", "1b", "b"]);
   });
 
-  behaviour("are seen in several topics and partitions together", async ({ connect, newTopic, admin }) => {
+  behaviour("commit atomically across topics and partitions", async ({ connect, newTopic, admin }) => {
     const client = connect();
     const [plain, partitioned] = [newTopic(), newTopic()];
     await admin.createPartitionedTopic(partitioned, 3);
@@ -145,30 +145,27 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
     }
   });
 
-  behaviour(
-    "may be compressed, larger than the broker takes at once, or without a value",
-    async ({ connect, topic }) => {
-      const client = connect();
-      const consumer = await subscribe(client, topic);
-      const producer = await client.createProducer({
-        topic,
-        batchingEnabled: false,
-        chunkingEnabled: true,
-        chunkMaxMessageSizeBytes: 1000,
-        compressionType: "LZ4",
-      });
-      const large = Buffer.from(Array.from({ length: 5000 }, (_, index) => (index * 7919) % 251));
-      await client.transaction(async (transaction) => {
-        await producer.send({ value: large }, { transaction });
-        await producer.send({ key: "k", value: null }, { transaction });
-      });
-      const [first, second] = await receive(consumer, 2);
-      expect(first?.data.equals(large)).toBe(true);
-      expect([second?.key, second?.isNull]).toEqual(["k", true]);
-    },
-  );
+  behaviour("can be compressed, chunked or null", async ({ connect, topic }) => {
+    const client = connect();
+    const consumer = await subscribe(client, topic);
+    const producer = await client.createProducer({
+      topic,
+      batchingEnabled: false,
+      chunkingEnabled: true,
+      chunkMaxMessageSizeBytes: 1000,
+      compressionType: "LZ4",
+    });
+    const large = Buffer.from(Array.from({ length: 5000 }, (_, index) => (index * 7919) % 251));
+    await client.transaction(async (transaction) => {
+      await producer.send({ value: large }, { transaction });
+      await producer.send({ key: "k", value: null }, { transaction });
+    });
+    const [first, second] = await receive(consumer, 2);
+    expect(first?.data.equals(large)).toBe(true);
+    expect([second?.key, second?.isNull]).toEqual(["k", true]);
+  });
 
-  behaviour("are stored once when their sequence ids are repeated", async ({ connect, newTopic, admin }) => {
+  behaviour("are deduplicated by sequence id", async ({ connect, newTopic, admin }) => {
     const namespace = `public/${newTopic().split("/").at(-1)}`;
     await admin.createNamespace(namespace);
     await admin.request("POST", `/admin/v2/namespaces/${namespace}/deduplication`, true);
@@ -186,7 +183,7 @@ onEachBroker("messages of a transaction", (behaviour: Behaviour) => {
   });
 });
 
-onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
+onEachBroker("transactional acknowledgements", (behaviour: Behaviour) => {
   for (const subscriptionType of ["Exclusive", "Shared"] as const) {
     const setUp = async (client: PulsarClient, topic: string, count: number): Promise<Consumer<Uint8Array>> => {
       const consumer = await subscribe(client, topic, { subscriptionType });
@@ -194,7 +191,7 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
       return consumer;
     };
 
-    behaviour(`count when it is committed, ${subscriptionType}`, async ({ connect, topic }) => {
+    behaviour(`take effect on commit: ${subscriptionType}`, async ({ connect, topic }) => {
       const client = connect();
       const consumer = await setUp(client, topic, 4);
       const [one, ...others] = await receive(consumer, 3);
@@ -208,22 +205,25 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
       expect(texts(await receiveRest(again))).toEqual([]);
     });
 
-    behaviour(`bring the messages back when it is aborted, ${subscriptionType}`, async ({ connect, topic }) => {
-      const client = connect();
-      const consumer = await setUp(client, topic, 3);
-      const transaction = await client.newTransaction();
-      await consumer.acknowledge(await receive(consumer, 3), { transaction });
-      consumer.redeliverUnacknowledgedMessages();
-      expect(texts(await receiveRest(consumer))).toEqual([]);
-      await transaction.abort();
-      const again = await receive(consumer, 3);
-      expect(texts(again).toSorted()).toEqual(numbered(3));
-      await client.transaction((next) => consumer.acknowledge(again, { transaction: next }));
-      await consumer.close();
-      expect(texts(await receiveRest(await subscribe(client, topic, { subscriptionType })))).toEqual([]);
-    });
+    behaviour(
+      `are rolled back on abort, which redelivers the messages: ${subscriptionType}`,
+      async ({ connect, topic }) => {
+        const client = connect();
+        const consumer = await setUp(client, topic, 3);
+        const transaction = await client.newTransaction();
+        await consumer.acknowledge(await receive(consumer, 3), { transaction });
+        consumer.redeliverUnacknowledgedMessages();
+        expect(texts(await receiveRest(consumer))).toEqual([]);
+        await transaction.abort();
+        const again = await receive(consumer, 3);
+        expect(texts(again).toSorted()).toEqual(numbered(3));
+        await client.transaction((next) => consumer.acknowledge(again, { transaction: next }));
+        await consumer.close();
+        expect(texts(await receiveRest(await subscribe(client, topic, { subscriptionType })))).toEqual([]);
+      },
+    );
 
-    behaviour(`count for single messages of a batch, ${subscriptionType}`, async ({ connect, topic }) => {
+    behaviour(`apply to individual messages in a batch: ${subscriptionType}`, async ({ connect, topic }) => {
       const client = connect();
       const consumer = await subscribe(client, topic, { subscriptionType });
       await sendBatch(await createBatchProducer(client, topic), numbered(10));
@@ -247,7 +247,7 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
     ["abort", ["m-0"]],
     ["commit", []],
   ] as const) {
-    behaviour(`hold out against those of the rest of the batch, until the ${end}`, async ({ connect, topic }) => {
+    behaviour(`stay pending until ${end} when the rest of the batch is acknowledged`, async ({ connect, topic }) => {
       const client = connect();
       const settings = { subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 100 };
       const consumer = await subscribe(client, topic, settings);
@@ -255,7 +255,7 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
       const messages = await receive(consumer, 4);
       const transaction = await client.newTransaction();
       await consumer.acknowledge(messages.slice(0, 1), { transaction });
-      // The batch comes again without the first message, which is neither there nor gone.
+      // The batch is redelivered without the first message, whose acknowledgement is pending.
       consumer.negativeAcknowledge(messages.slice(3));
       const rest = await receive(consumer, 3);
       expect(texts(rest)).toEqual(["m-1", "m-2", "m-3"]);
@@ -269,7 +269,7 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
     });
   }
 
-  behaviour("may be cumulative, also to the middle of a batch", async ({ connect, topic }) => {
+  behaviour("can be cumulative, even in the middle of a batch", async ({ connect, topic }) => {
     const client = connect();
     const producer = await createBatchProducer(client, topic);
     await sendBatch(producer, numbered(10));
@@ -290,7 +290,7 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
     expect(texts(await receiveRest(again))).toEqual([]);
   });
 
-  behaviour("are refused for what another one has, which can then not be committed", async (context) => {
+  behaviour("conflict with another transaction's, which makes the commit fail", async (context) => {
     const { connect, topic } = context;
     const client = connect();
     const consumer = await subscribe(client, topic, { subscriptionType: "Shared" });
@@ -335,9 +335,9 @@ onEachBroker("acknowledgements in a transaction", (behaviour: Behaviour) => {
 });
 
 onEachBroker("a transaction", (behaviour: Behaviour) => {
-  // To another topic than it acknowledges from, here and wherever the subscription is Shared: Apache Pulsar 4.0.7 locks itself up for
-  // good when it undoes acknowledgements while it skips the marker of the same transaction for the same subscription.
-  behaviour("times out, which undoes it and refuses what comes later", async ({ connect, topic, newTopic }) => {
+  // With a Shared subscription, these tests always publish to a different topic than they consume. Apache Pulsar 4.0.7
+  // deadlocks if it rolls back acknowledgements while skipping the same transaction's marker on that subscription.
+  behaviour("rolls back on timeout and rejects later operations", async ({ connect, topic, newTopic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic, { subscriptionType: "Shared" });
     await send(await client.createProducer({ topic }), "in");
@@ -348,7 +348,7 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     await consumer.acknowledge(await receive(consumer, 1), { transaction });
     await send(producer, "lost", transaction);
     await send(producer, "after");
-    // Without anybody's doing: the acknowledged message comes again, and what was held back comes.
+    // The timeout alone redelivers the acknowledged message and releases the one that was held back.
     expect(texts(await receive(consumer, 1))).toEqual(["in"]);
     expect(texts(await receive(results, 1))).toEqual(["after"]);
     await eventually(async () => expect(transaction.state).toBe("TIME_OUT"));
@@ -360,7 +360,7 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     expect(texts([...(await receiveRest(consumer)), ...(await receiveRest(results))])).toEqual([]);
   });
 
-  behaviour("may be ended again in the same way, and in no other", async ({ connect }) => {
+  behaviour("allows a repeated commit or abort, but not one after the other", async ({ connect }) => {
     const client = connect();
     const [one, two] = [await client.newTransaction(), await client.newTransaction()];
     await Promise.all([one.commit(), one.commit()]);
@@ -371,12 +371,12 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     await expect(two.commit()).rejects.toMatchObject({ code: "TRANSACTION_INVALID_STATUS" });
   });
 
-  behaviour("around a function is committed with its value, or aborted with its error", async ({ connect, topic }) => {
+  behaviour("commits when its callback returns and aborts when it throws", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await client.createProducer({ topic });
     const value = await client.transaction(async (transaction) => {
-      // Not waited for: the commit does that.
+      // Not awaited: the commit waits for it.
       void send(producer, "kept", transaction);
       return 42;
     });
@@ -391,7 +391,7 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 2))).toEqual(["kept", "after"]);
   });
 
-  behaviour("that goes out of scope, or whose client is closed, is aborted", async ({ connect, topic }) => {
+  behaviour("aborts when it is disposed or its client closes", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const other = connect();
@@ -408,7 +408,7 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 1))).toEqual(["2"]);
   });
 
-  behaviour("goes on when its coordinator is unloaded", async ({ connect, topic, admin }) => {
+  behaviour("survives an unload of its coordinator", async ({ connect, topic, admin }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);
     const producer = await client.createProducer({ topic });
@@ -424,7 +424,7 @@ onEachBroker("a transaction", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 3))).toEqual(["a", "b", "c"]);
   });
 
-  behaviour("is committed once though the answer was lost", async (context) => {
+  behaviour("commits exactly once when a request or response is lost", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await subscribe(context.connect(), context.topic);

@@ -34,7 +34,7 @@ describe("the fault proxy", () => {
     await broker[Symbol.asyncDispose]();
   });
 
-  it("passes frames on unchanged in both directions", async () => {
+  it("forwards frames unchanged in both directions", async () => {
     const sent = Buffer.concat([ping, flow(1), flow(2)]);
     const received = read(peer, sent.length);
     client.write(sent);
@@ -46,13 +46,13 @@ describe("the fault proxy", () => {
     expect(connection.bytes("toBroker")).toBe(sent.length);
   });
 
-  it("passes on a frame that arrives byte by byte", async () => {
+  it("forwards a frame that arrives one byte at a time", async () => {
     const received = read(peer, ping.length);
     for (const byte of ping) client.write(Buffer.of(byte));
     expect(await received).toEqual(ping);
   });
 
-  it("shows each frame's command to its hooks", async () => {
+  it("passes each frame's command to its hooks", async () => {
     const seen: string[] = [];
     proxy.onFrame(({ direction, type }) => {
       seen.push(`${direction} ${type}`);
@@ -67,7 +67,7 @@ describe("the fault proxy", () => {
     expect(seen).toEqual(["toBroker PING", "toClient PONG"]);
   });
 
-  it("drops the frames that a hook drops and no others", async () => {
+  it("drops only the frames that a hook selects", async () => {
     proxy.onFrame(({ command }) =>
       command.type === "FLOW" && command.body.messagePermits === 2 ? { kind: "drop" } : pass,
     );
@@ -77,7 +77,7 @@ describe("the fault proxy", () => {
     expect(await received).toEqual(expected);
   });
 
-  it("replaces a frame by what a hook gives", async () => {
+  it("replaces a frame with the bytes that a hook returns", async () => {
     proxy.onFrame(({ type }) => (type === "PING" ? { kind: "replace", bytes: [flow(7), flow(8)] } : pass));
     const expected = Buffer.concat([flow(7), flow(8)]);
     const received = read(peer, expected.length);
@@ -85,14 +85,14 @@ describe("the fault proxy", () => {
     expect(await received).toEqual(expected);
   });
 
-  it("calls a hook no more once it is removed", async () => {
+  it("stops calling a removed hook", async () => {
     proxy.onFrame(() => ({ kind: "drop" }))();
     const received = read(peer, ping.length);
     client.write(ping);
     expect(await received).toEqual(ping);
   });
 
-  it("injects bytes behind the frames passed on", async () => {
+  it("injects bytes after the forwarded frames", async () => {
     const received = read(client, pong.length + 3);
     peer.write(pong);
     await new Promise<void>((resolve) => {
@@ -109,7 +109,7 @@ describe("the fault proxy", () => {
   it.each([
     { where: "before", bytes: 0 },
     { where: "inside", bytes: 5 },
-    { where: "right behind", bytes: ping.length },
+    { where: "right after", bytes: ping.length },
   ])("cuts $where a frame", async ({ bytes }) => {
     proxy.onFrame(({ type }) => (type === "PING" ? { kind: "cut", bytes } : pass));
     const received = read(peer);
@@ -120,21 +120,21 @@ describe("the fault proxy", () => {
     expect(proxy.connections).toEqual([]);
   });
 
-  it("cuts after a number of bytes wherever that is", async () => {
+  it("cuts after a byte count, even inside a frame", async () => {
     connection.cutAfter("toBroker", flow(1).length + 3);
     const received = read(peer);
     client.write(Buffer.concat([flow(1), flow(2)]));
     expect(await received).toEqual(Buffer.concat([flow(1), flow(2).subarray(0, 3)]));
   });
 
-  it("resets both sides when told to", async () => {
+  it("resets both sides on request", async () => {
     const failure = once(client, "error");
     connection.cut({ reset: true });
     expect((await failure)[0]).toMatchObject({ code: "ECONNRESET" });
     await connection.closed;
   });
 
-  it("holds a stalled direction back without losing anything, while the other goes on", async () => {
+  it("stalls one direction without losing data or blocking the other", async () => {
     connection.stall("toBroker");
     client.write(ping);
     const answer = read(client, pong.length);
@@ -146,7 +146,7 @@ describe("the fault proxy", () => {
     expect(await received).toEqual(ping);
   });
 
-  it("splits a direction into pieces of the size asked for", async () => {
+  it("splits writes into chunks", async () => {
     connection.shape("toBroker", { chunkBytes: 1 });
     const sizes: number[] = [];
     peer.on("data", (chunk: Buffer) => sizes.push(chunk.length));
@@ -156,7 +156,7 @@ describe("the fault proxy", () => {
     expect(sizes.length).toBeGreaterThan(1);
   });
 
-  it("delays a direction and keeps its order", async () => {
+  it("delays writes without reordering them", async () => {
     connection.shape("toBroker", { delayMs: 5 });
     const expected = Buffer.concat([flow(1), flow(2)]);
     const received = read(peer, expected.length);
@@ -167,9 +167,9 @@ describe("the fault proxy", () => {
     expect(performance.now() - start).toBeGreaterThanOrEqual(9);
   });
 
-  it("refuses connections until told otherwise", async () => {
+  it("refuses connections while refuse(true) is set", async () => {
     proxy.refuse(true);
-    // A reset may come before or after the connection counts as made.
+    // The reset can arrive before or after the "connect" event.
     const refused = connect({ host: "127.0.0.1", port: Number(new URL(proxy.serviceUrl).port) });
     refused.on("error", () => undefined);
     await new Promise((resolve) => refused.once("close", resolve));
@@ -181,7 +181,7 @@ describe("the fault proxy", () => {
     expect(proxy.acceptedConnections).toBe(2);
   });
 
-  it("tells of a new connection before a byte has passed", async () => {
+  it("reports a new connection before any data flows", async () => {
     proxy.onConnection((fresh) => fresh.cutAfter("toBroker", 2));
     const accepted = broker.accept();
     const second = await dial(proxy.serviceUrl);
@@ -190,13 +190,13 @@ describe("the fault proxy", () => {
     expect(await received).toEqual(ping.subarray(0, 2));
   });
 
-  it("closes the client's side when the broker closes, after what the broker had sent", async () => {
+  it("flushes and closes the client socket when the broker closes", async () => {
     const received = read(client);
     peer.end(Buffer.concat([pong, pong]));
     expect(await received).toEqual(Buffer.concat([pong, pong]));
   });
 
-  it("passes on 20 MB through a slow reader without holding them", async () => {
+  it("forwards 20 MB to a slow reader", async () => {
     const big = Buffer.alloc(1024 * 1024, 1);
     big.writeUInt32BE(big.length - 4, 0);
     big.writeUInt32BE(ping.readUInt32BE(4), 4);
@@ -213,8 +213,8 @@ describe("the fault proxy", () => {
   });
 });
 
-describe("the fault proxy without frames", () => {
-  it("passes on bytes that are no frames", async () => {
+describe("the fault proxy with readsFrames off", () => {
+  it("forwards arbitrary bytes", async () => {
     await using broker = await SilentBroker.start();
     await using proxy = await startFaultProxy({ target: broker.serviceUrl, readsFrames: false });
     const accepted = broker.accept();

@@ -1,13 +1,13 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
-/** A bare server that stands for the broker: it keeps what it received and lets the test answer. */
+/** A bare TCP server that stands in for the broker. Tests read from and write to its sockets. */
 export class SilentBroker implements AsyncDisposable {
   readonly sockets: Socket[] = [];
   readonly #server = createServer((socket) => {
     this.sockets.push(socket);
     socket.on("error", () => undefined);
-    // The end of the other side must be read to be seen.
+    // A paused socket never sees the peer close.
     socket.resume();
   });
 
@@ -22,7 +22,7 @@ export class SilentBroker implements AsyncDisposable {
     return `pulsar://127.0.0.1:${String((this.#server.address() as AddressInfo).port)}`;
   }
 
-  /** The next connection. */
+  /** Waits for the next connection. */
   async accept(): Promise<Socket> {
     const known = this.sockets.shift();
     if (known !== undefined) return known;
@@ -47,7 +47,7 @@ export async function dial(serviceUrl: string): Promise<Socket> {
   return socket;
 }
 
-/** Collects `bytes` bytes, or all until the socket closes. */
+/** Reads until `bytes` bytes have arrived or the socket closes. */
 export async function read(socket: Socket, bytes = Number.POSITIVE_INFINITY): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;

@@ -11,7 +11,7 @@ import { receive, receiveRest, texts } from "../../src/suite/receiving.ts";
 const rsa = createRsaKeyPair();
 const otherRsa = createRsaKeyPair();
 
-/** Only the Java client has keys of a curve. */
+/** Only the Java client supports elliptic curve keys. */
 const pairsOf: Readonly<Record<PeerName, Readonly<Record<string, KeyPair>>>> = {
   java: { rsa, curve: createCurveKeyPair() },
   python: { rsa },
@@ -34,7 +34,7 @@ const messages: readonly PeerMessage[] = ["one", "two", "3".repeat(3000)].map((t
 
 const large = Buffer.alloc(6 * 1024 * 1024, "larger than an entry may be ");
 
-/** As the peer takes it: the Go client reads PKCS#1 only. */
+/** The Go client reads only PKCS#1. */
 function privateKeyFor(peer: PeerName, { privateKey }: KeyPair): string {
   if (peer !== "go") return privateKey;
   return createPrivateKey(privateKey).export({ type: "pkcs1", format: "pem" }).toString();
@@ -60,10 +60,10 @@ for (const state of inject("peers")) {
       const publicKeys = { mine: pair.publicKey };
       const privateKeys = { mine: privateKeyFor(state.name, pair) };
 
-      behaviour(`it reads what this client encrypted for its ${kind} key`, async ({ connect, topic }) => {
+      behaviour(`the peer decrypts our messages with its ${kind} key`, async ({ connect, topic }) => {
         const client = connect();
         const consumer = await peer.subscribe({ topic, subscription: "s", type: "Exclusive", privateKeys });
-        // Another recipient besides, whose key the peer does not have.
+        // Add a second recipient whose key the peer does not have.
         const all = { other: otherRsa.publicKey, ...publicKeys };
         for (const [batching, compressionType] of ways) {
           const producer = await client.createProducer({
@@ -86,7 +86,7 @@ for (const state of inject("peers")) {
         await consumer.close();
       });
 
-      behaviour(`this client reads what it encrypted for a ${kind} key`, async ({ connect, topic }) => {
+      behaviour(`we decrypt the peer's messages with our ${kind} key`, async ({ connect, topic }) => {
         const consumer = await connect().subscribe({
           topic,
           subscription: "s",
@@ -103,7 +103,7 @@ for (const state of inject("peers")) {
       });
     }
 
-    behaviour("both read a message that the other cut into encrypted chunks", async ({ connect, topic }) => {
+    behaviour("both clients read each other's encrypted chunks", async ({ connect, topic }) => {
       const client = connect();
       const publicKeys = { mine: rsa.publicKey };
       const privateKeys = { mine: privateKeyFor(state.name, rsa) };
@@ -133,7 +133,7 @@ for (const state of inject("peers")) {
     });
 
     if (state.name === "java") {
-      behaviour("it reads what this client put off, encrypted still", async ({ connect, topic }) => {
+      behaviour("the peer decrypts messages that we sent to the retry topic", async ({ connect, topic }) => {
         const client = connect();
         const subscription = { topic, subscription: "s" } as const;
         const ours = await client.subscribe({
@@ -155,7 +155,7 @@ for (const state of inject("peers")) {
         const theirs = await peer.subscribe({ ...subscription, type: "Shared", maxReconsumeTimes: 3, privateKeys });
         const again = await theirs.receive(messages.length, 10_000);
         expect(new Set(again.map(({ payload }) => payload))).toEqual(new Set(messages.map(({ payload }) => payload)));
-        // Its own letters it publishes readable.
+        // The Java client publishes its retry messages unencrypted.
         await peer.produce({ topic, batching: false, compression: "NONE", messages: messages.slice(0, 1), publicKeys });
         await theirs.reconsumeLater(0, 10_000);
         expect((await receive(letters, 1))[0]?.encryptionContext).toBeUndefined();
@@ -163,7 +163,7 @@ for (const state of inject("peers")) {
       });
     }
 
-    behaviour("neither reads what is not for it", async ({ connect, topic }) => {
+    behaviour("neither client delivers messages encrypted for another key", async ({ connect, topic }) => {
       const client = connect();
       const privateKeys = { mine: privateKeyFor(state.name, rsa) };
       const theirs = await peer.subscribe({ topic, subscription: "theirs", type: "Exclusive", privateKeys });

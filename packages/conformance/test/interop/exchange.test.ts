@@ -10,7 +10,7 @@ const compressions: readonly CompressionName[] = ["NONE", "LZ4", "ZLIB", "ZSTD",
 
 const eventTime = 1_700_000_000_123;
 
-/** One message of each kind, as far as the peer can tell them. */
+/** Returns one message of each kind that the peer supports. */
 function kindsOfMessages(peer: PeerName): readonly PeerMessage[] {
   const base64 = (text: string): string => Buffer.from(text).toString("base64");
   const kinds: readonly PeerMessage[] = [
@@ -19,7 +19,7 @@ function kindsOfMessages(peer: PeerName): readonly PeerMessage[] {
     { payload: base64("unicode ключ 열쇠 🔑"), key: "ключ-열쇠-🔑", properties: { имя: "значение", 열쇠: "🔑" } },
     { payload: base64("properties"), properties: { a: "1", b: "two words" } },
     { payload: base64("event time"), eventTime },
-    // The Go client passes over an empty payload outside of a batch, unless there are properties.
+    // The Go client skips an unbatched empty payload unless it has properties.
     { payload: "", ...(peer === "go" ? { properties: { kind: "empty" } } : {}) },
     { payload: Buffer.alloc(1024 * 1024, "megabyte ").toString("base64"), key: "big" },
   ];
@@ -27,7 +27,7 @@ function kindsOfMessages(peer: PeerName): readonly PeerMessage[] {
   return peer === "go" ? kinds : [...kinds, { payload: null, key: "tombstone" }];
 }
 
-/** The fields that both sides must agree on, absent ones as undefined. */
+/** Returns the fields that both clients must agree on. Absent fields are undefined. */
 function fields(message: PeerMessage): object {
   return {
     payload: message.payload === null ? null : Buffer.from(message.payload, "base64").toString("latin1").slice(0, 100),
@@ -39,8 +39,8 @@ function fields(message: PeerMessage): object {
 }
 
 /**
- * A message id as both sides must know it. The Go client writes partition 0 for a topic without partitions, and batch
- * index 0 outside of a batch.
+ * Normalizes a message id for comparison. The Go client uses partition 0 for a non-partitioned topic and batch index 0
+ * for an unbatched message.
  */
 function place(id: MessageId, peer: PeerName): string {
   if (peer !== "go") return id.toString();
@@ -63,7 +63,7 @@ for (const state of inject("peers")) {
       for (const batching of [true, false]) {
         const kind = `${batching ? "batched" : "single"}, ${compression}`;
 
-        behaviour(`it reads what this client wrote, ${kind}`, async ({ connect, topic }) => {
+        behaviour(`the peer reads our messages: ${kind}`, async ({ connect, topic }) => {
           const messages = kindsOfMessages(state.name);
           const producer = await connect().createProducer({
             topic,
@@ -87,8 +87,7 @@ for (const state of inject("peers")) {
           expect(theirs.map((id) => place(id, state.name))).toEqual(ids.map((id) => place(id, state.name)));
         });
 
-        // B47
-        behaviour(`this client reads what it wrote, ${kind}`, async ({ connect, topic }) => {
+        behaviour(`we read the peer's messages: ${kind}`, async ({ connect, topic }) => {
           const messages = kindsOfMessages(state.name);
           const ids = await peer.produce({ topic, batching, compression, messages });
           const consumer = await connect().subscribe({
@@ -115,7 +114,7 @@ for (const state of inject("peers")) {
       }
     }
 
-    behaviour("both split a Shared subscription between them", async ({ connect, topic }) => {
+    behaviour("both clients split a Shared subscription", async ({ connect, topic }) => {
       const subscription = { topic, subscription: "s" };
       const theirs = await peer.subscribe({ ...subscription, type: "Shared", receiverQueueSize: 5 });
       const ours = await connect().subscribe({ ...subscription, subscriptionType: "Shared", receiverQueueSize: 5 });

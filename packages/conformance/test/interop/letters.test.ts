@@ -6,10 +6,10 @@ import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-bro
 const TIMEOUT_MS = 10_000;
 
 const java = inject("peers").find(({ name }) => name === "java");
-const reason = java === undefined ? "not asked for" : java.kind === "missing" ? java.reason : undefined;
+const reason = java === undefined ? "peer clients are disabled" : java.kind === "missing" ? java.reason : undefined;
 
 onEachBroker(
-  "retry and dead letters shared with the java client",
+  "retry and dead letter topics shared with the java client",
   (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest) => {
     let peer: Peer;
     beforeAll(async () => {
@@ -20,7 +20,7 @@ onEachBroker(
       await peer?.[Symbol.asyncDispose]();
     });
 
-    behaviour("a message is retried by each in turn, then both find it dead", async ({ connect, topic }) => {
+    behaviour("both clients retry a message in turn and receive the same dead letter", async ({ connect, topic }) => {
       const client = connect();
       const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "ours" });
       const theirDead = await peer.subscribe({ topic: `${topic}-s-DLQ`, subscription: "theirs", type: "Exclusive" });

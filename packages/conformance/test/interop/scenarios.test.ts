@@ -21,5 +21,5 @@ for (const state of inject("scenarios")) {
 }
 
 function namesOf(state: ScenarioState): readonly string[] {
-  return state.kind === "ready" ? state.names : ["its scenarios"];
+  return state.kind === "ready" ? state.names : ["all scenarios"];
 }

@@ -8,7 +8,7 @@ import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-bro
 import { recordSpans } from "../../src/suite/recorded-spans.ts";
 
 const java = inject("peers").find(({ name }) => name === "java");
-const reason = java === undefined ? "not asked for" : java.kind === "missing" ? java.reason : undefined;
+const reason = java === undefined ? "peer clients are disabled" : java.kind === "missing" ? java.reason : undefined;
 
 onEachBroker(
   "tables and traces shared with the java client",
@@ -22,7 +22,7 @@ onEachBroker(
       await peer?.[Symbol.asyncDispose]();
     });
 
-    behaviour("a table is the same to both, before and after compaction", async ({ connect, topic, admin }) => {
+    behaviour("both clients see the same table before and after compaction", async ({ connect, topic, admin }) => {
       const client = connect();
       const encoded = (text: string): string => Buffer.from(text).toString("base64");
       const messages = [
@@ -50,7 +50,7 @@ onEachBroker(
       }
     });
 
-    behaviour("a trace goes on in the other one", async (context) => {
+    behaviour("trace context propagates in both directions", async (context) => {
       const { connect, topic } = context;
       const { takeSpans } = recordSpans(context);
       const client = connect();

@@ -26,7 +26,7 @@ for (const state of inject("peers")) {
       await peer?.[Symbol.asyncDispose]();
     });
 
-    behaviour("it sees what this client has committed, and nothing else", async ({ connect, topic }) => {
+    behaviour("the peer receives only our committed messages", async ({ connect, topic }) => {
       const client = connect();
       const producer = await client.createProducer({ topic });
       const consumer = await peer.subscribe({ topic, subscription: "s", type: "Exclusive" });
@@ -43,14 +43,15 @@ for (const state of inject("peers")) {
       await consumer.close();
     });
 
-    behaviour("this client sees what it has committed", async ({ connect, topic }) => {
+    behaviour("we receive the peer's committed messages", async ({ connect, topic }) => {
       const consumer = await connect().subscribe({ topic, subscription: "s" });
       const produce = async (transaction: string, ...messages: string[]): Promise<void> => {
-        // The Java client flushes nothing that waits for its coordinator: its batches would only leave after their delay.
+        // Java's flush skips messages that are waiting for the coordinator, so batches would wait out their delay.
         const options = { topic, batching: state.name === "go", compression: "NONE", transaction } as const;
         await peer.produce({ ...options, messages: messages.map(toMessage) });
       };
-      // The Go client names the transaction where the broker goes by it, but not where it filters: its aborted ones are seen.
+      // The Go client sets the transaction id in the command but not in the metadata, which the broker filters on. Its
+      // aborted messages are therefore delivered.
       if (state.name === "java") {
         const aborted = await peer.begin();
         await produce(aborted, "lost");
@@ -64,7 +65,7 @@ for (const state of inject("peers")) {
       expect(texts(await receive(consumer, 3))).toEqual(["a", "b", "c"]);
     });
 
-    behaviour("neither gets what the other is about to acknowledge", async ({ connect, topic }) => {
+    behaviour("neither client receives messages pending in the other's transaction", async ({ connect, topic }) => {
       const client = connect();
       const subscription = { topic, subscription: "s" };
       const subscribe = () => client.subscribe({ ...subscription, subscriptionType: "Shared" });

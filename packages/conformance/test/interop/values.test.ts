@@ -9,14 +9,14 @@ import { receive } from "../../src/suite/receiving.ts";
 
 const TIMEOUT_MS = 20_000;
 
-/** The schemas that a peer exchanges values in. */
+/** The schemas tested with each peer. */
 const schemasOf: Readonly<Record<PeerName, readonly string[]>> = {
   java: exchangedValues.map(({ name }) => name),
   python: ["STRING", "JSON", "AVRO"],
   go: [],
 };
 
-/** Records of Avro have a class of their own, and Java leaves null out of JSON. */
+/** Normalizes a value: Avro records are class instances, and Java omits null fields from JSON. */
 const plain = (value: unknown, name: string): unknown => {
   if (typeof value !== "object" || value === null || value instanceof Date) return value;
   return structuredClone(name === "JSON" ? { host: null, ...value } : { ...value });
@@ -42,14 +42,14 @@ for (const state of inject("peers")) {
       const ours = values.map((value) => value.ours);
       const theirs = values.map((value) => value.theirs);
 
-      behaviour(`${name} that this client wrote`, async ({ connect, topic }) => {
+      behaviour(`the peer decodes our ${name} values`, async ({ connect, topic }) => {
         const producer = await connect().createProducer({ topic, schema });
         await Promise.all(ours.map((value) => producer.send({ value })));
         const request = { topic, subscription: "s", schema: name, count: ours.length, timeoutMs: TIMEOUT_MS };
         expect(await peer.receiveValues(request)).toEqual(theirs);
       });
 
-      behaviour(`${name} that it wrote`, async ({ connect, topic }) => {
+      behaviour(`we decode the peer's ${name} values`, async ({ connect, topic }) => {
         await peer.produceValues(topic, name, theirs);
         const client = connect();
         const earliest = { topic, subscriptionInitialPosition: "Earliest" } as const;
@@ -63,7 +63,7 @@ for (const state of inject("peers")) {
     }
 
     if (state.name !== "java") return;
-    behaviour("what this client wrote, read by it without knowing the schema", async ({ connect, newTopic }) => {
+    behaviour("the peer decodes our values with AUTO_CONSUME", async ({ connect, newTopic }) => {
       const client = connect();
       const request = { subscription: "s", schema: "AUTO_CONSUME", count: 1, timeoutMs: TIMEOUT_MS };
       const first = async (name: string): Promise<unknown> => {

@@ -6,11 +6,11 @@ import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { type DocumentationProgram, documentationPrograms } from "../../src/websocket/documentation-programs.ts";
 
-/** From here the programs find `ws`. */
+/** The programs resolve `ws` from this folder. */
 const cwd = fileURLToPath(new URL("../../", import.meta.url));
 
 interface Running {
-  /** Resolves once it has printed this. */
+  /** Resolves once the output contains `text`. */
   readonly printed: (text: string) => Promise<void>;
   readonly end: () => Promise<void>;
 }
@@ -37,7 +37,7 @@ function run({ language, source }: DocumentationProgram, python: string): Runnin
 const peer = inject("peers").find(({ name }) => name === "python");
 const python = peer?.kind === "ready" ? peer.program.command : undefined;
 
-onEachBroker("the programs of Pulsar's documentation", (behaviour, { adminUrl }) => {
+onEachBroker("the examples in Pulsar's documentation", (behaviour, { adminUrl }) => {
   for (const language of ["python", "js"] as const) {
     if (language === "python" && python === undefined) continue;
     behaviour(
@@ -48,7 +48,7 @@ onEachBroker("the programs of Pulsar's documentation", (behaviour, { adminUrl })
         const own = documentationPrograms(new URL(adminUrl).host, name).filter((each) => each.language === language);
         const start = (kind: DocumentationProgram["kind"]): Running => {
           const program = own.find((each) => each.kind === kind);
-          if (program === undefined) throw new Error(`there is no ${kind} in ${language}`);
+          if (program === undefined) throw new Error(`no ${kind} example found for ${language}`);
           const running = run(program, python ?? "");
           context.onEnd(running.end);
           return running;

@@ -27,7 +27,7 @@ async function roundTrip(client: PulsarClient): Promise<void> {
   await consumer.close();
 }
 
-it("connects to the listener that it asks for by name, over both kinds of lookup", async () => {
+it("connects to the listener named by listenerName", async () => {
   const door = await startFaultProxy({ target: "pulsar://127.0.0.1:1" });
   ending.push(() => door.close());
   const broker = await EmbeddedBroker.start({ advertisedListeners: { outside: { serviceUrl: door.serviceUrl } } });
@@ -39,7 +39,7 @@ it("connects to the listener that it asks for by name, over both kinds of lookup
   expect(door.acceptedConnections).toBe(1);
 });
 
-it("stays at the service URL and names the broker where the broker asks for a proxy", async () => {
+it("connects through the service URL with proxyToBrokerUrl when the lookup requires it", async () => {
   const broker = await EmbeddedBroker.start({ advertisedAddress: "broker-inside", proxyThroughServiceUrl: true });
   ending.push(() => broker.close());
   const proxy = await startFaultProxy({ target: `pulsar://127.0.0.1:${new URL(broker.serviceUrl).port}` });
@@ -54,7 +54,7 @@ it("stays at the service URL and names the broker where the broker asks for a pr
   expect(named).toEqual([undefined, `broker-inside:${port}`]);
 });
 
-it("follows a topic that has moved to another cluster, and loses nothing", async () => {
+it("follows a topic migration to another cluster without losing messages", async () => {
   const [blue, green] = [await EmbeddedBroker.start({}), await EmbeddedBroker.start({})];
   const proxy = await startFaultProxy({ target: blue.serviceUrl });
   ending.push(
@@ -67,7 +67,7 @@ it("follows a topic that has moved to another cluster, and loses nothing", async
   const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest" });
   await producer.send({ value: Buffer.from("blue") });
   expect((await consumer.receive()).data.toString()).toBe("blue");
-  // From now on blue answers every PRODUCER and SUBSCRIBE by saying where the topic has gone, and nothing else.
+  // From here on, blue responds to every PRODUCER and SUBSCRIBE with only TOPIC_MIGRATED.
   const moved = ({ type, command, direction }: ProxiedFrame): Buffer | undefined => {
     if (direction !== "toBroker" || (type !== "PRODUCER" && type !== "SUBSCRIBE")) return undefined;
     const body = command.body as { readonly producerId?: number; readonly consumerId?: number };
@@ -87,6 +87,6 @@ it("follows a topic that has moved to another cluster, and loses nothing", async
   proxy.cutAll();
   await producer.send({ value: Buffer.from("green") });
   expect((await consumer.receive()).data.toString()).toBe("green");
-  // Not by a timeout of the requests that have no answer.
+  // The client must not wait for the unanswered requests to time out.
   expect(performance.now() - startedAt).toBeLessThan(5000);
 });

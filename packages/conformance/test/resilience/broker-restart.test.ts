@@ -7,13 +7,13 @@ import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/s
 
 const patientMs = 180_000;
 
-/** Whether ten rounds are made, however long they take. */
+/** Runs all ten rounds regardless of how long they take. */
 const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
 
-onOwnBroker("a broker that goes away", {}, (behaviour) => {
+onOwnBroker("a broker outage", {}, (behaviour) => {
   for (const how of ["restarted", "killed and started again"] as const) {
     behaviour(
-      `and is ${how} keeps all that was receipted, in order`,
+      `preserves confirmed messages and their order when the broker is ${how}`,
       async ({ broker, connect, topic }) => {
         const client = connect();
         const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
@@ -38,7 +38,7 @@ onOwnBroker("a broker that goes away", {}, (behaviour) => {
   }
 
   behaviour(
-    "again and again, killed under load, keeps all that was receipted, and every message once with deduplication",
+    "stores each confirmed message exactly once with deduplication across repeated kills",
     async ({ broker, connect, topic, admin }) => {
       const namespace = "/admin/v2/namespaces/public/default";
       await admin.request("POST", `${namespace}/deduplication`, true);
@@ -59,7 +59,7 @@ onOwnBroker("a broker that goes away", {}, (behaviour) => {
       expect(rejected).toEqual([]);
       expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
       expect(producer.statistics().pendingQueueSize).toBe(0);
-      // From the beginning, nothing is there twice.
+      // The topic itself must contain no duplicates.
       const reader = await client.createReader({ topic, startMessageId: "earliest" });
       const stored: number[] = [];
       while (await reader.hasMessageAvailable()) {
@@ -71,7 +71,7 @@ onOwnBroker("a broker that goes away", {}, (behaviour) => {
   );
 
   behaviour(
-    "for longer than the send timeout lets sends time out and recovers when it is back",
+    "lets sends time out, then recovers when the broker returns",
     async ({ broker, connect, topic }) => {
       const client = connect({ backoff: { maxMs: 1000 } });
       const producer = await client.createProducer({ topic, sendTimeoutMs: 1000 });
@@ -92,7 +92,7 @@ onOwnBroker("a broker that goes away", {}, (behaviour) => {
   );
 
   behaviour(
-    "can be closed against while it is away, which settles everything",
+    "does not keep close() from settling pending operations",
     async ({ broker, connect, topic }) => {
       const client = connect();
       const producer = await client.createProducer({ topic, sendTimeoutMs: 500 });
@@ -109,7 +109,7 @@ onOwnBroker("a broker that goes away", {}, (behaviour) => {
   );
 
   behaviour(
-    "leaves a table view what it has, which goes on when the broker is back",
+    "leaves a table view intact, and updates resume when the broker returns",
     async ({ broker, connect, topic }) => {
       const client = connect();
       const producer = await client.createProducer({ topic, schema: Schema.string, sendTimeoutMs: 0 });

@@ -15,7 +15,7 @@ afterEach(async () => {
   for (const end of ending.splice(0).reverse()) await end();
 });
 
-/** A cluster of one broker that keeps its port and its messages when it goes and comes back. */
+/** A single-broker cluster that keeps its port and data across restarts. */
 class Cluster {
   readonly #dataDir: string;
   #broker: EmbeddedBroker;
@@ -52,14 +52,14 @@ class Cluster {
     this.#broker = await EmbeddedBroker.start({ dataDir: this.#dataDir, fsync: false, port });
   }
 
-  /** Without a subscription, a broker may forget what it has when it starts anew. */
+  /** Without a subscription, a broker may delete messages on restart. */
   async #keepMessages(): Promise<void> {
     const client = new PulsarClient({ serviceUrl: this.serviceUrl });
     await client.subscribe({ topic, subscription: "keeper" });
     await client.close();
   }
 
-  /** The numbers in the topic. */
+  /** Reads every number in the topic. */
   async numbers(): Promise<number[]> {
     const client = new PulsarClient({ serviceUrl: this.serviceUrl });
     const reader = await client.createReader({ topic, startMessageId: "earliest" });
@@ -84,14 +84,14 @@ function clientOf(primary: Cluster, secondary: Cluster): PulsarClient {
   return client;
 }
 
-/** Resolves when the producer has left its cluster and found one. */
+/** Resolves once the producer has disconnected and reconnected. */
 async function movedOn(producer: Producer<Uint8Array>): Promise<void> {
   await nextState(producer, "reconnecting");
   await nextState(producer, "ready");
 }
 
-describe("a client of two clusters", () => {
-  it("loses nothing when one goes under load, and goes back to it", { timeout: 60_000 }, async () => {
+describe("cluster failover", () => {
+  it("fails over under load and switches back without losing messages", { timeout: 60_000 }, async () => {
     const [primary, secondary] = [await Cluster.start(), await Cluster.start()];
     const client = clientOf(primary, secondary);
     const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
@@ -113,7 +113,7 @@ describe("a client of two clusters", () => {
     expect(all).toEqual(resolved);
   });
 
-  it("consumes from whichever it is led to", { timeout: 60_000 }, async () => {
+  it("moves consumers to the secondary cluster", { timeout: 60_000 }, async () => {
     const [primary, secondary] = [await Cluster.start(), await Cluster.start()];
     const client = clientOf(primary, secondary);
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest" });

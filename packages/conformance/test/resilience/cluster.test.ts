@@ -8,10 +8,10 @@ import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/s
 
 const patientMs = 180_000;
 
-/** Kills of a broker: ten where that is asked for, since the next one has to wait for the last one's return. */
+/** Each kill waits for the previous broker to restart, so only long runs do ten. */
 const KILLS = process.env["PULSEWIRE_LONG"] === undefined ? 2 : 10;
 
-/** The longest time, in milliseconds, that a topic may be without its killed broker until sends and receives go on. */
+/** Maximum time from killing a topic's owner until sends and receives resume. */
 const RECOVERY_MS = 10_000;
 
 async function ownerOf({ broker }: BehaviourContext<ClusterUnderTest>, topic: string): Promise<ClusterBroker> {
@@ -19,11 +19,11 @@ async function ownerOf({ broker }: BehaviourContext<ClusterUnderTest>, topic: st
   const running = brokers.find(({ state }) => state === "running");
   const brokerUrl = (await running?.admin.lookup(topic))?.brokerUrl;
   const owner = brokers.find(({ serviceUrl }) => serviceUrl === brokerUrl);
-  if (owner === undefined) throw new Error(`no broker of the cluster is at ${brokerUrl}`);
+  if (owner === undefined) throw new Error(`no broker in the cluster has the URL ${brokerUrl}`);
   return owner;
 }
 
-/** Topics until each broker has at least one. */
+/** Generates topics until every broker owns at least one. */
 async function spreadTopics(context: BehaviourContext<ClusterUnderTest>): Promise<Map<ClusterBroker, string[]>> {
   const byOwner = new Map<ClusterBroker, string[]>();
   for (let tries = 0; tries < 60 && byOwner.size < context.broker.cluster.brokers.length; tries++) {
@@ -34,12 +34,12 @@ async function spreadTopics(context: BehaviourContext<ClusterUnderTest>): Promis
   return byOwner;
 }
 
-// A killed broker is missed once its session is over.
+// The cluster detects a killed broker when its metadata session expires.
 const options = { brokers: 2, config: { metadataStoreSessionTimeoutMillis: 4000 } };
 
 onOwnCluster("a cluster of two brokers", options, (behaviour) => {
   behaviour(
-    "is served whole by a client that knows one broker: lookups are redirected",
+    "redirects lookups, so one broker's URL reaches every topic",
     async (context) => {
       const byOwner = await spreadTopics(context);
       expect(byOwner.size).toBe(2);
@@ -75,7 +75,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       const bundle = (await context.admin.request("GET", bundlePath(topic))) as string;
       const target = new URL(to?.adminUrl ?? "").host;
       const unload = `/admin/v2/namespaces/public/default/${bundle}/unload?destinationBroker=${target}`;
-      // A broker with much to do may take the bundle back itself: seen once in dozens of runs.
+      // A loaded broker may reclaim the bundle (seen once in dozens of runs).
       do {
         const ready = Promise.all([nextState(producer, "ready"), nextState(consumer, "ready")]);
         await context.admin.request("PUT", unload);
@@ -90,7 +90,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
   );
 
   behaviour(
-    "has transactions on topics and coordinators of both brokers",
+    "runs transactions across both brokers' topics and coordinators",
     async (context) => {
       const byOwner = await spreadTopics(context);
       const topics = [...byOwner.values()].flatMap(([topic]) => topic ?? []);
@@ -135,7 +135,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
   );
 
   behaviour(
-    `loses nothing when the broker of a topic is killed, ${KILLS} times in turn: the other one takes over within 10 s`,
+    `recovers within 10 s without loss when a topic's owner is killed, ${KILLS} times`,
     async (context) => {
       const { topic } = context;
       const client = context.connect();
@@ -161,7 +161,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       const { resolved, rejected } = await traffic.stop();
       expect(rejected).toEqual([]);
       expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
-      // A machine that is so busy that a broker takes longer than that to start is given as long.
+      // On a loaded machine, allow as long as the slowest broker restart took.
       const allowedMs = Math.max(RECOVERY_MS, ...restartsMs);
       expect(Math.max(...recoveriesMs), recoveriesMs.join(", ")).toBeLessThan(allowedMs);
     },

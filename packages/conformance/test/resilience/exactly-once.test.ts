@@ -18,7 +18,7 @@ interface Work {
   readonly signal: AbortSignal;
 }
 
-/** Takes messages and, for each, publishes what is made of it and acknowledges it, both or neither. */
+/** For each message, publishes a result and acknowledges the input in one transaction. */
 async function transform({ client, consumer, producers, signal }: Work): Promise<number> {
   let aborted = 0;
   for await (const message of consumer.messages({ signal })) {
@@ -36,12 +36,12 @@ async function transform({ client, consumer, producers, signal }: Work): Promise
   return aborted;
 }
 
-onEachBroker("messages made of others in transactions", (behaviour) => {
+onEachBroker("transactional consume-transform-produce", (behaviour) => {
   behaviour(
-    `are there exactly once after ${ROUNDS} random faults (PULSEWIRE_SEED=${SEED})`,
+    `produces each result exactly once despite ${ROUNDS} random faults (PULSEWIRE_SEED=${SEED})`,
     async (context) => {
       const { connect, newTopic, topic: source, admin } = context;
-      // With deduplication a message is sent again when its connection is lost; without, its transaction is aborted.
+      // After a disconnect, a pending message is resent if deduplication is on. Otherwise its transaction aborts.
       const deduplicating = `public/${newTopic().split("/").at(-1)}`;
       await admin.createNamespace(deduplicating);
       await admin.request("POST", `/admin/v2/namespaces/${deduplicating}/deduplication`, true);
@@ -87,7 +87,7 @@ onEachBroker("messages made of others in transactions", (behaviour) => {
       );
       await faults;
       for (const texts of found) expect(texts.toSorted()).toEqual(expected.toSorted());
-      // Nothing is left to be done, and nothing more comes of it.
+      // The backlog must drain without producing any more results.
       await eventually(async () => {
         const stats = (await admin.topicStats(source)) as { subscriptions: { s: { msgBacklog: number } } };
         expect(stats.subscriptions.s.msgBacklog).toBe(0);

@@ -7,13 +7,13 @@ import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts"
 import { nextState } from "../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/steady-traffic.ts";
 
-/** Ways to break the connections that are open. */
+/** Ways to break the open connections. */
 const cuts: Readonly<Record<string, (proxy: FaultProxy) => void>> = {
   "an orderly close": (proxy) => proxy.cutAll(),
   "a reset": (proxy) => proxy.cutAll({ reset: true }),
   "a cut in the middle of a frame to the broker": (proxy) => cutOnce(proxy, "SEND", (bytes) => bytes >> 1),
   "a cut right before a SEND": (proxy) => cutOnce(proxy, "SEND", () => 0),
-  "a cut right behind a SEND, so that its receipt is lost": (proxy) => cutOnce(proxy, "SEND", (bytes) => bytes),
+  "a cut between a SEND and its receipt": (proxy) => cutOnce(proxy, "SEND", (bytes) => bytes),
   "a cut inside a SEND_RECEIPT": (proxy) => cutOnce(proxy, "SEND_RECEIPT", () => 6),
   "a cut inside a MESSAGE": (proxy) => cutOnce(proxy, "MESSAGE", (bytes) => bytes - 1),
 };
@@ -37,7 +37,7 @@ async function nextConnection(proxy: FaultProxy): Promise<void> {
 
 onEachBroker("a broken connection", (behaviour) => {
   for (const [name, cut] of Object.entries(cuts)) {
-    behaviour(`loses nothing and keeps the order after ${name}, five times`, async (context) => {
+    behaviour(`preserves messages and their order after ${name}, five times`, async (context) => {
       const proxy = await context.startProxy();
       const client = context.connect({ serviceUrl: proxy.serviceUrl });
       const producer = await client.createProducer({ topic: context.topic });
@@ -72,7 +72,7 @@ onEachBroker("a broken connection", (behaviour) => {
     expect(texts(await receive(consumer, 200))).toEqual(numbered(200));
   });
 
-  behaviour("waits through a stall in each direction and goes on", async (context) => {
+  behaviour("resumes after a stall in either direction without reconnecting", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await client.subscribe({ topic: context.topic, subscription: "s" });
@@ -90,7 +90,7 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 
   for (const direction of ["toBroker", "toClient"] as const) {
-    behaviour(`is given up by keep-alive when the way ${direction} is dead, and replaced`, async (context) => {
+    behaviour(`is detected by keep-alive and replaced when ${direction} stalls`, async (context) => {
       const proxy = await context.startProxy();
       const client = context.connect({ serviceUrl: proxy.serviceUrl, keepAliveIntervalMs: 500 });
       const consumer = await client.subscribe({ topic: context.topic, subscription: "s", subscriptionType: "Shared" });
@@ -102,14 +102,14 @@ onEachBroker("a broken connection", (behaviour) => {
       await replaced;
       await sending;
       expect(proxy.acceptedConnections).toBe(accepted * 2);
-      // At least once: what was written into the dead way may come twice.
+      // Delivery is at least once: messages sent on the stalled connection may arrive twice.
       const received = new Set<string>();
       while (received.size < 10) for (const text of texts(await receive(consumer, 1))) received.add(text);
       expect([...received].sort()).toEqual(numbered(10).sort());
     });
   }
 
-  behaviour("is replaced when the broker sends bytes that are no frame", async (context) => {
+  behaviour("is replaced when the broker sends a malformed frame", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await client.subscribe({ topic: context.topic, subscription: "s" });
@@ -121,7 +121,7 @@ onEachBroker("a broken connection", (behaviour) => {
     expect(texts(await receive(consumer, 10))).toEqual(numbered(10));
   });
 
-  behaviour("brings 1,000 messages to a consumer with a queue of 10 that was half full", async (context) => {
+  behaviour("delivers all 1,000 messages after reconnects with a half-full receiver queue of 10", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const producer = await context.connect().createProducer({ topic: context.topic, batchingEnabled: false });
@@ -142,7 +142,7 @@ onEachBroker("a broken connection", (behaviour) => {
     }
   });
 
-  behaviour("sends acknowledgements that it swallowed again, or brings their messages back", async (context) => {
+  behaviour("resends lost acknowledgements or redelivers their messages", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const producer = await client.createProducer({ topic: context.topic });
@@ -167,10 +167,10 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 
   for (const [name, error] of [
-    ["busy with its own ghost", ServerError.ConsumerBusy],
-    ["unable for a reason it does not know", ServerError.UnknownError],
+    ["ConsumerBusy from the consumer's stale registration", ServerError.ConsumerBusy],
+    ["UnknownError", ServerError.UnknownError],
   ] as const) {
-    behaviour(`is asked again by a consumer that meets a subscription ${name}`, async (context) => {
+    behaviour(`retries SUBSCRIBE after ${name}`, async (context) => {
       const proxy = await context.startProxy();
       const client = context.connect({ serviceUrl: proxy.serviceUrl });
       const consumer = await client.subscribe({ topic: context.topic, subscription: "s" });
@@ -193,7 +193,7 @@ onEachBroker("a broken connection", (behaviour) => {
     });
   }
 
-  behaviour("leaves no ghost when the client closes while it reconnects", async (context) => {
+  behaviour("leaves no producer or consumer on the broker when the client closes mid-reconnect", async (context) => {
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await client.subscribe({ topic: context.topic, subscription: "s" });
@@ -209,7 +209,7 @@ onEachBroker("a broken connection", (behaviour) => {
     expect(stats.publishers).toHaveLength(1);
   });
 
-  behaviour("stores nothing twice on a topic with deduplication when receipts are lost", async (context) => {
+  behaviour("stores no duplicates with deduplication when receipts are lost", async (context) => {
     const { admin, topic } = context;
     await admin.createTopic(topic);
     const policy = `${topic.replace("://", "/").replace(/^/u, "/admin/v2/")}/deduplicationEnabled`;
@@ -218,7 +218,7 @@ onEachBroker("a broken connection", (behaviour) => {
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const producer = await client.createProducer({ topic, name: "p" });
     const consumer = await context.connect().subscribe({ topic, subscription: "s" });
-    // Topic policies arrive a little later: the producer's last id is known once they have.
+    // Topic policies apply asynchronously. The broker tracks the producer's sequence id from then on.
     const collector = new NumberCollector(consumer);
     const traffic = new SteadyTraffic(producer);
     for (let round = 0; round < 3; round++) {
@@ -232,8 +232,8 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 });
 
-onEachBroker("a topic that is unloaded", (behaviour) => {
-  behaviour("is found again by one reconnect, with nothing lost and the order kept", async (context) => {
+onEachBroker("unloading a topic", (behaviour) => {
+  behaviour("causes one reconnect and preserves messages and their order", async (context) => {
     const { admin, topic } = context;
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
@@ -258,7 +258,7 @@ onEachBroker("a topic that is unloaded", (behaviour) => {
     expect(proxy.acceptedConnections).toBe(accepted);
   });
 
-  behaviour("fifty times in a row loses nothing", async ({ connect, topic, admin }) => {
+  behaviour("loses nothing when repeated 50 times", async ({ connect, topic, admin }) => {
     const client = connect();
     const producer = await client.createProducer({ topic });
     const consumer = await client.subscribe({ topic, subscription: "s" });

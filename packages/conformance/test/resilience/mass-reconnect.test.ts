@@ -7,13 +7,13 @@ import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviou
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
-/** Milliseconds in which all are back once their broker is, beside the work of attaching them. */
+/** Time allowed for reconnecting once the broker is back, excluding the work of registering again. */
 const BACK_MS = 5000;
 
 interface Scene {
   readonly proxy: FaultProxy;
   readonly client: PulsarClient;
-  /** Moments at which a PRODUCER or SUBSCRIBE passed. */
+  /** Timestamps of the PRODUCER and SUBSCRIBE commands. */
   readonly attempts: number[];
 }
 
@@ -28,7 +28,7 @@ async function setUp(context: BehaviourContext<BehaviourBroker>): Promise<Scene>
   return { proxy, client, attempts };
 }
 
-/** What is there when no broker is: closes every connection, and counts them. */
+/** Stands in for an unavailable broker: closes every connection and counts them. */
 async function startWall(
   context: BehaviourContext<BehaviourBroker>,
 ): Promise<{ readonly serviceUrl: string; readonly dials: number }> {
@@ -48,14 +48,14 @@ async function startWall(
   };
 }
 
-/** What something gives, and the milliseconds that it takes on this machine at the moment. */
+/** Returns an operation's result and duration. */
 async function timed<T>(begin: () => Promise<T>): Promise<readonly [result: T, tookMs: number]> {
   const begunAt = performance.now();
   const result = await begin();
   return [result, performance.now() - begunAt];
 }
 
-/** Cuts the connections; resolves when all have noticed. */
+/** Cuts the connections and waits until every producer and consumer is reconnecting. */
 async function cut(proxy: FaultProxy, all: readonly (Producer<Uint8Array> | Consumer<Uint8Array>)[]): Promise<void> {
   const noticed = Promise.all(all.map((one) => nextState(one, "reconnecting")));
   proxy.cutAll();
@@ -66,10 +66,9 @@ async function allReadyAgain(all: readonly (Producer<Uint8Array> | Consumer<Uint
   await Promise.all(all.map(untilReady));
 }
 
-onEachBroker("a thousand or more producers and consumers of one client", (behaviour) => {
-  // B10, B13
+onEachBroker("1,000 or more producers and consumers on one client", (behaviour) => {
   behaviour(
-    "share few dials while the broker is away, and come back soon",
+    "share connection attempts during an outage and reconnect promptly",
     async (context) => {
       const { broker, newTopic } = context;
       const { proxy, client, attempts } = await setUp(context);
@@ -84,7 +83,7 @@ onEachBroker("a thousand or more producers and consumers of one client", (behavi
       await new Promise((resolve) => setTimeout(resolve, 6000));
       expect(all.every(({ state }) => state === "reconnecting")).toBe(true);
       expect(wall.dials).toBeGreaterThan(5);
-      // Ten at once and two a second.
+      // The rate limit is a burst of 10, then 2 per second.
       expect(wall.dials).toBeLessThanOrEqual(10 + 12 + 2);
       attempts.length = 0;
       proxy.retarget(broker.serviceUrl);
@@ -96,7 +95,7 @@ onEachBroker("a thousand or more producers and consumers of one client", (behavi
   );
 
   behaviour(
-    "do not stampede when their connection is cut and can be made again at once",
+    "avoid a thundering herd when the broker is available right after a cut",
     async (context) => {
       const { proxy, client, attempts } = await setUp(context);
       const names = Array.from({ length: 2000 }, () => context.newTopic());
@@ -110,9 +109,10 @@ onEachBroker("a thousand or more producers and consumers of one client", (behavi
         await allReadyAgain(producers);
       });
       expect(backMs).toBeLessThan(BACK_MS + 2 * attachingMs);
-      // Each once, and none again and again.
+      // Exactly one attempt per producer.
       expect(attempts).toHaveLength(2000);
-      // 200 at once and 1,000 a second: 1.8 s. A machine that is busy for a while first may halve that, as it delays nothing twice.
+      // A burst of 200, then 1,000 per second, takes 1.8 s. An initial stall on a loaded machine can halve that,
+      // because no attempt is delayed twice.
       expect((attempts.at(-1) ?? 0) - cutAt).toBeGreaterThan(900);
     },
     120_000,

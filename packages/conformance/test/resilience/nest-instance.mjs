@@ -1,5 +1,5 @@
-// One instance of a service of Nest, to be killed at any moment. It writes the number of each event that it handles to a file
-// that all instances share: a line is written at once and at the end, so the file has them in the order of their handling.
+// A Nest service instance that may be killed at any time. It appends each event's number to a file shared by all
+// instances. Writes are synchronous, so the file records the handling order.
 import { openSync, writeSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Controller, Module } from "@nestjs/common";

@@ -14,10 +14,10 @@ import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
 const SEED = Number(process.env["PULSEWIRE_SEED"] ?? randomInt(2 ** 31));
 const EVENTS = isLong ? 100_000 : 8000;
-/** Kills and cuts, spread over the events. */
+/** Number of kills and cuts, spread evenly over the events. */
 const TROUBLES = isLong ? 60 : 8;
 const KEYS = 100;
-/** Every so many events cannot be handled. */
+/** The handler always fails for multiples of this number. */
 const POISON = 997;
 const REQUESTS = 20_000;
 const IN_FLIGHT = 500;
@@ -25,7 +25,7 @@ const TIMEOUT_MS = isLong ? 600_000 : 180_000;
 
 onEachBroker("a Nest service under load", (behaviour) => {
   behaviour(
-    `handles each of ${EVENTS} events on 3 instances that are killed and cut off (PULSEWIRE_SEED=${SEED})`,
+    `handles all ${EVENTS} events while 3 instances are killed and disconnected (PULSEWIRE_SEED=${SEED})`,
     async (context) => {
       const { topic } = context;
       const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()];
@@ -56,7 +56,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
       }
       await publishing;
 
-      // Dead letters are exactly those that cannot be handled.
+      // Exactly the poison events are dead-lettered.
       const expected = Array.from({ length: Math.ceil(EVENTS / POISON) }, (_, index) => index * POISON);
       const dead = await context.connect().subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
       const letters = new Set<number>();
@@ -70,7 +70,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
       while (await take(500));
       expect([...letters].sort((a, b) => a - b)).toEqual(expected);
 
-      // The order of each key, by the first time that each event was handled.
+      // Check per-key order by the first time each event was handled.
       const last = new Map<number, number>();
       const misplaced = [...distinct].filter((n) => {
         const before = last.get(n % KEYS) ?? -1;
@@ -82,7 +82,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
     TIMEOUT_MS,
   );
 
-  behaviour(`gives ${REQUESTS} right answers to as many requests, ${IN_FLIGHT} at a time`, async (context) => {
+  behaviour(`replies correctly to ${REQUESTS} requests, ${IN_FLIGHT} at a time`, async (context) => {
     const { topic } = context;
 
     @Controller()

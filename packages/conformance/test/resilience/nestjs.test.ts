@@ -19,75 +19,72 @@ interface Numbered {
 }
 
 onEachBroker("instances of a Nest service whose connections are cut", (behaviour) => {
-  behaviour(
-    "handle every event, and those of each key in their order, though one of them is replaced",
-    async (context) => {
-      const { topic } = context;
-      /** By key, the numbers in the order in which they were first handled. */
-      const firsts = new Map<string, number[]>();
-      let handled = 0;
-      /** Holds the handlers while a cut waits for the previous one, so that every cut meets a backlog. */
-      let gate = Promise.resolve();
-      let onProgress = (): void => {};
+  behaviour("handle every event in per-key order while one instance is replaced", async (context) => {
+    const { topic } = context;
+    /** Each key's numbers, in the order they were first handled. */
+    const firsts = new Map<string, number[]>();
+    let handled = 0;
+    /** Blocks the handlers while a cut waits for the previous one, so there is a backlog at every cut. */
+    let gate = Promise.resolve();
+    let onProgress = (): void => {};
 
-      @Controller()
-      class Orders {
-        @PulsarEvent(topic, { ordering: "key" })
-        async handle(@Payload() { key, n }: Numbered): Promise<void> {
-          await gate;
-          await nextTurn();
-          const numbers = firsts.get(key) ?? [];
-          firsts.set(key, numbers);
-          if (!numbers.includes(n)) {
-            numbers.push(n);
-            handled += 1;
-            onProgress();
-          }
+    @Controller()
+    class Orders {
+      @PulsarEvent(topic, { ordering: "key" })
+      async handle(@Payload() { key, n }: Numbered): Promise<void> {
+        await gate;
+        await nextTurn();
+        const numbers = firsts.get(key) ?? [];
+        firsts.set(key, numbers);
+        if (!numbers.includes(n)) {
+          numbers.push(n);
+          handled += 1;
+          onProgress();
         }
       }
-      const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()] as const;
-      const reorderedByBroker = watchReorderedKeys(context.broker, proxies);
-      const start = (serviceUrl: string) => startNestService(context, [Orders], { client: { serviceUrl } });
-      const [first] = await Promise.all(proxies.map(({ serviceUrl }) => start(serviceUrl)));
+    }
+    const proxies = [await context.startProxy(), await context.startProxy(), await context.startProxy()] as const;
+    const reorderedByBroker = watchReorderedKeys(context.broker, proxies);
+    const start = (serviceUrl: string) => startNestService(context, [Orders], { client: { serviceUrl } });
+    const [first] = await Promise.all(proxies.map(({ serviceUrl }) => start(serviceUrl)));
 
-      let cuts = 0;
-      let closed: Promise<void> | undefined;
-      const cutNext = async (): Promise<void> => {
-        const proxy = proxies[cuts++ % proxies.length] ?? proxies[0];
-        const reattached = cutConsumer(proxy, cuts % 2 === 0);
-        if (cuts * EVENTS_PER_CUT === EVENTS / 2) {
-          closed = first?.app.close();
-          await start(proxies[0].serviceUrl);
+    let cuts = 0;
+    let closed: Promise<void> | undefined;
+    const cutNext = async (): Promise<void> => {
+      const proxy = proxies[cuts++ % proxies.length] ?? proxies[0];
+      const reattached = cutConsumer(proxy, cuts % 2 === 0);
+      if (cuts * EVENTS_PER_CUT === EVENTS / 2) {
+        closed = first?.app.close();
+        await start(proxies[0].serviceUrl);
+      }
+      await reattached;
+    };
+    let lastCut = Promise.resolve();
+    const done = new Promise<void>((resolve) => {
+      onProgress = () => {
+        if (handled === EVENTS) resolve();
+        else if (handled % EVENTS_PER_CUT === 0) {
+          gate = lastCut;
+          lastCut = lastCut.then(cutNext);
         }
-        await reattached;
       };
-      let lastCut = Promise.resolve();
-      const done = new Promise<void>((resolve) => {
-        onProgress = () => {
-          if (handled === EVENTS) resolve();
-          else if (handled % EVENTS_PER_CUT === 0) {
-            gate = lastCut;
-            lastCut = lastCut.then(cutNext);
-          }
-        };
-      });
-      const client = connectNestClient(context, { producer: { batchingType: "KeyBased" } });
-      const events = Array.from({ length: EVENTS }, (_, n) => ({ key: `k${n % KEYS}`, n }));
-      await firstValueFrom(
-        client.emitBatch(
-          topic,
-          events.map((event) => new PulsarRecord(event, { key: event.key })),
-        ),
-      );
-      await done;
-      await Promise.all([lastCut, closed]);
-      expect(cuts).toBe(EVENTS / EVENTS_PER_CUT - 1);
-      for (const key of reorderedByBroker) firsts.delete(key);
-      for (const numbers of firsts.values()) expect(numbers).toEqual([...numbers].sort((a, b) => a - b));
-    },
-  );
+    });
+    const client = connectNestClient(context, { producer: { batchingType: "KeyBased" } });
+    const events = Array.from({ length: EVENTS }, (_, n) => ({ key: `k${n % KEYS}`, n }));
+    await firstValueFrom(
+      client.emitBatch(
+        topic,
+        events.map((event) => new PulsarRecord(event, { key: event.key })),
+      ),
+    );
+    await done;
+    await Promise.all([lastCut, closed]);
+    expect(cuts).toBe(EVENTS / EVENTS_PER_CUT - 1);
+    for (const key of reorderedByBroker) firsts.delete(key);
+    for (const numbers of firsts.values()) expect(numbers).toEqual([...numbers].sort((a, b) => a - b));
+  });
 
-  behaviour("answer every request", async (context) => {
+  behaviour("reply to every request", async (context) => {
     const { topic } = context;
     let answered = 0;
 

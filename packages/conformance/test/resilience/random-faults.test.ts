@@ -12,16 +12,16 @@ const KEYS = 50;
 const SEED = Number(process.env["PULSEWIRE_SEED"] ?? randomInt(2 ** 31));
 const TIMEOUT_MS = 240_000;
 
-/** A stream of numbered messages, from one producer to the consumers of one subscription, with its books. */
+/** Sends numbered messages from one producer to one subscription and tracks what arrives. */
 class Stream {
   readonly name: string;
   readonly producer: Producer<Uint8Array>;
   readonly consumers: readonly Consumer<Uint8Array>[];
   receipts = 0;
   readonly failures: string[] = [];
-  /** How each number arrived first, in the order of arrival. */
+  /** Numbers in order of first arrival. */
   readonly arrivals: number[] = [];
-  /** The one place in the topic that each number has. */
+  /** The message id of each number. */
   readonly places: Map<number, string> = new Map();
   /** Numbers that are stored twice. */
   readonly doubles: number[] = [];
@@ -32,7 +32,7 @@ class Stream {
     this.consumers = consumers;
   }
 
-  /** Sends all numbers, no further ahead than is allowed at the moment. */
+  /** Sends every number, pausing whenever it reaches `allowed()`. */
   async send(allowed: () => number): Promise<void> {
     const open = new Set<Promise<void>>();
     for (let number = 0; number < MESSAGES; number++) {
@@ -51,7 +51,7 @@ class Stream {
     await Promise.all(open);
   }
 
-  /** Receives until every number has come. */
+  /** Receives until every number has arrived. */
   async receive(): Promise<void> {
     const done = new AbortController();
     const take = async (consumer: Consumer<Uint8Array>): Promise<void> => {
@@ -75,7 +75,7 @@ class Stream {
   }
 }
 
-/** Numbers that came before a smaller one of their key did. */
+/** Returns the numbers that arrived after a larger number with the same key. */
 function outOfOrder(arrivals: readonly number[], keyOf: (number: number) => number): number[] {
   const last = new Map<number, number>();
   return arrivals.filter((number) => {
@@ -86,7 +86,7 @@ function outOfOrder(arrivals: readonly number[], keyOf: (number: number) => numb
   });
 }
 
-/** A namespace of its own whose topics store no message twice. */
+/** Creates a namespace with deduplication enabled. */
 async function deduplicatingNamespace({ admin, newTopic }: BehaviourContext<BehaviourBroker>): Promise<string> {
   const namespace = `public/${newTopic().split("/").at(-1) ?? "faults"}`;
   await admin.createNamespace(namespace);
@@ -133,7 +133,7 @@ async function streams(
 
 onEachBroker("a connection with random faults", (behaviour) => {
   behaviour(
-    `${ROUNDS} of them lose, repeat and reorder nothing of ${4 * MESSAGES} messages (PULSEWIRE_SEED=${SEED})`,
+    `survives ${ROUNDS} faults without losing, duplicating or reordering ${4 * MESSAGES} messages (PULSEWIRE_SEED=${SEED})`,
     async (context) => {
       const namespace = await deduplicatingNamespace(context);
       const proxy = await context.startProxy();
@@ -148,7 +148,7 @@ onEachBroker("a connection with random faults", (behaviour) => {
           await new Promise((resolve) => setTimeout(resolve, 20 + random() * 80));
         }
       })();
-      // Spread over all rounds.
+      // Spread the sends over all rounds.
       const allowed = (): number => Math.ceil((MESSAGES * (rounds + 1)) / ROUNDS);
       await Promise.all([faults, ...all.flatMap((stream) => [stream.send(allowed), stream.receive()])]);
       for (const stream of all) {
@@ -158,7 +158,7 @@ onEachBroker("a connection with random faults", (behaviour) => {
       }
       const [plain, partitioned, , keyShared] = all;
       expect(outOfOrder(plain?.arrivals ?? [], () => 0)).toEqual([]);
-      // A key has its partition, and there its order.
+      // Partitioned topics and Key_Shared guarantee order only per key.
       const sentInOrder = keyShared?.arrivals.filter((number) => !reorderedByBroker.has(`k${number % KEYS}`));
       for (const arrivals of [partitioned?.arrivals ?? [], sentInOrder ?? []]) {
         expect(outOfOrder(arrivals, (number) => number % KEYS)).toEqual([]);

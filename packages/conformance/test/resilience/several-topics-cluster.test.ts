@@ -4,23 +4,23 @@ import { sendAll } from "../../src/suite/receiving.ts";
 
 const patientMs = 240_000;
 
-/** Enough for both brokers to have some of them. */
+/** Enough for both brokers to own some. */
 const TOPICS = 24;
 
 const options = {
   subscription: "s",
   subscriptionInitialPosition: "Earliest",
-  // Longer than a behaviour: what is noticed was told of by a broker.
+  // Longer than any test, so new topics can only be discovered through a broker's topic watcher.
   patternAutoDiscoveryPeriodMs: 600_000,
 } as const;
 
-onOwnCluster("several topics in a cluster of two brokers", { brokers: 2 }, (behaviour) => {
+onOwnCluster("a pattern consumer on a two-broker cluster", { brokers: 2 }, (behaviour) => {
   behaviour(
-    "are found by a pattern wherever they are served, before and after a broker is killed",
+    "discovers topics on either broker, before and after one is killed",
     async ({ admin, broker, connect, topic }) => {
       const { brokers } = broker.cluster;
       const [first, second] = brokers;
-      if (first === undefined || second === undefined) throw new Error("a cluster of two brokers");
+      if (first === undefined || second === undefined) throw new Error("expected a cluster of two brokers");
       const client = connect({ serviceUrl: broker.cluster.serviceUrl });
       const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...options });
       const publish = async (serviceUrl: string, names: readonly string[]): Promise<void> => {

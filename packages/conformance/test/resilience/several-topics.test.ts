@@ -6,13 +6,12 @@ import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
 const patientMs = 180_000;
 
-/** Rounds of seeks; each has a place of its own for each partition. */
+/** Each round seeks every partition to a different position. */
 const ROUNDS = 50;
 
-onOwnBroker("several topics on a broker that goes away", {}, (behaviour) => {
-  // B09
+onOwnBroker("a multi-topic consumer across a broker restart", {}, (behaviour) => {
   behaviour(
-    "get everything that was published before and after it was restarted, with small queues",
+    "restores its permits and receives everything with small receiver queues",
     async ({ broker, connect, newTopic, admin }) => {
       const client = connect();
       const [plain, partitioned] = [newTopic(), newTopic()];
@@ -48,7 +47,7 @@ onOwnBroker("several topics on a broker that goes away", {}, (behaviour) => {
   );
 
   behaviour(
-    "are found by a pattern again, with those that were made meanwhile",
+    "resumes pattern discovery and finds new topics",
     async ({ broker, connect, topic }) => {
       const client = connect();
       const consumer = await client.subscribe({
@@ -79,10 +78,9 @@ onOwnBroker("several topics on a broker that goes away", {}, (behaviour) => {
   );
 });
 
-onEachBroker("seeks of a partitioned topic", (behaviour) => {
-  // B61
+onEachBroker("seeking a partitioned topic", (behaviour) => {
   behaviour(
-    "go where they are sent, each partition to its own place, again and again and with traffic",
+    "moves each partition to its own target, repeatedly and under load",
     async ({ connect, topic, admin }) => {
       await admin.createPartitionedTopic(topic, 2);
       const client = connect();
@@ -120,7 +118,7 @@ onEachBroker("seeks of a partitioned topic", (behaviour) => {
     patientMs,
   );
 
-  behaviour("leave permits for everything that comes later", async ({ connect, topic, admin }) => {
+  behaviour("does not leak permits", async ({ connect, topic, admin }) => {
     await admin.createPartitionedTopic(topic, 2);
     const client = connect();
     const producer = await client.createProducer({ topic, batchingMaxMessages: 7 });

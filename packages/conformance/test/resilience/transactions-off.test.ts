@@ -2,7 +2,7 @@ import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { expect, it } from "vitest";
 
-it("a broker without transactions is told of in an error that names its setting", async () => {
+it("names the broker setting in the error when transactions are disabled", async () => {
   await using broker = await EmbeddedBroker.start({ config: { transactionCoordinatorEnabled: false } });
   await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
   await expect(client.newTransaction()).rejects.toMatchObject({

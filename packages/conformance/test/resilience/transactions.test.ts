@@ -10,20 +10,20 @@ import { receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.
 
 const patientMs = 120_000;
 
-/** The same transaction, by another connection. */
+/** Resumes a transaction on another connection. */
 async function continued(client: RawClient, id: TxnIdBits): Promise<RawTransaction> {
   await connectCoordinator(client);
   return new RawTransaction(client, id);
 }
 
-onOwnBroker("transactions of a broker that is killed and started again", {}, (behaviour, brokerName) => {
+onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) => {
   behaviour(
-    "end as they had, or go on",
+    "stay committed, aborted or open",
     async ({ admin, broker, connectRaw, newTopic, topic }) => {
       const acknowledged = newTopic();
       const before = await connectRaw();
       const producer = await createProducer(before, topic, { txnEnabled: true });
-      // Makes the subscriptions, which must see everything.
+      // Create the subscriptions first so they see every message.
       await subscribe(before, topic);
       const consumer = await subscribe(before, acknowledged, { subType: SubType.Shared });
       consumer.flow(10);
@@ -58,7 +58,7 @@ onOwnBroker("transactions of a broker that is killed and started again", {}, (be
       const messages = await subscribe(after, topic);
       messages.flow(10);
       expect(await messages.receiveTexts(1)).toEqual(["committed"]);
-      // Behind it is what the open transaction has written.
+      // The open transaction blocks the remaining messages.
       await messages.expectNone();
       const rest = await subscribe(after, acknowledged, { subType: SubType.Shared });
       rest.flow(10);
@@ -74,11 +74,11 @@ onOwnBroker("transactions of a broker that is killed and started again", {}, (be
   );
 
   behaviour(
-    "go on in a client that had them open",
+    "can be finished by the client that opened them",
     async ({ admin, broker, connect, newTopic, topic }) => {
-      // Whatever was on its way when the connection was lost, perhaps once more while the broker starts, may be sent again.
+      // Deduplication lets the client resend in-flight messages if the connection drops, even again during startup.
       await admin.setNamespacePolicy("public/default", "deduplication", true);
-      // What waits for the broker waits as long as that takes.
+      // Operations must outlast the restart.
       const client = connect({ operationTimeoutMs: patientMs });
       const results = await client.subscribe({ topic, subscription: "s" });
       const source = newTopic();
@@ -99,7 +99,7 @@ onOwnBroker("transactions of a broker that is killed and started again", {}, (be
         producer.on("stateChange", ({ state }) => state === "reconnecting" && resolve());
       });
       await broker.kill();
-      // What is sent before the client knows is on its way: nobody can say whether it counts, and it is rejected.
+      // A send made before the client notices the disconnect has an unknown outcome and is rejected.
       await lost;
       // Both wait for the broker to come back.
       const sent = producer.send({ value: Buffer.from("after") }, { transaction: committed });
@@ -112,8 +112,8 @@ onOwnBroker("transactions of a broker that is killed and started again", {}, (be
       expect(texts(await receiveRest(results))).toEqual([]);
       const again = [...(await receive(consumer, 1)), ...(await receiveRest(consumer))];
       const expected = texts(y === undefined ? [] : [y]);
-      // Apache Pulsar delivers it twice, with the same redelivery count, where the consumer is back before the abort: in 23 of 29
-      // restarts, and nobody had asked for it.
+      // If the consumer reconnects before the abort, Apache Pulsar delivers the message twice with the same redelivery
+      // count, without a redelivery request. This happened in 23 of 29 restarts.
       if (brokerName === "apache-pulsar" && again.length === 2) expected.push(...expected);
       expect(texts(again)).toEqual(expected);
       expect(consumer.statistics().totalRedeliveriesRequested).toBe(0);

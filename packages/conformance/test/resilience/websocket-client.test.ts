@@ -15,7 +15,7 @@ async function startWebProxy(context: BehaviourContext<BrokerUnderTest>): Promis
   return proxy;
 }
 
-/** Goes on until it is told to stop, and resolves with how often it did. */
+/** Cuts the connections repeatedly until `until` resolves, at most 8 times. Returns the number of cuts. */
 async function cutAgainAndAgain(proxy: FaultProxy, until: Promise<unknown>): Promise<number> {
   let cuts = 0;
   let isOver = false;
@@ -31,8 +31,8 @@ async function cutAgainAndAgain(proxy: FaultProxy, until: Promise<unknown>): Pro
   return cuts;
 }
 
-onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
-  behaviour("loses no published message and keeps their order", async (context) => {
+onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
+  behaviour("preserves published messages and their order", async (context) => {
     const { connect, topic } = context;
     const proxy = await startWebProxy(context);
     const consumer = await connect().subscribe({ topic, subscription: "s" });
@@ -53,7 +53,7 @@ onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
     expect(producer.statistics().totalMsgsResent).toBeGreaterThan(0);
   });
 
-  behaviour("stores each message once with deduplication, a name and a first sequence id", async (context) => {
+  behaviour("stores each message once with deduplication, a producer name and initialSequenceId", async (context) => {
     const { admin, connect } = context;
     const namespace = `public/dedup-${context.topic.slice(-8)}`;
     await admin.createNamespace(namespace);
@@ -73,7 +73,7 @@ onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
     expect(stored).toEqual(numbered(3000));
   });
 
-  behaviour("gives a reader every message once, in order", async (context) => {
+  behaviour("delivers every message to a reader once, in order", async (context) => {
     const { connect, topic } = context;
     await sendAll(await connect().createProducer({ topic }), numbered(5000));
     const proxy = await startWebProxy(context);
@@ -93,7 +93,7 @@ onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
     expect(read).toEqual(numbered(5000));
   });
 
-  behaviour("brings a consumer everything, and drops acknowledgements that came too late", async (context) => {
+  behaviour("delivers every message to a consumer and drops stale acknowledgements", async (context) => {
     const { admin, connect, topic } = context;
     const proxy = await startWebProxy(context);
     const client = connectWebSocket(context, { serviceUrl: proxy.serviceUrl.replace(/^http/u, "ws") });
@@ -110,7 +110,7 @@ onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
     })();
     expect(await cutAgainAndAgain(proxy, consuming)).toBeGreaterThan(0);
     await consuming;
-    // What was acknowledged in a session that was cut may come once more.
+    // Messages acknowledged just before a cut may be redelivered.
     await expect
       .poll(
         async () => {
@@ -129,7 +129,7 @@ onEachBroker("a WebSocket session that is cut again and again", (behaviour) => {
       .toBe(0);
   });
 
-  behaviour("holds no more than its queue for a consumer that takes nothing", async (context) => {
+  behaviour("buffers at most receiverQueueSize messages for an idle consumer", async (context) => {
     const { connect, topic } = context;
     const proxy = await startWebProxy(context);
     const client = connectWebSocket(context, { serviceUrl: proxy.serviceUrl.replace(/^http/u, "ws") });

@@ -7,7 +7,7 @@ import { type ServedGateway, serveGateway } from "../../src/websocket/serve-gate
 
 const patientMs = 180_000;
 
-/** A gateway to the broker of a behaviour, closed at its end. */
+/** Starts a gateway for the test's broker and closes it when the test ends. */
 async function gatewayTo(context: {
   readonly broker: { readonly serviceUrl: string };
   onEnd(action: () => Promise<unknown>): void;
@@ -22,9 +22,9 @@ function pathOf(topic: string): string {
   return topic.replace("://", "/");
 }
 
-onOwnBroker("a gateway whose broker goes away", {}, (behaviour) => {
+onOwnBroker("a gateway with an unavailable broker or topic", {}, (behaviour) => {
   behaviour(
-    "keeps its sessions open, which go on when it is back",
+    "keeps sessions open across a broker restart",
     async (context) => {
       const { broker, topic } = context;
       const { url } = await gatewayTo(context);
@@ -36,7 +36,7 @@ onOwnBroker("a gateway whose broker goes away", {}, (behaviour) => {
       const reply = producer.publish("meanwhile");
       await broker.start();
       expect(await reply).toMatchObject({ result: "ok" });
-      // What was not acknowledged comes again.
+      // Unacknowledged messages are redelivered.
       const again = [await consumer.receive(), await consumer.receive()];
       expect(again.map(({ payload }) => payload)).toEqual(["before", "meanwhile"]);
     },
@@ -44,7 +44,7 @@ onOwnBroker("a gateway whose broker goes away", {}, (behaviour) => {
   );
 
   behaviour(
-    "ends the sessions of a topic that is gone for good",
+    "closes the sessions of a deleted topic",
     async (context) => {
       const { admin, topic } = context;
       const namespace = `public/gone-${Date.now()}`;
@@ -67,13 +67,13 @@ onOwnBroker("a gateway whose broker goes away", {}, (behaviour) => {
 
 onOwnBroker("the WebSocket service of a broker that restarts", {}, (behaviour) => {
   behaviour(
-    "ends its sessions and leaves nothing of them behind",
+    "closes its sessions and leaves no consumers behind",
     async ({ broker, admin, topic }) => {
       const path = `consumer/${pathOf(topic)}/s`;
       const first = await JsonSession.open(broker.adminUrl, path);
       await broker.restart();
       await first.ended;
-      // An Exclusive subscription lets in only one.
+      // The subscription is Exclusive, so this succeeds only once the first consumer is gone.
       await eventually(async () => {
         const second = await JsonSession.open(broker.adminUrl, path);
         await second.close();

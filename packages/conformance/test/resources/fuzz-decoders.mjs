@@ -112,7 +112,7 @@ const encryptionContext = { keys, param: "AA==", compressionType: "ZLIB", uncomp
 const ofText = (parse) => (data) => parse(data.toString());
 const ofSchema = (schema) => (data) => schema.decode(data);
 
-/** By name: a valid input, the decoder, and the name of the only error it may throw (default: any). */
+/** Maps a name to a valid input, the decoder, and the name of the only error it may throw (default: any). */
 export const decoders = {
   Avro: [avroData, ofSchema(avro)],
   "Avro with skipped fields": [avroData, ofSchema(skipping)],

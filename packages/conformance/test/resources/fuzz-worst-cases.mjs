@@ -57,7 +57,7 @@ const TOO_LARGE = /memory/;
 const INVALID = /Invalid schema definition/;
 const INCOMPATIBLE = /Unable to read schema/;
 
-/** By name: the call, and the error message it must fail with. Without one it must succeed. */
+/** Maps a name to a call and its expected error message. A call without one must succeed. */
 export const worstCases = {
   "Avro array with a false count": [() => avro(array("int"), longs(1e9, 0)), /truncated/],
   "Avro map with a false count": [() => avro({ type: "map", values: "null" }, longs(2 ** 50, 0)), /truncated/],

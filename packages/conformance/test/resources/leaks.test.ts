@@ -9,8 +9,7 @@ function program(name: string): string {
 }
 
 onEachBroker("resources", (behaviour) => {
-  // B05
-  behaviour("a process that has closed its client ends by itself, with nothing left open", async (context) => {
+  behaviour("a process exits on its own, with no open handles, after closing its client", async (context) => {
     const partitioned = context.newTopic();
     await context.admin.createPartitionedTopic(partitioned, 3);
     const args = [program("round-trip.mjs"), context.broker.serviceUrl, context.topic, partitioned];
@@ -27,7 +26,7 @@ onEachBroker("resources", (behaviour) => {
       readonly ended: readonly string[];
       readonly exitMs: number;
     };
-    // Sockets need a turn to be gone; timers do not.
+    // Timers are cleared immediately, but sockets need another event loop turn.
     expect(closed).not.toContain("Timeout");
     expect(left).not.toContain("TCPSocketWrap");
     expect(left).not.toContain("Timeout");
@@ -40,7 +39,7 @@ onEachBroker("resources", (behaviour) => {
     const child = fork(program("reconnects.mjs"), args, { execArgv: ["--expose-gc"] });
     context.onEnd(async () => child.kill());
     const heaps = await new Promise<readonly number[]>((resolve, reject) => {
-      child.once("close", (code) => reject(new Error(`the program ended with ${String(code)}`)));
+      child.once("close", (code) => reject(new Error(`the program exited with ${String(code)}`)));
       child.on("message", (message) => {
         if (message === "cut") proxy.cutAll();
         else resolve((message as { readonly heaps: readonly number[] }).heaps);

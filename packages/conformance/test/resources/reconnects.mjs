@@ -1,4 +1,4 @@
-// Cuts the connections of a client 300 times and prints the heap used after rounds of 50, collected.
+// Reconnects a client 300 times and reports its heap usage, measured after GC every 50 rounds.
 import { PulsarClient } from "@pulsewire/client";
 
 const [serviceUrl, topic] = process.argv.slice(2);

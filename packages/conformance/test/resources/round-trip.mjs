@@ -1,5 +1,5 @@
-// A program as a user would write it: produces, consumes and reads in every way there is, closes all, and must then end by
-// itself, with no warning.
+// A typical user program: produces, consumes and reads in many ways, then closes the client. It must exit on its own
+// without warnings.
 import { PulsarClient } from "@pulsewire/client";
 
 const [serviceUrl, topic, partitioned] = process.argv.slice(2);
@@ -19,7 +19,7 @@ if (!pattern.topics.has(topic)) throw new Error("the pattern did not find the to
 await consumer.seek({ timestamp: 0 });
 await consumer.receive();
 
-// Partitions, Key_Shared by a listener, dead letters
+// Partitions, Key_Shared with a listener, dead letters
 let heard = 0;
 let onHeard = () => {};
 const allHeard = new Promise((resolve) => {

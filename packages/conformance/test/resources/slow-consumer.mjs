@@ -1,4 +1,4 @@
-// A fast producer and a slow consumer in one process: tells how much memory is in use, at intervals, after a collection.
+// Runs a fast producer and a slow consumer in one process and samples memory usage after GC.
 import { PulsarClient } from "@pulsewire/client";
 
 const [serviceUrl, topic, seconds] = process.argv.slice(2);
@@ -12,7 +12,7 @@ let received = 0;
 
 const produce = async () => {
   while (performance.now() < end) {
-    // More than the memory limit holds, so that the sends wait for room.
+    // Exceeds the memory limit, so sends hit backpressure.
     const sends = [];
     for (let i = 0; i < 10_000; i++) sends.push(producer.send({ value: payload }));
     await Promise.all(sends);

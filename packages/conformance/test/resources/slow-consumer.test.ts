@@ -13,11 +13,11 @@ interface Report {
   readonly used: readonly { readonly heapUsed: number; readonly arrayBuffers: number; readonly rss: number }[];
 }
 
-onEachBroker("a slow consumer beside a fast producer", (behaviour, { name }) => {
-  // Five minutes where that is asked for, though not of the embedded broker: it keeps what piles up in memory, to its limit.
+onEachBroker("a slow consumer with a fast producer", (behaviour, { name }) => {
+  // Long runs take five minutes, except on the embedded broker, whose in-memory backlog would reach its limit.
   const seconds = isLong && name !== "embedded" ? 300 : 15;
   behaviour(
-    `takes no more memory than is configured, for ${seconds} s`,
+    `stays within the configured memory for ${seconds} s`,
     async (context) => {
       const file = fileURLToPath(new URL("slow-consumer.mjs", import.meta.url));
       const args = [context.broker.serviceUrl, context.topic, String(seconds)];
@@ -25,7 +25,7 @@ onEachBroker("a slow consumer beside a fast producer", (behaviour, { name }) => 
       context.onEnd(async () => child.kill());
       const { sent, received, used } = await new Promise<Report>((resolve, reject) => {
         child.once("message", (message) => resolve(message as Report));
-        child.once("close", (code) => reject(new Error(`the program ended with ${String(code)}`)));
+        child.once("close", (code) => reject(new Error(`the program exited with ${String(code)}`)));
       });
       const totals = used.map(({ heapUsed, arrayBuffers }) => (heapUsed + arrayBuffers) / MIB);
       const shown = totals.map((total) => total.toFixed(1)).join(", ");
@@ -33,7 +33,7 @@ onEachBroker("a slow consumer beside a fast producer", (behaviour, { name }) => 
         `conformance: ${sent} sent, ${received} received, MiB in use: ${shown}; RSS at the end ${((used.at(-1)?.rss ?? 0) / MIB).toFixed(0)}\n`,
       );
       expect(sent).toBeGreaterThan(2 * received);
-      // 8 MiB of messages to be sent, a receiver queue of 1 MiB, a batch or two under way, and the program itself.
+      // 8 MiB of pending sends, a 1 MiB receiver queue, a batch or two in flight, and the program itself.
       expect(Math.max(...totals), shown).toBeLessThan(40);
       const half = totals.length >> 1;
       const early = Math.max(...totals.slice(1, half));

@@ -4,7 +4,7 @@ import { knownFailure } from "../../src/known-failures/known-failures.ts";
 import { isStrict } from "../../src/run/strict-mode.ts";
 
 describe("known failures", () => {
-  it("of Apache Pulsar are none: it is the judge", () => {
+  it("are empty for Apache Pulsar, the reference broker", () => {
     expect(apachePulsarFailures).toEqual({});
   });
 

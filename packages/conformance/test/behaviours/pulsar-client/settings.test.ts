@@ -13,8 +13,8 @@ interface Shown {
   readonly subscriptions: Readonly<Record<string, { readonly consumers: readonly object[] }>>;
 }
 
-onEachBroker("settings of the official API", (behaviour) => {
-  behaviour("reach the broker, as its statistics show", async (context) => {
+onEachBroker("pulsar-client: options", (behaviour) => {
+  behaviour("sends names, properties and subscription options to the broker", async (context) => {
     const { admin, topic } = context;
     const client = connectClient(context);
     const properties = { team: "orders" };
@@ -39,8 +39,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     });
   });
 
-  // B11
-  behaviour("end a send when its time is up, without a broker too", async (context) => {
+  behaviour("enforces sendTimeoutMs while disconnected", async (context) => {
     const gate = new Gate(context.broker.serviceUrl);
     await gate.open();
     context.onEnd(() => gate.close());
@@ -53,20 +52,20 @@ onEachBroker("settings of the official API", (behaviour) => {
     expect(performance.now() - start).toBeGreaterThan(490);
   });
 
-  behaviour("give a connection up that says nothing, and try another", async (context) => {
+  behaviour("retries a stalled handshake after connectionTimeoutMs", async (context) => {
     const proxy = await context.startProxy();
     const remove = proxy.onFrame(({ type }) => {
       if (type !== "CONNECT") return pass;
       remove();
       return { kind: "drop" };
     });
-    // By default a connection may take longer than the producer is waited for here.
+    // The default connection timeout is longer than this operation timeout.
     const limits = { connectionTimeoutMs: 500, operationTimeoutSeconds: 9 };
     const client = connectClient(context, { serviceUrl: proxy.serviceUrl, ...limits });
     await sendTexts(await client.createProducer({ topic: context.topic }), ["x"]);
   });
 
-  behaviour("have messages come again that are not acknowledged in time", async (context) => {
+  behaviour("redelivers after ackTimeoutMs", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
     const consumer = await client.subscribe({
@@ -83,7 +82,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     expect(again.getRedeliveryCount()).toBe(1);
   });
 
-  behaviour("bound batches, and what a producer has on its way in all partitions", async (context) => {
+  behaviour("limits the batch size and the pending messages across partitions", async (context) => {
     const topic = context.newTopic();
     await context.admin.createPartitionedTopic(topic, 3);
     const client = connectClient(context, { ioThreads: 2, messageListenerThreads: 2, connectionTimeoutMs: 20_000 });
@@ -100,7 +99,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     await first;
   });
 
-  behaviour("share the messages that are fetched ahead out among all partitions", async (context) => {
+  behaviour("divides receiverQueueSizeAcrossPartitions among the partitions", async (context) => {
     const { admin } = context;
     const topic = context.newTopic();
     await admin.createPartitionedTopic(topic, 4);
@@ -108,7 +107,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     await client.subscribe({ topic, subscription: "s", receiverQueueSizeAcrossPartitions: 8 });
     const partitions = await client.getPartitionsForTopic(topic);
     expect(partitions).toHaveLength(4);
-    // The permits arrive behind the subscription.
+    // FLOW reaches the broker after subscribe() resolves.
     const consumers = [{ availablePermits: 2 }];
     await eventually(async () => {
       for (const partition of partitions) {
@@ -117,7 +116,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     });
   });
 
-  behaviour("store with a message which clusters get it", async (context) => {
+  behaviour("stores replication clusters in the message metadata", async (context) => {
     const { topic } = context;
     const consumer = await subscribe(await context.connectRaw(), topic);
     consumer.flow(10);
@@ -134,7 +133,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     ]);
   });
 
-  behaviour("have statistics logged as often as they say", async (context) => {
+  behaviour("logs statistics every statsIntervalInSeconds", async (context) => {
     const { topic } = context;
     const lines: string[] = [];
     Client.setLogHandler((level, _file, _line, message) => void (level === LogLevel.INFO && lines.push(message)));
@@ -151,7 +150,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     expect(shown("quiet")).toBe(0);
   });
 
-  behaviour("choose the topics of a pattern by their kind", async (context) => {
+  behaviour("filters pattern topics by regexSubscriptionMode", async (context) => {
     const { topic } = context;
     const client = connectClient(context, { concurrentLookupRequest: 1 });
     const names = { PersistentOnly: `${topic}-p`, NonPersistentOnly: `non-${topic}-v` } as const;
@@ -166,7 +165,7 @@ onEachBroker("settings of the official API", (behaviour) => {
     }
   });
 
-  behaviour("say where log lines go, and which", async (context) => {
+  behaviour("honours log and logLevel", async (context) => {
     const { topic } = context;
     const levels = new Set<LogLevel>();
     const log = (level: LogLevel): void => void levels.add(level);

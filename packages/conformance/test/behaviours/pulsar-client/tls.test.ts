@@ -11,10 +11,10 @@ import { Gate } from "../../../src/pulsar-client/gate.ts";
 import type { BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-/** Something before the broker that speaks TLS in its place, as a proxy or a service mesh does. */
+/** Terminates TLS in front of the broker, like a proxy or a service mesh. */
 interface TlsGate {
   readonly files: TlsFiles;
-  /** What a client answers that goes through it: the partitions of the behaviour's topic. */
+  /** Connects a client through the proxy and returns the partitions of the test's topic. */
   readonly partitions: (config: Partial<ClientConfigBase>) => Promise<string[]>;
 }
 
@@ -37,9 +37,8 @@ async function openTlsGate(
   return { files, partitions };
 }
 
-onEachBroker("TLS with the official API", (behaviour) => {
-  // B74
-  behaviour("checks the name of the host only when it is told to, as the official client does", async (context) => {
+onEachBroker("pulsar-client: TLS", (behaviour) => {
+  behaviour("verifies the hostname only with tlsValidateHostname, like the official client", async (context) => {
     const { files, partitions } = await openTlsGate(context, { hostNames: ["pulsar.example"] });
     const tlsTrustCertsFilePath = files.caFile;
     expect(await partitions({ tlsTrustCertsFilePath })).toEqual([context.topic]);
@@ -52,7 +51,7 @@ onEachBroker("TLS with the official API", (behaviour) => {
     }
   });
 
-  behaviour("shows a certificate that is not there for logging in", async (context) => {
+  behaviour("presents a client certificate without TLS authentication", async (context) => {
     const demanding = { requestCert: true, rejectUnauthorized: true };
     const { files, partitions } = await openTlsGate(context, { clients: ["orders"] }, demanding);
     const { certFile, keyFile } = files.clients["orders"] ?? {};

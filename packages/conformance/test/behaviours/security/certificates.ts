@@ -9,9 +9,9 @@ import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 import { nextState } from "../../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../../src/suite/steady-traffic.ts";
 
-/** Clients that say who they are by a certificate. */
+/** Tests for mutual TLS authentication. */
 export function certificates(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("knows a client by its certificate", async ({ broker, connect, topic }) => {
+  behaviour("authenticates a client by its certificate", async ({ broker, connect, topic }) => {
     for (const serviceUrl of [broker.serviceUrlTls ?? "", broker.adminUrlTls ?? ""]) {
       const as = (role: string) => {
         const { certFile = "", keyFile = "" } = broker.tls?.clients[role] ?? {};
@@ -23,7 +23,7 @@ export function certificates(behaviour: DeclareBehaviour<OwnBroker>): void {
     }
   });
 
-  behaviour("sees a replaced certificate with the next connection, while traffic goes on", async (context) => {
+  behaviour("sees a rotated certificate on the next connection without interrupting traffic", async (context) => {
     const { broker, connect, topic } = context;
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-certificates-"));
     context.onEnd(() => rm(folder, { recursive: true }));

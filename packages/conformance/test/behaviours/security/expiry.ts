@@ -8,18 +8,17 @@ import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 import { nextState } from "../../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../../src/suite/steady-traffic.ts";
 
-// Rounded down to seconds: long enough for a busy machine to show the token before it ends.
+// Expiry is rounded down to whole seconds. This leaves a loaded machine enough time to present the token.
 const lifeMs = 3000;
 
-/** Credentials that end while they are in use. */
+/** Tests for credentials that expire while in use. */
 export function expiry(behaviour: DeclareBehaviour<OwnBroker>): void {
-  // B73
-  behaviour("renews an expiring token on the same connection, while traffic goes on", async (context) => {
+  behaviour("refreshes an expiring token under load without reconnecting", async (context) => {
     const { broker, connect, topic } = context;
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-token-"));
     context.onEnd(() => rm(folder, { recursive: true }));
     const file = join(folder, "token");
-    // As an agent beside the client does: always a token in the file that is good for a while.
+    // Keeps a fresh token in the file, as a sidecar would.
     const renew = (): Promise<void> => writeFile(file, `${broker.token("admin", { expiresInMs: lifeMs })}\n`);
     await renew();
     const fromFile = new TokenAuthentication({ file });
@@ -52,38 +51,40 @@ export function expiry(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(disconnects).toEqual([]);
   });
 
-  // B73, B41
-  behaviour("gets everything from a client that has no good token for a while", async ({ broker, connect, topic }) => {
-    let isGood = true;
-    const bad = [
-      () => Promise.reject(new Error("the vault is shut")),
-      () => broker.token("admin", { expiresInMs: -60_000 }),
-      () => "rubbish",
-    ];
-    let refusals = 0;
-    const client = connect({
-      authentication: new TokenAuthentication(() => {
-        if (isGood) return broker.token("admin", { expiresInMs: lifeMs });
-        refusals += 1;
-        return bad[refusals % bad.length]?.() ?? "";
-      }),
-      backoff: { initialMs: 50, maxMs: 200 },
-    });
-    const consumer = await client.subscribe({ topic, subscription: "s" });
-    const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
-    const collector = new NumberCollector(consumer);
-    const traffic = new SteadyTraffic(producer);
-    await traffic.moreReceipts(100);
-    const lost = nextState(producer, "reconnecting");
-    isGood = false;
-    await lost;
-    while (refusals < 2 * bad.length) await new Promise((resolve) => setTimeout(resolve, 10));
-    const back = nextState(producer, "ready");
-    isGood = true;
-    await back;
-    await traffic.moreReceipts(100);
-    const { resolved, rejected } = await traffic.stop();
-    expect(rejected).toEqual([]);
-    expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
-  });
+  behaviour(
+    "loses no messages while the token supplier fails or returns invalid tokens",
+    async ({ broker, connect, topic }) => {
+      let isGood = true;
+      const bad = [
+        () => Promise.reject(new Error("the vault is shut")),
+        () => broker.token("admin", { expiresInMs: -60_000 }),
+        () => "rubbish",
+      ];
+      let refusals = 0;
+      const client = connect({
+        authentication: new TokenAuthentication(() => {
+          if (isGood) return broker.token("admin", { expiresInMs: lifeMs });
+          refusals += 1;
+          return bad[refusals % bad.length]?.() ?? "";
+        }),
+        backoff: { initialMs: 50, maxMs: 200 },
+      });
+      const consumer = await client.subscribe({ topic, subscription: "s" });
+      const producer = await client.createProducer({ topic, sendTimeoutMs: 0 });
+      const collector = new NumberCollector(consumer);
+      const traffic = new SteadyTraffic(producer);
+      await traffic.moreReceipts(100);
+      const lost = nextState(producer, "reconnecting");
+      isGood = false;
+      await lost;
+      while (refusals < 2 * bad.length) await new Promise((resolve) => setTimeout(resolve, 10));
+      const back = nextState(producer, "ready");
+      isGood = true;
+      await back;
+      await traffic.moreReceipts(100);
+      const { resolved, rejected } = await traffic.stop();
+      expect(rejected).toEqual([]);
+      expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
+    },
+  );
 }

@@ -9,12 +9,12 @@ import { numbered, receive, sendAll, texts } from "../../../src/suite/receiving.
 
 const credentials = { clientId: "orders", clientSecret: "s3cr3t" } as const;
 
-/** Clients whose tokens come from an OAuth 2.0 issuer. */
+/** Tests for OAuth 2.0 authentication. */
 export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("takes the tokens of an OAuth 2.0 issuer, and renewed ones on the same connection", async (context) => {
+  behaviour("accepts OAuth 2.0 tokens and refreshes them without reconnecting", async (context) => {
     const { broker, connect, topic } = context;
     const issuer = await start(context, 3000);
-    // What the Java client calls its private key.
+    // The Java client calls this key file `privateKey`.
     const keyFile = JSON.stringify({ client_id: "orders", client_secret: "s3cr3t", issuer_url: issuer.url });
     const authentication = new OAuth2Authentication({
       type: "client_credentials",
@@ -34,7 +34,7 @@ export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(disconnects).toEqual([]);
   });
 
-  behaviour("is not shown a token again that it has refused, though it has not expired", async (context) => {
+  behaviour("receives a new OAuth 2.0 token after rejecting an unexpired one", async (context) => {
     const { broker, connect, topic } = context;
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       let isRevoked = true;
@@ -51,7 +51,7 @@ export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
     }
   });
 
-  behaviour("takes them over HTTP, one token for all connections", async (context) => {
+  behaviour("accepts one cached OAuth 2.0 token on HTTP and binary connections", async (context) => {
     const { broker, connect, topic } = context;
     const issuer = await start(context, 60_000);
     const tls = { ca: await readFile(broker.tls?.caFile ?? "") };
@@ -68,7 +68,7 @@ export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
   });
 }
 
-/** An issuer behind the authority of the broker, whose tokens live that long, but for those that `spoil` gives. */
+/** Starts an HTTPS issuer with the broker's certificate. Its tokens last `lifeMs`, unless `override` supplies one. */
 async function start(
   context: BehaviourContext<OwnBroker>,
   lifeMs: number,

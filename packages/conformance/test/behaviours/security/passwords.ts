@@ -3,9 +3,9 @@ import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
-/** Clients that say who they are by a name and a password. */
+/** Tests for basic authentication. */
 export function passwords(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("knows a user by a password", async ({ broker, connect, topic }) => {
+  behaviour("authenticates a user by password", async ({ broker, connect, topic }) => {
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       const as = (userId: string, password: string) =>
         connect({ serviceUrl, authentication: new BasicAuthentication({ userId, password }) });

@@ -26,9 +26,9 @@ async function createTopicFor(broker: OwnBroker, topic: string, roles: readonly 
   }
 }
 
-/** Requests that a proxy makes for its clients. The broker has `proxyRoles=proxy`. */
+/** Tests for requests that a proxy makes on behalf of its clients. The broker has `proxyRoles=proxy`. */
 export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("requires a permission of both a proxy and its client", async (context) => {
+  behaviour("requires both the proxy and its client to have permission", async (context) => {
     const { broker, topic, connectRaw } = context;
     const withoutProxy = context.newTopic();
     await createTopicFor(broker, topic, ["proxy", "alice"]);

@@ -11,9 +11,9 @@ import { connectClient, receiveTexts, sendTexts } from "../../../src/pulsar-clie
 import { runProgram } from "../../../src/pulsar-client/run-program.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
-/** Clients with the official API that have to say who they are. */
+/** Tests for authentication through the `pulsar-client` API. */
 export function pulsarClient(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("lets clients with the official API in by a certificate, over TLS", async (context) => {
+  behaviour("authenticates pulsar-client by TLS certificate", async (context) => {
     const { broker, signal, topic } = context;
     const { caFile, clients } = broker.tls ?? {};
     const { certFile: CERT, keyFile: KEY } = clients?.["admin"] ?? {};
@@ -31,7 +31,7 @@ export function pulsarClient(behaviour: DeclareBehaviour<OwnBroker>): void {
     await expect(stranger.createProducer({ topic })).rejects.toThrow("Failed to create producer: AuthorizationError");
   });
 
-  behaviour("lets them in by a token, a password, or the token of an issuer", async (context) => {
+  behaviour("authenticates pulsar-client by token, password or OAuth 2.0", async (context) => {
     const { broker, topic } = context;
     const issuer = await startTokenIssuer({
       clientId: "orders",
@@ -58,8 +58,8 @@ export function pulsarClient(behaviour: DeclareBehaviour<OwnBroker>): void {
     }
   });
 
-  // B41: the official client waits for ever.
-  behaviour("tells them at once when no token can be had, or a wrong one", async (context) => {
+  // The official client hangs when the token supplier rejects.
+  behaviour("fails pulsar-client immediately when its token is unavailable or invalid", async (context) => {
     const { topic } = context;
     const refuse = async (token: () => Promise<string>): Promise<void> => {
       const client = connectClient(context, { authentication: new AuthenticationToken({ token }) });

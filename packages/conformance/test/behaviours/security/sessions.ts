@@ -9,9 +9,9 @@ import { serveGateway } from "../../../src/websocket/serve-gateway.ts";
 
 const schema = Schema.string;
 
-/** Who may open sessions of the WebSocket API, and for how long. */
+/** Tests for authentication and expiry of WebSocket sessions. */
 export function sessions(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour("knows a WebSocket client by its certificate", async (context) => {
+  behaviour("authenticates a WebSocket client by its certificate", async (context) => {
     const { broker, topic } = context;
     const as = async (role: string): Promise<PulsarWebSocketClient> => {
       const { caFile = "", clients = {} } = broker.tls ?? {};
@@ -26,7 +26,7 @@ export function sessions(behaviour: DeclareBehaviour<OwnBroker>): void {
     await expect((await as("client")).createProducer({ topic })).rejects.toMatchObject({ code: "AUTHORIZATION" });
   });
 
-  behaviour("ends WebSocket sessions with their token, and their client comes back with a new one", async (context) => {
+  behaviour("closes WebSocket sessions on token expiry and accepts a reconnect with a new token", async (context) => {
     const { broker, topic } = context;
     const { url, close } = await serveGateway({ client: passCredentials({ serviceUrl: broker.serviceUrl }) });
     context.onEnd(close);
@@ -44,7 +44,7 @@ export function sessions(behaviour: DeclareBehaviour<OwnBroker>): void {
     };
     consumer.on("stateChange", (change) => watch(consumer, change));
     producer.on("stateChange", (change) => watch(producer, change));
-    // Nothing is missing, before, meanwhile and afterwards.
+    // No message is lost before, during or after the reconnects.
     for (let number = 0; isBack.size < 2; number++) {
       const value = String(number);
       await producer.send({ value });

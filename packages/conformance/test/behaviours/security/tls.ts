@@ -5,13 +5,13 @@ import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../../src/suite/receiving.ts";
 
-/** What a client checks before it says anything. */
+/** Tests for server certificate verification. */
 export function tls(behaviour: DeclareBehaviour<OwnBroker>): void {
   for (const [lookup, urlOf] of [
     ["binary", ({ serviceUrlTls }: OwnBroker) => serviceUrlTls],
     ["https", ({ adminUrlTls }: OwnBroker) => adminUrlTls],
   ] as const) {
-    behaviour(`lets a client in that trusts its certificate and has a token, ${lookup} lookup`, async (context) => {
+    behaviour(`accepts a client that trusts its certificate and has a token, ${lookup} lookup`, async (context) => {
       const { broker, connect, topic } = context;
       const client = connect({
         serviceUrl: urlOf(broker) ?? "",
@@ -24,9 +24,8 @@ export function tls(behaviour: DeclareBehaviour<OwnBroker>): void {
       expect(texts(await receive(consumer, 100))).toEqual(numbered(100));
     });
 
-    // B74
     behaviour(
-      `is refused at once by a client that expects another name or authority, ${lookup} lookup`,
+      `is rejected immediately by a client that expects another hostname or CA, ${lookup} lookup`,
       async (context) => {
         const { broker, connect, topic } = context;
         const base = {

@@ -3,35 +3,32 @@ import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
-/** Clients that say who they are by a token. */
+/** Tests for token authentication. */
 export function tokens(behaviour: DeclareBehaviour<OwnBroker>): void {
-  behaviour(
-    "refuses a client without a token, or with a wrong or expired one, with AUTHENTICATION",
-    async (context) => {
-      const { broker, topic } = context;
-      const wrong = [
-        undefined,
-        new TokenAuthentication("not.a.token"),
-        new TokenAuthentication(broker.token("admin", { expiresInMs: -60_000 })),
-      ];
-      for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
-        for (const authentication of wrong) {
-          const client = context.connect({ serviceUrl, authentication });
-          const start = performance.now();
-          await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "AUTHENTICATION" });
-          expect(performance.now() - start).toBeLessThan(10_000);
-        }
+  behaviour("rejects a missing, invalid or expired token with AUTHENTICATION", async (context) => {
+    const { broker, topic } = context;
+    const wrong = [
+      undefined,
+      new TokenAuthentication("not.a.token"),
+      new TokenAuthentication(broker.token("admin", { expiresInMs: -60_000 })),
+    ];
+    for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
+      for (const authentication of wrong) {
+        const client = context.connect({ serviceUrl, authentication });
+        const start = performance.now();
+        await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "AUTHENTICATION" });
+        expect(performance.now() - start).toBeLessThan(10_000);
       }
-    },
-  );
+    }
+  });
 
-  behaviour("refuses a role without permission with AUTHORIZATION", async ({ broker, connect, topic }) => {
+  behaviour("rejects a role without permission with AUTHORIZATION", async ({ broker, connect, topic }) => {
     const client = connect({ authentication: new TokenAuthentication(broker.token("nobody")) });
     await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "AUTHORIZATION" });
     await expect(client.subscribe({ topic, subscription: "s" })).rejects.toMatchObject({ code: "AUTHORIZATION" });
   });
 
-  behaviour("answers 401 over REST to a role without permission", async ({ broker, topic }) => {
+  behaviour("returns 401 over REST for a role without permission", async ({ broker, topic }) => {
     const path = topic.replace("://", "/");
     const headers = { Authorization: `Bearer ${broker.token("nobody")}` };
     for (const question of [
@@ -45,8 +42,7 @@ export function tokens(behaviour: DeclareBehaviour<OwnBroker>): void {
     }
   });
 
-  // B41
-  behaviour("is not reached by a client whose token does not come", async ({ broker, connect, topic }) => {
+  behaviour("fails with a typed error when the token supplier rejects or hangs", async ({ broker, connect, topic }) => {
     for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
       const failing = connect({
         serviceUrl,

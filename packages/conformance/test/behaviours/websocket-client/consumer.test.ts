@@ -8,13 +8,12 @@ import { connectWebSocket, take, values } from "../../../src/suite/web-socket.ts
 const schema = Schema.string;
 const subscription = "s";
 
-/** What the broker tells of the subscription. */
 async function statsOf(admin: AdminClient, topic: string): Promise<Readonly<Record<string, unknown>>> {
   const { subscriptions } = await admin.topicStats(topic);
   return (subscriptions as Record<string, Record<string, unknown>>)[subscription] ?? {};
 }
 
-onEachBroker("a consumer over WebSocket", (behaviour) => {
+onEachBroker("a WebSocket consumer", (behaviour) => {
   for (const pullMode of [false, true]) {
     behaviour(
       `receives and acknowledges many more messages than its queue holds, pullMode ${pullMode}`,
@@ -31,13 +30,13 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
         }
         expect(received).toEqual(numbered(500));
         await consumer.close();
-        // The service answers a close before it passes on the acknowledgements that it still collects.
+        // The service confirms the close before it flushes its grouped acknowledgements.
         await expect.poll(async () => (await statsOf(admin, topic))["msgBacklog"], { timeout: 20_000 }).toBe(0);
       },
     );
   }
 
-  behaviour("gets what a message can carry, from the first one on", async (context) => {
+  behaviour("starts at Earliest and receives every message field", async (context) => {
     const { connect, topic } = context;
     const producer = await connect().createProducer({ topic });
     const eventTime = Date.parse("2021-10-29T16:01:38.967Z");
@@ -55,7 +54,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     expect(message?.publishTime).toBeGreaterThanOrEqual(before);
   });
 
-  behaviour("gets messages again after a negative acknowledgement, then they are put aside", async (context) => {
+  behaviour("redelivers negatively acknowledged messages, then dead-letters them", async (context) => {
     const { topic } = context;
     const client = connectWebSocket(context);
     const deadLetterTopic = context.newTopic();
@@ -78,7 +77,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     expect((await take(dead, 1))[0]).toMatchObject({ value: "bad", key: "k", properties: { REAL_TOPIC: topic } });
   });
 
-  behaviour("goes on though nobody acknowledges in time and its window is small", async (context) => {
+  behaviour("keeps receiving when ack timeouts fill a small receiver queue", async (context) => {
     const { topic } = context;
     const client = connectWebSocket(context);
     const consumer = await client.subscribe({
@@ -101,7 +100,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     }
   });
 
-  behaviour("consumes several topics, and all that match a pattern", async (context) => {
+  behaviour("consumes a list of topics or a pattern", async (context) => {
     const client = connectWebSocket(context);
     const topics = [`${context.topic}-a`, `${context.topic}-b`];
     const producers = await Promise.all(topics.map((topic) => client.createProducer({ topic, schema })));
@@ -116,7 +115,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     }
   });
 
-  behaviour("takes turns and shares as its subscription type says", async (context) => {
+  behaviour("supports Key_Shared and Failover subscriptions", async (context) => {
     const { topic } = context;
     const client = connectWebSocket(context);
     const producer = await client.createProducer({ topic, schema });
@@ -148,7 +147,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     expect(values(await take(second, 1))).toEqual(["last"]);
   });
 
-  behaviour("knows the end of a terminated topic once everything is acknowledged", async (context) => {
+  behaviour("reports the end of a terminated topic once everything is acknowledged", async (context) => {
     const { admin, topic } = context;
     const client = connectWebSocket(context);
     const consumer = await client.subscribe({ topic, subscription, schema });
@@ -161,7 +160,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     await expect.poll(() => consumer.isEndOfTopic(), { timeout: 20_000 }).toBe(true);
   });
 
-  behaviour("is known to the broker by its name, and leaves nothing behind that is not durable", async (context) => {
+  behaviour("sends its name to the broker and removes a NonDurable subscription on close", async (context) => {
     const { admin, topic } = context;
     const client = connectWebSocket(context);
     const settings = { topic, schema, subscriptionInitialPosition: "Earliest" } as const;
@@ -174,7 +173,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     await expect.poll(() => admin.subscriptions(topic), { timeout: 20_000 }).toEqual([]);
   });
 
-  behaviour("deletes its subscription, unless others consume from it", async (context) => {
+  behaviour("unsubscribes unless other consumers are connected", async (context) => {
     const { admin, topic } = context;
     const client = connectWebSocket(context);
     const settings = { topic, subscription, subscriptionType: "Shared" } as const;
@@ -182,7 +181,7 @@ onEachBroker("a consumer over WebSocket", (behaviour) => {
     await expect(consumer.unsubscribe()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
     expect(await admin.subscriptions(topic)).toEqual([subscription]);
     await consumer.close();
-    // What has just ended is still a consumer for a moment.
+    // The broker briefly keeps listing the closed consumer.
     await expect.poll(async () => (await statsOf(admin, topic))["consumers"], { timeout: 20_000 }).toHaveLength(1);
     await other.unsubscribe();
     expect(await admin.subscriptions(topic)).toEqual([]);

@@ -16,7 +16,7 @@ function createKeyReader(): MemoryCryptoKeyReader {
 }
 
 onEachBroker("an encrypted message over WebSocket", (behaviour) => {
-  behaviour("is read by whoever has the key, and by nobody else", async (context) => {
+  behaviour("can be read only with the key", async (context) => {
     const { topic } = context;
     const client = connectWebSocket(context);
     const cryptoKeyReader = createKeyReader();
@@ -60,7 +60,7 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
     expect(consumer.statistics().totalAcksSent).toBe(0);
     expect(ids.map((id) => MessageId.fromBase64(id).toString())).toEqual(sent.map(String));
 
-    // A consumer that never saw the batch passes the id on, and the service must not take it for the whole entry.
+    // A consumer that never saw the batch forwards the id. The service must not acknowledge the whole entry.
     const other = await client.subscribe(options);
     await other.acknowledge(first);
     await other.close();
@@ -104,7 +104,7 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
     });
   }
 
-  behaviour("is shared with the binary client, also batched and compressed", async (context) => {
+  behaviour("interoperates with the binary client, including batching and compression", async (context) => {
     const { connect, topic } = context;
     const cryptoKeyReader = createKeyReader();
     const client = connectWebSocket(context);

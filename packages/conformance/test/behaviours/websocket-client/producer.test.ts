@@ -7,8 +7,8 @@ import { connectWebSocket } from "../../../src/suite/web-socket.ts";
 
 const schema = Schema.string;
 
-onEachBroker("a producer over WebSocket", (behaviour) => {
-  behaviour("publishes what a message can carry, under the id that a consumer sees", async (context) => {
+onEachBroker("a WebSocket producer", (behaviour) => {
+  behaviour("publishes every message field and returns the id that consumers see", async (context) => {
     const { connect, topic } = context;
     const consumer = await connect().subscribe({ topic, subscription: "s" });
     const producer = await connectWebSocket(context).createProducer({
@@ -30,7 +30,7 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     expect(messages.map(({ sequenceId }) => sequenceId)).toEqual([42n, 43n, 44n]);
   });
 
-  behaviour("publishes a thousand messages at a time, in order", async (context) => {
+  behaviour("publishes 1,000 concurrent messages in order", async (context) => {
     const { connect, topic } = context;
     const consumer = await connect().subscribe({ topic, subscription: "s" });
     const producer = await connectWebSocket(context).createProducer({ topic, schema, maxPendingMessages: 100 });
@@ -39,30 +39,27 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     expect(producer.statistics()).toMatchObject({ totalMsgsSent: 1000, totalSendFailed: 0, pendingQueueSize: 0 });
   });
 
-  behaviour(
-    "has messages batched and compressed, and never meets the limit of the service's queue",
-    async (context) => {
-      const { connect, topic } = context;
-      const consumer = await connect().subscribe({ topic, subscription: "s" });
-      const client = connectWebSocket(context);
-      for (const compressionType of ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const) {
-        const producer = await client.createProducer({
-          topic,
-          schema,
-          compressionType,
-          batchingEnabled: true,
-          batchingMaxMessages: 10,
-          batchingMaxPublishDelayMs: 50,
-          maxPendingMessages: 20,
-        });
-        await Promise.all(numbered(100).map((value) => producer.send({ value })));
-        const messages = await receive(consumer, 100);
-        expect(texts(messages)).toEqual(numbered(100));
-        expect(messages.some(({ messageId }) => messageId.batchIndex > 0)).toBe(true);
-        await producer.close();
-      }
-    },
-  );
+  behaviour("enables batching and compression without overflowing the service's queue", async (context) => {
+    const { connect, topic } = context;
+    const consumer = await connect().subscribe({ topic, subscription: "s" });
+    const client = connectWebSocket(context);
+    for (const compressionType of ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const) {
+      const producer = await client.createProducer({
+        topic,
+        schema,
+        compressionType,
+        batchingEnabled: true,
+        batchingMaxMessages: 10,
+        batchingMaxPublishDelayMs: 50,
+        maxPendingMessages: 20,
+      });
+      await Promise.all(numbered(100).map((value) => producer.send({ value })));
+      const messages = await receive(consumer, 100);
+      expect(texts(messages)).toEqual(numbered(100));
+      expect(messages.some(({ messageId }) => messageId.batchIndex > 0)).toBe(true);
+      await producer.close();
+    }
+  });
 
   behaviour("routes keys as the binary client does, with either hash", async (context) => {
     const { admin, connect } = context;
@@ -92,7 +89,7 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     await receiveWhenDue(context.broker, due, async () => texts(await receive(consumer, 1)).join());
   });
 
-  behaviour("reaches topics with odd names, and topics that store nothing", async (context) => {
+  behaviour("supports special characters in names and non-persistent topics", async (context) => {
     const client = connectWebSocket(context);
     const odd = `${context.topic} b+ü%2F&?=#`;
     for (const topic of [odd, context.topic.replace("persistent", "non-persistent")]) {
@@ -103,7 +100,7 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     }
   });
 
-  behaviour("is told that the topic is terminated, then and when it is made", async (context) => {
+  behaviour("rejects sends and new producers on a terminated topic", async (context) => {
     const { admin, topic } = context;
     const client = connectWebSocket(context);
     const producer = await client.createProducer({ topic, schema });
@@ -114,7 +111,7 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     await expect(client.createProducer({ topic })).rejects.toMatchObject({ ...terminated, httpStatus: 503 });
   });
 
-  behaviour("is refused with a typed error where it cannot be", async (context) => {
+  behaviour("maps rejected handshakes to typed errors", async (context) => {
     const { admin, topic } = context;
     const client = connectWebSocket(context, { operationTimeoutMs: 5000 });
     await client.createProducer({ topic, name: "p" });
@@ -134,22 +131,19 @@ onEachBroker("a producer over WebSocket", (behaviour) => {
     expect(await admin.subscriptions(topic)).toEqual(["s"]);
   });
 
-  behaviour(
-    "refuses a message that the service would end the session for, and publishes the largest one",
-    async (context) => {
-      const { topic } = context;
-      const producer = await connectWebSocket(context).createProducer({ topic });
-      for (const size of [790_000, 10_000_000]) {
-        await expect(producer.send({ value: new Uint8Array(size) })).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
-      }
-      await producer.send({ value: new Uint8Array(786_000) });
-      // The client is told a limit that the service does not have: only the message that is too large fails.
-      const bold = await connectWebSocket(context).createProducer({ topic, maxTextFrameSizeBytes: 20_000_000 });
-      for (const size of [900_000, 10_000_000]) {
-        const [small, large] = [bold.send({ value: new Uint8Array(1) }), bold.send({ value: new Uint8Array(size) })];
-        await expect(large).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG", closeCode: 1009 });
-        await small;
-      }
-    },
-  );
+  behaviour("rejects messages over the frame limit and publishes one just below it", async (context) => {
+    const { topic } = context;
+    const producer = await connectWebSocket(context).createProducer({ topic });
+    for (const size of [790_000, 10_000_000]) {
+      await expect(producer.send({ value: new Uint8Array(size) })).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
+    }
+    await producer.send({ value: new Uint8Array(786_000) });
+    // With a client limit above the service's, only the oversized message fails.
+    const bold = await connectWebSocket(context).createProducer({ topic, maxTextFrameSizeBytes: 20_000_000 });
+    for (const size of [900_000, 10_000_000]) {
+      const [small, large] = [bold.send({ value: new Uint8Array(1) }), bold.send({ value: new Uint8Array(size) })];
+      await expect(large).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG", closeCode: 1009 });
+      await small;
+    }
+  });
 });

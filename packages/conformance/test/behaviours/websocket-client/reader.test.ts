@@ -6,8 +6,8 @@ import { connectWebSocket, take, values } from "../../../src/suite/web-socket.ts
 
 const schema = Schema.string;
 
-onEachBroker("a reader over WebSocket", (behaviour) => {
-  behaviour("begins at the first message, behind one, or at the end, also inside a batch", async (context) => {
+onEachBroker("a WebSocket reader", (behaviour) => {
+  behaviour("starts at earliest, at latest or after an id inside a batch", async (context) => {
     const { connect, topic } = context;
     const producer = await connect().createProducer({ topic, batchingMaxPublishDelayMs: 1000 });
     const sent = Promise.all(numbered(10).map((value) => producer.send({ value: Buffer.from(value) })));
@@ -31,7 +31,7 @@ onEachBroker("a reader over WebSocket", (behaviour) => {
     expect(values(await take(reader, 500))).toEqual(numbered(500));
   });
 
-  behaviour("knows the end of a terminated topic", async (context) => {
+  behaviour("reports the end of a terminated topic", async (context) => {
     const { admin, connect, topic } = context;
     await sendAll(await connect().createProducer({ topic }), numbered(3));
     await admin.terminateTopic(topic);
@@ -40,7 +40,7 @@ onEachBroker("a reader over WebSocket", (behaviour) => {
     await expect.poll(() => reader.isEndOfTopic(), { timeout: 20_000 }).toBe(true);
   });
 
-  behaviour("reads all partitions, and each by its own name", async (context) => {
+  behaviour("reads all partitions or a single one", async (context) => {
     const { admin, connect, topic } = context;
     await admin.createPartitionedTopic(topic, 3);
     const producer = await connect().createProducer({ topic, batchingEnabled: false });

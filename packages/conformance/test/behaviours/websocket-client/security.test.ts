@@ -9,7 +9,7 @@ const schema = Schema.string;
 onOwnBroker("a WebSocket service with TLS and tokens", { tls: true, auth: true, authorization: true }, (behaviour) => {
   for (const sendsTokenInQuery of [false, true]) {
     behaviour(
-      `lets a client in by wss, its token ${sendsTokenInQuery ? "in the address" : "as a header"}`,
+      `accepts a wss client with its token ${sendsTokenInQuery ? "in the query" : "in a header"}`,
       async (context) => {
         const { broker, topic } = context;
         const client = connectWebSocket(context, {
@@ -25,7 +25,7 @@ onOwnBroker("a WebSocket service with TLS and tokens", { tls: true, auth: true, 
     );
   }
 
-  behaviour("is refused by a client that does not trust its certificate, or expects another name", async (context) => {
+  behaviour("is rejected by a client that expects another hostname or CA", async (context) => {
     const { broker, topic } = context;
     const ca = await readFile(broker.tls?.caFile ?? "");
     const settings = {
@@ -45,7 +45,7 @@ onOwnBroker("a WebSocket service with TLS and tokens", { tls: true, auth: true, 
     }
   });
 
-  behaviour("refuses a client without a token, or with a wrong or expired one, at once", async (context) => {
+  behaviour("rejects a missing, invalid or expired token immediately", async (context) => {
     const { broker, topic } = context;
     for (const token of [undefined, "not.a.token", broker.token("admin", { expiresInMs: -60_000 })]) {
       for (const sendsTokenInQuery of [false, true]) {
@@ -56,7 +56,7 @@ onOwnBroker("a WebSocket service with TLS and tokens", { tls: true, auth: true, 
     }
   });
 
-  behaviour("refuses a role without permission", async (context) => {
+  behaviour("rejects a role without permission", async (context) => {
     const { broker, topic } = context;
     const client = connectWebSocket(context, { token: broker.token("nobody"), operationTimeoutMs: 5000 });
     const refused = { code: "AUTHORIZATION", httpStatus: 403, retryable: false };

@@ -9,7 +9,7 @@ const paths = {
   reader: "/ws/v2/reader/persistent/public/default/permissions",
 } as const;
 
-/** How the service answers whoever comes with this header. */
+/** Returns the HTTP status of an upgrade request. */
 async function answerTo({ adminUrl }: OwnBroker, path: string, authorization?: string): Promise<number> {
   const url = new URL(path, adminUrl).href.replace(/^http/u, "ws");
   const session = new RecordedSession(url, [], authorization === undefined ? {} : { headers: { authorization } });
@@ -19,7 +19,7 @@ async function answerTo({ adminUrl }: OwnBroker, path: string, authorization?: s
 }
 
 onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }, (behaviour) => {
-  behaviour("lets each role do what it was granted, and tells the others why not", async ({ broker, admin }) => {
+  behaviour("enforces each role's permissions", async ({ broker, admin }) => {
     const grant = async (role: string, actions: readonly string[]): Promise<unknown> =>
       await admin.request("POST", `/admin/v2/namespaces/public/default/permissions/${role}`, actions);
     await grant("publisher", ["produce"]);
@@ -39,14 +39,14 @@ onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }
     });
   });
 
-  behaviour("takes the token of the query where there is no header", async ({ broker }) => {
+  behaviour("uses the query token only when there is no header", async ({ broker }) => {
     const token = broker.token("admin");
     expect(await answerTo(broker, `${paths.producer}?token=${token}`)).toBe(101);
     expect(await answerTo(broker, `${paths.producer}?token=Bearer%20${token}`)).toBe(101);
     expect(await answerTo(broker, `${paths.producer}?token=${token}`, "Bearer x")).toBe(401);
   });
 
-  behaviour("asks for credentials before it looks at anything else", async ({ broker }) => {
+  behaviour("authenticates before validating the request", async ({ broker }) => {
     const expired = `Bearer ${broker.token("admin", { expiresInMs: -60_000 })}`;
     for (const authorization of [undefined, "Bearer x", expired]) {
       expect(await answerTo(broker, paths.reader, authorization)).toBe(401);
@@ -55,7 +55,7 @@ onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }
     expect(await answerTo(broker, "/ws/v2/producer/persistent/public/default")).toBe(401);
   });
 
-  behaviour("checks a consumer's parameters before its permission, a producer's after", async ({ broker }) => {
+  behaviour("validates a consumer's parameters before authorization and a producer's after", async ({ broker }) => {
     const nobody = `Bearer ${broker.token("nobody")}`;
     expect(await answerTo(broker, `${paths.consumer}?subscriptionType=bad`, nobody)).toBe(400);
     expect(await answerTo(broker, `${paths.producer}?compressionType=bad`, nobody)).toBe(403);

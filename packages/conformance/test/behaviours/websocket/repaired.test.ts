@@ -6,7 +6,6 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { JsonSession } from "../../../src/websocket/json-session.ts";
 import { serveGateway } from "../../../src/websocket/serve-gateway.ts";
 
-/** What of a behaviour's context a gateway of its own needs. */
 interface Place {
   readonly broker: { readonly serviceUrl: string };
   readonly topic: string;
@@ -15,7 +14,7 @@ interface Place {
 
 type Open = (kind: "producer" | "consumer" | "reader", query?: string) => Promise<JsonSession>;
 
-/** Opens sessions of the behaviour's topic through a gateway in front of the broker. */
+/** Starts a gateway and returns a function that opens sessions on the test's topic. */
 async function opening(place: Place, options: Omit<GatewayOptions, "client"> = {}): Promise<Open> {
   const { serviceUrl } = place.broker;
   const { url, close } = await serveGateway({ client: passCredentials({ serviceUrl }), ...options });
@@ -24,15 +23,15 @@ async function opening(place: Place, options: Omit<GatewayOptions, "client"> = {
   return (kind, query = "") => JsonSession.open(url, `${kind}/${path}${kind === "consumer" ? "/s" : ""}?${query}`);
 }
 
-// What only hurts in Apache Pulsar 4.0.7.
+// Cases where the gateway deliberately differs from Apache Pulsar 4.0.7, to avoid its defects.
 onEachBroker("a gateway", (behaviour) => {
-  behaviour("goes on when the ack timeouts of a full window are over", async (context) => {
+  behaviour("keeps delivering after a full window reaches its ack timeout", async (context) => {
     const open = await opening(context);
     const consumer = await open("consumer", "subscriptionType=Shared&ackTimeoutMillis=1000&receiverQueueSize=1");
     const producer = await open("producer");
     for (const text of ["1", "2", "3"]) await producer.publish(text);
-    // Each of these but the first has the place of one that was never acknowledged. A broker delivers what comes again before
-    // what is new, so the third message may not be among them however long this goes on.
+    // Each delivery after the first reuses the slot of a timed-out message. Brokers send redeliveries before new
+    // messages, so the third message may never arrive until the others are acknowledged.
     for (let deliveries = 0; deliveries < 3; deliveries++) await consumer.receive();
     const acknowledged = new Set<string>();
     while (acknowledged.size < 3) {
@@ -55,7 +54,7 @@ onEachBroker("a gateway", (behaviour) => {
     }
   });
 
-  behaviour("takes no messages for a pull mode client that has asked for none", async (context) => {
+  behaviour("does not prefetch for a pull mode client without permits", async (context) => {
     const open = await opening(context);
     const idle = await open("consumer", "subscriptionType=Shared&priorityLevel=0&pullMode=true");
     const busy = await open("consumer", "subscriptionType=Shared&priorityLevel=1");
@@ -68,7 +67,7 @@ onEachBroker("a gateway", (behaviour) => {
     expect((await idle.receive()).payload).toBe("2");
   });
 
-  behaviour("keeps what was acknowledged of a batch", async (context) => {
+  behaviour("keeps partial batch acknowledgements", async (context) => {
     const open = await opening(context);
     const first = await open("consumer", "subscriptionType=Shared");
     const producer = await open("producer", "batchingEnabled=true&batchingMaxMessages=3&batchingMaxPublishDelay=10000");
@@ -82,7 +81,7 @@ onEachBroker("a gateway", (behaviour) => {
     expect((await (await open("consumer", "subscriptionType=Shared")).receive()).payload).toBe("3");
   });
 
-  behaviour("encrypts and decrypts for its clients where it has the keys", async (context) => {
+  behaviour("encrypts and decrypts for its clients when it has the keys", async (context) => {
     const { publicKey, privateKey } = createRsaKeyPair();
     const keys = { publicKeys: { k: publicKey }, privateKeys: { k: privateKey } };
     const open = await opening(context, { cryptoKeyReader: new MemoryCryptoKeyReader(keys) });
@@ -91,12 +90,12 @@ onEachBroker("a gateway", (behaviour) => {
     const message = await consumer.receive();
     expect(message).toMatchObject({ payload: "secret" });
     expect(message.encryptionContext).toBeUndefined();
-    // Whoever has no key is told how it was encrypted.
+    // A gateway without the key forwards the encryption context.
     const stranger = await (await opening(context))("reader", "messageId=earliest&cryptoFailureAction=CONSUME");
     expect((await stranger.receive()).encryptionContext).toMatchObject({ keys: { k: expect.anything() } });
   });
 
-  behaviour("passes on what clients have encrypted for several recipients", async (context) => {
+  behaviour("forwards messages that a client encrypted for several recipients", async (context) => {
     const open = await opening(context);
     const key = (text: string): object => ({ keyValue: Buffer.from(text).toString("base64"), metadata: { m: text } });
     const keys = Buffer.from(JSON.stringify({ a: key("for a"), b: key("for b") })).toString("base64");

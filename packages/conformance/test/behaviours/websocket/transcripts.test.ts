@@ -11,12 +11,12 @@ const folder = new URL("../../../../protocol/test/vectors/data/websocket/", impo
 const transcripts = readdirSync(folder)
   .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")) as Transcript)
   .filter(({ name }) => !LEFT_OUT.has(name));
-/** What Apache Pulsar's service and ours have in common. */
+/** Transcripts that apply to both Apache Pulsar's service and ours. */
 const common = transcripts.filter(({ name }) => !REPAIRED.has(name));
 
-onEachBroker("the broker's own WebSocket service", (behaviour, { name: broker }) => {
-  // Most of their time they wait.
-  describe.concurrent("answers as recorded", () => {
+onEachBroker("the broker's built-in WebSocket service", (behaviour, { name: broker }) => {
+  // Concurrent because transcripts spend most of their time waiting.
+  describe.concurrent("matches the transcript", () => {
     for (const transcript of broker === "embedded" ? common : transcripts) {
       if (OF_GATEWAYS.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
@@ -27,7 +27,7 @@ onEachBroker("the broker's own WebSocket service", (behaviour, { name: broker })
 });
 
 onEachBroker("a gateway in front of the broker", (behaviour, { name: broker, serviceUrl }) => {
-  // That of the embedded broker was seen above.
+  // The embedded broker's built-in service is this gateway, so the tests above already cover it.
   const shown =
     broker === "embedded" ? common.filter(({ name }) => name.endsWith("-basic") || OF_GATEWAYS.has(name)) : common;
   let served: ServedGateway | undefined;
@@ -35,7 +35,7 @@ onEachBroker("a gateway in front of the broker", (behaviour, { name: broker, ser
     served = await serveGateway({ client: passCredentials({ serviceUrl }), servesStatistics: true });
   });
   afterAll(() => served?.close());
-  describe.concurrent("answers as recorded", () => {
+  describe.concurrent("matches the transcript", () => {
     for (const transcript of shown) {
       if (OF_BROKERS.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
