@@ -7,9 +7,9 @@ export interface EventsReceived {
 
 /** Reads `count` server-sent events, or fewer if the stream ends, then disconnects. */
 export async function readEvents(url: string, count: number, lastEventId = ""): Promise<EventsReceived> {
-  const gone = new AbortController();
+  const controller = new AbortController();
   const headers: Record<string, string> = lastEventId === "" ? {} : { "Last-Event-ID": lastEventId };
-  const response = await fetch(url, { headers, signal: gone.signal });
+  const response = await fetch(url, { headers, signal: controller.signal });
   const data: string[] = [];
   let last = lastEventId;
   let text = "";
@@ -24,6 +24,6 @@ export async function readEvents(url: string, count: number, lastEventId = ""): 
     }
     if (data.length === count) break;
   }
-  gone.abort();
+  controller.abort();
   return { status: response.status, data, lastEventId: last };
 }

@@ -26,7 +26,7 @@ function cacheFolder(): string {
  *
  * @param place `final` builds in place, for output that cannot be moved (a Python virtual environment)
  */
-export async function builtOnce(
+export async function cachedBuild(
   peer: string,
   sources: readonly string[],
   build: (folder: string) => Promise<void>,

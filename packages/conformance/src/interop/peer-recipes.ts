@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { builtOnce, interopFolder, type PeerCommand, run } from "./peer-build.ts";
+import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 
 /**
  * Builds the Java program in `interop/<project>`.
@@ -11,7 +11,7 @@ export async function buildJava(project: string, sources: readonly string[], mai
   const home = process.env["JAVA_HOME"];
   const java = home ? join(home, "bin", "java") : "java";
   const files = sources.map((source) => `${project}/${source}`);
-  const folder = await builtOnce(project, files, async (target) => {
+  const folder = await cachedBuild(project, files, async (target) => {
     const pom = join(interopFolder, project, "pom.xml");
     const goals = ["compile", "dependency:copy-dependencies"];
     await run("mvn", ["-q", "-B", "-f", pom, `-Dpeer.build=${target}`, ...goals], target);
@@ -33,14 +33,14 @@ export async function buildPythonEnvironment(): Promise<string> {
     await run("python3", ["-m", "venv", target], target);
     await run(join(target, bin, "python"), ["-m", "pip", "install", "-q", "-r", requirements], target);
   };
-  const folder = await builtOnce("python", ["python/requirements.txt"], build, "final");
+  const folder = await cachedBuild("python", ["python/requirements.txt"], build, "final");
   return join(folder, bin, "python");
 }
 
 export async function buildGo(): Promise<PeerCommand> {
   const sources = ["go/go.mod", "go/go.sum", "go/main.go", "go/produce.go", "go/consume.go", "go/keys.go"];
   const program = process.platform === "win32" ? "peer.exe" : "peer";
-  const folder = await builtOnce("go", sources, async (target) => {
+  const folder = await cachedBuild("go", sources, async (target) => {
     await run("go", ["build", "-o", join(target, program), "."], join(interopFolder, "go"));
   });
   return { command: join(folder, program), args: [] };

@@ -55,7 +55,7 @@ export interface PeerValuesRequest {
   readonly timeoutMs: number;
 }
 
-interface Answer {
+interface PeerResponse {
   readonly id: number;
   readonly error?: string;
   readonly messageIds?: readonly string[];
@@ -75,7 +75,7 @@ export interface PeerConsumer {
 /** Drives another vendor's client over stdin and stdout. See interop/README.md for the protocol. */
 export class Peer implements AsyncDisposable {
   readonly #child: ChildProcessWithoutNullStreams;
-  readonly #waiting = new Map<number, { resolve: (answer: Answer) => void; reject: (error: Error) => void }>();
+  readonly #waiting = new Map<number, { resolve: (answer: PeerResponse) => void; reject: (error: Error) => void }>();
   #nextId = 1;
   #errors = "";
   #failure: Error | undefined;
@@ -88,7 +88,9 @@ export class Peer implements AsyncDisposable {
     this.#child.stdin.on("error", () => undefined);
     this.#child.once("error", (error) => this.#fail(error));
     this.#child.once("close", (code) => this.#fail(new Error(`the peer exited with ${String(code)}: ${this.#errors}`)));
-    createInterface({ input: this.#child.stdout }).on("line", (line) => this.#onAnswer(JSON.parse(line) as Answer));
+    createInterface({ input: this.#child.stdout }).on("line", (line) =>
+      this.#onResponse(JSON.parse(line) as PeerResponse),
+    );
   }
 
   /** Starts the program and connects it to a broker. Only Java and Go support `transactions`. */
@@ -152,7 +154,7 @@ export class Peer implements AsyncDisposable {
     await closed;
   }
 
-  #request(op: string, fields: object): Promise<Answer> {
+  #request(op: string, fields: object): Promise<PeerResponse> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     const id = this.#nextId;
     this.#nextId += 1;
@@ -162,7 +164,7 @@ export class Peer implements AsyncDisposable {
     });
   }
 
-  #onAnswer(answer: Answer): void {
+  #onResponse(answer: PeerResponse): void {
     const waiting = this.#waiting.get(answer.id);
     this.#waiting.delete(answer.id);
     if (answer.error === undefined) waiting?.resolve(answer);

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { isStrict, report } from "../run/strict-mode.ts";
-import { builtOnce, interopFolder, type PeerCommand, run } from "./peer-build.ts";
+import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 import { buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 
 /** Other vendors' clients that run standalone scenarios. */
@@ -62,7 +62,7 @@ export async function prepareScenarios(): Promise<readonly ScenarioState[]> {
 
 async function buildRust(): Promise<PeerCommand> {
   const program = process.platform === "win32" ? "pulsewire-rust-scenarios.exe" : "pulsewire-rust-scenarios";
-  const folder = await builtOnce("rust", ["rust/Cargo.toml", "rust/src/main.rs"], async (target) => {
+  const folder = await cachedBuild("rust", ["rust/Cargo.toml", "rust/src/main.rs"], async (target) => {
     const manifest = join(interopFolder, "rust", "Cargo.toml");
     await run("cargo", ["build", "-q", "--release", "--manifest-path", manifest, "--target-dir", target], target);
   });

@@ -9,7 +9,7 @@ export class ScenarioRun {
   readonly #outcomes = new Map<string, string>();
   readonly #waiting = new Map<string, () => void>();
   #errors = "";
-  #isOver = false;
+  #isDone = false;
 
   constructor(program: PeerCommand, broker: BrokerUnderTest, names: readonly string[]) {
     const args = [...program.args, broker.serviceUrl, broker.adminUrl, ...names];
@@ -24,7 +24,7 @@ export class ScenarioRun {
 
   /** Resolves when the scenario passes and rejects when it fails. */
   async passed(name: string): Promise<void> {
-    while (!this.#outcomes.has(name) && !this.#isOver) {
+    while (!this.#outcomes.has(name) && !this.#isDone) {
       await new Promise<void>((resolve) => this.#waiting.set(name, resolve));
     }
     const outcome = this.#outcomes.get(name) ?? `the scenario reported no result:\n${this.#errors}`;
@@ -43,7 +43,7 @@ export class ScenarioRun {
   }
 
   #end(reason: string): void {
-    this.#isOver = true;
+    this.#isDone = true;
     this.#errors = `${this.#errors}\n${reason}`;
     for (const resolve of this.#waiting.values()) resolve();
   }

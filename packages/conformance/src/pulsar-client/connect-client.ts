@@ -7,7 +7,7 @@ export function connectClient(
   config: Partial<Pulsar.ClientConfigBase> & { readonly serviceUrl?: string } = {},
 ): Pulsar.Client {
   const client = new Pulsar.Client({ serviceUrl: context.broker.serviceUrl, ...config });
-  context.onEnd(() => client.close().catch(refuseUnlessClosed));
+  context.onEnd(() => client.close().catch(ignoreAlreadyClosed));
   return client;
 }
 
@@ -26,6 +26,6 @@ export async function sendTexts(producer: Pulsar.Producer, texts: readonly strin
   return await Promise.all(texts.map((text) => producer.send({ data: Buffer.from(text) })));
 }
 
-function refuseUnlessClosed(error: unknown): void {
+function ignoreAlreadyClosed(error: unknown): void {
   if ((error as Partial<Pulsar.ResultError>).result !== "AlreadyClosed") throw error;
 }

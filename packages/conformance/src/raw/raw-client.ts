@@ -31,10 +31,10 @@ interface Waiter {
 }
 
 /** Timeout for an expected command. */
-const answerMs = 30_000;
+const responseTimeoutMs = 30_000;
 
 /** How long to wait before concluding that a command won't arrive. */
-const absenceMs = 250;
+const quietPeriodMs = 250;
 
 /** The CONNECT of an up-to-date client. */
 const handshakeDefaults: CommandConnect = {
@@ -143,7 +143,7 @@ export class RawClient {
   async expect<T extends CommandType>(
     type: T,
     accepts: (body: CommandBodies[T]) => boolean = () => true,
-    timeoutMs = answerMs,
+    timeoutMs = responseTimeoutMs,
   ): Promise<Received<T>> {
     const matches = (received: Received): boolean => received.type === type && accepts((received as Received<T>).body);
     return (await this.#take(type, matches, timeoutMs)) as Received<T>;
@@ -158,7 +158,7 @@ export class RawClient {
   async expectNone<T extends CommandType>(
     type: T,
     accepts: (body: CommandBodies[T]) => boolean = () => true,
-    quietMs = absenceMs,
+    quietMs = quietPeriodMs,
   ): Promise<void> {
     let found: Received<T>;
     try {
@@ -176,7 +176,7 @@ export class RawClient {
   }
 
   /** Waits for the connection to close. */
-  async untilClosed(timeoutMs = answerMs): Promise<void> {
+  async untilClosed(timeoutMs = responseTimeoutMs): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
       timer = setTimeout(() => reject(new Error("the broker did not close the connection")), timeoutMs);
@@ -198,7 +198,7 @@ export class RawClient {
     await this.#closed;
   }
 
-  async #take(what: string, accepts: Waiter["accepts"], timeoutMs = answerMs): Promise<Received> {
+  async #take(what: string, accepts: Waiter["accepts"], timeoutMs = responseTimeoutMs): Promise<Received> {
     const index = this.#received.findIndex(accepts);
     const found = this.#received[index];
     if (found !== undefined) {

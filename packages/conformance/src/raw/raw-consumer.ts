@@ -9,9 +9,9 @@ import {
   type MessageIdData,
   SubType,
 } from "@pulsewire/protocol";
+import { errorName } from "./error-name.ts";
 import { lookUp } from "./look-up.ts";
 import type { RawClient, Received } from "./raw-client.ts";
-import { refusal } from "./refusal.ts";
 
 export interface RawMessage {
   readonly id: MessageIdData;
@@ -107,11 +107,11 @@ export class RawConsumer {
   async seek(target: Pick<CommandSeek, "messageId" | "messagePublishTime">): Promise<void> {
     await this.client.ask("SEEK", { consumerId: this.consumerId, ...target }, "SUCCESS");
     await this.client.expect("CLOSE_CONSUMER", ({ consumerId }) => consumerId === this.consumerId);
-    await this.subscribeAgain();
+    await this.resubscribe();
   }
 
   /** Resends the original SUBSCRIBE. */
-  async subscribeAgain(): Promise<void> {
+  async resubscribe(): Promise<void> {
     await this.client.ask("SUBSCRIBE", this.#subscribe, "SUCCESS");
   }
 
@@ -133,13 +133,13 @@ export async function subscribe(
 }
 
 /** Looks up the topic, sends a SUBSCRIBE that must fail, and returns the error name. */
-export async function subscribeRefusal(
+export async function subscribeError(
   client: RawClient,
   topic: string,
   options: Partial<CommandSubscribe> = {},
 ): Promise<string> {
   await lookUp(client, topic);
-  return await refusal(client.request("SUBSCRIBE", subscribeBody(topic, options)));
+  return await errorName(client.request("SUBSCRIBE", subscribeBody(topic, options)));
 }
 
 function subscribeBody(topic: string, options: Partial<CommandSubscribe>): Omit<CommandSubscribe, "requestId"> {

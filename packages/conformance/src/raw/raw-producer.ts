@@ -10,9 +10,9 @@ import {
   type MessageMetadata,
   type SingleMessageFields,
 } from "@pulsewire/protocol";
+import { errorName } from "./error-name.ts";
 import { lookUp } from "./look-up.ts";
 import type { RawClient } from "./raw-client.ts";
-import { refusal } from "./refusal.ts";
 
 /** A message in a batch: a payload string, optionally with metadata. */
 export type BatchedMessage = string | (SingleMessageFields & { readonly text: string });
@@ -94,8 +94,8 @@ export class RawProducer {
   }
 
   /** Returns default message metadata with overrides applied. */
-  metadata(sequenceId: Int64, wanted: Partial<MessageMetadata> = {}): MessageMetadata {
-    return { producerName: this.success.producerName, sequenceId, publishTime: Date.now(), ...wanted };
+  metadata(sequenceId: Int64, overrides: Partial<MessageMetadata> = {}): MessageMetadata {
+    return { producerName: this.success.producerName, sequenceId, publishTime: Date.now(), ...overrides };
   }
 
   async close(): Promise<void> {
@@ -116,11 +116,11 @@ export async function createProducer(
 }
 
 /** Looks up the topic, sends a PRODUCER that must fail, and returns the error name. */
-export async function producerRefusal(
+export async function producerError(
   client: RawClient,
   topic: string,
   options: Partial<CommandProducer> = {},
 ): Promise<string> {
   await lookUp(client, topic);
-  return await refusal(client.request("PRODUCER", { topic, ...options, producerId: ++lastProducerId }));
+  return await errorName(client.request("PRODUCER", { topic, ...options, producerId: ++lastProducerId }));
 }

@@ -6,14 +6,14 @@ import type { RawClient } from "./raw-client.ts";
 const coordinator = "persistent://pulsar/system/transaction_coordinator_assign-partition-0";
 
 /** How long a broker may take to open the coordinator. */
-const openingMs = 60_000;
+const coordinatorTimeoutMs = 60_000;
 
 /**
  * Errors returned while the coordinator is unavailable: the broker doesn't own the partition yet, or cannot recover the
  * transaction log yet. Apache Pulsar hits the latter right after a kill and restart, and has no specific error code for
  * it.
  */
-const passing: ReadonlySet<number> = new Set([ServerError.UnknownError, ServerError.ServiceNotReady]);
+const retryableErrors: ReadonlySet<number> = new Set([ServerError.UnknownError, ServerError.ServiceNotReady]);
 
 /** The two halves of a transaction id, as used in commands and metadata. */
 export interface TxnIdBits {
@@ -66,13 +66,13 @@ export class RawTransaction {
 
 /** Connects to the transaction coordinator, retrying until it is available. */
 export async function connectCoordinator(client: RawClient): Promise<void> {
-  const end = performance.now() + openingMs;
+  const end = performance.now() + coordinatorTimeoutMs;
   for (;;) {
     await lookUp(client, coordinator);
     const answer = await client.ask("TC_CLIENT_CONNECT_REQUEST", { tcId: 0 }, "TC_CLIENT_CONNECT_RESPONSE");
     const { error, message = "" } = answer;
     if (error === undefined) return;
-    if (!passing.has(error) || performance.now() > end) {
+    if (!retryableErrors.has(error) || performance.now() > end) {
       throw new Error(`the transaction coordinator is unavailable: ${serverErrorName(error)}: ${message}`);
     }
     await setTimeout(100);

@@ -9,7 +9,7 @@ import {
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
 /** A backoff that is short enough for tests. */
-export const soon = { minDelayMs: 100, maxDelayMs: 200 } as const;
+export const fastRetry = { minDelayMs: 100, maxDelayMs: 200 } as const;
 
 export interface NestService {
   readonly app: INestMicroservice;
@@ -26,7 +26,7 @@ export async function startNestService(
   class ServiceModule {}
 
   const client = { serviceUrl: context.broker.serviceUrl };
-  const server = new PulsarServer({ client, subscription: "service", retry: soon, ...options });
+  const server = new PulsarServer({ client, subscription: "service", retry: fastRetry, ...options });
   const app = await NestFactory.createMicroservice(ServiceModule, { strategy: server, logger: false });
   context.onEnd(() => app.close());
   await app.listen();

@@ -17,7 +17,7 @@ import { type BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 /** Declares one test. `timeoutMs` defaults to 60,000. */
 export type DeclareBehaviour<B extends BehaviourBroker> = (
   name: string,
-  show: (context: BehaviourContext<B>) => Promise<void>,
+  body: (context: BehaviourContext<B>) => Promise<void>,
   timeoutMs?: number,
 ) => void;
 
@@ -55,7 +55,7 @@ export function onOwnBroker(
 ): void {
   forEachAdapter((adapter) => {
     group(title, adapter, adapter.missing("own-instance"), () => {
-      const own = startedBefore(
+      const own = groupFixture(
         () => adapter.startOwn(options),
         (broker) => broker.close(),
       );
@@ -72,7 +72,7 @@ export function onOwnCluster(
 ): void {
   forEachAdapter((adapter) => {
     group(title, adapter, adapter.missing("cluster"), () => {
-      const own = startedBefore(
+      const own = groupFixture(
         () => adapter.startCluster(options),
         (cluster) => cluster.close(),
       );
@@ -101,7 +101,7 @@ function group(title: string, adapter: BrokerAdapter, reason: string | undefined
   else describe.skip(`${title} [${adapter.name}] (skipped: ${reason})`, declare);
 }
 
-function startedBefore<T>(start: () => Promise<T>, close: (instance: T) => Promise<void>): () => T {
+function groupFixture<T>(start: () => Promise<T>, close: (instance: T) => Promise<void>): () => T {
   let instance: T | undefined;
   beforeAll(async () => {
     instance = await start();
@@ -120,7 +120,7 @@ function declarer<B extends BehaviourBroker>(
   adapter: BrokerAdapter,
   broker: () => B,
 ): DeclareBehaviour<B> {
-  return (name, show, timeoutMs = 60_000) => {
+  return (name, body, timeoutMs = 60_000) => {
     const failure = knownFailure(adapter.name, title, name);
     const run = async ({ signal, onTestFinished }: TestContext): Promise<void> => {
       const context = new BehaviourContext(broker(), signal);
@@ -129,7 +129,7 @@ function declarer<B extends BehaviourBroker>(
         if (failure === undefined) await context.explain(task.result?.errors?.[0]);
         await context.end();
       }, timeoutMs);
-      await show(context);
+      await body(context);
     };
     if (failure === undefined) it(name, { timeout: timeoutMs }, run);
     else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs }, run);

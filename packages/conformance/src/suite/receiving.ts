@@ -1,12 +1,16 @@
 import type { Consumer, Message, Producer, Reader } from "@pulsewire/client";
 
 /** Timeout for an expected message. */
-const arrivalMs = 20_000;
+const receiveTimeoutMs = 20_000;
 
 /** How long to wait before concluding that no message will arrive. */
-const absenceMs = 300;
+const quietPeriodMs = 300;
 
-export async function receive<T>(consumer: Consumer<T>, count: number, timeoutMs = arrivalMs): Promise<Message<T>[]> {
+export async function receive<T>(
+  consumer: Consumer<T>,
+  count: number,
+  timeoutMs = receiveTimeoutMs,
+): Promise<Message<T>[]> {
   const messages: Message<T>[] = [];
   while (messages.length < count) messages.push(await consumer.receive({ timeoutMs }));
   return messages;
@@ -14,19 +18,19 @@ export async function receive<T>(consumer: Consumer<T>, count: number, timeoutMs
 
 export async function read<T>(reader: Reader<T>, count: number): Promise<Message<T>[]> {
   const messages: Message<T>[] = [];
-  while (messages.length < count) messages.push(await reader.readNext({ timeoutMs: arrivalMs }));
+  while (messages.length < count) messages.push(await reader.readNext({ timeoutMs: receiveTimeoutMs }));
   return messages;
 }
 
 /** Reads until `hasMessageAvailable()` returns false. */
 export async function readAvailable<T>(reader: Reader<T>): Promise<Message<T>[]> {
   const messages: Message<T>[] = [];
-  while (await reader.hasMessageAvailable()) messages.push(await reader.readNext({ timeoutMs: arrivalMs }));
+  while (await reader.hasMessageAvailable()) messages.push(await reader.readNext({ timeoutMs: receiveTimeoutMs }));
   return messages;
 }
 
 /** Receives until no message arrives for `quietMs`. */
-export async function receiveRest<T>(consumer: Consumer<T>, quietMs = absenceMs): Promise<Message<T>[]> {
+export async function receiveRest<T>(consumer: Consumer<T>, quietMs = quietPeriodMs): Promise<Message<T>[]> {
   const messages: Message<T>[] = [];
   for (;;) {
     try {

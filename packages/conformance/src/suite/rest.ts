@@ -1,11 +1,11 @@
 /** An admin REST response. The body is parsed if it is JSON. */
-export interface RestAnswer {
+export interface RestResponse {
   readonly status: number;
   readonly body: unknown;
 }
 
 /** Sends an admin REST request. Accepts any status and does not follow redirects. */
-export async function rest(adminUrl: string, method: string, path: string, body?: unknown): Promise<RestAnswer> {
+export async function rest(adminUrl: string, method: string, path: string, body?: unknown): Promise<RestResponse> {
   const response = await fetch(new URL(path, adminUrl), {
     method,
     redirect: "manual",

@@ -7,7 +7,7 @@ export interface TrafficResult {
   readonly rejected: readonly string[];
 }
 
-const mostOpenSends = 500;
+const maxPendingSends = 500;
 
 /**
  * Sends 0, 1, 2, … without waiting for receipts while a test injects faults. Sleeps for 1 ms every few sends so that
@@ -50,7 +50,7 @@ export class SteadyTraffic {
   async #run(): Promise<void> {
     for (let number = 0; !this.#isStopping; number++) {
       // The cap is enough to detect reordering and loss. Without it, a one-minute outage queues 100,000 sends.
-      while (!this.#isStopping && number - this.#resolved.length - this.#rejected.length >= mostOpenSends) {
+      while (!this.#isStopping && number - this.#resolved.length - this.#rejected.length >= maxPendingSends) {
         await new Promise((resolve) => setTimeout(resolve, 1));
       }
       this.#sends.push(

@@ -8,7 +8,7 @@ import {
 import type { BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
 /** Timeout for an expected message. */
-const arrivalMs = 20_000;
+const receiveTimeoutMs = 20_000;
 
 /** Creates a WebSocket client, by default for the broker under test, and closes it when the test ends. */
 export function connectWebSocket(
@@ -22,7 +22,7 @@ export function connectWebSocket(
 }
 
 export async function take<T>(from: Consumer<T> | Reader<T>, count: number): Promise<Message<T>[]> {
-  const options = { timeoutMs: arrivalMs };
+  const options = { timeoutMs: receiveTimeoutMs };
   const messages: Message<T>[] = [];
   while (messages.length < count) {
     messages.push(await ("receive" in from ? from.receive(options) : from.readNext(options)));

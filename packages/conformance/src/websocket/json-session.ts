@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { RecordedSession, type SessionEnd } from "./recorded-session.ts";
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** A message delivered to a session. */
 export interface Delivery {
@@ -30,7 +30,7 @@ export class JsonSession {
 
   /** Publishes a string and returns the reply. */
   async publish(text: string, members: object = {}): Promise<unknown> {
-    this.say({ payload: Buffer.from(text).toString("base64"), ...members });
+    this.send({ payload: Buffer.from(text).toString("base64"), ...members });
     return await this.#next();
   }
 
@@ -40,12 +40,12 @@ export class JsonSession {
     return { ...message, payload: Buffer.from(message.payload, "base64").toString() };
   }
 
-  say(command: object): void {
+  send(command: object): void {
     this.#session.webSocket.send(JSON.stringify(command));
   }
 
   acknowledge({ messageId }: Delivery): void {
-    this.say({ messageId });
+    this.send({ messageId });
   }
 
   async close(): Promise<void> {
@@ -54,8 +54,8 @@ export class JsonSession {
   }
 
   async #next(): Promise<unknown> {
-    const text = await this.#session.next(PATIENCE_MS);
-    if (text === undefined) throw new Error(`timed out after ${PATIENCE_MS} ms waiting for a message`);
+    const text = await this.#session.next(TIMEOUT_MS);
+    if (text === undefined) throw new Error(`timed out after ${TIMEOUT_MS} ms waiting for a message`);
     return JSON.parse(text) as unknown;
   }
 }

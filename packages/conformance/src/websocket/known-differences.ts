@@ -1,5 +1,5 @@
 /** Transcripts that record a defect of Apache Pulsar 4.0.7, mapped to what our gateway does instead. */
-export const REPAIRED: ReadonlyMap<string, string> = new Map([
+export const UPSTREAM_DEFECTS: ReadonlyMap<string, string> = new Map([
   ["consumer-batched", "redelivers only the unacknowledged messages of a batch"],
   ["consumer-pull-batched-ack-elsewhere", "lets several sessions acknowledge parts of one batch"],
   ["consumer-pull-prefetches", "does not prefetch messages before the client requests any"],
@@ -10,11 +10,11 @@ export const REPAIRED: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Transcripts that apply only to a broker's built-in service, or only to a standalone gateway. */
-export const OF_BROKERS: ReadonlySet<string> = new Set(["admin-proxy-stats-embedded"]);
-export const OF_GATEWAYS: ReadonlySet<string> = new Set(["admin-proxy-stats"]);
+export const BROKER_ONLY: ReadonlySet<string> = new Set(["admin-proxy-stats-embedded"]);
+export const GATEWAY_ONLY: ReadonlySet<string> = new Set(["admin-proxy-stats"]);
 
 /** Transcripts that are skipped because they depend on sub-second timing or take a minute to run. */
-export const LEFT_OUT: ReadonlySet<string> = new Set([
+export const SKIPPED: ReadonlySet<string> = new Set([
   "consumer-negative-ack",
   "policy-backlog-quota",
   "policy-dedup",

@@ -16,21 +16,23 @@ export class Placeholders {
   }
 
   /** Describes the first mismatch with its path and both values, or returns undefined if the values match. */
-  difference(wanted: unknown, got: unknown, isUnordered = false, path = ""): string | undefined {
-    const differs = `${path || "the value"}: expected ${JSON.stringify(wanted)}, got ${JSON.stringify(got)}`;
-    if (typeof wanted === "string") return this.#isText(wanted, got) ? undefined : differs;
-    if (typeof wanted !== "object" || wanted === null) return Object.is(wanted, got) ? undefined : differs;
-    if (typeof got !== "object" || got === null || Array.isArray(wanted) !== Array.isArray(got)) return differs;
-    if (Array.isArray(wanted) && Array.isArray(got) && isUnordered) {
+  difference(expected: unknown, actual: unknown, isUnordered = false, path = ""): string | undefined {
+    const differs = `${path || "the value"}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`;
+    if (typeof expected === "string") return this.#isText(expected, actual) ? undefined : differs;
+    if (typeof expected !== "object" || expected === null) return Object.is(expected, actual) ? undefined : differs;
+    if (typeof actual !== "object" || actual === null || Array.isArray(expected) !== Array.isArray(actual))
+      return differs;
+    if (Array.isArray(expected) && Array.isArray(actual) && isUnordered) {
       const isSame =
-        wanted.length === got.length && wanted.every((one) => got.some((other) => !this.difference(one, other)));
+        expected.length === actual.length &&
+        expected.every((one) => actual.some((other) => !this.difference(one, other)));
       return isSame ? undefined : differs;
     }
-    const members = new Map(Object.entries(wanted).map(([name, value]) => [this.fill(name), value]));
-    const unexpected = Object.keys(got).find((name) => !members.has(name));
-    if (unexpected !== undefined) return `${path}.${unexpected}: unexpected property in ${JSON.stringify(got)}`;
+    const members = new Map(Object.entries(expected).map(([name, value]) => [this.fill(name), value]));
+    const unexpected = Object.keys(actual).find((name) => !members.has(name));
+    if (unexpected !== undefined) return `${path}.${unexpected}: unexpected property in ${JSON.stringify(actual)}`;
     for (const [name, value] of members) {
-      const inner = this.difference(value, Reflect.get(got, name), isUnordered, `${path}.${name}`);
+      const inner = this.difference(value, Reflect.get(actual, name), isUnordered, `${path}.${name}`);
       if (inner !== undefined) return inner;
     }
     return undefined;
@@ -50,16 +52,16 @@ export class Placeholders {
       .replace(/<A\*(\d+)>/gu, (_, count: string) => "A".repeat(Number(count)));
   }
 
-  #isText(wanted: string, got: unknown): boolean {
-    if (wanted === ANY) return true;
-    if (typeof got !== "string") return false;
-    const name = /^<any:(m\d+)>$/u.exec(wanted)?.[1];
+  #isText(expected: string, actual: unknown): boolean {
+    if (expected === ANY) return true;
+    if (typeof actual !== "string") return false;
+    const name = /^<any:(m\d+)>$/u.exec(expected)?.[1];
     if (name !== undefined) {
-      this.#known.set(name, got);
+      this.#known.set(name, actual);
       return true;
     }
-    const parts = this.fill(wanted).split(ANY);
-    return parts.length === 1 ? parts[0] === got : containsInOrder(got, parts);
+    const parts = this.fill(expected).split(ANY);
+    return parts.length === 1 ? parts[0] === actual : containsInOrder(actual, parts);
   }
 }
 

@@ -6,7 +6,7 @@ export interface SessionEnd {
   readonly reason: string;
 }
 
-export interface UpgradeAnswer {
+export interface UpgradeResponse {
   /** The HTTP status (101 on success), or 0 on a client-side error. */
   readonly status: number;
   readonly body: string;
@@ -15,7 +15,7 @@ export interface UpgradeAnswer {
 /** A WebSocket session that queues incoming messages so tests can read them one at a time. */
 export class RecordedSession {
   readonly webSocket: WebSocket;
-  readonly answer: Promise<UpgradeAnswer>;
+  readonly answer: Promise<UpgradeResponse>;
   readonly ended: Promise<SessionEnd>;
   readonly #texts: string[] = [];
   #end: SessionEnd | undefined;

@@ -6,7 +6,7 @@ import { RecordedSession } from "./recorded-session.ts";
 import type { HttpStep, SessionStep, Step, Transcript } from "./transcript.ts";
 
 /** Long enough for a loaded machine, so a timeout means that the service deviates from the transcript. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** The service to replay a transcript against. Both URLs are `http://host:port`. */
 export interface WebSocketService {
@@ -50,7 +50,7 @@ class Player {
     if ("wait" in step) await setTimeout(step.wait);
     else if ("dropAll" in step) this.end();
     else if ("http" in step) {
-      if (step.http.method === "GET") await eventually(() => this.#request(step), PATIENCE_MS);
+      if (step.http.method === "GET") await eventually(() => this.#request(step), TIMEOUT_MS);
       else await this.#request(step);
     } else if ("connect" in step) await this.#connect(step);
     else await this.#continue(this.#session(step.on), step);
@@ -63,7 +63,7 @@ class Player {
   async #connect(step: Extract<SessionStep, { readonly connect: string }>): Promise<void> {
     const { upgrade = 0, extensions, clientSees, subprotocol } = step;
     // Retry on 409: the service releases a previous session's resources only after it notices the close.
-    const deadline = performance.now() + PATIENCE_MS;
+    const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
       const session = this.#open(step);
       const { status, body } = await session.answer;
@@ -120,17 +120,17 @@ class Player {
     }
   }
 
-  async #receive(session: RecordedSession, wanted: unknown, notBeforeMs = 0): Promise<void> {
+  async #receive(session: RecordedSession, expected: unknown, notBeforeMs = 0): Promise<void> {
     const start = performance.now();
-    let text = await session.next(PATIENCE_MS);
+    let text = await session.next(TIMEOUT_MS);
     // The broker reports the end of a topic asynchronously, so poll for it.
-    while (isEndOfTopic(wanted) && text === '{"endOfTopic":false}' && performance.now() - start < PATIENCE_MS) {
+    while (isEndOfTopic(expected) && text === '{"endOfTopic":false}' && performance.now() - start < TIMEOUT_MS) {
       session.webSocket.send('{"type":"isEndOfTopic"}');
-      text = await session.next(PATIENCE_MS);
+      text = await session.next(TIMEOUT_MS);
     }
-    if (text === undefined) throw new Error(`timed out after ${PATIENCE_MS} ms waiting for a message`);
-    const got: unknown = JSON.parse(text);
-    this.#compare(withoutWording(wanted), withoutWording(got));
+    if (text === undefined) throw new Error(`timed out after ${TIMEOUT_MS} ms waiting for a message`);
+    const actual: unknown = JSON.parse(text);
+    this.#compare(withoutErrorMessage(expected), withoutErrorMessage(actual));
     const tookMs = performance.now() - start;
     if (tookMs < notBeforeMs - 200) throw new Error(`the message arrived too early, after ${tookMs} ms`);
   }
@@ -146,15 +146,15 @@ class Player {
     const text = await response.text();
     if (response.status !== status) throw new Error(`unexpected status ${response.status}: ${text.slice(0, 200)}`);
     if (reply === undefined || reply === "<html error page>") return;
-    let got: unknown = JSON.parse(text);
-    for (const name of pick?.split(".") ?? []) got = memberOf(got, this.#texts.fill(name));
+    let actual: unknown = JSON.parse(text);
+    for (const name of pick?.split(".") ?? []) actual = memberOf(actual, this.#texts.fill(name));
     const members = Object.keys(reply as object);
-    if (pick !== undefined) got = Object.fromEntries(members.map((name) => [name, memberOf(got, name)]));
-    this.#compare(reply, got, unordered);
+    if (pick !== undefined) actual = Object.fromEntries(members.map((name) => [name, memberOf(actual, name)]));
+    this.#compare(reply, actual, unordered);
   }
 
-  #compare(wanted: unknown, got: unknown, isUnordered?: boolean): void {
-    const difference = this.#texts.difference(wanted, got, isUnordered);
+  #compare(expected: unknown, actual: unknown, isUnordered?: boolean): void {
+    const difference = this.#texts.difference(expected, actual, isUnordered);
     if (difference !== undefined) throw new Error(difference);
   }
 
@@ -169,11 +169,11 @@ function memberOf(value: unknown, name: string): unknown {
   return typeof value === "object" && value !== null ? Reflect.get(value, name) : undefined;
 }
 
-function isEndOfTopic(wanted: unknown): boolean {
-  return memberOf(wanted, "endOfTopic") === true;
+function isEndOfTopic(expected: unknown): boolean {
+  return memberOf(expected, "endOfTopic") === true;
 }
 
 /** Error messages come from a parser or the JVM, so only their presence is compared. */
-function withoutWording(value: unknown): unknown {
+function withoutErrorMessage(value: unknown): unknown {
   return typeof value === "object" && value !== null && "errorMsg" in value ? { ...value, errorMsg: "" } : value;
 }

@@ -43,8 +43,8 @@ onEachBroker("HTTP lookup", (behaviour) => {
 
   behaviour("reports a missing namespace", async ({ broker, connect }) => {
     const client = connect({ serviceUrl: broker.adminUrl, operationTimeoutMs: 2000 });
-    const making = client.createProducer({ topic: "persistent://public/no-such-namespace/t" });
-    await expect(making).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
+    const creating = client.createProducer({ topic: "persistent://public/no-such-namespace/t" });
+    await expect(creating).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
   });
 });
 

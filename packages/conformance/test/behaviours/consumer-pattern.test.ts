@@ -7,10 +7,10 @@ import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/
 const earliest = { subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
 
 // Longer than any test, so new topics can only be discovered through the broker's topic watcher.
-const never = { patternAutoDiscoveryPeriodMs: 600_000 } as const;
+const noPolling = { patternAutoDiscoveryPeriodMs: 600_000 } as const;
 
 // The shortest allowed polling interval.
-const often = { patternAutoDiscoveryPeriodMs: 1000 } as const;
+const fastPolling = { patternAutoDiscoveryPeriodMs: 1000 } as const;
 
 async function publish(client: PulsarClient, topic: string, values: readonly string[]): Promise<void> {
   const producer = await client.createProducer({ topic, batchingEnabled: false });
@@ -32,7 +32,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
     for (const name of ["a", "b"]) await publish(client, `${topic}-${name}`, [name]);
     await publish(client, `${topic}x`, ["x"]);
     await publish(client, `${topic}-p`, numbered(4));
-    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...never });
+    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...noPolling });
     expect([...consumer.topics.keys()].sort()).toEqual([`${topic}-a`, `${topic}-b`, `${topic}-p`]);
     expect(texts(await receive(consumer, 6)).sort()).toEqual(["a", "b", ...numbered(4)].sort());
     expect(texts(await receiveRest(consumer))).toEqual([]);
@@ -40,7 +40,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
 
   behaviour("starts with no matches and discovers new topics without polling", async ({ connect, topic }) => {
     const client = connect();
-    const consumer = await client.subscribe({ topicsPattern: new RegExp(`${topic}-.*`), ...earliest, ...never });
+    const consumer = await client.subscribe({ topicsPattern: new RegExp(`${topic}-.*`), ...earliest, ...noPolling });
     expect(consumer).toMatchObject({ state: "ready", topics: new Map() });
     // The watcher may not be registered yet, but its first response includes earlier topics.
     await publish(client, `${topic}-a`, numbered(3));
@@ -58,7 +58,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
     ];
     const consumers = await Promise.all(
       patterns.map((topicsPattern, index) =>
-        client.subscribe({ topicsPattern, ...earliest, ...often, subscription: `s-${index}` }),
+        client.subscribe({ topicsPattern, ...earliest, ...fastPolling, subscription: `s-${index}` }),
       ),
     );
     await publish(client, `${topic}-a`, ["a"]);
@@ -71,7 +71,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
   behaviour("discovers new partitions", async ({ connect, topic, admin }) => {
     const client = connect();
     await admin.createPartitionedTopic(`${topic}-p`, 1);
-    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...often });
+    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...fastPolling });
     await admin.updatePartitions(`${topic}-p`, 3);
     await publish(client, `${topic}-p`, numbered(12));
     const messages = await receive(consumer, 12);
@@ -85,7 +85,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
     const client = connect();
     const names = [1, 2, 3].map((number) => `${topic}-${number}`);
     for (const name of names) await publish(client, name, [name]);
-    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...often });
+    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...fastPolling });
     await consumer.acknowledge(await receive(consumer, 3));
     await admin.deleteTopic(`${topic}-2`, { force: true });
     await untilTopics(consumer, [`${topic}-1`, `${topic}-3`]);
@@ -99,7 +99,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
   behaviour("waits for a namespace that does not exist yet", async ({ connect, topic, admin }) => {
     const namespace = `public/${topic.slice(topic.lastIndexOf("/") + 1)}`;
     const client = connect();
-    const consumer = await client.subscribe({ topicsPattern: `${namespace}/.*`, ...earliest, ...often });
+    const consumer = await client.subscribe({ topicsPattern: `${namespace}/.*`, ...earliest, ...fastPolling });
     expect(consumer.topics.size).toBe(0);
     await admin.createNamespace(namespace);
     await publish(client, `persistent://${namespace}/t`, ["x"]);
@@ -115,14 +115,14 @@ onEachBroker("a pattern consumer", (behaviour) => {
     const only = await client.subscribe({
       topicsPattern: `non-persistent://${pattern}-.*`,
       ...earliest,
-      ...often,
+      ...fastPolling,
       subscription: "only",
     });
     const all = await client.subscribe({
       topicsPattern: `${pattern}-.*`,
       regexSubscriptionMode: "AllTopics",
       ...earliest,
-      ...often,
+      ...fastPolling,
     });
     await untilTopics(only, [volatile]);
     await untilTopics(all, [volatile, `${topic}-p`]);
@@ -135,7 +135,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
     const { topic, connect } = context;
     const proxy = await context.startProxy();
     const client = connect({ serviceUrl: proxy.serviceUrl });
-    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...never });
+    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...noPolling });
     await publish(connect(), `${topic}-a`, ["a"]);
     expect(texts(await receive(consumer, 1))).toEqual(["a"]);
     proxy.cutAll();
@@ -148,7 +148,7 @@ onEachBroker("a pattern consumer", (behaviour) => {
     const client = connect();
     for (const name of ["a", "b"]) await publish(client, `${topic}-${name}`, [name]);
     const holder = await client.subscribe({ topic: `${topic}-a`, ...earliest });
-    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...often });
+    const consumer = await client.subscribe({ topicsPattern: `${topic}-.*`, ...earliest, ...fastPolling });
     expect(new Map(consumer.topics)).toEqual(
       new Map([
         [`${topic}-a`, "failed"],

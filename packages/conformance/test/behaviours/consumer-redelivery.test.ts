@@ -15,10 +15,10 @@ onEachBroker("consumer redelivery and flow control", (behaviour) => {
     await sendAll(await client.createProducer({ topic, batchingEnabled: false }), numbered(3));
     const consumer = await client.subscribe({ topic, ...shared, ackTimeoutMs: 1000, ackTimeoutTickMs: 200 });
     const messages = await receive(consumer, 3);
-    const [forgotten, ...acknowledged] = messages;
+    const [unacknowledged, ...acknowledged] = messages;
     await consumer.acknowledge(acknowledged);
     const [again] = await receive(consumer, 1);
-    expect(again?.messageId.toString()).toBe(forgotten?.messageId.toString());
+    expect(again?.messageId.toString()).toBe(unacknowledged?.messageId.toString());
     expect(again?.redeliveryCount).toBe(1);
     await consumer.acknowledge(again ?? []);
     expect(texts(await receiveRest(consumer, 1500))).toEqual([]);

@@ -12,7 +12,7 @@ async function backlogOf(admin: Pick<AdminClient, "topicStats">, topic: string):
 }
 
 /** Negatively acknowledges a poison message until it is dead-lettered. Returns a summary with the delivery count. */
-async function untilDead(
+async function nackUntilDeadLettered(
   { connect, newTopic, admin }: BehaviourContext<BehaviourBroker>,
   subscriptionType: SubscriptionType,
   partitions: number,
@@ -38,10 +38,10 @@ async function untilDead(
   await producer.flush();
   await Promise.all(sent);
   let deliveries = 0;
-  const buried = new AbortController();
-  const letter = dead.receive({ timeoutMs: 30_000 }).finally(() => buried.abort());
+  const deadLettered = new AbortController();
+  const deadLetter = dead.receive({ timeoutMs: 30_000 }).finally(() => deadLettered.abort());
   for (;;) {
-    const message = await consumer.receive({ signal: buried.signal }).catch(() => undefined);
+    const message = await consumer.receive({ signal: deadLettered.signal }).catch(() => undefined);
     if (message === undefined) break;
     if (message.data.toString() !== "bad") await consumer.acknowledge(message);
     else {
@@ -49,9 +49,9 @@ async function untilDead(
       consumer.negativeAcknowledge(message);
     }
   }
-  const letters = texts([await letter, ...(await receiveRest(dead))]);
+  const deadLetters = texts([await deadLetter, ...(await receiveRest(dead))]);
   await client.close();
-  return `${subscriptionType}, ${partitions} partitions, batched ${isBatched}: ${deliveries} deliveries, then ${letters.join()}`;
+  return `${subscriptionType}, ${partitions} partitions, batched ${isBatched}: ${deliveries} deliveries, then ${deadLetters.join()}`;
 }
 
 onEachBroker("dead-lettering", (behaviour) => {
@@ -60,7 +60,7 @@ onEachBroker("dead-lettering", (behaviour) => {
     const cases = types.flatMap((type) =>
       [0, 2].flatMap((partitions) => [true, false].map((isBatched) => [type, partitions, isBatched] as const)),
     );
-    const outcomes = await Promise.all(cases.map((one) => untilDead(context, ...one)));
+    const outcomes = await Promise.all(cases.map((one) => nackUntilDeadLettered(context, ...one)));
     expect(outcomes).toEqual(
       cases.map(
         ([type, partitions, isBatched]) =>
@@ -82,8 +82,8 @@ onEachBroker("dead-lettering", (behaviour) => {
     await consumer.acknowledge(good);
     await expect.poll(() => backlogOf(context.admin, topic), { timeout: 10_000 }).toBe(0);
     const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
-    const letter = await dead.receive({ timeoutMs: 10_000 });
-    expect([letter.data.toString(), letter.key, letter.properties["reason"]]).toEqual([
+    const deadLetter = await dead.receive({ timeoutMs: 10_000 });
+    expect([deadLetter.data.toString(), deadLetter.key, deadLetter.properties["reason"]]).toEqual([
       "bad",
       "bad",
       "no such customer",
@@ -122,18 +122,18 @@ onEachBroker("dead-lettering", (behaviour) => {
     }
     // The initial subscription was created with the topic, so it missed nothing.
     const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "undertaker" });
-    const letter = await dead.receive({ timeoutMs: 10_000 });
-    expect(letter.data.toString()).toBe("bad");
-    expect([letter.key, letter.orderingKey?.toString(), letter.eventTime]).toEqual(["k", "o", 1234]);
+    const deadLetter = await dead.receive({ timeoutMs: 10_000 });
+    expect(deadLetter.data.toString()).toBe("bad");
+    expect([deadLetter.key, deadLetter.orderingKey?.toString(), deadLetter.eventTime]).toEqual(["k", "o", 1234]);
     const origin = `${id.ledgerId}:${id.entryId}:-1`;
-    expect(letter.properties).toEqual({
+    expect(deadLetter.properties).toEqual({
       orig: "1",
       REAL_TOPIC: topic,
       REAL_SUBSCRIPTION: "s",
       ORIGIN_MESSAGE_ID: origin,
       ORIGIN_MESSAGE_IDY_TIME: origin,
     });
-    expect(letter.producerName).toMatch(new RegExp(`^${topic}-s-[a-z]{5}-[a-z]{5}-DLQ$`));
+    expect(deadLetter.producerName).toMatch(new RegExp(`^${topic}-s-[a-z]{5}-[a-z]{5}-DLQ$`));
     await expect(consumer.receive({ timeoutMs: 1000 })).rejects.toMatchObject({ code: "TIMEOUT" });
     await expect.poll(() => backlogOf(context.admin, topic)).toBe(0);
   });
@@ -160,9 +160,9 @@ onEachBroker("dead-lettering", (behaviour) => {
       const message = await consumer.receive({ timeoutMs: 10_000 });
       expect(message.redeliveryCount).toBe(1);
     }
-    const letters = [await dead.receive({ timeoutMs: 10_000 }), await dead.receive({ timeoutMs: 10_000 })];
-    expect(letters.map(({ data }) => data.toString()).toSorted()).toEqual(["a", "c"]);
-    expect(letters[0]?.properties["ORIGIN_MESSAGE_ID"]).toMatch(/^\d+:\d+:-1:[02]$/);
+    const deadLetters = [await dead.receive({ timeoutMs: 10_000 }), await dead.receive({ timeoutMs: 10_000 })];
+    expect(deadLetters.map(({ data }) => data.toString()).toSorted()).toEqual(["a", "c"]);
+    expect(deadLetters[0]?.properties["ORIGIN_MESSAGE_ID"]).toMatch(/^\d+:\d+:-1:[02]$/);
     await expect(dead.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
     await expect(consumer.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
@@ -189,9 +189,9 @@ onEachBroker("dead-lettering", (behaviour) => {
     for (let received = 0; received < 4; received++) {
       consumer.negativeAcknowledge(await consumer.receive({ timeoutMs: 10_000 }));
     }
-    const letters = [await dead.receive({ timeoutMs: 10_000 }), await dead.receive({ timeoutMs: 10_000 })];
-    expect(letters.filter(({ isNull }) => isNull)).toHaveLength(1);
-    expect(letters.find(({ isNull }) => !isNull)?.data.equals(large)).toBe(true);
+    const deadLetters = [await dead.receive({ timeoutMs: 10_000 }), await dead.receive({ timeoutMs: 10_000 })];
+    expect(deadLetters.filter(({ isNull }) => isNull)).toHaveLength(1);
+    expect(deadLetters.find(({ isNull }) => !isNull)?.data.equals(large)).toBe(true);
     await expect(consumer.receive({ timeoutMs: 500 })).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
@@ -252,8 +252,8 @@ onEachBroker("reconsumeLater", (behaviour) => {
       expect(message.properties).toEqual({ ...expected, custom: `c${times}`, RECONSUMETIMES: String(times) });
     }
     await consumer.reconsumeLater(message, 2000);
-    const letter = await dead.receive({ timeoutMs: 10_000 });
-    expect(letter.properties).toEqual({ ...expected, custom: "c2", RECONSUMETIMES: "3" });
+    const deadLetter = await dead.receive({ timeoutMs: 10_000 });
+    expect(deadLetter.properties).toEqual({ ...expected, custom: "c2", RECONSUMETIMES: "3" });
     await expect.poll(() => backlogOf(context.admin, topic)).toBe(0);
     await expect.poll(() => backlogOf(context.admin, `${topic}-s-RETRY`)).toBe(0);
   });

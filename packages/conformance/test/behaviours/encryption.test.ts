@@ -25,7 +25,7 @@ const forAll = { encryptionKeys: ["alice", "bob", "carol"], cryptoKeyReader: pub
 const forAlice = { encryptionKeys: ["alice"], cryptoKeyReader: publicKeys } as const;
 
 /** Returns an asynchronous key reader with one recipient's private key. */
-function holding(name: keyof typeof pairs): CryptoKeyReader {
+function keyReaderFor(name: keyof typeof pairs): CryptoKeyReader {
   return {
     getPublicKey: () => undefined,
     getPrivateKey: async (wanted) => (wanted === name ? { key: pairs[name].privateKey } : undefined),
@@ -33,21 +33,21 @@ function holding(name: keyof typeof pairs): CryptoKeyReader {
 }
 
 /** A real-time clock, except that tests can jump ahead and fire the four-hour key rotation timer. */
-class DayClock {
-  #leapedMs = 0;
-  #dueIn4h: () => void = () => {};
+class RotationClock {
+  #offsetMs = 0;
+  #rotateKey: () => void = () => {};
 
   now(): number {
     return Date.now();
   }
 
   monotonicNow(): number {
-    return performance.now() + this.#leapedMs;
+    return performance.now() + this.#offsetMs;
   }
 
   setTimeout(fn: () => void, ms: number): object {
     if (ms !== FOUR_HOURS_MS) return setTimeout(fn, ms);
-    this.#dueIn4h = fn;
+    this.#rotateKey = fn;
     return {};
   }
 
@@ -55,9 +55,9 @@ class DayClock {
     clearTimeout(timer as NodeJS.Timeout | undefined);
   }
 
-  leap(hours = 4): void {
-    this.#leapedMs += hours * 3_600_000;
-    this.#dueIn4h();
+  advance(hours = 4): void {
+    this.#offsetMs += hours * 3_600_000;
+    this.#rotateKey();
   }
 }
 
@@ -90,17 +90,21 @@ onEachBroker("encrypted messages", (behaviour) => {
     const client = connect();
     const target = newTopic();
     const relay = await client.subscribe({ topic, subscription: "relay", cryptoFailureAction: "CONSUME" });
-    const alice = await client.subscribe({ topic: target, subscription: "alice", cryptoKeyReader: holding("alice") });
+    const alice = await client.subscribe({
+      topic: target,
+      subscription: "alice",
+      cryptoKeyReader: keyReaderFor("alice"),
+    });
     const alone = await client.createProducer({ topic, ...forAlice, batchingEnabled: false, compressionType: "LZ4" });
     await alone.send({ value: Buffer.from("alone") });
     await sendBatch(
       await client.createProducer({ topic, ...forAlice, batchingMaxPublishDelayMs: 10_000 }),
       numbered(3),
     );
-    const onward = await client.createProducer({ topic: target });
+    const forwarder = await client.createProducer({ topic: target });
     for (let entry = 0; entry < 2; entry++) {
       const { data: value, encryptionContext } = await relay.receive();
-      await onward.send({ value, encryptionContext });
+      await forwarder.send({ value, encryptionContext });
     }
     expect(texts(await receive(alice, 4))).toEqual(["alone", ...numbered(3)]);
   });
@@ -111,7 +115,7 @@ onEachBroker("encrypted messages", (behaviour) => {
       const client = connect();
       const consumers = await Promise.all(
         (["alice", "bob", "carol"] as const).map((name) =>
-          client.subscribe({ topic, subscription: name, cryptoKeyReader: holding(name) }),
+          client.subscribe({ topic, subscription: name, cryptoKeyReader: keyReaderFor(name) }),
         ),
       );
       const sent: string[] = [];
@@ -141,7 +145,7 @@ onEachBroker("encrypted messages", (behaviour) => {
 
   behaviour("are chunked and reassembled when they exceed the broker's size limit", async ({ connect, topic }) => {
     const client = connect();
-    const cryptoKeyReader = holding("carol");
+    const cryptoKeyReader = keyReaderFor("carol");
     const consumer = await client.subscribe({ topic, subscription: "s", cryptoKeyReader });
     const producer = await client.createProducer({ topic, ...forAll, chunkingEnabled: true, compressionType: "LZ4" });
     const large = randomBytes(11 * 1024 * 1024);
@@ -180,7 +184,7 @@ onEachBroker("encrypted messages", (behaviour) => {
       const reader = await client.createReader({
         topic,
         startMessageId: "earliest",
-        cryptoKeyReader: holding("alice"),
+        cryptoKeyReader: keyReaderFor("alice"),
       });
       expect(texts(await read(reader, values.length)).toSorted()).toEqual(values.toSorted());
     },
@@ -188,7 +192,7 @@ onEachBroker("encrypted messages", (behaviour) => {
 
   behaviour("stay in order when the data key rotates or the recipients change", async (context) => {
     const { broker, connect, topic } = context;
-    const clock = new DayClock();
+    const clock = new RotationClock();
     const producing = new PulsarClient({ serviceUrl: broker.serviceUrl }, { clock });
     context.onEnd(() => producing.close());
     const subscription = { topic, subscriptionInitialPosition: "Earliest" } as const;
@@ -198,7 +202,7 @@ onEachBroker("encrypted messages", (behaviour) => {
     for (const [index, value] of values.entries()) {
       sends.push(producer.send({ value: Buffer.from(value) }));
       if (index % 10 === 0) await sends.at(-1);
-      if (index === 100) clock.leap();
+      if (index === 100) clock.advance();
       if (index === 200) await producer.setEncryptionKeys(["alice", "bob"]);
       if (index === 300) await producer.setEncryptionKeys(["bob"]);
     }
@@ -207,13 +211,13 @@ onEachBroker("encrypted messages", (behaviour) => {
     const bob = await client.subscribe({
       ...subscription,
       subscription: "bob",
-      cryptoKeyReader: holding("bob"),
+      cryptoKeyReader: keyReaderFor("bob"),
       startPaused: true,
     });
     const alice = await client.subscribe({
       ...subscription,
       subscription: "alice",
-      cryptoKeyReader: holding("alice"),
+      cryptoKeyReader: keyReaderFor("alice"),
     });
     const forAliceOnly = unreadable(bob);
     bob.resume();
@@ -256,10 +260,10 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
     async (context) => {
       const { connect, topic } = context;
       const client = connect();
-      let isThere = false;
+      let isKeyAvailable = false;
       const cryptoKeyReader: CryptoKeyReader = {
         getPublicKey: () => undefined,
-        getPrivateKey: (name) => (isThere ? holding("alice").getPrivateKey(name, {}) : undefined),
+        getPrivateKey: (name) => (isKeyAvailable ? keyReaderFor("alice").getPrivateKey(name, {}) : undefined),
       };
       const consumer = await client.subscribe({
         topic,
@@ -279,7 +283,7 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
       const readable = await take(consumer, 20);
       expect(texts(readable)).toEqual(numbered(20));
       expect(events[0]).toMatchObject({ error: { code: "CRYPTO", topic }, isAcknowledged: false });
-      isThere = true;
+      isKeyAvailable = true;
       const messages = await take(consumer, 10);
       expect(texts(messages).toSorted()).toEqual([0, 1, 2, 3, 4].flatMap((count) => [`s${count}-a`, `s${count}-b`]));
       expect(messages.every(({ redeliveryCount }) => redeliveryCount > 0)).toBe(true);
@@ -289,7 +293,7 @@ onEachBroker("encrypted messages without the right key", (behaviour) => {
   behaviour("DISCARD: are acknowledged and dropped", async ({ admin, connect, topic }) => {
     const client = connect();
     const options = { topic, subscription: "s", cryptoFailureAction: "DISCARD" } as const;
-    const consumer = await client.subscribe({ ...options, cryptoKeyReader: holding("bob") });
+    const consumer = await client.subscribe({ ...options, cryptoKeyReader: keyReaderFor("bob") });
     const events = unreadable(consumer);
     const producer = await client.createProducer({ topic, ...forAlice, batchingMaxPublishDelayMs: 10_000 });
     await sendBatch(producer, ["a", "b", "c"]);
@@ -344,13 +348,13 @@ onEachBroker("a producer whose public key becomes unavailable", (behaviour) => {
     const { broker, connect, newTopic } = context;
     for (const cryptoFailureAction of ["FAIL", "SEND"] as const) {
       const topic = newTopic();
-      const clock = new DayClock();
+      const clock = new RotationClock();
       const producing = new PulsarClient({ serviceUrl: broker.serviceUrl }, { clock });
       context.onEnd(() => producing.close());
-      let isThere = true;
+      let isKeyAvailable = true;
       const cryptoKeyReader: CryptoKeyReader = {
         getPublicKey: (name, metadata) =>
-          isThere ? publicKeys.getPublicKey(name) : holding("bob").getPublicKey(name, metadata),
+          isKeyAvailable ? publicKeys.getPublicKey(name) : keyReaderFor("bob").getPublicKey(name, metadata),
         getPrivateKey: () => undefined,
       };
       const options = { topic, encryptionKeys: ["alice"], cryptoKeyReader, cryptoFailureAction } as const;
@@ -359,11 +363,11 @@ onEachBroker("a producer whose public key becomes unavailable", (behaviour) => {
         topic,
         subscription: "s",
         subscriptionInitialPosition: "Earliest",
-        cryptoKeyReader: holding("alice"),
+        cryptoKeyReader: keyReaderFor("alice"),
       });
       await producer.send({ value: Buffer.from("before") });
-      isThere = false;
-      clock.leap(8);
+      isKeyAvailable = false;
+      clock.advance(8);
       if (cryptoFailureAction === "FAIL") {
         await eventually(async () => {
           const code = await producer.send({ value: Buffer.from("before") }).then(String, (error) => error.code);
@@ -376,7 +380,7 @@ onEachBroker("a producer whose public key becomes unavailable", (behaviour) => {
           expect(messages[0]?.encryptionContext).toBeUndefined();
         });
       }
-      isThere = true;
+      isKeyAvailable = true;
       await producer.setEncryptionKeys(["alice"]);
       await producer.send({ value: Buffer.from("after") });
       const last = (await receiveRest(consumer, 1000)).at(-1);
@@ -392,17 +396,17 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
       topic,
       subscription: "s",
       subscriptionType: "Shared",
-      cryptoKeyReader: holding("alice"),
+      cryptoKeyReader: keyReaderFor("alice"),
       retryEnable: true,
       deadLetterPolicy: { maxRedeliverCount: 1, retryLetterProducer: { compressionType: "LZ4" } },
     });
     const raw = { subscription: "raw", cryptoFailureAction: "CONSUME" } as const;
-    const letters = await client.subscribe({ topics: [`${topic}-s-RETRY`, `${topic}-s-DLQ`], ...raw });
+    const rawConsumer = await client.subscribe({ topics: [`${topic}-s-RETRY`, `${topic}-s-DLQ`], ...raw });
     const producer = await client.createProducer({ topic, ...forAll, batchingMaxPublishDelayMs: 10_000 });
     const dead = await client.subscribe({
       topic: `${topic}-s-DLQ`,
       subscription: "bob",
-      cryptoKeyReader: holding("bob"),
+      cryptoKeyReader: keyReaderFor("bob"),
     });
     await sendBatch(producer, ["secret a", "secret b"]);
     for (let times = 0; times < 2; times++) {
@@ -410,7 +414,7 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
       expect(texts(messages).toSorted()).toEqual(["secret a", "secret b"]);
       await consumer.reconsumeLater(messages, 10);
     }
-    const copies = await receive(letters, 4);
+    const copies = await receive(rawConsumer, 4);
     expect(copies.every(({ encryptionContext }) => encryptionContext?.isDecryptionFailed === true)).toBe(true);
     expect(copies.some(({ data }) => data.includes("secret"))).toBe(false);
     expect(texts(await receive(dead, 2)).toSorted()).toEqual(["secret a", "secret b"]);
@@ -424,7 +428,7 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
       subscription: "s",
       subscriptionType: "Shared",
       schema,
-      cryptoKeyReader: holding("alice"),
+      cryptoKeyReader: keyReaderFor("alice"),
       retryEnable: true,
     });
     const producer = await client.createProducer({ topic, schema, ...forAlice });
@@ -437,7 +441,7 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
 
   behaviour("use other keys, or none, if deadLetterProducer says so", async ({ connect, topic }) => {
     const client = connect();
-    const ways = [
+    const variants = [
       {
         name: "others",
         deadLetterProducer: { encryptionKeys: ["carol"], cryptoKeyReader: publicKeys },
@@ -445,22 +449,25 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
       },
       { name: "readable", deadLetterProducer: { encryptionKeys: [] }, keys: [] },
     ];
-    for (const { name, deadLetterProducer, keys } of ways) {
+    for (const { name, deadLetterProducer, keys } of variants) {
       const consumer = await client.subscribe({
         topic,
         subscription: name,
         subscriptionType: "Shared",
-        cryptoKeyReader: holding("alice"),
+        cryptoKeyReader: keyReaderFor("alice"),
         negativeAckRedeliveryDelayMs: 100,
         deadLetterPolicy: { maxRedeliverCount: 1, deadLetterProducer },
       });
-      const cryptoKeyReader = holding("carol");
+      const cryptoKeyReader = keyReaderFor("carol");
       const dead = await client.subscribe({ topic: `${topic}-${name}-DLQ`, subscription: "s", cryptoKeyReader });
       const producer = await client.createProducer({ topic, ...forAlice });
       await producer.send({ value: Buffer.from(name) });
       for (let times = 0; times < 2; times++) consumer.negativeAcknowledge(await receive(consumer, 1));
-      const [letter] = await receive(dead, 1);
-      expect([letter?.data.toString(), [...(letter?.encryptionContext?.keys.keys() ?? [])]]).toEqual([name, keys]);
+      const [deadLetter] = await receive(dead, 1);
+      expect([deadLetter?.data.toString(), [...(deadLetter?.encryptionContext?.keys.keys() ?? [])]]).toEqual([
+        name,
+        keys,
+      ]);
       await consumer.close();
     }
   });
@@ -475,7 +482,7 @@ onEachBroker("retry and dead letter copies of encrypted messages", (behaviour) =
       negativeAckRedeliveryDelayMs: 100,
       deadLetterPolicy: { maxRedeliverCount: 1 },
     });
-    const cryptoKeyReader = holding("bob");
+    const cryptoKeyReader = keyReaderFor("bob");
     const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s", cryptoKeyReader });
     const producer = await client.createProducer({
       topic,

@@ -4,26 +4,26 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, sendAll } from "../../src/suite/receiving.ts";
 
 const textOf = (message: Message<Uint8Array>): string => message.data.toString();
-const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEachBroker("a message listener", (behaviour) => {
   behaviour("is called sequentially with every message in order", async ({ connect, topic }) => {
     const client = connect();
     const texts: string[] = [];
-    let underWay = 0;
-    let most = 0;
-    const messageListener = async (message: Message<Uint8Array>, own: Consumer<Uint8Array>): Promise<void> => {
-      most = Math.max(most, ++underWay);
-      await rest(1);
+    let inFlight = 0;
+    let maxInFlight = 0;
+    const messageListener = async (message: Message<Uint8Array>, self: Consumer<Uint8Array>): Promise<void> => {
+      maxInFlight = Math.max(maxInFlight, ++inFlight);
+      await sleep(1);
       texts.push(textOf(message));
-      await own.acknowledge(message);
-      underWay -= 1;
+      await self.acknowledge(message);
+      inFlight -= 1;
     };
     const consumer = await client.subscribe({ topic, subscription: "s", messageListener, receiverQueueSize: 10 });
     await sendAll(await client.createProducer({ topic }), numbered(200));
     await expect.poll(() => texts.length, { timeout: 20_000 }).toBe(200);
     expect(texts).toEqual(numbered(200));
-    expect(most).toBe(1);
+    expect(maxInFlight).toBe(1);
     await expect(consumer.receive()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
     await expect(consumer.batchReceive()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
     expect(() => consumer.messages()).toThrow(/messageListener/);
@@ -32,21 +32,21 @@ onEachBroker("a message listener", (behaviour) => {
   behaviour("preserves per-key order across concurrent calls", async ({ connect, topic }) => {
     const client = connect();
     const byKey = new Map<string, number[]>();
-    let underWay = 0;
-    let most = 0;
+    let inFlight = 0;
+    let maxInFlight = 0;
     let count = 0;
     await client.subscribe({
       topic,
       subscription: "s",
       subscriptionType: "Key_Shared",
       listenerConcurrency: 8,
-      messageListener: async (message, own) => {
-        most = Math.max(most, ++underWay);
+      messageListener: async (message, self) => {
+        maxInFlight = Math.max(maxInFlight, ++inFlight);
         const [key = "", number] = textOf(message).split(" ");
-        await rest(Math.random() * 5);
+        await sleep(Math.random() * 5);
         byKey.set(key, [...(byKey.get(key) ?? []), Number(number)]);
-        await own.acknowledge(message);
-        underWay -= 1;
+        await self.acknowledge(message);
+        inFlight -= 1;
         count += 1;
       },
     });
@@ -57,7 +57,7 @@ onEachBroker("a message listener", (behaviour) => {
     }
     await Promise.all(sends);
     await expect.poll(() => count, { timeout: 20_000 }).toBe(300);
-    expect(most).toBeGreaterThan(1);
+    expect(maxInFlight).toBeGreaterThan(1);
     for (const numbers of byKey.values()) expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   });
 
@@ -70,11 +70,11 @@ onEachBroker("a message listener", (behaviour) => {
       subscription: "s",
       subscriptionType: "Shared",
       negativeAckRedeliveryDelayMs: 200,
-      messageListener: (message, own) => {
+      messageListener: (message, self) => {
         calls.push(textOf(message));
         if (message.redeliveryCount === 0 && textOf(message) === "bad") throw new Error("not today");
         if (message.redeliveryCount === 0 && textOf(message) === "worse") return Promise.reject(new Error("nor now"));
-        return own.acknowledge(message);
+        return self.acknowledge(message);
       },
     });
     consumer.on("listenerError", ({ error }) => errors.push((error as Error).message));
@@ -88,8 +88,8 @@ onEachBroker("a message listener", (behaviour) => {
 
   behaviour("can close its own consumer and is not called again", async ({ connect, topic, newTopic }) => {
     const client = connect();
-    const partitioned = newTopic();
-    for (const name of [topic, partitioned]) {
+    const otherTopic = newTopic();
+    for (const name of [topic, otherTopic]) {
       let calls = 0;
       let onClosed = (): void => {};
       const closed = new Promise<void>((resolve) => {
@@ -98,16 +98,16 @@ onEachBroker("a message listener", (behaviour) => {
       await client.subscribe({
         ...(name === topic ? { topic } : { topics: [name, newTopic()] }),
         subscription: "s",
-        messageListener: async (message, own) => {
+        messageListener: async (message, self) => {
           calls += 1;
-          await own.acknowledge(message);
-          await own.close();
+          await self.acknowledge(message);
+          await self.close();
           onClosed();
         },
       });
       await sendAll(await client.createProducer({ topic: name }), numbered(10));
       await closed;
-      await rest(100);
+      await sleep(100);
       expect(calls).toBe(1);
     }
   });
@@ -139,10 +139,10 @@ onEachBroker("a message listener", (behaviour) => {
     const consumer = await client.subscribe({
       topic,
       subscription: "s",
-      messageListener: async (message, own) => {
+      messageListener: async (message, self) => {
         onCalled();
-        await rest(300);
-        await own.acknowledge(message);
+        await sleep(300);
+        await self.acknowledge(message);
         isDone = true;
       },
     });

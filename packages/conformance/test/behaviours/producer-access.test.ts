@@ -17,11 +17,11 @@ onEachBroker("producer registration", (behaviour) => {
   behaviour("removes an aborted WaitForExclusive producer from the queue", async ({ connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
     const client = connect();
-    const givenUp = client.createProducer(
+    const aborted = client.createProducer(
       { topic, accessMode: "WaitForExclusive" },
       { signal: AbortSignal.timeout(300) },
     );
-    await expect(givenUp).rejects.toMatchObject({ name: "TimeoutError" });
+    await expect(aborted).rejects.toMatchObject({ name: "TimeoutError" });
     const next = client.createProducer({ topic, accessMode: "WaitForExclusive" });
     await setTimeout(200);
     await holder.close();
@@ -41,10 +41,10 @@ onEachBroker("producer registration", (behaviour) => {
 
   behaviour("keeps a producer fenced after a topic unload", async ({ admin, connect, topic }) => {
     const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
-    const taker = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
+    const fencer = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
     await admin.unloadTopic(topic);
     await expect(holder.send({ value: x })).rejects.toMatchObject({ code: "PRODUCER_FENCED" });
-    await taker.send({ value: x });
+    await fencer.send({ value: x });
   });
 
   behaviour("creates the initial subscription before the first message", async ({ connect, topic }) => {

@@ -120,9 +120,9 @@ onEachBroker("reader", (behaviour) => {
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const reader = await client.createReader({ topic, startMessageId: "latest" });
     proxy.refuse(true);
-    const away = nextState(reader, "reconnecting");
+    const disconnected = nextState(reader, "reconnecting");
     proxy.cutAll();
-    await away;
+    await disconnected;
     await sendAll(producer, numbered(3));
     proxy.refuse(false);
     expect(texts(await read(reader, 3))).toEqual(numbered(3));

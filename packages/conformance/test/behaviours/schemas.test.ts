@@ -17,7 +17,7 @@ const SECOND = {
   ...FIRST,
   fields: [...FIRST.fields, { name: "unit", type: ["null", "string"], default: null }],
 } as const;
-const IN_TEXT = { ...FIRST, fields: [{ name: "value", type: "string" }] } as const;
+const INCOMPATIBLE = { ...FIRST, fields: [{ name: "value", type: "string" }] } as const;
 
 const PAIR = { key: { host: "a", value: 1n }, value: "v" };
 
@@ -32,7 +32,7 @@ onEachBroker("schemas", (behaviour, { adminUrl }) => {
 
   behaviour("round-trips a value of each kind", async ({ connect, newTopic }) => {
     const client = connect();
-    const across = async <T>(schema: Schema<T>, value: T): Promise<void> => {
+    const roundTrip = async <T>(schema: Schema<T>, value: T): Promise<void> => {
       const topic = newTopic();
       const consumer = await client.subscribe({ topic, subscription: "s", schema });
       const producer = await client.createProducer({ topic, schema });
@@ -42,13 +42,16 @@ onEachBroker("schemas", (behaviour, { adminUrl }) => {
       // Raw bytes have no schema version.
       if (schema.info !== undefined) expect(message.schemaVersion).toEqual(Buffer.alloc(8));
     };
-    await across(Schema.boolean, false);
-    await across(Schema.int64, 2n ** 60n + 1n);
-    await across(Schema.instant, 1_700_000_000_123_456_789n);
-    await across(Schema.localDateTime, "2024-02-29T10:15:30");
-    await across(Schema.json({ definition: FIRST }), { host: "a", value: 1 });
-    await across(Schema.keyValue(Schema.string, Schema.int32), { key: "k", value: 5 });
-    await across(Schema.keyValue(Schema.bytes, Schema.double, "SEPARATED"), { key: Buffer.from([0, 255]), value: 0.1 });
+    await roundTrip(Schema.boolean, false);
+    await roundTrip(Schema.int64, 2n ** 60n + 1n);
+    await roundTrip(Schema.instant, 1_700_000_000_123_456_789n);
+    await roundTrip(Schema.localDateTime, "2024-02-29T10:15:30");
+    await roundTrip(Schema.json({ definition: FIRST }), { host: "a", value: 1 });
+    await roundTrip(Schema.keyValue(Schema.string, Schema.int32), { key: "k", value: 5 });
+    await roundTrip(Schema.keyValue(Schema.bytes, Schema.double, "SEPARATED"), {
+      key: Buffer.from([0, 255]),
+      value: 0.1,
+    });
   });
 
   behaviour("decodes each message with its writer's schema version", async ({ connect, topic }) => {
@@ -78,7 +81,7 @@ onEachBroker("schemas", (behaviour, { adminUrl }) => {
     await client.createProducer({ topic, schema: first });
     await client.createProducer({ topic, schema: second });
     const refusal = { code: "INCOMPATIBLE_SCHEMA", schemaVersion: 1n, message: expect.stringContaining("version 1") };
-    await expect(client.createProducer({ topic, schema: Schema.avro(IN_TEXT) })).rejects.toMatchObject(refusal);
+    await expect(client.createProducer({ topic, schema: Schema.avro(INCOMPATIBLE) })).rejects.toMatchObject(refusal);
     await expect(client.subscribe({ topic, subscription: "s", schema: Schema.string })).rejects.toMatchObject(refusal);
   });
 
@@ -258,11 +261,11 @@ onEachBroker("a per-message schema", (behaviour) => {
     const client = connect();
     const consumer = await client.subscribe({ topic, subscription: "s", schema: first });
     const producer = await client.createProducer({ topic, schema: first });
-    const inText = Schema.avro(IN_TEXT);
-    await inText.load();
+    const incompatible = Schema.avro(INCOMPATIBLE);
+    await incompatible.load();
     const sends = [
       producer.send({ value: { host: "0", value: 0n } }),
-      producer.send({ value: { value: "x" }, schema: inText }),
+      producer.send({ value: { value: "x" }, schema: incompatible }),
       producer.send({ value: { host: "2", value: 2n } }),
     ];
     const outcomes = await Promise.allSettled(sends);
@@ -294,7 +297,7 @@ onEachBroker("a per-message schema", (behaviour) => {
       subscription: "undertaker",
       schema: Schema.autoConsume,
     });
-    const letter = await dead.receive({ timeoutMs: 20_000 });
-    expect([letter.key, letter.value?.schema.type, letter.value?.get("unit")]).toEqual(["k", "AVRO", "K"]);
+    const deadLetter = await dead.receive({ timeoutMs: 20_000 });
+    expect([deadLetter.key, deadLetter.value?.schema.type, deadLetter.value?.get("unit")]).toEqual(["k", "AVRO", "K"]);
   });
 });

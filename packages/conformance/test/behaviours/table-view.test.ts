@@ -120,9 +120,9 @@ onEachBroker("table view", (behaviour) => {
 
   behaviour("follows new messages on a non-persistent topic", async ({ connect, topic }) => {
     const client = connect();
-    const passing = topic.replace("persistent://", "non-persistent://");
-    const view = await createView(client, passing);
-    const producer = await createProducer(client, passing);
+    const nonPersistent = topic.replace("persistent://", "non-persistent://");
+    const view = await createView(client, nonPersistent);
+    const producer = await createProducer(client, nonPersistent);
     await eventually(async () => {
       await put(producer, ["a", "1"]);
       expect(view.get("a")).toBe("1");

@@ -18,7 +18,7 @@ const pairsOf: Readonly<Record<PeerName, Readonly<Record<string, KeyPair>>>> = {
   go: { rsa },
 };
 
-const ways: readonly (readonly [batching: boolean, compression: CompressionName])[] = [
+const variants: readonly (readonly [batching: boolean, compression: CompressionName])[] = [
   [false, "NONE"],
   [false, "ZLIB"],
   [true, "NONE"],
@@ -65,7 +65,7 @@ for (const state of inject("peers")) {
         const consumer = await peer.subscribe({ topic, subscription: "s", type: "Exclusive", privateKeys });
         // Add a second recipient whose key the peer does not have.
         const all = { other: otherRsa.publicKey, ...publicKeys };
-        for (const [batching, compressionType] of ways) {
+        for (const [batching, compressionType] of variants) {
           const producer = await client.createProducer({
             topic,
             encryptionKeys: ["other", "mine"],
@@ -92,7 +92,7 @@ for (const state of inject("peers")) {
           subscription: "s",
           cryptoKeyReader: new MemoryCryptoKeyReader({ privateKeys: { mine: pair.privateKey } }),
         });
-        for (const [batching, compression] of ways) {
+        for (const [batching, compression] of variants) {
           await peer.produce({ topic, batching, compression, messages, publicKeys });
           const received = await receive(consumer, messages.length);
           expect(
@@ -143,13 +143,13 @@ for (const state of inject("peers")) {
           retryEnable: true,
         });
         const sealed = { subscription: "sealed", cryptoFailureAction: "CONSUME" } as const;
-        const letters = await client.subscribe({ topic: `${topic}-s-RETRY`, ...sealed });
+        const retryConsumer = await client.subscribe({ topic: `${topic}-s-RETRY`, ...sealed });
         const publicKeys = { mine: rsa.publicKey };
         await peer.produce({ topic, batching: true, compression: "LZ4", messages, publicKeys });
         const received = await receive(ours, messages.length);
         await ours.reconsumeLater(received, 0);
         await ours.close();
-        const copies = await receive(letters, messages.length);
+        const copies = await receive(retryConsumer, messages.length);
         expect(copies.every(({ encryptionContext }) => encryptionContext?.isDecryptionFailed === true)).toBe(true);
         const privateKeys = { mine: rsa.privateKey };
         const theirs = await peer.subscribe({ ...subscription, type: "Shared", maxReconsumeTimes: 3, privateKeys });
@@ -158,7 +158,7 @@ for (const state of inject("peers")) {
         // The Java client publishes its retry messages unencrypted.
         await peer.produce({ topic, batching: false, compression: "NONE", messages: messages.slice(0, 1), publicKeys });
         await theirs.reconsumeLater(0, 10_000);
-        expect((await receive(letters, 1))[0]?.encryptionContext).toBeUndefined();
+        expect((await receive(retryConsumer, 1))[0]?.encryptionContext).toBeUndefined();
         await theirs.close();
       });
     }

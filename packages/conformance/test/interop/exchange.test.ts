@@ -42,7 +42,7 @@ function fields(message: PeerMessage): object {
  * Normalizes a message id for comparison. The Go client uses partition 0 for a non-partitioned topic and batch index 0
  * for an unbatched message.
  */
-function place(id: MessageId, peer: PeerName): string {
+function normalizeId(id: MessageId, peer: PeerName): string {
   if (peer !== "go") return id.toString();
   return `${id.ledgerId}:${id.entryId}:${Math.max(id.batchIndex, 0)}`;
 }
@@ -84,7 +84,7 @@ for (const state of inject("peers")) {
           expect(received.map(fields)).toEqual(messages.map(fields));
           expect(received.map(({ producerName }) => producerName)).toEqual(messages.map(() => producer.name));
           const theirs = received.map(({ messageId }) => MessageId.fromBytes(Buffer.from(messageId, "base64")));
-          expect(theirs.map((id) => place(id, state.name))).toEqual(ids.map((id) => place(id, state.name)));
+          expect(theirs.map((id) => normalizeId(id, state.name))).toEqual(ids.map((id) => normalizeId(id, state.name)));
         });
 
         behaviour(`we read the peer's messages: ${kind}`, async ({ connect, topic }) => {
@@ -108,7 +108,9 @@ for (const state of inject("peers")) {
           ).toEqual(messages.map(fields));
           const theirs = ids.map((id) => MessageId.fromBytes(id));
           const ours = received.map(({ messageId }) => messageId);
-          expect(ours.map((id) => place(id, state.name))).toEqual(theirs.map((id) => place(id, state.name)));
+          expect(ours.map((id) => normalizeId(id, state.name))).toEqual(
+            theirs.map((id) => normalizeId(id, state.name)),
+          );
           expect(received.some(({ messageId }) => messageId.batchIndex >= 0)).toBe(batching);
         });
       }

@@ -4,8 +4,8 @@ import { Peer, type PeerReceivedMessage } from "../../src/interop/peer.ts";
 import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
-const ARRIVAL_MS = 10_000;
-const ABSENCE_MS = 500;
+const RECEIVE_TIMEOUT_MS = 10_000;
+const QUIET_PERIOD_MS = 500;
 
 function textsOf(messages: readonly PeerReceivedMessage[]): string[] {
   return messages.map(({ payload }) => Buffer.from(payload ?? "", "base64").toString());
@@ -35,11 +35,11 @@ for (const state of inject("peers")) {
         await producer.send({ value: Buffer.from(`lost ${text}`) }, { transaction: aborted });
         await producer.send({ value: Buffer.from(text) }, { transaction: committed });
       }
-      expect(textsOf(await consumer.receive(1, ABSENCE_MS))).toEqual([]);
+      expect(textsOf(await consumer.receive(1, QUIET_PERIOD_MS))).toEqual([]);
       await aborted.abort();
       await committed.commit();
-      expect(textsOf(await consumer.receive(2, ARRIVAL_MS))).toEqual(["a", "b"]);
-      expect(textsOf(await consumer.receive(1, ABSENCE_MS))).toEqual([]);
+      expect(textsOf(await consumer.receive(2, RECEIVE_TIMEOUT_MS))).toEqual(["a", "b"]);
+      expect(textsOf(await consumer.receive(1, QUIET_PERIOD_MS))).toEqual([]);
       await consumer.close();
     });
 
@@ -74,7 +74,7 @@ for (const state of inject("peers")) {
 
       const theirs = await peer.subscribe({ ...subscription, type: "Shared" });
       const their = await peer.begin();
-      const [message] = await theirs.receive(1, ARRIVAL_MS, their);
+      const [message] = await theirs.receive(1, RECEIVE_TIMEOUT_MS, their);
       await theirs.close();
       const ours = await subscribe();
       expect(texts(await receiveRest(ours))).toEqual([]);
@@ -86,9 +86,9 @@ for (const state of inject("peers")) {
       await ours.acknowledge(again, { transaction });
       await ours.close();
       const last = await peer.subscribe({ ...subscription, type: "Shared" });
-      expect(textsOf(await last.receive(1, ABSENCE_MS))).toEqual([]);
+      expect(textsOf(await last.receive(1, QUIET_PERIOD_MS))).toEqual([]);
       await transaction.commit();
-      expect(textsOf(await last.receive(1, ABSENCE_MS))).toEqual([]);
+      expect(textsOf(await last.receive(1, QUIET_PERIOD_MS))).toEqual([]);
       await last.close();
     });
   };

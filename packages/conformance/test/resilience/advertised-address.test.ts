@@ -6,15 +6,15 @@ import { startFaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
 import { type ProxiedFrame, pass } from "../../src/fault-proxy/frame-hook.ts";
 
 const topic = "persistent://public/default/advertised";
-const ending: (() => Promise<unknown>)[] = [];
+const cleanups: (() => Promise<unknown>)[] = [];
 
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 function clientOf(serviceUrl: string, listenerName?: string): PulsarClient {
   const client = new PulsarClient({ serviceUrl, listenerName });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   return client;
 }
 
@@ -28,22 +28,22 @@ async function roundTrip(client: PulsarClient): Promise<void> {
 }
 
 it("connects to the listener named by listenerName", async () => {
-  const door = await startFaultProxy({ target: "pulsar://127.0.0.1:1" });
-  ending.push(() => door.close());
-  const broker = await EmbeddedBroker.start({ advertisedListeners: { outside: { serviceUrl: door.serviceUrl } } });
-  ending.push(() => broker.close());
-  door.retarget(broker.serviceUrl);
+  const proxy = await startFaultProxy({ target: "pulsar://127.0.0.1:1" });
+  cleanups.push(() => proxy.close());
+  const broker = await EmbeddedBroker.start({ advertisedListeners: { outside: { serviceUrl: proxy.serviceUrl } } });
+  cleanups.push(() => broker.close());
+  proxy.retarget(broker.serviceUrl);
   await roundTrip(clientOf(broker.serviceUrl));
-  expect(door.acceptedConnections).toBe(0);
+  expect(proxy.acceptedConnections).toBe(0);
   await roundTrip(clientOf(broker.serviceUrl, "outside"));
-  expect(door.acceptedConnections).toBe(1);
+  expect(proxy.acceptedConnections).toBe(1);
 });
 
 it("connects through the service URL with proxyToBrokerUrl when the lookup requires it", async () => {
   const broker = await EmbeddedBroker.start({ advertisedAddress: "broker-inside", proxyThroughServiceUrl: true });
-  ending.push(() => broker.close());
+  cleanups.push(() => broker.close());
   const proxy = await startFaultProxy({ target: `pulsar://127.0.0.1:${new URL(broker.serviceUrl).port}` });
-  ending.push(() => proxy.close());
+  cleanups.push(() => proxy.close());
   const named: (string | undefined)[] = [];
   proxy.onFrame(({ command }) => {
     if (command.type === "CONNECT") named.push(command.body.proxyToBrokerUrl);
@@ -57,7 +57,7 @@ it("connects through the service URL with proxyToBrokerUrl when the lookup requi
 it("follows a topic migration to another cluster without losing messages", async () => {
   const [blue, green] = [await EmbeddedBroker.start({}), await EmbeddedBroker.start({})];
   const proxy = await startFaultProxy({ target: blue.serviceUrl });
-  ending.push(
+  cleanups.push(
     () => proxy.close(),
     () => blue.close(),
     () => green.close(),

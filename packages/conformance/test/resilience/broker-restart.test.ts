@@ -5,7 +5,7 @@ import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts"
 import { nextState } from "../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/steady-traffic.ts";
 
-const patientMs = 180_000;
+const LONG_TIMEOUT_MS = 180_000;
 
 /** Runs all ten rounds regardless of how long they take. */
 const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
@@ -33,7 +33,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
         expect(firstArrivals(received)).toEqual(resolved);
         expect(producer.statistics().pendingQueueSize).toBe(0);
       },
-      patientMs,
+      LONG_TIMEOUT_MS,
     );
   }
 
@@ -67,7 +67,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       }
       expect(stored).toEqual(resolved);
     },
-    10 * patientMs,
+    10 * LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -88,7 +88,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       await sendAll(producer, numbered(100));
       expect(texts(await receive(consumer, 100))).toEqual(numbered(100));
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -105,7 +105,7 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       expect((await sends).every(({ status }) => status === "rejected")).toBe(true);
       await broker.start();
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -115,8 +115,8 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       const producer = await client.createProducer({ topic, schema: Schema.string, sendTimeoutMs: 0 });
       for (const key of ["a", "b"]) await producer.send({ key, value: "1" });
       const view = await client.createTableView({ topic, schema: Schema.string });
-      const told: unknown[] = [];
-      view.listen(({ key, value }) => told.push([key, value]));
+      const changes: unknown[] = [];
+      view.listen(({ key, value }) => changes.push([key, value]));
       const ready = nextState(view, "ready");
       await broker.kill();
       const sends = [producer.send({ key: "a", value: "2" }), producer.send({ key: "b", value: null })];
@@ -129,11 +129,11 @@ onOwnBroker("a broker outage", {}, (behaviour) => {
       await Promise.all(sends);
       await view.refresh();
       expect([...view]).toEqual([["a", "2"]]);
-      expect(told).toEqual([
+      expect(changes).toEqual([
         ["a", "2"],
         ["b", null],
       ]);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });

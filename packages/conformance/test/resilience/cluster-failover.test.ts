@@ -9,10 +9,10 @@ import { nextState } from "../../src/suite/state-changes.ts";
 import { firstArrivals, SteadyTraffic } from "../../src/suite/steady-traffic.ts";
 
 const topic = "persistent://public/default/failover";
-const ending: (() => Promise<unknown>)[] = [];
+const cleanups: (() => Promise<unknown>)[] = [];
 
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 /** A single-broker cluster that keeps its port and data across restarts. */
@@ -31,7 +31,7 @@ class Cluster {
       dataDir,
       await EmbeddedBroker.start({ dataDir, fsync: false, port: await reservePort() }),
     );
-    ending.push(async () => {
+    cleanups.push(async () => {
       await cluster.stop();
       await rm(dataDir, { recursive: true, force: true });
     });
@@ -80,12 +80,12 @@ function clientOf(primary: Cluster, secondary: Cluster): PulsarClient {
       switchBackDelayMs: 300,
     }),
   });
-  ending.push(() => client.close());
+  cleanups.push(() => client.close());
   return client;
 }
 
 /** Resolves once the producer has disconnected and reconnected. */
-async function movedOn(producer: Producer<Uint8Array>): Promise<void> {
+async function reconnected(producer: Producer<Uint8Array>): Promise<void> {
   await nextState(producer, "reconnecting");
   await nextState(producer, "ready");
 }
@@ -100,7 +100,7 @@ describe("cluster failover", () => {
     await primary.stop();
     await traffic.moreReceipts(1000);
     expect((await secondary.numbers()).length).toBeGreaterThan(0);
-    const back = movedOn(producer);
+    const back = reconnected(producer);
     await primary.restart();
     await back;
     const before = (await primary.numbers()).length;
@@ -119,7 +119,7 @@ describe("cluster failover", () => {
     const consumer = await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest" });
     await primary.stop();
     const direct = new PulsarClient({ serviceUrl: secondary.serviceUrl });
-    ending.push(() => direct.close());
+    cleanups.push(() => direct.close());
     const producer = await direct.createProducer({ topic });
     await producer.send({ value: Buffer.from("over here") });
     expect((await consumer.receive()).data.toString()).toBe("over here");

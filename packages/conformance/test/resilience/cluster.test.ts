@@ -6,7 +6,7 @@ import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/
 import { nextState } from "../../src/suite/state-changes.ts";
 import { firstArrivals, NumberCollector, SteadyTraffic } from "../../src/suite/steady-traffic.ts";
 
-const patientMs = 180_000;
+const LONG_TIMEOUT_MS = 180_000;
 
 /** Each kill waits for the previous broker to restart, so only long runs do ten. */
 const KILLS = process.env["PULSEWIRE_LONG"] === undefined ? 2 : 10;
@@ -57,7 +57,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
         }
       }
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -86,7 +86,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       expect(rejected).toEqual([]);
       expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -110,7 +110,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       expect(texts(await receive(consumer, expected.length)).toSorted()).toEqual(expected);
       expect(texts(await receiveRest(consumer))).toEqual([]);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -131,7 +131,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       expect(rejected).toEqual([]);
       expect(firstArrivals(await collector.all(resolved))).toEqual(resolved);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -165,7 +165,7 @@ onOwnCluster("a cluster of two brokers", options, (behaviour) => {
       const allowedMs = Math.max(RECOVERY_MS, ...restartsMs);
       expect(Math.max(...recoveriesMs), recoveriesMs.join(", ")).toBeLessThan(allowedMs);
     },
-    KILLS * patientMs,
+    KILLS * LONG_TIMEOUT_MS,
   );
 });
 

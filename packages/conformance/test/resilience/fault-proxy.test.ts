@@ -198,9 +198,9 @@ onEachBroker("a broken connection", (behaviour) => {
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const consumer = await client.subscribe({ topic: context.topic, subscription: "s" });
     const producer = await client.createProducer({ topic: context.topic });
-    const away = Promise.all([nextState(producer, "reconnecting"), nextState(consumer, "reconnecting")]);
+    const disconnected = Promise.all([nextState(producer, "reconnecting"), nextState(consumer, "reconnecting")]);
     proxy.cutAll();
-    await away;
+    await disconnected;
     await client.close();
     const next = await context.connect().subscribe({ topic: context.topic, subscription: "s" });
     await sendAll(await context.connect().createProducer({ topic: context.topic }), ["x"]);

@@ -17,12 +17,12 @@ onOwnBroker("an outage longer than the send timeout", {}, (behaviour) => {
       await producer.send({ value: Buffer.from("before") });
       await broker.stop();
       const outcomes: Promise<string>[] = [];
-      let isAway = true;
+      let isDown = true;
       const isBack = sleep(outageMs).then(async () => {
         await broker.start();
-        isAway = false;
+        isDown = false;
       });
-      while (isAway) {
+      while (isDown) {
         const sent = producer.send({ value: Buffer.from("while it is away") });
         outcomes.push(
           sent.then(

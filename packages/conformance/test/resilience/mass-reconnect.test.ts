@@ -8,16 +8,16 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
 /** Time allowed for reconnecting once the broker is back, excluding the work of registering again. */
-const BACK_MS = 5000;
+const RECONNECT_MS = 5000;
 
-interface Scene {
+interface Fixture {
   readonly proxy: FaultProxy;
   readonly client: PulsarClient;
   /** Timestamps of the PRODUCER and SUBSCRIBE commands. */
   readonly attempts: number[];
 }
 
-async function setUp(context: BehaviourContext<BehaviourBroker>): Promise<Scene> {
+async function setUp(context: BehaviourContext<BehaviourBroker>): Promise<Fixture> {
   const proxy = await context.startProxy();
   const client = context.connect({ serviceUrl: proxy.serviceUrl });
   const attempts: number[] = [];
@@ -29,7 +29,7 @@ async function setUp(context: BehaviourContext<BehaviourBroker>): Promise<Scene>
 }
 
 /** Stands in for an unavailable broker: closes every connection and counts them. */
-async function startWall(
+async function startClosingServer(
   context: BehaviourContext<BehaviourBroker>,
 ): Promise<{ readonly serviceUrl: string; readonly dials: number }> {
   let dials = 0;
@@ -77,18 +77,18 @@ onEachBroker("1,000 or more producers and consumers on one client", (behaviour) 
         ...(await Promise.all(names.map((topic) => client.createProducer({ topic })))),
         ...(await Promise.all(names.map((topic) => client.subscribe({ topic, subscription: "s" })))),
       ]);
-      const wall = await startWall(context);
-      proxy.retarget(wall.serviceUrl);
+      const closingServer = await startClosingServer(context);
+      proxy.retarget(closingServer.serviceUrl);
       await cut(proxy, all);
       await new Promise((resolve) => setTimeout(resolve, 6000));
       expect(all.every(({ state }) => state === "reconnecting")).toBe(true);
-      expect(wall.dials).toBeGreaterThan(5);
+      expect(closingServer.dials).toBeGreaterThan(5);
       // The rate limit is a burst of 10, then 2 per second.
-      expect(wall.dials).toBeLessThanOrEqual(10 + 12 + 2);
+      expect(closingServer.dials).toBeLessThanOrEqual(10 + 12 + 2);
       attempts.length = 0;
       proxy.retarget(broker.serviceUrl);
-      const [, backMs] = await timed(() => allReadyAgain(all));
-      expect(backMs).toBeLessThan(BACK_MS + 2 * attachingMs);
+      const [, reconnectMs] = await timed(() => allReadyAgain(all));
+      expect(reconnectMs).toBeLessThan(RECONNECT_MS + 2 * attachingMs);
       expect(attempts.length).toBeGreaterThanOrEqual(all.length);
     },
     120_000,
@@ -104,11 +104,11 @@ onEachBroker("1,000 or more producers and consumers on one client", (behaviour) 
       const [producers, attachingMs] = await timed(create);
       attempts.length = 0;
       const cutAt = performance.now();
-      const [, backMs] = await timed(async () => {
+      const [, reconnectMs] = await timed(async () => {
         await cut(proxy, producers);
         await allReadyAgain(producers);
       });
-      expect(backMs).toBeLessThan(BACK_MS + 2 * attachingMs);
+      expect(reconnectMs).toBeLessThan(RECONNECT_MS + 2 * attachingMs);
       // Exactly one attempt per producer.
       expect(attempts).toHaveLength(2000);
       // A burst of 200, then 1,000 per second, takes 1.8 s. An initial stall on a loaded machine can halve that,

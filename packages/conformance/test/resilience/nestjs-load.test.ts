@@ -15,7 +15,7 @@ const isLong = process.env["PULSEWIRE_LONG"] !== undefined;
 const SEED = Number(process.env["PULSEWIRE_SEED"] ?? randomInt(2 ** 31));
 const EVENTS = isLong ? 100_000 : 8000;
 /** Number of kills and cuts, spread evenly over the events. */
-const TROUBLES = isLong ? 60 : 8;
+const FAULTS = isLong ? 60 : 8;
 const KEYS = 100;
 /** The handler always fails for multiples of this number. */
 const POISON = 997;
@@ -41,17 +41,17 @@ onEachBroker("a Nest service under load", (behaviour) => {
       })();
 
       const random = seededRandom(SEED);
-      let troubles = 0;
+      let faults = 0;
       let handled: number[] = [];
       let distinct = new Set<number>();
       while (distinct.size < EVENTS) {
         await sleep(20);
         handled = await instances.handled();
         distinct = new Set(handled);
-        if (distinct.size <= (EVENTS * troubles) / TROUBLES) continue;
-        troubles += 1;
+        if (distinct.size <= (EVENTS * faults) / FAULTS) continue;
+        faults += 1;
         const index = Math.floor(random() * 3);
-        if (troubles % 3 === 0) await instances.replace(index);
+        if (faults % 3 === 0) await instances.replace(index);
         else await instances.cut(index, random() < 0.5);
       }
       await publishing;
@@ -59,16 +59,16 @@ onEachBroker("a Nest service under load", (behaviour) => {
       // Exactly the poison events are dead-lettered.
       const expected = Array.from({ length: Math.ceil(EVENTS / POISON) }, (_, index) => index * POISON);
       const dead = await context.connect().subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
-      const letters = new Set<number>();
+      const deadLetters = new Set<number>();
       const take = async (timeoutMs: number): Promise<boolean> => {
-        const letter = await dead.receive({ timeoutMs }).catch(() => undefined);
-        if (letter !== undefined) letters.add((JSON.parse(letter.data.toString()) as { n: number }).n);
-        return letter !== undefined;
+        const deadLetter = await dead.receive({ timeoutMs }).catch(() => undefined);
+        if (deadLetter !== undefined) deadLetters.add((JSON.parse(deadLetter.data.toString()) as { n: number }).n);
+        return deadLetter !== undefined;
       };
-      while (letters.size < expected.length && (await take(30_000)));
+      while (deadLetters.size < expected.length && (await take(30_000)));
       await expect.poll(() => backlogOf(context, topic), { timeout: 60_000 }).toBe(0);
       while (await take(500));
-      expect([...letters].sort((a, b) => a - b)).toEqual(expected);
+      expect([...deadLetters].sort((a, b) => a - b)).toEqual(expected);
 
       // Check per-key order by the first time each event was handled.
       const last = new Map<number, number>();

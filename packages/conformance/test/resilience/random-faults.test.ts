@@ -22,9 +22,9 @@ class Stream {
   /** Numbers in order of first arrival. */
   readonly arrivals: number[] = [];
   /** The message id of each number. */
-  readonly places: Map<number, string> = new Map();
+  readonly messageIds: Map<number, string> = new Map();
   /** Numbers that are stored twice. */
-  readonly doubles: number[] = [];
+  readonly duplicates: number[] = [];
 
   constructor(name: string, producer: Producer<Uint8Array>, consumers: readonly Consumer<Uint8Array>[]) {
     this.name = name;
@@ -56,7 +56,7 @@ class Stream {
     const done = new AbortController();
     const take = async (consumer: Consumer<Uint8Array>): Promise<void> => {
       for await (const message of consumer.messages({ signal: done.signal })) {
-        this.#note(message);
+        this.#record(message);
         void consumer.acknowledge(message).catch((error: unknown) => this.failures.push(String(error)));
         if (this.arrivals.length === MESSAGES) done.abort();
       }
@@ -64,14 +64,14 @@ class Stream {
     await Promise.all(this.consumers.map(take));
   }
 
-  #note(message: Message<Uint8Array>): void {
+  #record(message: Message<Uint8Array>): void {
     const number = Number(message.data.toString());
-    const place = message.messageId.toString();
-    const known = this.places.get(number);
+    const id = message.messageId.toString();
+    const known = this.messageIds.get(number);
     if (known === undefined) {
-      this.places.set(number, place);
+      this.messageIds.set(number, id);
       this.arrivals.push(number);
-    } else if (known !== place) this.doubles.push(number);
+    } else if (known !== id) this.duplicates.push(number);
   }
 }
 
@@ -152,8 +152,8 @@ onEachBroker("a connection with random faults", (behaviour) => {
       const allowed = (): number => Math.ceil((MESSAGES * (rounds + 1)) / ROUNDS);
       await Promise.all([faults, ...all.flatMap((stream) => [stream.send(allowed), stream.receive()])]);
       for (const stream of all) {
-        const { name, failures, receipts, arrivals, doubles } = stream;
-        expect([name, failures, receipts, arrivals.length, doubles]).toEqual([name, [], MESSAGES, MESSAGES, []]);
+        const { name, failures, receipts, arrivals, duplicates } = stream;
+        expect([name, failures, receipts, arrivals.length, duplicates]).toEqual([name, [], MESSAGES, MESSAGES, []]);
         expect(stream.producer.statistics().pendingQueueSize).toBe(0);
       }
       const [plain, partitioned, , keyShared] = all;

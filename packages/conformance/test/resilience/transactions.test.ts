@@ -8,10 +8,10 @@ import { eventually } from "../../src/suite/eventually.ts";
 import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
 
-const patientMs = 120_000;
+const LONG_TIMEOUT_MS = 120_000;
 
 /** Resumes a transaction on another connection. */
-async function continued(client: RawClient, id: TxnIdBits): Promise<RawTransaction> {
+async function resumeTransaction(client: RawClient, id: TxnIdBits): Promise<RawTransaction> {
   await connectCoordinator(client);
   return new RawTransaction(client, id);
 }
@@ -32,7 +32,7 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
       const [committed, aborted, open] = [
         await openTransaction(before),
         await openTransaction(before),
-        await openTransaction(before, patientMs),
+        await openTransaction(before, LONG_TIMEOUT_MS),
       ];
       for (const [index, [name, txn]] of Object.entries({ committed, aborted, open }).entries()) {
         await txn.addTopics(topic);
@@ -52,7 +52,7 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
       if (brokerName === "apache-pulsar") {
         await eventually(async () => {
           for (const name of [topic, acknowledged]) await admin.topicStats(name);
-        }, patientMs / 2);
+        }, LONG_TIMEOUT_MS / 2);
       }
       const after = await connectRaw();
       const messages = await subscribe(after, topic);
@@ -64,13 +64,13 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
       rest.flow(10);
       expect(await rest.receiveTexts(1)).toEqual(["b"]);
       await rest.expectNone();
-      expect((await (await continued(after, open.id)).commit()).error).toBeUndefined();
+      expect((await (await resumeTransaction(after, open.id)).commit()).error).toBeUndefined();
       expect(await messages.receiveTexts(2)).toEqual(["open", "plain"]);
       rest.redeliver();
       expect(await rest.receiveTexts(1)).toEqual(["b"]);
       await rest.expectNone();
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -79,7 +79,7 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
       // Deduplication lets the client resend in-flight messages if the connection drops, even again during startup.
       await admin.setNamespacePolicy("public/default", "deduplication", true);
       // Operations must outlast the restart.
-      const client = connect({ operationTimeoutMs: patientMs });
+      const client = connect({ operationTimeoutMs: LONG_TIMEOUT_MS });
       const results = await client.subscribe({ topic, subscription: "s" });
       const source = newTopic();
       const consumer = await client.subscribe({ topic: source, subscription: "s", subscriptionType: "Shared" });
@@ -118,6 +118,6 @@ onOwnBroker("transactions across a broker crash", {}, (behaviour, brokerName) =>
       expect(texts(again)).toEqual(expected);
       expect(consumer.statistics().totalRedeliveriesRequested).toBe(0);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });

@@ -16,15 +16,15 @@ async function startWebProxy(context: BehaviourContext<BrokerUnderTest>): Promis
 }
 
 /** Cuts the connections repeatedly until `until` resolves, at most 8 times. Returns the number of cuts. */
-async function cutAgainAndAgain(proxy: FaultProxy, until: Promise<unknown>): Promise<number> {
+async function cutRepeatedly(proxy: FaultProxy, until: Promise<unknown>): Promise<number> {
   let cuts = 0;
-  let isOver = false;
+  let isDone = false;
   void until.then(() => {
-    isOver = true;
+    isDone = true;
   });
-  while (!isOver) {
+  while (!isDone) {
     await new Promise((resolve) => setTimeout(resolve, 150 + cuts * 10));
-    if (isOver || cuts === 8) continue;
+    if (isDone || cuts === 8) continue;
     proxy.cutAll({ reset: cuts % 2 === 0 });
     cuts += 1;
   }
@@ -39,7 +39,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
     const client = connectWebSocket(context, { serviceUrl: proxy.serviceUrl.replace(/^http/u, "ws") });
     const producer = await client.createProducer({ topic, schema, maxPendingMessages: 20 });
     const sent = Promise.all(numbered(3000).map((value) => producer.send({ value })));
-    const cuts = await cutAgainAndAgain(proxy, sent);
+    const cuts = await cutRepeatedly(proxy, sent);
     await sent;
     await producer.close();
     const first = new Set<string>();
@@ -64,7 +64,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
     const settings = { topic, schema, name: "once", initialSequenceId: -1, maxPendingMessages: 20 };
     const producer = await client.createProducer(settings);
     const sent = Promise.all(numbered(3000).map((value) => producer.send({ value })));
-    expect(await cutAgainAndAgain(proxy, sent)).toBeGreaterThan(0);
+    expect(await cutRepeatedly(proxy, sent)).toBeGreaterThan(0);
     await sent;
     expect(producer.statistics().totalMsgsResent).toBeGreaterThan(0);
     const reader = await connect().createReader({ topic, startMessageId: "earliest" });
@@ -88,7 +88,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
         if (read.length === 5000) return;
       }
     })();
-    expect(await cutAgainAndAgain(proxy, reading)).toBeGreaterThan(0);
+    expect(await cutRepeatedly(proxy, reading)).toBeGreaterThan(0);
     await reading;
     expect(read).toEqual(numbered(5000));
   });
@@ -108,7 +108,7 @@ onEachBroker("a WebSocket session that is cut repeatedly", (behaviour) => {
         if (missing.size === 0) return;
       }
     })();
-    expect(await cutAgainAndAgain(proxy, consuming)).toBeGreaterThan(0);
+    expect(await cutRepeatedly(proxy, consuming)).toBeGreaterThan(0);
     await consuming;
     // Messages acknowledged just before a cut may be redelivered.
     await expect

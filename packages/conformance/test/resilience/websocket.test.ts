@@ -5,7 +5,7 @@ import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { JsonSession } from "../../src/websocket/json-session.ts";
 import { type ServedGateway, serveGateway } from "../../src/websocket/serve-gateway.ts";
 
-const patientMs = 180_000;
+const LONG_TIMEOUT_MS = 180_000;
 
 /** Starts a gateway for the test's broker and closes it when the test ends. */
 async function gatewayTo(context: {
@@ -40,7 +40,7 @@ onOwnBroker("a gateway with an unavailable broker or topic", {}, (behaviour) => 
       const again = [await consumer.receive(), await consumer.receive()];
       expect(again.map(({ payload }) => payload)).toEqual(["before", "meanwhile"]);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -61,7 +61,7 @@ onOwnBroker("a gateway with an unavailable broker or topic", {}, (behaviour) => 
       expect(await producer.ended).toMatchObject({ code: 1011 });
       expect(await consumer.ended).toMatchObject({ code: 1011 });
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });
 
@@ -83,6 +83,6 @@ onOwnBroker("the WebSocket service of a broker that restarts", {}, (behaviour) =
         expect(stats).toMatchObject({ subscriptions: { s: { consumers: [] } } });
       });
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });

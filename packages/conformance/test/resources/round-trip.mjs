@@ -20,10 +20,10 @@ await consumer.seek({ timestamp: 0 });
 await consumer.receive();
 
 // Partitions, Key_Shared with a listener, dead letters
-let heard = 0;
-let onHeard = () => {};
-const allHeard = new Promise((resolve) => {
-  onHeard = resolve;
+let listenerCalls = 0;
+let onAllReceived = () => {};
+const allReceived = new Promise((resolve) => {
+  onAllReceived = resolve;
 });
 await client.subscribe({
   topic: partitioned,
@@ -31,10 +31,10 @@ await client.subscribe({
   subscriptionType: "Key_Shared",
   listenerConcurrency: 4,
   ackTimeoutMs: 1000,
-  messageListener: async (message, own) => {
-    await own.acknowledge(message);
-    heard += 1;
-    if (heard === 100) onHeard();
+  messageListener: async (message, self) => {
+    await self.acknowledge(message);
+    listenerCalls += 1;
+    if (listenerCalls === 100) onAllReceived();
   },
 });
 const shared = await client.subscribe({
@@ -47,7 +47,7 @@ const shared = await client.subscribe({
 });
 const keyed = await client.createProducer({ topic: partitioned, batchingType: "KeyBased", compressionType: "LZ4" });
 await Promise.all(Array.from({ length: 100 }, (_, index) => keyed.send({ value: bytes(index), key: `k${index % 7}` })));
-await allHeard;
+await allReceived;
 const batch = await shared.batchReceive();
 shared.negativeAcknowledge(batch.slice(0, 1));
 await shared.reconsumeLater(batch.slice(1, 2), 0);

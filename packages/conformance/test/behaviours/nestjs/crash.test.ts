@@ -9,25 +9,25 @@ import { expect } from "vitest";
 import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-const PROGRAM = fileURLToPath(new URL("mortal-service.mjs", import.meta.url));
+const PROGRAM = fileURLToPath(new URL("hanging-service.mjs", import.meta.url));
 
 onEachBroker("a request whose service crashes mid-response", (behaviour) => {
   behaviour("is retried on another instance without duplicating replies", async (context) => {
     const { broker, topic } = context;
-    const mortal = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
+    const service = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
       stdio: ["ignore", "pipe", "inherit"],
     });
-    const ended = once(mortal, "close");
+    const ended = once(service, "close");
     context.onEnd(async () => {
-      mortal.kill("SIGKILL");
+      service.kill("SIGKILL");
       await ended;
     });
-    await once(createInterface({ input: mortal.stdout }), "line");
+    await once(createInterface({ input: service.stdout }), "line");
     const values: number[] = [];
     const client = connectNestClient(context, { requestTimeoutMs: 120_000 });
     const answer = lastValueFrom(client.send<number>(topic, "all").pipe(tap((value) => values.push(value))));
     await expect.poll(() => values, { timeout: 60_000 }).toEqual([0, 1]);
-    mortal.kill("SIGKILL");
+    service.kill("SIGKILL");
     await ended;
 
     @Controller()

@@ -13,7 +13,7 @@ import {
 import { firstValueFrom, Observable, of } from "rxjs";
 import { expect } from "vitest";
 import { createRsaKeyPair } from "../../../src/suite/key-pairs.ts";
-import { connectNestClient, soon, startNestService } from "../../../src/suite/nest-service.ts";
+import { connectNestClient, fastRetry, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 async function backlogOf(
@@ -75,18 +75,18 @@ onEachBroker("a Nest event handler", (behaviour) => {
         return new Observable((subscriber) => subscriber.error(new Error("the database is away")));
       }
     }
-    const { server } = await startNestService(context, [Orders], { retry: { ...soon, maxAttempts: 3 } });
-    const told = new Promise((resolve) => server.on("deadLetter", resolve));
+    const { server } = await startNestService(context, [Orders], { retry: { ...fastRetry, maxAttempts: 3 } });
+    const deadLetterEvent = new Promise((resolve) => server.on("deadLetter", resolve));
     await firstValueFrom(connectNestClient(context).emit(topic, { id: 7 }));
-    const letter = await deadLetterOf(context.connect(), topic);
-    expect(JSON.parse(letter.data.toString())).toEqual({ id: 7 });
-    expect(letter.properties).toMatchObject({ REAL_TOPIC: topic, REAL_SUBSCRIPTION: "service" });
+    const deadLetter = await deadLetterOf(context.connect(), topic);
+    expect(JSON.parse(deadLetter.data.toString())).toEqual({ id: 7 });
+    expect(deadLetter.properties).toMatchObject({ REAL_TOPIC: topic, REAL_SUBSCRIPTION: "service" });
     expect(attempts).toEqual([
       [1, false],
       [2, false],
       [3, true],
     ]);
-    expect(await told).toMatchObject({ topic, deadLetterTopic: `${topic}-service-DLQ` });
+    expect(await deadLetterEvent).toMatchObject({ topic, deadLetterTopic: `${topic}-service-DLQ` });
     await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
   });
 
@@ -96,7 +96,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(topic, { retry: { ...soon, mode: "retryTopic", maxAttempts: 3 } })
+      @PulsarEvent(topic, { retry: { ...fastRetry, mode: "retryTopic", maxAttempts: 3 } })
       handle(@Ctx() message: PulsarContext): void {
         attempts.push([message.getAttempt(), message.getTopic()]);
         throw new Error("not today");
@@ -118,7 +118,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(topic, { ordering: "key", retry: { ...soon, maxAttempts: 3 } })
+      @PulsarEvent(topic, { ordering: "key", retry: { ...fastRetry, maxAttempts: 3 } })
       handle(@Payload() value: string, @Ctx() message: PulsarContext): void {
         seen.push(value);
         if (value === "a2" && message.getAttempt() === 1) throw new PulsarRetriableException("once more", 100);
@@ -152,8 +152,8 @@ onEachBroker("a Nest event handler", (behaviour) => {
     }
     await startNestService(context, [Orders]);
     await firstValueFrom(connectNestClient(context).emitBatch(topic, ["skipped", "bad"]));
-    const letter = await deadLetterOf(context.connect(), topic);
-    expect([letter.data.toString(), letter.properties["pw-reason"]]).toEqual(['"bad"', "no such customer"]);
+    const deadLetter = await deadLetterOf(context.connect(), topic);
+    expect([deadLetter.data.toString(), deadLetter.properties["pw-reason"]]).toEqual(['"bad"', "no such customer"]);
     await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
     expect(calls).toBe(2);
   });
@@ -176,8 +176,8 @@ onEachBroker("a Nest event handler", (behaviour) => {
     await producer.send({ value: Buffer.from("1"), properties: { "pw-kind": "req" } });
     await producer.send({ value: Buffer.from("2") });
     const dead = await client.subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
-    const letters = [await dead.receive({ timeoutMs: 20_000 }), await dead.receive({ timeoutMs: 20_000 })];
-    expect(letters.map(({ data }) => data.toString()).sort()).toEqual(["1", "{ no json"]);
+    const deadLetters = [await dead.receive({ timeoutMs: 20_000 }), await dead.receive({ timeoutMs: 20_000 })];
+    expect(deadLetters.map(({ data }) => data.toString()).sort()).toEqual(["1", "{ no json"]);
     await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
     expect(seen).toEqual([2]);
   });
@@ -207,11 +207,11 @@ onEachBroker("a Nest event handler", (behaviour) => {
     const client = context.connect();
     const dead = { topic: `${topic}-service-DLQ`, subscription: "service" };
     const consumer = await client.subscribe({ ...dead, schema, cryptoKeyReader });
-    const letter = await consumer.receive({ timeoutMs: 20_000 });
-    expect([letter.value, letter.key, letter.eventTime]).toEqual([{ id: 7 }, "ada", 77]);
-    expect(letter.properties).toMatchObject({ source: "shop", "pw-reason": "no order 7", REAL_TOPIC: topic });
-    expect([...(letter.encryptionContext?.keys.keys() ?? [])]).toEqual(["us"]);
-    expect(letter.schemaVersion).toBeDefined();
+    const deadLetter = await consumer.receive({ timeoutMs: 20_000 });
+    expect([deadLetter.value, deadLetter.key, deadLetter.eventTime]).toEqual([{ id: 7 }, "ada", 77]);
+    expect(deadLetter.properties).toMatchObject({ source: "shop", "pw-reason": "no order 7", REAL_TOPIC: topic });
+    expect([...(deadLetter.encryptionContext?.keys.keys() ?? [])]).toEqual(["us"]);
+    expect(deadLetter.schemaVersion).toBeDefined();
   });
 
   behaviour("is retried indefinitely when dead-lettering is off", async (context) => {
@@ -220,7 +220,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(topic, { deadLetter: false, retry: { ...soon, maxAttempts: 1 } })
+      @PulsarEvent(topic, { deadLetter: false, retry: { ...fastRetry, maxAttempts: 1 } })
       handle(): void {
         calls += 1;
         if (calls < 4) throw new Error("not yet");
@@ -297,7 +297,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(topic, { handlerTimeoutMs: 100, retry: { ...soon, maxAttempts: 2 } })
+      @PulsarEvent(topic, { handlerTimeoutMs: 100, retry: { ...fastRetry, maxAttempts: 2 } })
       handle(@Ctx() { signal }: PulsarContext): Promise<void> {
         return new Promise(() => {
           signal.addEventListener("abort", () => {
@@ -392,17 +392,17 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(nack ?? "", { retry: { ...soon, mode: "nack" } })
+      @PulsarEvent(nack ?? "", { retry: { ...fastRetry, mode: "nack" } })
       nack(@Ctx() message: PulsarContext): void {
         fail("nack", () => message.nack(1500));
       }
 
-      @PulsarEvent(retryTopic ?? "", { retry: { ...soon, mode: "retryTopic" } })
+      @PulsarEvent(retryTopic ?? "", { retry: { ...fastRetry, mode: "retryTopic" } })
       retryTopic(): void {
         fail("retryTopic", later);
       }
 
-      @PulsarEvent(inline ?? "", { retry: { ...soon, mode: "inline" } })
+      @PulsarEvent(inline ?? "", { retry: { ...fastRetry, mode: "inline" } })
       inline(): void {
         fail("inline", later);
       }
@@ -425,7 +425,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     class Orders {
       @PulsarEvent(new RegExp(`${topic}.*`), {
         subscriptionInitialPosition: "Earliest",
-        retry: { ...soon, maxAttempts: 1 },
+        retry: { ...fastRetry, maxAttempts: 1 },
         consumer: { patternAutoDiscoveryPeriodMs: 1000 },
       })
       handle(@Payload() value: string, @Ctx() message: PulsarContext): void {
@@ -450,7 +450,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
 
     @Controller()
     class Metrics {
-      @PulsarEvent(topic, { batch: { maxMessages: 4, maxWaitMs: 200 }, retry: { ...soon, maxAttempts: 2 } })
+      @PulsarEvent(topic, { batch: { maxMessages: 4, maxWaitMs: 200 }, retry: { ...fastRetry, maxAttempts: 2 } })
       store(@Payload() values: string[], @Ctx() batch: PulsarBatchContext): void {
         expect(batch.getContexts().map((each) => each.getMessage().data.toString())).toEqual(
           values.map((value) => JSON.stringify(value)),

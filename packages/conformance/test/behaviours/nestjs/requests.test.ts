@@ -115,7 +115,7 @@ onEachBroker("a Nest request handler", (behaviour) => {
     const calls: string[] = [];
 
     @Controller()
-    class Patient {
+    class Retrying {
       @PulsarRequest(topic, { subscriptionInitialPosition: "Earliest" })
       answer(@Payload() value: string, @Ctx() request: PulsarContext): string {
         calls.push(`${value} ${request.getAttempt()}`);
@@ -126,7 +126,7 @@ onEachBroker("a Nest request handler", (behaviour) => {
     const client = connectNestClient(context);
     const late = client.send(topic, new PulsarRecord("late", { requestTimeoutMs: 100 }));
     await expect(lastValueFrom(late)).rejects.toMatchObject({ code: "TIMEOUT", topic });
-    await startNestService(context, [Patient]);
+    await startNestService(context, [Retrying]);
     expect(await lastValueFrom(client.send(topic, "warm"))).toBe("WARM");
     expect(calls).toEqual(["warm 1", "warm 2"]);
   });

@@ -6,13 +6,13 @@ import { NestFactory } from "@nestjs/core";
 import { PulsarEvent, PulsarModule, PulsarServer } from "@pulsewire/nestjs";
 
 const [serviceUrl, topic] = process.argv.slice(2);
-const tell = (line) => writeSync(1, `${line}\n`);
+const log = (line) => writeSync(1, `${line}\n`);
 
 class Orders {
   async store(n) {
-    tell(`begun ${n}`);
+    log(`begun ${n}`);
     await sleep(200);
-    tell(`stored ${n}`);
+    log(`stored ${n}`);
   }
 }
 PulsarEvent(topic)(Orders.prototype, "store", Object.getOwnPropertyDescriptor(Orders.prototype, "store"));
@@ -20,7 +20,7 @@ Controller()(Orders);
 
 class Database {
   onModuleDestroy() {
-    tell("database closed");
+    log("database closed");
   }
 }
 class AppModule {}
@@ -31,4 +31,4 @@ const strategy = new PulsarServer({ client, subscription: "service", concurrency
 const app = await NestFactory.createMicroservice(AppModule, { strategy, logger: false });
 app.enableShutdownHooks();
 await app.listen();
-tell("listening");
+log("listening");

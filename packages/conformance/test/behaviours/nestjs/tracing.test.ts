@@ -4,7 +4,7 @@ import type { ReadableSpan } from "@opentelemetry/sdk-trace-node";
 import { type PulsarClientProxy, PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
 import { firstValueFrom } from "rxjs";
 import { expect } from "vitest";
-import { connectNestClient, soon, startNestService } from "../../../src/suite/nest-service.ts";
+import { connectNestClient, fastRetry, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { recordSpans } from "../../../src/suite/recorded-spans.ts";
 
@@ -47,7 +47,7 @@ onEachBroker("a trace", (behaviour) => {
 
     @Controller()
     class Orders {
-      @PulsarEvent(single, { retry: { ...soon, maxAttempts: 1 } })
+      @PulsarEvent(single, { retry: { ...fastRetry, maxAttempts: 1 } })
       fail(): void {
         throw new RangeError("no such order");
       }
@@ -59,9 +59,9 @@ onEachBroker("a trace", (behaviour) => {
     }
     const { server } = await startNestService(context, [Orders]);
     const client = connectNestClient(context);
-    const buried = new Promise((resolve) => server.on("deadLetter", resolve));
+    const deadLettered = new Promise((resolve) => server.on("deadLetter", resolve));
     await firstValueFrom(client.emit(single, 1));
-    await buried;
+    await deadLettered;
     const isFailed = ({ status }: ReadableSpan): boolean => status.code === SpanStatusCode.ERROR;
     await expect
       .poll(

@@ -7,9 +7,9 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 const ten = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /** Resubscribes and returns the payloads and ack sets of the remaining backlog. */
-async function left(consumer: RawConsumer): Promise<(readonly [readonly string[], readonly unknown[]])[]> {
+async function remaining(consumer: RawConsumer): Promise<(readonly [readonly string[], readonly unknown[]])[]> {
   await consumer.close();
-  await consumer.subscribeAgain();
+  await consumer.resubscribe();
   consumer.flow(100);
   return (await consumer.receiveRest()).map(({ texts, ackSet }) => [texts, ackSet] as const);
 }
@@ -39,7 +39,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
     await consumer.ack(ids.filter((_, index) => index !== 1));
-    expect(await left(consumer)).toEqual([[["b"], []]]);
+    expect(await remaining(consumer)).toEqual([[["b"], []]]);
   });
 
   behaviour("applies a cumulative ack to all earlier entries", async ({ connectRaw, topic }) => {
@@ -47,7 +47,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const consumer = await subscribe(client, topic);
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
     await consumer.ackCumulative(ids[2] ?? { ledgerId: 0, entryId: 0 });
-    expect(await left(consumer)).toEqual([[["d"], []]]);
+    expect(await remaining(consumer)).toEqual([[["d"], []]]);
   });
 
   behaviour("ignores a cumulative ack before the current position", async ({ connectRaw, topic }) => {
@@ -56,7 +56,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b", "c", "d"]);
     await consumer.ackCumulative(ids[2] ?? { ledgerId: 0, entryId: 0 });
     await consumer.ackCumulative(ids[0] ?? { ledgerId: 0, entryId: 0 });
-    expect(await left(consumer)).toEqual([[["d"], []]]);
+    expect(await remaining(consumer)).toEqual([[["d"], []]]);
   });
 
   for (const [name, subType] of [
@@ -69,7 +69,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
       const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
       const { body } = await consumer.ackCumulative(ids[1] ?? { ledgerId: 0, entryId: 0 });
       expect(body).not.toHaveProperty("error", expect.anything());
-      expect(await left(consumer)).toHaveLength(2);
+      expect(await remaining(consumer)).toHaveLength(2);
     });
   }
 
@@ -79,7 +79,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const ids = await (await createProducer(client, topic)).sendAll(["a", "b"]);
     const { type } = await consumer.ack(ids, { ackType: 1 });
     expect(type).toBe("ACK_RESPONSE");
-    expect(await left(consumer)).toHaveLength(2);
+    expect(await remaining(consumer)).toHaveLength(2);
   });
 
   behaviour("accepts nonexistent ids without an error", async ({ connectRaw, topic }) => {
@@ -103,7 +103,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const consumer = await subscribe(client, topic);
     const id = await (await createProducer(client, topic)).sendBatch(ten);
     await consumer.ack([{ ...id, ackSet: [1022] }]);
-    expect(await left(consumer)).toEqual([[ten, [1022]]]);
+    expect(await remaining(consumer)).toEqual([[ten, [1022]]]);
   });
 
   behaviour("merges ack sets sent in any order in one command", async ({ connectRaw, topic }) => {
@@ -112,7 +112,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const id = await (await createProducer(client, topic)).sendBatch(ten);
     const parts = [1023 & ~(1 << 9), 1023 & ~1, 1023 & ~(1 << 3)];
     await consumer.ack(parts.map((word) => ({ ...id, ackSet: [word] })));
-    expect(await left(consumer)).toEqual([[ten, [502]]]);
+    expect(await remaining(consumer)).toEqual([[ten, [502]]]);
   });
 
   behaviour("acknowledges a batch once all its messages are acknowledged", async ({ connectRaw, topic }) => {
@@ -121,14 +121,14 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const id = await (await createProducer(client, topic)).sendBatch(["a", "b"]);
     await consumer.ack([{ ...id, ackSet: [2] }]);
     await consumer.ack([{ ...id, ackSet: [1] }]);
-    expect(await left(consumer)).toEqual([]);
+    expect(await remaining(consumer)).toEqual([]);
   });
 
   behaviour("acknowledges a whole batch when there is no ack set", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     await consumer.ack([await (await createProducer(client, topic)).sendBatch(ten)]);
-    expect(await left(consumer)).toEqual([]);
+    expect(await remaining(consumer)).toEqual([]);
   });
 
   behaviour("applies a cumulative ack inside a batch to earlier batches", async ({ connectRaw, topic }) => {
@@ -138,7 +138,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     await producer.sendBatch(ten);
     const id = await producer.sendBatch(ten);
     await consumer.ackCumulative({ ...id, ackSet: [960] });
-    expect(await left(consumer)).toEqual([[ten, [960]]]);
+    expect(await remaining(consumer)).toEqual([[ten, [960]]]);
   });
 
   behaviour("uses signed ack set words for batches of more than 64 messages", async ({ connectRaw, topic }) => {
@@ -147,7 +147,7 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const seventy = Array.from({ length: 70 }, (_, index) => String(index));
     const id = await (await createProducer(client, topic)).sendBatch(seventy);
     await consumer.ack([{ ...id, ackSet: [-2, 63] }]);
-    expect(await left(consumer)).toEqual([[seventy, [-2, 63]]]);
+    expect(await remaining(consumer)).toEqual([[seventy, [-2, 63]]]);
   });
 
   behaviour("updates the backlog in the topic statistics", async ({ connectRaw, topic, admin }) => {

@@ -1,7 +1,7 @@
 import { SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { subscribe, subscribeRefusal } from "../../../src/raw/raw-consumer.ts";
-import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
+import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
+import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";
 import { receiveWhenDue } from "../../../src/suite/delayed-messages.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -59,7 +59,7 @@ onEachBroker("protocol: topic termination", (behaviour) => {
     const { producerId } = await createProducer(client, topic);
     await admin.terminateTopic(topic);
     expect((await client.expect("CLOSE_PRODUCER")).body.producerId).toBe(producerId);
-    expect(await producerRefusal(client, topic)).toBe("TopicTerminatedError");
+    expect(await producerError(client, topic)).toBe("TopicTerminatedError");
   });
 
   behaviour("notifies a consumer once it has acknowledged everything", async ({ connectRaw, topic, admin }) => {
@@ -155,7 +155,7 @@ onEachBroker("protocol: non-persistent topics", (behaviour) => {
   behaviour("rejects a second Exclusive consumer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await subscribe(client, volatile(topic));
-    expect(await subscribeRefusal(await connectRaw(), volatile(topic))).toBe("ConsumerBusy");
+    expect(await subscribeError(await connectRaw(), volatile(topic))).toBe("ConsumerBusy");
   });
 
   behaviour("removes a subscription when its last consumer closes", async ({ connectRaw, topic }) => {
@@ -163,7 +163,7 @@ onEachBroker("protocol: non-persistent topics", (behaviour) => {
     const consumer = await subscribe(client, volatile(topic));
     await consumer.close();
     await (await createProducer(client, volatile(topic))).send("lost");
-    await consumer.subscribeAgain();
+    await consumer.resubscribe();
     consumer.flow(10);
     await consumer.expectNone();
   });

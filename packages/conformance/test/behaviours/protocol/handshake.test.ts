@@ -4,16 +4,16 @@ import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
-onEachBroker("handshake", (behaviour) => {
-  for (const [said, agreed] of [
+onEachBroker("protocol: handshake", (behaviour) => {
+  for (const [offered, negotiated] of [
     [0, 0],
     [6, 6],
     [21, 21],
     [99, 21],
   ] as const) {
-    behaviour(`negotiates version ${agreed} when the client offers ${said}`, async ({ connectRaw }) => {
-      const client = await connectRaw({ protocolVersion: said });
-      expect(client.connected?.protocolVersion).toBe(agreed);
+    behaviour(`negotiates version ${negotiated} when the client offers ${offered}`, async ({ connectRaw }) => {
+      const client = await connectRaw({ protocolVersion: offered });
+      expect(client.connected?.protocolVersion).toBe(negotiated);
     });
   }
 
@@ -123,7 +123,7 @@ onEachBroker("handshake", (behaviour) => {
   });
 });
 
-onEachBroker("lookup", (behaviour) => {
+onEachBroker("protocol: lookup", (behaviour) => {
   behaviour("returns the broker's URL", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const answer = await client.ask("LOOKUP", { topic }, "LOOKUP_RESPONSE");

@@ -6,7 +6,7 @@ import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const ten = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
-onEachBroker("permits", (behaviour) => {
+onEachBroker("protocol: permits", (behaviour) => {
   behaviour("delivers nothing without permits", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
@@ -90,7 +90,7 @@ onEachBroker("permits", (behaviour) => {
     const consumer = await subscribe(client, topic);
     consumer.flow(10);
     await consumer.close();
-    await consumer.subscribeAgain();
+    await consumer.resubscribe();
     await (await createProducer(client, topic)).send("x");
     await consumer.expectNone();
     consumer.flow(1);

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, expect } from "vitest";
 import { startFaultProxy } from "../../../src/fault-proxy/fault-proxy.ts";
-import { subscribe, subscribeRefusal } from "../../../src/raw/raw-consumer.ts";
-import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
+import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
+import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 import { namedListener } from "../pulsar-client/named-listener.ts";
@@ -64,7 +64,7 @@ onOwnBroker("a broker with custom settings", settings, (behaviour) => {
     const producer = await createProducer(client, topic);
     for (let sent = 0; sent < 5; sent++) await producer.send(Buffer.alloc(1000));
     await eventually(async () => {
-      const refused = producerRefusal(client, topic);
+      const refused = producerError(client, topic);
       expect(await refused).toBe("ProducerBlockedQuotaExceededException");
     });
   });
@@ -95,15 +95,15 @@ onOwnBroker("a broker with custom settings", settings, (behaviour) => {
     const client = await connectRaw();
     await createProducer(client, topic);
     await subscribe(client, topic);
-    expect(await producerRefusal(client, topic)).toBe("ProducerBusy");
-    expect(await subscribeRefusal(client, topic, { subscription: "other" })).toBe("ConsumerBusy");
+    expect(await producerError(client, topic)).toBe("ProducerBusy");
+    expect(await subscribeError(client, topic, { subscription: "other" })).toBe("ConsumerBusy");
   });
 
   behaviour("does not create topics when auto-creation is off", async ({ connectRaw, newTopic, admin }) => {
     const namespace = newNamespace();
     await admin.createNamespace(namespace);
     await admin.setNamespacePolicy(namespace, "autoTopicCreation", { allowAutoTopicCreation: false });
-    expect(await producerRefusal(await connectRaw(), newTopic(namespace))).toBe("TopicNotFound");
+    expect(await producerError(await connectRaw(), newTopic(namespace))).toBe("TopicNotFound");
   });
 
   // Runs last because a freshly started broker can be slow to deliver its first message.

@@ -1,7 +1,7 @@
 import { ProducerAccessMode } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { lookUp } from "../../../src/raw/look-up.ts";
-import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
+import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Shared, Exclusive, WaitForExclusive, ExclusiveWithFencing } = ProducerAccessMode;
@@ -26,19 +26,19 @@ onEachBroker("protocol: producer access modes", (behaviour) => {
   behaviour("fences a second Exclusive producer", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: Exclusive });
-    expect(await producerRefusal(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
+    expect(await producerError(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
   });
 
   behaviour("fences an Exclusive producer when Shared ones are connected", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic);
-    expect(await producerRefusal(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
+    expect(await producerError(client, topic, { producerAccessMode: Exclusive })).toBe("ProducerFenced");
   });
 
   behaviour("rejects a Shared producer with ProducerBusy during exclusive access", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { producerAccessMode: Exclusive });
-    expect(await producerRefusal(client, topic)).toBe("ProducerBusy");
+    expect(await producerError(client, topic)).toBe("ProducerBusy");
   });
 
   behaviour("responds to WaitForExclusive when queued and again when ready", async ({ connectRaw, topic }) => {
@@ -81,19 +81,19 @@ onEachBroker("protocol: producer access modes", (behaviour) => {
     const { connectRaw, topic } = context;
     const client = await connectRaw();
     const holder = await createProducer(client, topic, { producerAccessMode: Exclusive });
-    const taker = await createProducer(await connectRaw(), topic, { producerAccessMode: ExclusiveWithFencing });
-    expect(taker.success.topicEpoch).toBe(1);
+    const fencer = await createProducer(await connectRaw(), topic, { producerAccessMode: ExclusiveWithFencing });
+    expect(fencer.success.topicEpoch).toBe(1);
     await client.expectNone("CLOSE_PRODUCER");
     holder.write("x");
     await client.untilClosed();
-    await taker.send("y");
+    await fencer.send("y");
   });
 
   behaviour("fences Shared producers with ExclusiveWithFencing", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic);
     await createProducer(await connectRaw(), topic, { producerAccessMode: ExclusiveWithFencing });
-    expect(await producerRefusal(client, topic, { producerName: "another" })).toBe("ProducerBusy");
+    expect(await producerError(client, topic, { producerName: "another" })).toBe("ProducerBusy");
   });
 
   behaviour("accepts a returning producer whose epoch is still current", async ({ connectRaw, topic }) => {
@@ -112,7 +112,7 @@ onEachBroker("protocol: producer access modes", (behaviour) => {
     await first.close();
     await (await createProducer(client, topic, { producerAccessMode: Exclusive })).close();
     const topicEpoch = first.success.topicEpoch;
-    expect(await producerRefusal(client, topic, { ...mine, topicEpoch })).toBe("ProducerFenced");
+    expect(await producerError(client, topic, { ...mine, topicEpoch })).toBe("ProducerFenced");
   });
 
   behaviour("keeps the epoch across a topic unload", async ({ connectRaw, topic, admin }) => {

@@ -1,8 +1,8 @@
 import { encodeCommand, encodeMessageMetadata, serverErrorName } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { unchecksummed } from "../../../src/raw/odd-frames.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
-import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
+import { encodeRawFrame } from "../../../src/raw/raw-frame.ts";
+import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 onEachBroker("protocol: producers", (behaviour) => {
@@ -29,13 +29,13 @@ onEachBroker("protocol: producers", (behaviour) => {
   behaviour("rejects a name in use with ProducerBusy", async ({ connectRaw, topic }) => {
     await createProducer(await connectRaw(), topic, { producerName: "p" });
     const other = await connectRaw();
-    expect(await producerRefusal(other, topic, { producerName: "p" })).toBe("ProducerBusy");
+    expect(await producerError(other, topic, { producerName: "p" })).toBe("ProducerBusy");
   });
 
   behaviour("rejects a name in use even with a higher epoch", async ({ connectRaw, topic }) => {
     await createProducer(await connectRaw(), topic, { producerName: "p", epoch: 0 });
     const other = await connectRaw();
-    const refused = producerRefusal(other, topic, { producerName: "p", epoch: 5, userProvidedProducerName: false });
+    const refused = producerError(other, topic, { producerName: "p", epoch: 5, userProvidedProducerName: false });
     expect(await refused).toBe("ProducerBusy");
   });
 
@@ -111,7 +111,7 @@ onEachBroker("protocol: producers", (behaviour) => {
     const producer = await createProducer(client, topic);
     const command = encodeCommand("SEND", { producerId: producer.producerId, sequenceId: 0 }).subarray(8);
     const metadata = encodeMessageMetadata(producer.metadata(0));
-    client.sendBytes(unchecksummed(command, metadata, Buffer.from("bare")));
+    client.sendBytes(encodeRawFrame(command, metadata, Buffer.from("bare")));
     await producer.receipt(0);
     const { entry, texts } = await consumer.next();
     expect([entry.checksum, texts]).toEqual([undefined, ["bare"]]);
@@ -122,7 +122,7 @@ onEachBroker("protocol: producers", (behaviour) => {
     const producer = await createProducer(client, topic);
     const command = encodeCommand("SEND", { producerId: producer.producerId, sequenceId: 7 }).subarray(8);
     const metadata = encodeMessageMetadata(producer.metadata(7));
-    client.sendBytes(unchecksummed(command, metadata, Buffer.from("bad"), 0xbad));
+    client.sendBytes(encodeRawFrame(command, metadata, Buffer.from("bad"), 0xbad));
     const { body } = await client.expect("SEND_ERROR");
     expect([body.sequenceId, serverErrorName(body.error)]).toEqual([7, "ChecksumError"]);
     await producer.send("good");

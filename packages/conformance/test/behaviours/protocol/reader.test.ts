@@ -1,8 +1,8 @@
 import { type CommandGetLastMessageIdResponse, INT64_MAX } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { errorName } from "../../../src/raw/error-name.ts";
 import { type RawConsumer, subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const earliest = { ledgerId: -1, entryId: -1 };
@@ -62,7 +62,7 @@ onEachBroker("protocol: readers", (behaviour) => {
     const reader = await subscribe(client, topic, { durable: false, startMessageId: earliest });
     await reader.ackCumulative(ids[1] ?? earliest);
     await reader.close();
-    await reader.subscribeAgain();
+    await reader.resubscribe();
     reader.flow(10);
     expect(await reader.receiveTexts(2)).toEqual(["a", "b"]);
   });
@@ -126,6 +126,6 @@ onEachBroker("protocol: last message id", (behaviour) => {
 
   behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
-    expect(await refusal(client.request("GET_LAST_MESSAGE_ID", { consumerId: 4711 }))).toBe("MetadataError");
+    expect(await errorName(client.request("GET_LAST_MESSAGE_ID", { consumerId: 4711 }))).toBe("MetadataError");
   });
 });

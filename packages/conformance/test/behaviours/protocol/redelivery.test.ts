@@ -120,7 +120,7 @@ onEachBroker("protocol: redelivery", (behaviour) => {
     consumer.redeliver([id]);
     expect((await consumer.next()).redeliveryCount).toBe(1);
     await consumer.close();
-    await consumer.subscribeAgain();
+    await consumer.resubscribe();
     consumer.flow(10);
     expect((await consumer.next()).redeliveryCount ?? 0).toBe(0);
   });

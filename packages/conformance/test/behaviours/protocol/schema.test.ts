@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { schemaTypeToWire, serverErrorName, type WireSchema } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { subscribe, subscribeRefusal } from "../../../src/raw/raw-consumer.ts";
-import { createProducer, producerRefusal } from "../../../src/raw/raw-producer.ts";
+import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
+import { createProducer, producerError } from "../../../src/raw/raw-producer.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -62,19 +62,19 @@ onEachBroker("protocol: schemas", (behaviour) => {
   behaviour("rejects a producer with an incompatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
-    expect(await producerRefusal(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
+    expect(await producerError(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
   });
 
   behaviour("rejects a consumer with an incompatible schema", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
-    expect(await subscribeRefusal(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
+    expect(await subscribeError(client, topic, { schema: incompatible })).toBe("IncompatibleSchema");
   });
 
   behaviour("rejects a producer with a different schema type", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     await createProducer(client, topic, { schema: first });
-    expect(await producerRefusal(client, topic, { schema: string })).toBe("IncompatibleSchema");
+    expect(await producerError(client, topic, { schema: string })).toBe("IncompatibleSchema");
   });
 
   behaviour("registers a consumer's schema on a new topic", async ({ connectRaw, topic }) => {
@@ -93,7 +93,7 @@ onEachBroker("protocol: schemas", (behaviour) => {
 
   behaviour("rejects an invalid Avro definition", async ({ connectRaw, topic }) => {
     const broken: WireSchema = { ...first, schemaData: Buffer.from("{") };
-    expect(await producerRefusal(await connectRaw(), topic, { schema: broken })).toBe("IncompatibleSchema");
+    expect(await producerError(await connectRaw(), topic, { schema: broken })).toBe("IncompatibleSchema");
   });
 
   behaviour("returns the latest schema, named after the topic", async ({ connectRaw, topic }) => {
@@ -153,22 +153,22 @@ onEachBroker("protocol: schemas", (behaviour) => {
 
   /** Adding a field without a default is forward compatible. Removing it is backward compatible. */
   const wider = avro(x, ["y", "int"]);
-  for (const [strategy, from, to, verdict] of [
-    ["BACKWARD", wider, first, "fits"],
+  for (const [strategy, from, to, expected] of [
+    ["BACKWARD", wider, first, "compatible"],
     ["BACKWARD", first, wider, "IncompatibleSchema"],
-    ["FORWARD", first, wider, "fits"],
+    ["FORWARD", first, wider, "compatible"],
     ["FORWARD", wider, first, "IncompatibleSchema"],
     ["FULL", first, wider, "IncompatibleSchema"],
-    ["ALWAYS_COMPATIBLE", first, incompatible, "fits"],
+    ["ALWAYS_COMPATIBLE", first, incompatible, "compatible"],
     ["ALWAYS_INCOMPATIBLE", first, compatible, "IncompatibleSchema"],
   ] as const) {
     const change = from === wider ? "dropping a field" : to === wider ? "adding a field" : "any change";
-    behaviour(`checks ${change} under ${strategy}: ${verdict}`, async (context) => {
+    behaviour(`checks ${change} under ${strategy}: ${expected}`, async (context) => {
       const topic = await topicWithStrategy(context, strategy);
       const client = await context.connectRaw();
       await createProducer(client, topic, { schema: from });
-      if (verdict === "fits") await createProducer(client, topic, { schema: to });
-      else expect(await producerRefusal(client, topic, { schema: to })).toBe(verdict);
+      if (expected === "compatible") await createProducer(client, topic, { schema: to });
+      else expect(await producerError(client, topic, { schema: to })).toBe(expected);
     });
   }
 });

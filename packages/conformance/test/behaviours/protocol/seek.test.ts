@@ -1,9 +1,9 @@
 import { setTimeout } from "node:timers/promises";
 import { INT64_MAX, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { errorName } from "../../../src/raw/error-name.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const earliest = { ledgerId: -1, entryId: -1 };
@@ -122,12 +122,12 @@ onEachBroker("protocol: seek", (behaviour) => {
   behaviour("rejects a seek without a target", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic);
-    expect(await refusal(client.request("SEEK", { consumerId }))).toBe("MetadataError");
+    expect(await errorName(client.request("SEEK", { consumerId }))).toBe("MetadataError");
   });
 
   behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
-    const refused = refusal(client.request("SEEK", { consumerId: 4711, messageId: earliest }));
+    const refused = errorName(client.request("SEEK", { consumerId: 4711, messageId: earliest }));
     expect(await refused).toBe("MetadataError");
   });
 });

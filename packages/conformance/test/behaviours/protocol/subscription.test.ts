@@ -1,8 +1,8 @@
 import { InitialPosition, KeySharedMode, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { subscribe, subscribeRefusal } from "../../../src/raw/raw-consumer.ts";
+import { errorName } from "../../../src/raw/error-name.ts";
+import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const { Exclusive, Shared, Failover, Key_Shared } = SubType;
@@ -40,20 +40,20 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
   });
 
   behaviour("rejects a missing topic when forceTopicCreation is false", async ({ connectRaw, topic }) => {
-    const refused = subscribeRefusal(await connectRaw(), topic, { forceTopicCreation: false });
+    const refused = subscribeError(await connectRaw(), topic, { forceTopicCreation: false });
     expect(await refused).toBe("TopicNotFound");
   });
 
   behaviour("accepts a repeated SUBSCRIBE with the same id", async ({ connectRaw, topic }) => {
     const consumer = await subscribe(await connectRaw(), topic);
-    await consumer.subscribeAgain();
+    await consumer.resubscribe();
   });
 
   behaviour("pings the first Exclusive consumer before rejecting a second", async (context) => {
     const holder = await context.connectRaw();
     holder.answersPings = false;
     await subscribe(holder, context.topic);
-    const refused = subscribeRefusal(await context.connectRaw(), context.topic);
+    const refused = subscribeError(await context.connectRaw(), context.topic);
     await holder.expect("PING");
     holder.send("PONG", {});
     expect(await refused).toBe("ConsumerBusy");
@@ -81,7 +81,7 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
     behaviour(`rejects type ${second} while the subscription is ${first}`, async ({ connectRaw, topic }) => {
       const client = await connectRaw();
       await subscribe(client, topic, { subType: SubType[first] });
-      expect(await subscribeRefusal(await connectRaw(), topic, { subType: SubType[second] })).toBe("ConsumerBusy");
+      expect(await subscribeError(await connectRaw(), topic, { subType: SubType[second] })).toBe("ConsumerBusy");
     });
   }
 
@@ -97,14 +97,14 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
     ["Key_Shared", Key_Shared],
   ] as const) {
     behaviour(`rejects readCompacted on ${name}`, async ({ connectRaw, topic }) => {
-      const refused = subscribeRefusal(await connectRaw(), topic, { subType, readCompacted: true });
+      const refused = subscribeError(await connectRaw(), topic, { subType, readCompacted: true });
       expect(await refused).toBe("NotAllowedError");
     });
   }
 
   behaviour("rejects sticky mode without ranges", async ({ connectRaw, topic }) => {
     const keySharedMeta = { keySharedMode: KeySharedMode.STICKY };
-    const refused = subscribeRefusal(await connectRaw(), topic, { subType: Key_Shared, keySharedMeta });
+    const refused = subscribeError(await connectRaw(), topic, { subType: Key_Shared, keySharedMeta });
     expect(await refused).toBe("ConsumerAssignError");
   });
 
@@ -115,7 +115,7 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
       keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start, end }] },
     });
     await subscribe(client, topic, sticky(0, 99));
-    expect(await subscribeRefusal(client, topic, sticky(99, 200))).toBe("ConsumerAssignError");
+    expect(await subscribeError(client, topic, sticky(99, 200))).toBe("ConsumerAssignError");
     await subscribe(client, topic, sticky(100, 200));
   });
 
@@ -123,7 +123,7 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
     const client = await connectRaw();
     await subscribe(client, topic, { subType: Key_Shared });
     const keySharedMeta = { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start: 0, end: 10 }] };
-    expect(await subscribeRefusal(client, topic, { subType: Key_Shared, keySharedMeta })).toBe("ConsumerBusy");
+    expect(await subscribeError(client, topic, { subType: Key_Shared, keySharedMeta })).toBe("ConsumerBusy");
   });
 
   behaviour("accepts CLOSE_CONSUMER for an unknown consumer", async ({ connectRaw }) => {
@@ -173,7 +173,7 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
   });
 });
 
-onEachBroker("unsubscribing", (behaviour) => {
+onEachBroker("protocol: unsubscribing", (behaviour) => {
   behaviour("removes the subscription", async ({ connectRaw, topic, admin }) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic);
@@ -196,7 +196,7 @@ onEachBroker("unsubscribing", (behaviour) => {
     const client = await connectRaw();
     const { consumerId } = await subscribe(client, topic, { subType: Shared });
     await subscribe(client, topic, { subType: Shared });
-    expect(await refusal(client.request("UNSUBSCRIBE", { consumerId }))).toBe("MetadataError");
+    expect(await errorName(client.request("UNSUBSCRIBE", { consumerId }))).toBe("MetadataError");
   });
 
   behaviour("closes the other consumers when forced", async ({ connectRaw, topic, admin }) => {
@@ -211,6 +211,6 @@ onEachBroker("unsubscribing", (behaviour) => {
 
   behaviour("rejects an unknown consumer", async ({ connectRaw }) => {
     const client = await connectRaw();
-    expect(await refusal(client.request("UNSUBSCRIBE", { consumerId: 4711 }))).toBe("MetadataError");
+    expect(await errorName(client.request("UNSUBSCRIBE", { consumerId: 4711 }))).toBe("MetadataError");
   });
 });

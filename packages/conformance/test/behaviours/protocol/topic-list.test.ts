@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { type CommandGetTopicsOfNamespace, TopicsMode, topicListHash } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { refusal } from "../../../src/raw/refusal.ts";
+import { errorName } from "../../../src/raw/error-name.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -103,7 +103,7 @@ onEachBroker("protocol: topic list", (behaviour) => {
     const success = await client.ask("WATCH_TOPIC_LIST", watch, "WATCH_TOPIC_LIST_SUCCESS");
     expect(success.topic?.toSorted()).toEqual(stored(namespace));
     const tooLong = { ...watch, watcherId: 8, topicsPattern: `${longest}*` };
-    expect(await refusal(client.request("WATCH_TOPIC_LIST", tooLong))).toBe("NotAllowedError");
+    expect(await errorName(client.request("WATCH_TOPIC_LIST", tooLong))).toBe("NotAllowedError");
   });
 
   behaviour("sends no updates for topics that do not match", async (context) => {

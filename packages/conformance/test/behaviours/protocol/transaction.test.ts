@@ -1,9 +1,9 @@
 import { SubType, serverErrorName } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { errorName } from "../../../src/raw/error-name.ts";
 import { type AckedId, type RawConsumer, subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.ts";
 import { openTransaction, type RawTransaction } from "../../../src/raw/raw-transaction.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 async function sendIn({ id }: RawTransaction, producer: RawProducer, text: string): Promise<void> {
@@ -147,7 +147,7 @@ onEachBroker("protocol: transactions", (behaviour) => {
     const client = await connectRaw();
     const { client: same } = await openTransaction(client);
     const body = { txnidMostBits: 0, txnidLeastBits: 4_000_000, partitions: [topic] };
-    expect(await refusal(same.request("ADD_PARTITION_TO_TXN", body))).toBe("TransactionNotFound");
+    expect(await errorName(same.request("ADD_PARTITION_TO_TXN", body))).toBe("TransactionNotFound");
   });
 
   behaviour("aborts after the timeout, which is in milliseconds", async ({ connectRaw, topic }) => {

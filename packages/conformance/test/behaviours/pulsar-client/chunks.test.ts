@@ -30,20 +30,20 @@ onEachBroker("pulsar-client: chunking", (behaviour) => {
         maxPendingChunkedMessage: 1,
         ...config,
       });
-    const patient = await subscribe("patient");
-    const hasty = await subscribe("hasty", { autoAckOldestChunkedMessageOnQueueFull: true });
+    const retaining = await subscribe("retaining");
+    const dropping = await subscribe("dropping", { autoAckOldestChunkedMessageOnQueueFull: true });
     const producer = await createProducer(await context.connectRaw(), topic);
     sendHalf(producer, "ab", 0);
     sendHalf(producer, "cd", 0);
     await producer.receipt(sendHalf(producer, "cd", 1));
-    expect([await takeText(patient), await takeText(hasty)]).toEqual(["cd", "cd"]);
+    expect([await takeText(retaining), await takeText(dropping)]).toEqual(["cd", "cd"]);
     // The first chunk of "ab" remains, and only one consumer has acknowledged it.
     await eventually(async () => {
       expect(await admin.topicStats(topic)).toMatchObject({
-        subscriptions: { patient: { msgBacklog: 1 }, hasty: { msgBacklog: 0 } },
+        subscriptions: { retaining: { msgBacklog: 1 }, dropping: { msgBacklog: 0 } },
       });
     });
     await producer.receipt(sendHalf(producer, "ab", 1));
-    expect(await takeText(patient)).toBe("ab");
+    expect(await takeText(retaining)).toBe("ab");
   });
 });

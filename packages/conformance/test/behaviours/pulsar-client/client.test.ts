@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import Pulsar, { Client, type Consumer, type Message, MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { connectClient, receiveTexts, sendTexts, textsOf } from "../../../src/pulsar-client/connect-client.ts";
-import { Gate } from "../../../src/pulsar-client/gate.ts";
+import { TcpProxy } from "../../../src/pulsar-client/tcp-proxy.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
@@ -16,20 +16,20 @@ onEachBroker("pulsar-client: Client", (behaviour) => {
     );
     context.onEnd(async () => Client.setLogHandler(null));
     const client = connectClient(context);
-    const heard: string[] = [];
-    const hear = async (message: Message): Promise<void> => {
-      heard.push(message.getData().toString());
+    const seen: string[] = [];
+    const rejectingListener = async (message: Message): Promise<void> => {
+      seen.push(message.getData().toString());
       throw new Error(`no ${message.getData().toString()} please`);
     };
     const listener = (message: Message): void => {
-      heard.push(message.getData().toString());
+      seen.push(message.getData().toString());
       throw new Error("not at once either");
     };
-    await client.subscribe({ topic, subscription: "a", listener: hear });
+    await client.subscribe({ topic, subscription: "a", listener: rejectingListener });
     await client.subscribe({ topic, subscription: "b", listener });
-    await client.createReader({ topic, startMessageId: MessageId.latest(), listener: hear });
+    await client.createReader({ topic, startMessageId: MessageId.latest(), listener: rejectingListener });
     await sendTexts(await client.createProducer({ topic }), ["m-0", "m-1"]);
-    await eventually(async () => expect(heard.length).toBe(6));
+    await eventually(async () => expect(seen.length).toBe(6));
     await eventually(async () => {
       expect(lines.filter((line) => line.includes("no m-1 please"))).toHaveLength(2);
       expect(lines.filter((line) => line.includes("not at once either"))).toHaveLength(2);
@@ -39,28 +39,28 @@ onEachBroker("pulsar-client: Client", (behaviour) => {
   behaviour("calls a listener with one message at a time and its consumer", async (context) => {
     const { topic } = context;
     const client = connectClient(context);
-    let [atOnce, most] = [0, 0];
-    const heard: string[] = [];
+    let [inFlight, maxInFlight] = [0, 0];
+    const seen: string[] = [];
     const consumers = new Set<Consumer>();
     const consumer = await client.subscribe({
       topic,
       subscription: "s",
-      listener: async (message, its) => {
-        most = Math.max(most, ++atOnce);
-        consumers.add(its);
+      listener: async (message, self) => {
+        maxInFlight = Math.max(maxInFlight, ++inFlight);
+        consumers.add(self);
         await setTimeout(1);
-        await its.acknowledge(message);
-        atOnce -= 1;
-        heard.push(message.getData().toString());
+        await self.acknowledge(message);
+        inFlight -= 1;
+        seen.push(message.getData().toString());
         // Closing from inside the listener must not deadlock.
-        if (heard.length === 20) await its.close();
+        if (seen.length === 20) await self.close();
       },
     });
     await expect(consumer.receive()).rejects.toThrow("Failed to receive message: InvalidConfiguration");
     await sendTexts(await client.createProducer({ topic, batchingEnabled: false }), numbered(30));
-    await eventually(async () => expect(heard.length).toBeGreaterThanOrEqual(20));
+    await eventually(async () => expect(seen.length).toBeGreaterThanOrEqual(20));
     expect(await consumer.close()).toBeNull();
-    expect([most, heard, [...consumers]]).toEqual([1, numbered(20), [consumer]]);
+    expect([maxInFlight, seen, [...consumers]]).toEqual([1, numbered(20), [consumer]]);
     const rest = await client.subscribe({ topic, subscription: "s" });
     expect(await receiveTexts(rest, 10)).toEqual(numbered(10, 20));
   });
@@ -99,12 +99,12 @@ onEachBroker("pulsar-client: Client", (behaviour) => {
 
   behaviour("fails over to a secondary cluster and switches back", async (context) => {
     const { topic, broker } = context;
-    const gate = new Gate(broker.serviceUrl);
-    await gate.open();
-    context.onEnd(() => gate.close());
+    const proxy = new TcpProxy(broker.serviceUrl);
+    await proxy.open();
+    context.onEnd(() => proxy.close());
     const client = new Client({
       serviceUrlProvider: {
-        primary: gate.serviceUrl,
+        primary: proxy.serviceUrl,
         secondary: [{ serviceUrl: broker.serviceUrl }],
         checkIntervalMs: 50,
         failoverThreshold: 2,
@@ -120,11 +120,11 @@ onEachBroker("pulsar-client: Client", (behaviour) => {
     context.onEnd(async () => Client.setLogHandler(null));
     const until = (text: string) =>
       eventually(async () => expect(moves.some((line) => line.includes(text))).toBe(true));
-    await gate.close();
+    await proxy.close();
     await until(`to=${broker.serviceUrl}`);
     await sendTexts(producer, ["b"]);
-    await gate.open();
-    await until(`to=${gate.serviceUrl}`);
+    await proxy.open();
+    await until(`to=${proxy.serviceUrl}`);
     await sendTexts(producer, ["c"]);
     const received = new Set<string>();
     while (received.size < 3) for (const text of textsOf([await consumer.receive(20_000)])) received.add(text);

@@ -149,8 +149,8 @@ onEachBroker("pulsar-client: Consumer", (behaviour) => {
     const client = connectClient(context);
     const batchReceivePolicy = { maxNumMessages: 3, timeoutMs: 20_000 };
     const consumer = await client.subscribe({ topic, subscription: "s", batchReceivePolicy });
-    const hasty = await client.subscribe({ topic, subscription: "t", batchReceivePolicy: { timeoutMs: 50 } });
-    expect(await hasty.batchReceive()).toEqual([]);
+    const shortTimeout = await client.subscribe({ topic, subscription: "t", batchReceivePolicy: { timeoutMs: 50 } });
+    expect(await shortTimeout.batchReceive()).toEqual([]);
     await sendTexts(await client.createProducer({ topic }), numbered(6));
     expect(textsOf(await consumer.batchReceive())).toEqual(numbered(3));
     expect(textsOf(await consumer.batchReceive())).toEqual(numbered(3, 3));

@@ -157,8 +157,8 @@ onEachBroker("pulsar-client: Producer", (behaviour) => {
     await expect(full.send({ data: Buffer.from("3") })).rejects.toThrow("Failed to send message: ProducerQueueIsFull");
     expect(await full.flush()).toBeNull();
     await Promise.all([one, two]);
-    const patient = await client.createProducer({ ...bounded, blockIfQueueFull: true, batchingMaxMessages: 2 });
-    await sendTexts(patient, numbered(20));
+    const blocking = await client.createProducer({ ...bounded, blockIfQueueFull: true, batchingMaxMessages: 2 });
+    await sendTexts(blocking, numbered(20));
   });
 
   behaviour("enforces access modes and reports the official result names", async (context) => {

@@ -12,13 +12,13 @@ onEachBroker("programs written for the official client", (behaviour) => {
   behaviour("publish, consume, listen, read and exit on their own", async ({ broker, signal, topic }) => {
     const run = (name: string) => runProgram(name, { SERVICE_URL: broker.serviceUrl, TOPIC: topic }, signal);
     expect(await run("producer.cjs")).toEqual(["sent"]);
-    const [consumed, heard, read, readAloud] = await Promise.all(
+    const [consumed, listened, read, readByListener] = await Promise.all(
       ["consumer.cjs", "consumer-listener.cjs", "reader.cjs", "reader-listener.cjs"].map(run),
     );
     expect(consumed).toEqual(values.map((value) => `${value} producer.cjs`));
-    expect(heard).toEqual(values);
+    expect(listened).toEqual(values);
     expect(read).toEqual(values);
-    expect(readAloud).toEqual(values.map((value) => `${value} true`));
+    expect(readByListener).toEqual(values.map((value) => `${value} true`));
   });
 
   behaviour("encrypt with key files", async (context) => {

@@ -2,13 +2,13 @@ import { Client, LogLevel, MessageId } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import { connectClient, receiveTexts, sendTexts } from "../../../src/pulsar-client/connect-client.ts";
-import { Gate } from "../../../src/pulsar-client/gate.ts";
+import { TcpProxy } from "../../../src/pulsar-client/tcp-proxy.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { numbered } from "../../../src/suite/receiving.ts";
 
-interface Shown {
+interface TopicStats {
   readonly publishers: readonly object[];
   readonly subscriptions: Readonly<Record<string, { readonly consumers: readonly object[] }>>;
 }
@@ -23,7 +23,7 @@ onEachBroker("pulsar-client: options", (behaviour) => {
     await client.subscribe({ ...subscription, subscriptionType: "Failover", replicateSubscriptionState: true });
     const startMessageId = MessageId.latest();
     await client.createReader({ topic, startMessageId, readerName: "r", subscriptionRolePrefix: "role" });
-    const { publishers, subscriptions } = (await admin.topicStats(topic)) as unknown as Shown;
+    const { publishers, subscriptions } = (await admin.topicStats(topic)) as unknown as TopicStats;
     expect(publishers).toMatchObject([{ producerName: "p", metadata: properties }]);
     expect(subscriptions["s"]).toMatchObject({
       type: "Failover",
@@ -40,13 +40,13 @@ onEachBroker("pulsar-client: options", (behaviour) => {
   });
 
   behaviour("enforces sendTimeoutMs while disconnected", async (context) => {
-    const gate = new Gate(context.broker.serviceUrl);
-    await gate.open();
-    context.onEnd(() => gate.close());
-    const client = connectClient(context, { serviceUrl: gate.serviceUrl });
+    const proxy = new TcpProxy(context.broker.serviceUrl);
+    await proxy.open();
+    context.onEnd(() => proxy.close());
+    const client = connectClient(context, { serviceUrl: proxy.serviceUrl });
     const producer = await client.createProducer({ topic: context.topic, sendTimeoutMs: 500 });
     await sendTexts(producer, ["x"]);
-    await gate.close();
+    await proxy.close();
     const start = performance.now();
     await expect(producer.send({ data: Buffer.from("y") })).rejects.toThrow("Failed to send message: TimeOut");
     expect(performance.now() - start).toBeGreaterThan(490);

@@ -7,39 +7,39 @@ import type { ClientConfigBase } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../../src/broker/broker-adapter.ts";
 import { connectClient } from "../../../src/pulsar-client/connect-client.ts";
-import { Gate } from "../../../src/pulsar-client/gate.ts";
+import { TcpProxy } from "../../../src/pulsar-client/tcp-proxy.ts";
 import type { BehaviourContext } from "../../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 /** Terminates TLS in front of the broker, like a proxy or a service mesh. */
-interface TlsGate {
+interface TlsProxy {
   readonly files: TlsFiles;
   /** Connects a client through the proxy and returns the partitions of the test's topic. */
   readonly partitions: (config: Partial<ClientConfigBase>) => Promise<string[]>;
 }
 
-async function openTlsGate(
+async function startTlsProxy(
   context: BehaviourContext<BrokerUnderTest>,
   names: TlsFilesOptions,
   options: TlsOptions = {},
-): Promise<TlsGate> {
+): Promise<TlsProxy> {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-gate-"));
   context.onEnd(() => rm(folder, { recursive: true }));
   const files = await createTlsFiles(folder, names);
   const [cert, key, ca] = await Promise.all(
     [files.server.certFile, files.server.keyFile, files.caFile].map((file) => readFile(file)),
   );
-  const gate = new Gate(context.broker.serviceUrl, { cert, key, ca, ...options });
-  await gate.open();
-  context.onEnd(() => gate.close());
+  const proxy = new TcpProxy(context.broker.serviceUrl, { cert, key, ca, ...options });
+  await proxy.open();
+  context.onEnd(() => proxy.close());
   const partitions = (config: Partial<ClientConfigBase>): Promise<string[]> =>
-    connectClient(context, { serviceUrl: gate.serviceUrl, ...config }).getPartitionsForTopic(context.topic);
+    connectClient(context, { serviceUrl: proxy.serviceUrl, ...config }).getPartitionsForTopic(context.topic);
   return { files, partitions };
 }
 
 onEachBroker("pulsar-client: TLS", (behaviour) => {
   behaviour("verifies the hostname only with tlsValidateHostname, like the official client", async (context) => {
-    const { files, partitions } = await openTlsGate(context, { hostNames: ["pulsar.example"] });
+    const { files, partitions } = await startTlsProxy(context, { hostNames: ["pulsar.example"] });
     const tlsTrustCertsFilePath = files.caFile;
     expect(await partitions({ tlsTrustCertsFilePath })).toEqual([context.topic]);
     expect(await partitions({ tlsAllowInsecureConnection: true })).toEqual([context.topic]);
@@ -52,8 +52,8 @@ onEachBroker("pulsar-client: TLS", (behaviour) => {
   });
 
   behaviour("presents a client certificate without TLS authentication", async (context) => {
-    const demanding = { requestCert: true, rejectUnauthorized: true };
-    const { files, partitions } = await openTlsGate(context, { clients: ["orders"] }, demanding);
+    const requireClientCert = { requestCert: true, rejectUnauthorized: true };
+    const { files, partitions } = await startTlsProxy(context, { clients: ["orders"] }, requireClientCert);
     const { certFile, keyFile } = files.clients["orders"] ?? {};
     const config = { tlsTrustCertsFilePath: files.caFile, operationTimeoutSeconds: 20 };
     expect(await partitions({ ...config, tlsCertificateFilePath: certFile, tlsPrivateKeyFilePath: keyFile })).toEqual([

@@ -60,8 +60,13 @@ export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
       await (await connect({ serviceUrl, authentication }).createProducer({ topic })).send({ value: Buffer.from("x") });
     }
     expect(issuer.issued).toBe(1);
-    const stranger = new OAuth2Authentication({ issuerUrl: issuer.url, ...credentials, clientSecret: "guessed", tls });
-    await expect(connect({ authentication: stranger }).createProducer({ topic })).rejects.toMatchObject({
+    const unauthorized = new OAuth2Authentication({
+      issuerUrl: issuer.url,
+      ...credentials,
+      clientSecret: "guessed",
+      tls,
+    });
+    await expect(connect({ authentication: unauthorized }).createProducer({ topic })).rejects.toMatchObject({
       code: "AUTHENTICATION",
       message: expect.stringContaining("invalid_client"),
     });
@@ -72,12 +77,12 @@ export function oauth2(behaviour: DeclareBehaviour<OwnBroker>): void {
 async function start(
   context: BehaviourContext<OwnBroker>,
   lifeMs: number,
-  spoil: () => string | undefined = () => undefined,
+  override: () => string | undefined = () => undefined,
 ): Promise<TokenIssuer> {
   const { token, tls } = context.broker;
   const issuer = await startTokenIssuer({
     ...credentials,
-    createToken: () => ({ token: spoil() ?? token("admin", { expiresInMs: lifeMs }), lifeMs }),
+    createToken: () => ({ token: override() ?? token("admin", { expiresInMs: lifeMs }), lifeMs }),
     tls: {
       cert: await readFile(tls?.server.certFile ?? "", "utf8"),
       key: await readFile(tls?.server.keyFile ?? "", "utf8"),

@@ -1,8 +1,8 @@
 import type { CommandConnect } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
+import { errorName } from "../../../src/raw/error-name.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
 function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string): CommandConnect {
@@ -36,9 +36,11 @@ export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
     const alice = await connectRaw(connectAs(broker, "proxy", "alice"));
     const bob = await connectRaw({ ...connectAs(broker, "proxy", "bob"), proxyVersion: "1" });
     await (await createProducer(alice, topic)).send("a");
-    expect(await refusal(bob.request("LOOKUP", { topic }))).toBe("AuthorizationError");
-    expect(await refusal(bob.request("PRODUCER", { topic, producerId: 9 }))).toBe("AuthorizationError");
-    expect(await refusal(alice.request("PRODUCER", { topic: withoutProxy, producerId: 9 }))).toBe("AuthorizationError");
+    expect(await errorName(bob.request("LOOKUP", { topic }))).toBe("AuthorizationError");
+    expect(await errorName(bob.request("PRODUCER", { topic, producerId: 9 }))).toBe("AuthorizationError");
+    expect(await errorName(alice.request("PRODUCER", { topic: withoutProxy, producerId: 9 }))).toBe(
+      "AuthorizationError",
+    );
   });
 
   behaviour("rejects a CONNECT whose proxy fields do not match its role", async ({ broker, openRaw }) => {
@@ -52,7 +54,7 @@ export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
     ]) {
       const client = await openRaw();
       client.send("CONNECT", connect);
-      expect(await refusal(client.next())).toBe("AuthorizationError");
+      expect(await errorName(client.next())).toBe("AuthorizationError");
       await client.untilClosed();
     }
   });

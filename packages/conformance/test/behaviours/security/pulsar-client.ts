@@ -23,12 +23,14 @@ export function pulsarClient(behaviour: DeclareBehaviour<OwnBroker>): void {
       "over TLS",
     ]);
     const { certFile = "", keyFile = "" } = clients?.["client"] ?? {};
-    const stranger = connectClient(context, {
+    const unauthorized = connectClient(context, {
       serviceUrl: broker.serviceUrlTls ?? "",
       authentication: new AuthenticationTls({ certificatePath: certFile, privateKeyPath: keyFile }),
       tlsTrustCertsFilePath: caFile,
     });
-    await expect(stranger.createProducer({ topic })).rejects.toThrow("Failed to create producer: AuthorizationError");
+    await expect(unauthorized.createProducer({ topic })).rejects.toThrow(
+      "Failed to create producer: AuthorizationError",
+    );
   });
 
   behaviour("authenticates pulsar-client by token, password or OAuth 2.0", async (context) => {

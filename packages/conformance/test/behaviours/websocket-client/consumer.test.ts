@@ -165,8 +165,8 @@ onEachBroker("a WebSocket consumer", (behaviour) => {
     const client = connectWebSocket(context);
     const settings = { topic, schema, subscriptionInitialPosition: "Earliest" } as const;
     await (await client.createProducer({ topic, schema })).send({ value: "a" });
-    const passing = { ...settings, subscription, subscriptionMode: "NonDurable", consumerName: "c" } as const;
-    const consumer = await client.subscribe(passing);
+    const nonDurable = { ...settings, subscription, subscriptionMode: "NonDurable", consumerName: "c" } as const;
+    const consumer = await client.subscribe(nonDurable);
     expect(values(await take(consumer, 1))).toEqual(["a"]);
     expect(await statsOf(admin, topic)).toMatchObject({ isDurable: false, consumers: [{ consumerName: "c" }] });
     await consumer.close();

@@ -22,14 +22,14 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
     const cryptoKeyReader = createKeyReader();
     const decryption = new MessageDecryption({ cryptoKeyReader });
     const consumer = await client.subscribe({ topic, subscription, schema, decryption });
-    const blind = await client.subscribe({ topic, subscription: "blind", schema, cryptoFailureAction: "CONSUME" });
+    const withoutKey = await client.subscribe({ topic, subscription: "blind", schema, cryptoFailureAction: "CONSUME" });
     const encryption = new MessageEncryption({ keyName: "k", cryptoKeyReader });
     const producer = await client.createProducer({ topic, schema, encryption });
     await Promise.all(numbered(20).map((value) => producer.send({ value, key: "visible" })));
     const messages = await take(consumer, 20);
     expect(values(messages)).toEqual(numbered(20));
     expect(messages[0]).toMatchObject({ key: "visible", encryptionContext: undefined });
-    const [unread] = await take(blind, 1);
+    const [unread] = await take(withoutKey, 1);
     expect(unread?.value).not.toBe("m-0");
     expect(unread?.encryptionContext).toMatchObject({ keys: { k: {} } });
   });

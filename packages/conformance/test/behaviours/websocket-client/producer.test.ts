@@ -139,9 +139,12 @@ onEachBroker("a WebSocket producer", (behaviour) => {
     }
     await producer.send({ value: new Uint8Array(786_000) });
     // With a client limit above the service's, only the oversized message fails.
-    const bold = await connectWebSocket(context).createProducer({ topic, maxTextFrameSizeBytes: 20_000_000 });
+    const unchecked = await connectWebSocket(context).createProducer({ topic, maxTextFrameSizeBytes: 20_000_000 });
     for (const size of [900_000, 10_000_000]) {
-      const [small, large] = [bold.send({ value: new Uint8Array(1) }), bold.send({ value: new Uint8Array(size) })];
+      const [small, large] = [
+        unchecked.send({ value: new Uint8Array(1) }),
+        unchecked.send({ value: new Uint8Array(size) }),
+      ];
       await expect(large).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG", closeCode: 1009 });
       await small;
     }

@@ -10,7 +10,7 @@ const paths = {
 } as const;
 
 /** Returns the HTTP status of an upgrade request. */
-async function answerTo({ adminUrl }: OwnBroker, path: string, authorization?: string): Promise<number> {
+async function upgradeStatus({ adminUrl }: OwnBroker, path: string, authorization?: string): Promise<number> {
   const url = new URL(path, adminUrl).href.replace(/^http/u, "ws");
   const session = new RecordedSession(url, [], authorization === undefined ? {} : { headers: { authorization } });
   const { status } = await session.answer;
@@ -28,7 +28,7 @@ onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }
     for (const role of ["publisher", "subscriber", "nobody", "admin"]) {
       const authorization = `Bearer ${broker.token(role)}`;
       const statuses: number[] = [];
-      for (const path of Object.values(paths)) statuses.push(await answerTo(broker, path, authorization));
+      for (const path of Object.values(paths)) statuses.push(await upgradeStatus(broker, path, authorization));
       answers[role] = statuses;
     }
     expect(answers).toEqual({
@@ -41,23 +41,23 @@ onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }
 
   behaviour("uses the query token only when there is no header", async ({ broker }) => {
     const token = broker.token("admin");
-    expect(await answerTo(broker, `${paths.producer}?token=${token}`)).toBe(101);
-    expect(await answerTo(broker, `${paths.producer}?token=Bearer%20${token}`)).toBe(101);
-    expect(await answerTo(broker, `${paths.producer}?token=${token}`, "Bearer x")).toBe(401);
+    expect(await upgradeStatus(broker, `${paths.producer}?token=${token}`)).toBe(101);
+    expect(await upgradeStatus(broker, `${paths.producer}?token=Bearer%20${token}`)).toBe(101);
+    expect(await upgradeStatus(broker, `${paths.producer}?token=${token}`, "Bearer x")).toBe(401);
   });
 
   behaviour("authenticates before validating the request", async ({ broker }) => {
     const expired = `Bearer ${broker.token("admin", { expiresInMs: -60_000 })}`;
     for (const authorization of [undefined, "Bearer x", expired]) {
-      expect(await answerTo(broker, paths.reader, authorization)).toBe(401);
-      expect(await answerTo(broker, `${paths.producer}?compressionType=bad`, authorization)).toBe(401);
+      expect(await upgradeStatus(broker, paths.reader, authorization)).toBe(401);
+      expect(await upgradeStatus(broker, `${paths.producer}?compressionType=bad`, authorization)).toBe(401);
     }
-    expect(await answerTo(broker, "/ws/v2/producer/persistent/public/default")).toBe(401);
+    expect(await upgradeStatus(broker, "/ws/v2/producer/persistent/public/default")).toBe(401);
   });
 
   behaviour("validates a consumer's parameters before authorization and a producer's after", async ({ broker }) => {
     const nobody = `Bearer ${broker.token("nobody")}`;
-    expect(await answerTo(broker, `${paths.consumer}?subscriptionType=bad`, nobody)).toBe(400);
-    expect(await answerTo(broker, `${paths.producer}?compressionType=bad`, nobody)).toBe(403);
+    expect(await upgradeStatus(broker, `${paths.consumer}?subscriptionType=bad`, nobody)).toBe(400);
+    expect(await upgradeStatus(broker, `${paths.producer}?compressionType=bad`, nobody)).toBe(403);
   });
 });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { passCredentials } from "@pulsewire/gateway";
 import { afterAll, beforeAll, describe } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
-import { LEFT_OUT, OF_BROKERS, OF_GATEWAYS, REPAIRED } from "../../../src/websocket/known-differences.ts";
+import { BROKER_ONLY, GATEWAY_ONLY, SKIPPED, UPSTREAM_DEFECTS } from "../../../src/websocket/known-differences.ts";
 import { replay } from "../../../src/websocket/replay.ts";
 import { type ServedGateway, serveGateway } from "../../../src/websocket/serve-gateway.ts";
 import type { Transcript } from "../../../src/websocket/transcript.ts";
@@ -10,15 +10,15 @@ import type { Transcript } from "../../../src/websocket/transcript.ts";
 const folder = new URL("../../../../protocol/test/vectors/data/websocket/", import.meta.url);
 const transcripts = readdirSync(folder)
   .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")) as Transcript)
-  .filter(({ name }) => !LEFT_OUT.has(name));
+  .filter(({ name }) => !SKIPPED.has(name));
 /** Transcripts that apply to both Apache Pulsar's service and ours. */
-const common = transcripts.filter(({ name }) => !REPAIRED.has(name));
+const common = transcripts.filter(({ name }) => !UPSTREAM_DEFECTS.has(name));
 
 onEachBroker("the broker's built-in WebSocket service", (behaviour, { name: broker }) => {
   // Concurrent because transcripts spend most of their time waiting.
   describe.concurrent("matches the transcript", () => {
     for (const transcript of broker === "embedded" ? common : transcripts) {
-      if (OF_GATEWAYS.has(transcript.name)) continue;
+      if (GATEWAY_ONLY.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
         replay(transcript, { url: broker.adminUrl, adminUrl: broker.adminUrl }),
       );
@@ -28,16 +28,16 @@ onEachBroker("the broker's built-in WebSocket service", (behaviour, { name: brok
 
 onEachBroker("a gateway in front of the broker", (behaviour, { name: broker, serviceUrl }) => {
   // The embedded broker's built-in service is this gateway, so the tests above already cover it.
-  const shown =
-    broker === "embedded" ? common.filter(({ name }) => name.endsWith("-basic") || OF_GATEWAYS.has(name)) : common;
+  const selected =
+    broker === "embedded" ? common.filter(({ name }) => name.endsWith("-basic") || GATEWAY_ONLY.has(name)) : common;
   let served: ServedGateway | undefined;
   beforeAll(async () => {
     served = await serveGateway({ client: passCredentials({ serviceUrl }), servesStatistics: true });
   });
   afterAll(() => served?.close());
   describe.concurrent("matches the transcript", () => {
-    for (const transcript of shown) {
-      if (OF_BROKERS.has(transcript.name)) continue;
+    for (const transcript of selected) {
+      if (BROKER_ONLY.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
         replay(transcript, { url: served?.url ?? "", adminUrl: broker.adminUrl }),
       );

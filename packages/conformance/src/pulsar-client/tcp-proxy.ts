@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { createServer as createTlsServer, type TlsOptions } from "node:tls";
 
 /** A TCP proxy in front of a broker that can stop listening and reopen on the same port. */
-export class Gate {
+export class TcpProxy {
   readonly #target: URL;
   readonly #tls: TlsOptions | undefined;
   readonly #sockets: Set<Socket> = new Set();

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { onOwnCluster } from "../../src/suite/on-each-broker.ts";
 import { sendAll } from "../../src/suite/receiving.ts";
 
-const patientMs = 240_000;
+const LONG_TIMEOUT_MS = 240_000;
 
 /** Enough for both brokers to own some. */
 const TOPICS = 24;
@@ -49,6 +49,6 @@ onOwnCluster("a pattern consumer on a two-broker cluster", { brokers: 2 }, (beha
       await publish(second.serviceUrl, [...later, ...names.slice(0, 4)]);
       await expectAll([...later, ...names.slice(0, 4)]);
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });

@@ -1,21 +1,21 @@
 import { encodeCommand, encodeMessageMetadata } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { errorName } from "../../../src/raw/error-name.ts";
 import { lookUp } from "../../../src/raw/look-up.ts";
-import { unchecksummed } from "../../../src/raw/odd-frames.ts";
 import type { RawClient } from "../../../src/raw/raw-client.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
+import { encodeRawFrame } from "../../../src/raw/raw-frame.ts";
 import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.ts";
 import { openTransaction } from "../../../src/raw/raw-transaction.ts";
-import { refusal } from "../../../src/raw/refusal.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const wrongChecksum = 12_345;
 
-function writeDamaged(producer: RawProducer, sequenceId: number): void {
+function writeCorrupt(producer: RawProducer, sequenceId: number): void {
   const { producerId, client } = producer;
   const command = encodeCommand("SEND", { producerId, sequenceId }).subarray(8);
   const metadata = encodeMessageMetadata(producer.metadata(sequenceId));
-  client.sendBytes(unchecksummed(command, metadata, Buffer.from("x"), wrongChecksum));
+  client.sendBytes(encodeRawFrame(command, metadata, Buffer.from("x"), wrongChecksum));
 }
 
 async function receipts(client: RawClient, sequenceIds: readonly number[]): Promise<void> {
@@ -29,7 +29,7 @@ onEachBroker("protocol: rejected sends", (behaviour) => {
     const client = await connectRaw();
     const producer = await createProducer(client, topic);
     producer.write("a");
-    writeDamaged(producer, 77);
+    writeCorrupt(producer, 77);
     producer.write("b");
     const { body } = await client.expect("SEND_ERROR");
     expect([body.sequenceId, body.error]).toEqual([77, 9]);
@@ -56,7 +56,7 @@ onEachBroker("protocol: rejected sends", (behaviour) => {
     await createProducer(client, topic, { producerAccessMode: 1, producerId: 70 });
     await createProducer(await connectRaw(), topic, { producerAccessMode: 3 });
     const again = client.request("PRODUCER", { topic, producerId: 70, producerAccessMode: 1 });
-    expect(await refusal(again)).toBe("ProducerFenced");
+    expect(await errorName(again)).toBe("ProducerFenced");
   });
 
   behaviour("returns TopicNotFound with an empty message for an out-of-range partition", async (context) => {

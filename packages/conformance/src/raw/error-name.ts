@@ -2,7 +2,7 @@ import { serverErrorName } from "@pulsewire/protocol";
 import type { Received } from "./raw-client.ts";
 
 /** Returns the error name from an ERROR command or from a response's error field. */
-export async function refusal(answer: Promise<Received>): Promise<string> {
+export async function errorName(answer: Promise<Received>): Promise<string> {
   const { type, body } = await answer;
   const { error, errorCode } = body as { readonly error?: number; readonly errorCode?: number };
   const code = error ?? errorCode;

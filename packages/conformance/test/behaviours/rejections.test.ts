@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll } from "../../src/suite/receiving.ts";
 
-onEachBroker("refusals", (behaviour) => {
+onEachBroker("rejections", (behaviour) => {
   behaviour(
     "rejects a producer in a missing namespace immediately with TOPIC_NOT_FOUND",
     async ({ connect, newTopic }) => {
@@ -59,10 +59,10 @@ onEachBroker("refusals", (behaviour) => {
     "fails the current producer with PRODUCER_FENCED after ExclusiveWithFencing",
     async ({ connect, topic }) => {
       const holder = await connect().createProducer({ topic, accessMode: "Exclusive" });
-      const taker = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
+      const fencer = await connect().createProducer({ topic, accessMode: "ExclusiveWithFencing" });
       await expect(holder.send({ value: Buffer.from("x") })).rejects.toMatchObject({ code: "PRODUCER_FENCED" });
       expect(holder.state).toBe("failed");
-      await taker.send({ value: Buffer.from("y") });
+      await fencer.send({ value: Buffer.from("y") });
     },
   );
 

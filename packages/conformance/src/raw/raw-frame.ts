@@ -1,5 +1,5 @@
 /** Encodes a payload frame with no checksum, or with the given one, which may be wrong. */
-export function unchecksummed(
+export function encodeRawFrame(
   command: Uint8Array,
   metadata: Uint8Array,
   payload: Uint8Array,

@@ -4,7 +4,7 @@ import { onEachBroker, onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, sendAll, texts } from "../../src/suite/receiving.ts";
 import { nextState, untilReady } from "../../src/suite/state-changes.ts";
 
-const patientMs = 180_000;
+const LONG_TIMEOUT_MS = 180_000;
 
 /** Each round seeks every partition to a different position. */
 const ROUNDS = 50;
@@ -43,7 +43,7 @@ onOwnBroker("a multi-topic consumer across a broker restart", {}, (behaviour) =>
       await untilReady(consumer);
       expect(consumer.state).toBe("ready");
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour(
@@ -74,7 +74,7 @@ onOwnBroker("a multi-topic consumer across a broker restart", {}, (behaviour) =>
         await consumer.acknowledge(message);
       }
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 });
 
@@ -90,19 +90,19 @@ onEachBroker("seeking a partitioned topic", (behaviour) => {
       );
       const ids = await Promise.all(producers.map((producer) => sendNumbers(producer, 100)));
       const consumer = await client.subscribe({ topic, subscription: "s", startMessageIdInclusive: true });
-      let isOver = false;
+      let isDone = false;
       const traffic = (async (): Promise<void> => {
-        while (!isOver) {
+        while (!isDone) {
           const [first] = producers;
           if (first !== undefined) await sendAll(first, ["traffic"]);
           await new Promise((resolve) => setTimeout(resolve, 5));
         }
       })();
       for (let round = 0; round < ROUNDS; round++) {
-        const places = [(round * 37) % 100, (round * 53 + 11) % 100];
+        const targets = [(round * 37) % 100, (round * 53 + 11) % 100];
         const started = performance.now();
         await consumer.seek(
-          (name) => ids[names.indexOf(name)]?.[places[names.indexOf(name)] ?? 0] ?? MessageId.earliest,
+          (name) => ids[names.indexOf(name)]?.[targets[names.indexOf(name)] ?? 0] ?? MessageId.earliest,
         );
         expect(performance.now() - started).toBeLessThan(5000);
         const firsts = new Map<string, string>();
@@ -110,12 +110,12 @@ onEachBroker("seeking a partitioned topic", (behaviour) => {
           const message = await consumer.receive({ timeoutMs: 20_000 });
           if (!firsts.has(message.topic)) firsts.set(message.topic, message.data.toString());
         }
-        expect(names.map((name) => firsts.get(name))).toEqual(places.map((place) => `m-${String(place)}`));
+        expect(names.map((name) => firsts.get(name))).toEqual(targets.map((target) => `m-${String(target)}`));
       }
-      isOver = true;
+      isDone = true;
       await traffic;
     },
-    patientMs,
+    LONG_TIMEOUT_MS,
   );
 
   behaviour("does not leak permits", async ({ connect, topic, admin }) => {
