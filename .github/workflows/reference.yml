@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: "22"
-      - name: bring the pinned pnpm
+      - name: Install the pinned pnpm
         run: node scripts/pnpm.mjs --print-path >> "$GITHUB_PATH"
       - run: pnpm install --frozen-lockfile
       - run: pnpm reference

@@ -7,7 +7,7 @@ on:
 permissions:
   contents: write
   pull-requests: write
-  # For the provenance, which ties each package on npm to this repository and commit.
+  # Required for npm provenance, which links each package to this repository and commit.
   id-token: write
 
 concurrency: release
@@ -23,17 +23,17 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: "22"
-      - name: bring the pinned pnpm
+      - name: Install the pinned pnpm
         run: node scripts/pnpm.mjs --print-path >> "$GITHUB_PATH"
       - run: pnpm install --frozen-lockfile
       - run: pnpm build
       - run: pnpm check:packages
-      # Opens the pull request that raises the versions, or publishes once it is merged.
+      # Opens the version bump pull request, or publishes once it is merged.
       - uses: changesets/action@v1
         with:
           version: pnpm release:version
           publish: pnpm release:publish
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-          # The action writes the .npmrc that logs in with it.
+          # The action writes this token to .npmrc.
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

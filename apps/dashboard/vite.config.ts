@@ -1,6 +1,6 @@
 import { defineConfig } from "vite";
 
-/** Everything that the page needs goes into `dist`: it asks no other server for anything. */
+/** Bundles all assets into `dist`, so the page makes no third-party requests. */
 export default defineConfig({
   root: "src",
   publicDir: "public",

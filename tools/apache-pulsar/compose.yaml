@@ -1,6 +1,6 @@
-# The same Apache Pulsar from the official image, for those who have Docker:
+# Runs the same Apache Pulsar version from the official Docker image:
 #   docker compose up --wait
-# Broker settings are the launcher's; the image takes them from variables with the prefix PULSAR_PREFIX_.
+# Broker settings match the launcher's. The image reads them from PULSAR_PREFIX_* variables.
 services:
   pulsar:
     image: apachepulsar/pulsar:4.0.7

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Names the artifacts that make up a broker with its WebSocket service; nothing is built from it. -->
+<!-- Only used to resolve the classpath of the broker and its WebSocket service. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.pulsewire</groupId>

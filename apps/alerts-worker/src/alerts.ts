@@ -3,7 +3,7 @@ import type { Producer } from "@pulsewire/client";
 import { type Alert, alertsTopic } from "@pulsewire/messages";
 import { InjectProducer } from "@pulsewire/nestjs";
 
-/** Raises alerts: each is a message for those on call. */
+/** Publishes alerts for the on-call team. */
 @Injectable()
 export class Alerts {
   readonly #producer: Producer<Alert>;
@@ -17,7 +17,7 @@ export class Alerts {
     return this.#raised;
   }
 
-  /** Resolves when the broker has stored it. */
+  /** Resolves once the broker has stored the alert. */
   async raise(alert: Alert): Promise<void> {
     await this.#producer.send({ value: alert, key: alert.host, eventTime: alert.at });
     this.#raised += 1;

@@ -1,57 +1,57 @@
 import { formatValue, type Measurement, metrics } from "@pulsewire/messages";
 
-/** What is usual for one metric of one computer: mean and variance, in which older values count less and less. */
-interface Usual {
+/** Exponentially weighted mean and variance of one metric on one host. */
+interface Baseline {
   count: number;
   mean: number;
   variance: number;
-  isUnusual: boolean;
+  isAnomalous: boolean;
 }
 
-/** Values that are needed to know what is usual. */
+/** Samples needed to establish a baseline. */
 const warmUp = 20;
-/** How much a new value counts: the last minute or so decides. */
+/** Weight of a new sample, chosen so that roughly the last minute dominates. */
 const weight = 0.03;
-/** Deviation that every metric may have: what hardly varies at all, such as a disk, still moves a little. */
-const smallestDeviation = { share: 0.05, number: 0.3, bytes: 4 * 1024 ** 2, "bytes/s": 64 * 1024 };
-/** Standard deviations that make a value unusual, and below which it is usual again. */
-const limits = { leaves: 6, returns: 3 };
+/** Minimum standard deviation, so that small changes in a flat metric such as disk usage don't raise alerts. */
+const minDeviation = { share: 0.05, number: 0.3, bytes: 4 * 1024 ** 2, "bytes/s": 64 * 1024 };
+/** Standard deviations at which an anomaly starts and clears. */
+const limits = { start: 6, clear: 3 };
 
 /**
- * Finds values that are far from what they were lately. It must see the values of a metric in their order: a Key_Shared subscription
- * brings them all to one worker, one after the other.
+ * Detects values far from their recent average. Needs each metric's values in order, which a Key_Shared subscription
+ * guarantees.
  */
 export class AnomalyDetector {
-  readonly #usual: Map<string, Usual> = new Map();
+  readonly #baselines: Map<string, Baseline> = new Map();
 
-  /** Says what is unusual about a measurement; once, until the metric is usual again. It learns nothing by it: {@link learn} does. */
+  /** Describes an anomaly, once until the metric returns to normal. Only {@link learn} updates the baseline. */
   check(measurement: Measurement): string | undefined {
-    const usual = this.#usualOf(measurement);
-    if (usual.isUnusual || !isUnusual(measurement, usual)) return undefined;
+    const baseline = this.#baselineOf(measurement);
+    if (baseline.isAnomalous || !isAnomalous(measurement, baseline)) return undefined;
     const { title, unit } = metrics[measurement.metric];
-    return `${title} is ${formatValue(measurement.value, unit)}, lately it was ${formatValue(usual.mean, unit)}`;
+    return `${title} is ${formatValue(measurement.value, unit)}, recent average ${formatValue(baseline.mean, unit)}`;
   }
 
-  /** Remembers a measurement, once it is dealt with. */
+  /** Adds a processed measurement to the baseline. */
   learn(measurement: Measurement): void {
-    const usual = this.#usualOf(measurement);
-    usual.isUnusual = isUnusual(measurement, usual);
-    const distance = measurement.value - usual.mean;
-    usual.count += 1;
-    usual.mean += weight * distance;
-    usual.variance = (1 - weight) * (usual.variance + weight * distance ** 2);
+    const baseline = this.#baselineOf(measurement);
+    baseline.isAnomalous = isAnomalous(measurement, baseline);
+    const distance = measurement.value - baseline.mean;
+    baseline.count += 1;
+    baseline.mean += weight * distance;
+    baseline.variance = (1 - weight) * (baseline.variance + weight * distance ** 2);
   }
 
-  #usualOf({ host, metric, value }: Measurement): Usual {
+  #baselineOf({ host, metric, value }: Measurement): Baseline {
     const key = `${host}/${metric}`;
-    const usual = this.#usual.get(key) ?? { count: 0, mean: value, variance: 0, isUnusual: false };
-    this.#usual.set(key, usual);
-    return usual;
+    const baseline = this.#baselines.get(key) ?? { count: 0, mean: value, variance: 0, isAnomalous: false };
+    this.#baselines.set(key, baseline);
+    return baseline;
   }
 }
 
-function isUnusual({ metric, value }: Measurement, usual: Usual): boolean {
-  const deviation = Math.max(Math.sqrt(usual.variance), smallestDeviation[metrics[metric].unit]);
-  const limit = usual.isUnusual ? limits.returns : limits.leaves;
-  return usual.count >= warmUp && Math.abs(value - usual.mean) > deviation * limit;
+function isAnomalous({ metric, value }: Measurement, baseline: Baseline): boolean {
+  const deviation = Math.max(Math.sqrt(baseline.variance), minDeviation[metrics[metric].unit]);
+  const limit = baseline.isAnomalous ? limits.clear : limits.start;
+  return baseline.count >= warmUp && Math.abs(value - baseline.mean) > deviation * limit;
 }

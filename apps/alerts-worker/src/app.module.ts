@@ -15,7 +15,7 @@ const client: ClientOptions = {
   imports: [
     PulsarModule.forRoot({ client }),
     PulsarModule.forFeature([
-      // No definition: people publish alerts over the WebSocket API, which knows no schemas.
+      // No schema definition: users also publish alerts over the WebSocket API, which doesn't support schemas.
       { producer: { topic: alertsTopic, schema: Schema.json<Alert>({ definition: false }), sendTimeoutMs: 0 } },
     ]),
   ],

@@ -10,7 +10,7 @@ const app = await NestFactory.createMicroservice(AppModule, {
   useFactory: (client: PulsarClient) => ({ strategy: new PulsarServer({ client, subscription }) }),
   logger: ["warn", "error"],
 });
-// At SIGTERM or Ctrl-C handlers may end, and what they have done is acknowledged.
+// On SIGTERM or Ctrl-C, let running handlers finish and acknowledge their messages.
 app.enableShutdownHooks();
 await app.listen();
 process.send?.("ready");

@@ -1,2 +1,2 @@
-/** The name of this service: workers that share it share the work. */
+/** Workers with the same subscription share the load. */
 export const subscription = "alerts-worker";

@@ -12,21 +12,21 @@ export class TelemetryController {
   readonly #detector: AnomalyDetector = new AnomalyDetector();
   readonly #hosts: Set<string> = new Set();
   #measurements = 0;
-  #unreadable = 0;
+  #deadLetters = 0;
 
   constructor(@Inject(Alerts) alerts: Alerts) {
     this.#alerts = alerts;
   }
 
-  /** With `ordering: "key"` several workers share the metrics, and each metric's values come one after the other. */
+  /** `ordering: "key"` spreads metrics across workers and keeps each metric's values in order. */
   @PulsarEvent(telemetryTopic, { ordering: "key", retry: { maxAttempts: 5, minDelayMs: 200 } })
   async onMeasurement(@Payload() measurement: Measurement): Promise<void> {
-    // What will never get better is not tried again.
-    if (!isMeasurement(measurement)) throw new PulsarDeadLetterException("this is no measurement");
+    // Retrying won't fix an invalid message.
+    if (!isMeasurement(measurement)) throw new PulsarDeadLetterException("invalid measurement");
     const { host, at } = measurement;
-    const finding = this.#detector.check(measurement);
-    // When the alert cannot be stored this rejects, and the measurement is handled again: so it is learnt only afterwards.
-    if (finding !== undefined) await this.#alerts.raise({ host, text: finding, at });
+    const anomaly = this.#detector.check(measurement);
+    // If publishing the alert fails, the measurement is retried, so update the baseline only afterwards.
+    if (anomaly !== undefined) await this.#alerts.raise({ host, text: anomaly, at });
     this.#detector.learn(measurement);
     this.#hosts.add(host);
     this.#measurements += 1;
@@ -34,9 +34,9 @@ export class TelemetryController {
 
   @PulsarEvent(`${telemetryTopic}-${subscription}-DLQ`)
   async onDeadLetter(@Ctx() context: PulsarContext): Promise<void> {
-    const reason = context.getProperty("pw-reason") ?? "it failed too often";
-    await this.#alerts.raise({ host: "telemetry", text: `A message was given up: ${reason}`, at: Date.now() });
-    this.#unreadable += 1;
+    const reason = context.getProperty("pw-reason") ?? "too many failed attempts";
+    await this.#alerts.raise({ host: "telemetry", text: `A message was dead-lettered: ${reason}`, at: Date.now() });
+    this.#deadLetters += 1;
   }
 
   @PulsarRequest(summaryRequest)
@@ -45,7 +45,7 @@ export class TelemetryController {
       hosts: [...this.#hosts],
       measurements: this.#measurements,
       alerts: this.#alerts.raised,
-      deadLetters: this.#unreadable,
+      deadLetters: this.#deadLetters,
     };
   }
 }

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { Alerts } from "../src/alerts.ts";
 import { TelemetryController } from "../src/telemetry.controller.ts";
 
-it("raises an alert that could not be stored when the measurement is handled again", async () => {
+it("raises the alert on retry if publishing it failed", async () => {
   const raised: Alert[] = [];
   let isStored = false;
   const alerts: Pick<Alerts, "raise" | "raised"> = {
@@ -20,5 +20,5 @@ it("raises an alert that could not be stored when the measurement is handled aga
   await expect(controller.onMeasurement(cpu(0.9))).rejects.toThrow("the topic is full");
   isStored = true;
   await controller.onMeasurement(cpu(0.9));
-  expect(raised).toEqual([{ host: "ada", text: "CPU is 90 %, lately it was 10 %", at: 0 }]);
+  expect(raised).toEqual([{ host: "ada", text: "CPU is 90 %, recent average 10 %", at: 0 }]);
 });

@@ -3,7 +3,7 @@ import type { Message } from "@pulsewire/websocket";
 import { element } from "./element.ts";
 import { readValue } from "./read-value.ts";
 
-/** An alert as an item of a list. What is none is shown as it is, for a person to decide. */
+/** Renders an alert as a list item. Shows the raw payload if it can't be decoded. */
 export function createAlertCard(message: Message<Alert>): HTMLLIElement {
   const raw = { host: "Unknown", text: new TextDecoder().decode(message.data), at: message.publishTime };
   const { host, text, at } = { ...raw, ...readValue(message) };

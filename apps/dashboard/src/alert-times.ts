@@ -1,9 +1,9 @@
 import type { Alert } from "@pulsewire/messages";
 
 /**
- * Hears of all alerts since a time, as server-sent events. The browser connects again by itself and tells the server how far it was.
+ * Streams alert times over server-sent events. The browser reconnects and resumes automatically.
  *
- * @param from milliseconds since 1970
+ * @param from start time in epoch milliseconds
  */
 export function readAlertTimes(from: number, onAlert: (at: number) => void, signal: AbortSignal): void {
   const events = new EventSource(`/api/alerts?from=${new Date(from).toISOString()}`);

@@ -5,16 +5,16 @@ import { plotOptions } from "./plot-options.ts";
 import type { Timeline } from "./timeline.ts";
 import type { Range } from "./view.ts";
 
-/** A chart with its title, and for each line the last value, or the one that the mouse points at. */
+/** A titled chart that shows each line's latest value, or the value under the cursor. */
 export class Chart {
   readonly #title: string;
   readonly #metrics: readonly Metric[];
   readonly #values: readonly HTMLElement[];
-  readonly #picture: HTMLDivElement = document.createElement("div");
+  readonly #container: HTMLDivElement = document.createElement("div");
   readonly #plot: uPlot;
   #marks: readonly number[] = [];
 
-  /** @param lines what each metric is called here */
+  /** @param lines the label of each metric */
   constructor(parent: HTMLElement, title: string, lines: Partial<Record<Metric, string>>) {
     this.#title = title;
     this.#metrics = Object.keys(lines) as Metric[];
@@ -30,17 +30,17 @@ export class Chart {
       caption.append(label);
       return value;
     });
-    this.#picture.role = "img";
-    figure.append(caption, this.#picture);
+    this.#container.role = "img";
+    figure.append(caption, this.#container);
     parent.append(figure);
 
-    const options = plotOptions(this.#picture, this.#metrics, () => this.#marks);
+    const options = plotOptions(this.#container, this.#metrics, () => this.#marks);
     const hooks = { ...options.hooks, setCursor: [(plot: uPlot) => this.#showValues(plot)] };
-    this.#plot = new uPlot({ ...options, hooks }, [[], ...this.#metrics.map(() => [])], this.#picture);
+    this.#plot = new uPlot({ ...options, hooks }, [[], ...this.#metrics.map(() => [])], this.#container);
     const resize = new ResizeObserver(() => {
-      this.#plot.setSize({ width: this.#picture.clientWidth, height: options.height });
+      this.#plot.setSize({ width: this.#container.clientWidth, height: options.height });
     });
-    resize.observe(this.#picture);
+    resize.observe(this.#container);
   }
 
   draw(timeline: Timeline, { from, to, until }: Range, marks: Iterable<number>): void {
@@ -53,7 +53,7 @@ export class Chart {
     this.#showValues(this.#plot);
     const [first] = data[0];
     const since = first === undefined ? "" : ` since ${new Date(first * 1000).toLocaleTimeString()}`;
-    this.#picture.ariaLabel = `${this.#title}${since}: now ${this.#textsAt(data, -1).join(" and ")}`;
+    this.#container.ariaLabel = `${this.#title}${since}: now ${this.#textsAt(data, -1).join(" and ")}`;
   }
 
   #showValues({ data, cursor }: uPlot): void {
@@ -61,7 +61,7 @@ export class Chart {
     for (const [index, value] of this.#values.entries()) value.textContent = texts[index] ?? "";
   }
 
-  /** @param moment index in the data; -1 is the last */
+  /** @param moment index into the data, or -1 for the latest value */
   #textsAt(data: uPlot.AlignedData, moment: number): readonly string[] {
     return this.#metrics.map((metric, index) => {
       const value = data[index + 1]?.at(moment) ?? undefined;

@@ -3,7 +3,7 @@ import { Chart } from "./chart.ts";
 import type { Timeline } from "./timeline.ts";
 import type { Range } from "./view.ts";
 
-/** A chart for each of these, with metrics of one unit and what they are called there. */
+/** One chart per panel. A panel's metrics must have the same unit. */
 const panels: readonly { readonly title: string; readonly lines: Partial<Record<Metric, string>> }[] = [
   { title: "CPU", lines: { cpu: "computer", "process.cpu": "agent" } },
   { title: "Memory", lines: { memory: "used" } },
@@ -13,7 +13,7 @@ const panels: readonly { readonly title: string; readonly lines: Partial<Record<
   { title: "Agent", lines: { "process.memory": "memory" } },
 ];
 
-/** All charts: they show the same time. */
+/** Draws all charts over the same time range. */
 export class Charts {
   readonly #charts: readonly Chart[];
 
@@ -21,7 +21,7 @@ export class Charts {
     this.#charts = panels.map(({ title, lines }) => new Chart(parent, title, lines));
   }
 
-  /** @param marks times to draw a line at, in milliseconds since 1970 */
+  /** @param marks times of vertical markers, in epoch milliseconds */
   draw(timeline: Timeline, range: Range, marks: Iterable<number>): void {
     for (const chart of this.#charts) chart.draw(timeline, range, marks);
   }

@@ -3,9 +3,9 @@ import { type PulsarWebSocketClient, Schema } from "@pulsewire/websocket";
 import { createAlertCard } from "./alert-card.ts";
 import { element } from "./element.ts";
 
-const mostShown = 5;
+const maxShown = 5;
 
-/** Shows the alerts that were given up, the last one first. */
+/** Shows dead-lettered alerts, newest first. */
 export async function showDeadLetters(client: PulsarWebSocketClient): Promise<void> {
   const list = element("dead-letters", HTMLUListElement);
   const reader = await client.createReader({
@@ -15,6 +15,6 @@ export async function showDeadLetters(client: PulsarWebSocketClient): Promise<vo
   });
   for await (const message of reader) {
     list.prepend(createAlertCard(message));
-    if (list.childElementCount > mostShown) list.lastElementChild?.remove();
+    if (list.childElementCount > maxShown) list.lastElementChild?.remove();
   }
 }

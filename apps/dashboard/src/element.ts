@@ -1,4 +1,4 @@
-/** The element with an id, which must be there and of this kind. */
+/** Returns the element with this id. Throws if it is missing or has the wrong type. */
 export function element<T extends HTMLElement>(id: string, kind: new () => T): T {
   const found = document.getElementById(id);
   if (found instanceof kind) return found;

@@ -7,14 +7,14 @@ import { showSummary } from "./summary.ts";
 import { showTelemetry } from "./telemetry.ts";
 
 const client = new PulsarWebSocketClient({
-  // The gateway that served this page serves Pulsar's WebSocket API too.
+  // The gateway that serves this page also serves Pulsar's WebSocket API.
   serviceUrl: location.origin.replace(/^http/, "ws"),
-  // A page that is opened while the broker is away waits for it.
+  // Keep waiting if the page is opened while the broker is down.
   operationTimeoutMs: 24 * 3_600_000,
 });
 
 showReportForm(client);
 showSummary();
-// Browsers open one WebSocket after the other, so what everybody looks at comes first.
+// Browsers open WebSockets one at a time, so connect the charts first.
 await showTelemetry(client);
 await Promise.all([showOnCall(client), showDeadLetters(client)]);

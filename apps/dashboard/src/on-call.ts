@@ -3,10 +3,10 @@ import { type Message, type PulsarWebSocketClient, Schema } from "@pulsewire/web
 import { createAlertCard } from "./alert-card.ts";
 import { element } from "./element.ts";
 
-/** How often an alert comes again before it is given up. */
+/** Redeliveries before an alert is dead-lettered. */
 const maxRedeliverCount = 2;
 
-/** Shows the alerts that wait for somebody, to acknowledge or reject. Everybody who has this page open shares them. */
+/** Shows pending alerts to acknowledge or reject. Alerts are distributed across all open dashboards. */
 export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
   const consumer = await client.subscribe({
     topic: alertsTopic,
@@ -14,14 +14,14 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     subscriptionType: "Shared",
     subscriptionInitialPosition: "Earliest",
     schema: Schema.json<Alert>(),
-    // So many are shown at a time; the others stay with the broker, for whoever has time.
+    // Limits how many alerts are shown. The rest stay on the broker for other consumers.
     receiverQueueSize: 20,
     negativeAckRedeliveryDelayMs: 1000,
     deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic },
   });
   const list = element("on-call", HTMLUListElement);
   const result = element("on-call-result", HTMLParagraphElement);
-  // A lost session takes its messages along: they come again, here or to somebody else.
+  // After a disconnect the broker redelivers these messages, possibly to another consumer.
   consumer.on("stateChange", ({ state }) => {
     if (state === "reconnecting") list.replaceChildren();
   });
@@ -32,11 +32,13 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
   };
   const reject = (message: Message<Alert>): string => {
     consumer.negativeAcknowledge(message);
-    return message.redeliveryCount < maxRedeliverCount ? "Rejected: it comes again." : "Rejected: it is given up.";
+    return message.redeliveryCount < maxRedeliverCount
+      ? "Rejected. It will be redelivered."
+      : "Rejected and dead-lettered.";
   };
 
   for await (const message of consumer) {
-    // It may be here already: when the broker was away, everything unacknowledged comes again.
+    // The card may already exist: unacknowledged messages are redelivered after a broker outage.
     document.getElementById(message.messageId)?.remove();
     const card = createAlertCard(message);
     card.id = message.messageId;
@@ -52,7 +54,7 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
       });
       actions.append(button);
     }
-    if (message.redeliveryCount > 0) actions.append(`${ordinals[message.redeliveryCount] ?? "last"} time`);
+    if (message.redeliveryCount > 0) actions.append(`${ordinals[message.redeliveryCount] ?? "last"} delivery`);
     card.append(actions);
     list.prepend(card);
   }
@@ -60,7 +62,7 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
 
 const ordinals = ["first", "second", "third"];
 
-/** Whoever works with the keyboard goes on with the next one. */
+/** Removes a card and moves keyboard focus to the next one. */
 function removeCard(card: HTMLLIElement): void {
   const next = card.nextElementSibling ?? card.previousElementSibling;
   card.remove();

@@ -3,16 +3,16 @@ import type uPlot from "uplot";
 
 const height = 150;
 
-/** Steps of the axis for time, in seconds: as many minutes as fit, also on a phone. */
+/** Tick intervals of the time axis, in seconds. Fine-grained so that labels also fit on a phone. */
 const timeSteps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 28_800, 86_400];
 
-/** Steps of an axis for bytes: 1 KiB, 2 KiB, 4 KiB, ... */
+/** Tick intervals of a byte axis: 1 KiB, 2 KiB, 4 KiB, ... */
 const powersOfTwo = Array.from({ length: 50 }, (_, power) => 2 ** power);
 
 /**
- * How a chart of metrics with one unit looks. Colours are those of the page at the moment, so that they change with it.
+ * Returns uPlot options for metrics with the same unit. Colours are read on each draw, so they follow the theme.
  *
- * @param marks times in seconds at which a vertical line is drawn
+ * @param marks times of vertical markers, in seconds
  */
 export function plotOptions(
   parent: HTMLElement,
@@ -23,20 +23,20 @@ export function plotOptions(
   const [first = "load"] = shown;
   const { unit } = metrics[first];
   const axis = { stroke: color("--muted"), grid: { stroke: color("--line"), width: 1 }, ticks: { show: false } };
-  const isOfBytes = unit === "bytes" || unit === "bytes/s";
+  const isByteUnit = unit === "bytes" || unit === "bytes/s";
   return {
     width: parent.clientWidth,
     height,
     padding: [8, 16, 0, 0],
     legend: { show: false },
     cursor: { drag: { x: false, y: false }, y: false, sync: { key: "telemetry" } },
-    scales: { y: { range: (_, __, max) => [0, unit === "share" ? topOfShares(max) : Math.max(max * 1.1, 0.1)] } },
+    scales: { y: { range: (_, __, max) => [0, unit === "share" ? shareAxisMax(max) : Math.max(max * 1.1, 0.1)] } },
     axes: [
       {
         ...axis,
         size: 24,
         incrs: timeSteps,
-        // Room for the seconds, where minutes alone would repeat themselves.
+        // Short ranges need wider labels that include seconds.
         space: (_, __, from, to) => (to - from < 240 ? 64 : 50),
         values: (_, times, __, ___, step) => times.map((time) => formatTime(time, step < 60)),
       },
@@ -45,7 +45,7 @@ export function plotOptions(
         size: 64,
         space: 32,
         values: (_, values) => values.map((value) => formatValue(value, unit)),
-        ...(isOfBytes ? { incrs: powersOfTwo } : {}),
+        ...(isByteUnit ? { incrs: powersOfTwo } : {}),
       },
     ],
     series: [
@@ -61,7 +61,7 @@ export function plotOptions(
   };
 }
 
-function topOfShares(max: number): number {
+function shareAxisMax(max: number): number {
   return [0.1, 0.25, 0.5].find((top) => max < top * 0.9) ?? 1;
 }
 

@@ -3,11 +3,11 @@ import { type PulsarWebSocketClient, type Reader, Schema } from "@pulsewire/webs
 import { readValue } from "./read-value.ts";
 
 /**
- * Reads everything that was published since a time, and then what comes, until the signal is aborted. Resolves when it has begun.
+ * Reads measurements from a start time and follows the topic until the signal aborts. Resolves once reading starts.
  *
- * There is one reader for each partition: it goes on where it was when its connection is lost.
+ * Uses one reader per partition, so each can resume from its position after a reconnect.
  *
- * @param from milliseconds since 1970
+ * @param from start time in epoch milliseconds
  */
 export async function readTelemetry(
   client: PulsarWebSocketClient,
@@ -26,7 +26,7 @@ export async function readTelemetry(
   try {
     const starts = await findStarts(from, signal);
     const begin = async (start: ReaderStart): Promise<void> => {
-      // At once: when the others are given up, this one ends too.
+      // Start reading now, so that an abort closes this reader even if others are still connecting.
       void read(await client.createReader({ ...start, schema }, { signal }));
     };
     await Promise.all(starts.map(begin));
@@ -35,7 +35,7 @@ export async function readTelemetry(
   }
 }
 
-/** Asks the gateway where to begin, again and again while the broker is away. */
+/** Fetches start positions from the gateway, retrying while the broker is down. */
 async function findStarts(from: number, signal: AbortSignal): Promise<readonly ReaderStart[]> {
   for (;;) {
     signal.throwIfAborted();

@@ -1,6 +1,6 @@
 import type { Message } from "@pulsewire/websocket";
 
-/** The value of a message; undefined where somebody has published what the schema cannot read. */
+/** Returns the message's value, or undefined if the schema can't decode it. */
 export function readValue<T>(message: Message<T>): T | undefined {
   try {
     return message.value;

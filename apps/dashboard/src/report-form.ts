@@ -2,7 +2,7 @@ import { type Alert, alertsTopic } from "@pulsewire/messages";
 import { type Producer, type PulsarWebSocketClient, Schema } from "@pulsewire/websocket";
 import { element } from "./element.ts";
 
-/** Publishes what somebody reports. The form works from the first moment: its producer is made by the first report. */
+/** Publishes alerts from the report form. Creates the producer lazily, so the form is usable immediately. */
 export function showReportForm(client: PulsarWebSocketClient): void {
   const host = element("report-host", HTMLInputElement);
   const text = element("report-text", HTMLInputElement);
@@ -14,20 +14,20 @@ export function showReportForm(client: PulsarWebSocketClient): void {
     const alert = { host: host.value, text: text.value, at: Date.now() };
     result.textContent = "Publishing";
     try {
-      // One that has failed will never work again, and the next report makes another.
+      // A failed producer never recovers, so replace it.
       if (producer === undefined || producer.state === "failed") {
         producer = await client.createProducer({ topic: alertsTopic, schema: Schema.json<Alert>() });
       }
       const messageId = await producer.send({ value: alert, key: alert.host, eventTime: alert.at });
-      result.textContent = `Stored as ${messageId}.`;
+      result.textContent = `Published as ${messageId}.`;
       if (text.value === alert.text) text.value = "";
     } catch (error) {
-      result.textContent = `Not published: ${(error as Error).message}`;
+      result.textContent = `Failed to publish: ${(error as Error).message}`;
     }
   };
   element("report", HTMLFormElement).addEventListener("submit", (event) => {
     event.preventDefault();
-    // While the broker is away a report waits for it, and pressing the button again does not make it two.
+    // A send stays pending while the broker is down. Ignore further clicks to avoid duplicates.
     if (isPublishing) return;
     isPublishing = true;
     void publish().finally(() => {

@@ -7,10 +7,10 @@ import { readTelemetry } from "./read-telemetry.ts";
 import { Timeline } from "./timeline.ts";
 import { live, liveMs, replay, type View } from "./view.ts";
 
-/** After so long without a measurement something is away: the broker, the agent or the gateway. */
+/** After this long without a measurement, the broker, agent or gateway is probably down. */
 const silenceMs = 4000;
 
-/** Shows the last minutes and what comes; or replays everything since a time that somebody chose. */
+/** Shows live telemetry, or replays it from a time the user picks. */
 export async function showTelemetry(client: PulsarWebSocketClient): Promise<void> {
   const charts = new Charts(element("charts", HTMLDivElement));
   const hostPicker = element("host", HTMLSelectElement);
@@ -50,7 +50,7 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
     const now = Date.now();
     const timeline = timelines.get(hostPicker.value) ?? new Timeline();
     const range = view(now, timeline.first);
-    timeline.forgetBefore(range.from);
+    timeline.pruneBefore(range.from);
     charts.draw(timeline, range, alertTimes);
     const isSilent = now - latest > silenceMs;
     showState(isSilent ? "waiting" : range.until < range.to ? "replaying" : "live");
@@ -58,7 +58,7 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
 
   replayFrom.value = toLocalText(Date.now() - 15 * 60_000);
   const startReplay = element("start-replay", HTMLButtonElement);
-  // Before the browser checks what was chosen.
+  // Runs before the browser validates the form.
   startReplay.addEventListener("click", () => {
     replayFrom.max = toLocalText(Date.now());
   });
@@ -69,7 +69,7 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
   });
   goLive.addEventListener("click", () => {
     void read(Date.now() - liveMs, live);
-    // The button is gone, and whoever works with the keyboard would have to begin at the top.
+    // The focused button is now hidden. Move focus so that keyboard users keep their place.
     startReplay.focus();
   });
   setInterval(draw, 200);
@@ -80,13 +80,13 @@ const states = { live: "Live", replaying: "Replaying", waiting: "Waiting for dat
 
 function showState(state: keyof typeof states): void {
   const status = element("status", HTMLParagraphElement);
-  // Written only when it changes: screen readers announce it.
+  // Screen readers announce every write, so skip it if nothing changed.
   if (status.dataset["state"] === state) return;
   status.dataset["state"] = state;
   status.textContent = states[state];
 }
 
-/** As an input of type `datetime-local` wants it: in the time zone of the reader. */
+/** Formats a time in the user's time zone for a `datetime-local` input. */
 function toLocalText(time: number): string {
   const offsetMs = new Date(time).getTimezoneOffset() * 60_000;
   return new Date(time - offsetMs).toISOString().slice(0, 19);

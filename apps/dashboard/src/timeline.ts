@@ -1,38 +1,38 @@
 import type { Measurement, Metric } from "@pulsewire/messages";
 
-/** The measurements of one moment. */
+/** Measurements that share a timestamp. */
 interface Moment extends Partial<Record<Metric, number>> {
   readonly at: number;
 }
 
-/** Longer without a measurement, and the line is broken: nobody knows what was in between. */
+/** A longer gap between measurements breaks the line. */
 const gapMs = 5000;
 
-/** The measurements of a computer by their time. They may come in any order, and more than once. */
+/** One host's measurements by time. Accepts duplicates and out-of-order measurements. */
 export class Timeline {
   readonly #moments: Map<number, Moment> = new Map();
-  #inOrder: readonly Moment[] | undefined;
+  #sorted: readonly Moment[] | undefined;
 
   add({ at, metric, value }: Measurement): void {
     let moment = this.#moments.get(at);
     if (moment === undefined) {
       moment = { at };
       this.#moments.set(at, moment);
-      this.#inOrder = undefined;
+      this.#sorted = undefined;
     }
     moment[metric] = value;
   }
 
-  forgetBefore(time: number): void {
-    for (const at of this.#moments.keys()) if (at < time && this.#moments.delete(at)) this.#inOrder = undefined;
+  pruneBefore(time: number): void {
+    for (const at of this.#moments.keys()) if (at < time && this.#moments.delete(at)) this.#sorted = undefined;
   }
 
-  /** When the first measurement was made. */
+  /** Time of the earliest measurement. */
   get first(): number | undefined {
     return this.#sort()[0]?.at;
   }
 
-  /** Times in seconds, then the values of each metric, null where there is none: as the charts want them. */
+  /** Returns data in uPlot's format: times in seconds, then one column per metric, with null for missing values. */
   columns(metrics: readonly Metric[], until: number): [number[], ...(number | null)[][]] {
     const times: number[] = [];
     const columns: (number | null)[][] = metrics.map(() => []);
@@ -51,7 +51,7 @@ export class Timeline {
   }
 
   #sort(): readonly Moment[] {
-    this.#inOrder ??= [...this.#moments.values()].sort((one, other) => one.at - other.at);
-    return this.#inOrder;
+    this.#sorted ??= [...this.#moments.values()].sort((one, other) => one.at - other.at);
+    return this.#sorted;
   }
 }

@@ -10,12 +10,11 @@ import { findStarts } from "./find-starts.ts";
 
 const dashboard = dirname(fileURLToPath(import.meta.resolve("@pulsewire/dashboard/index.html")));
 
-/** What people may report: the time is ours. */
+/** A user-submitted alert. The server sets the timestamp. */
 const report = z
   .object({ host: z.string().trim().min(1).max(100), text: z.string().trim().min(1).max(500) })
   .transform((alert) => ({ ...alert, at: Date.now() }));
 
-/** The routes of the gateway. */
 export function createApp(pulsar: ExpressPulsar): Express {
   const app = express();
   app.disable("x-powered-by");
@@ -30,13 +29,13 @@ export function createApp(pulsar: ExpressPulsar): Express {
     express.json({ limit: "10kb" }),
     pulsar.publish({ topic: alertsTopic, validate: report, key: ({ body }) => body.host }),
   );
-  // Server-sent events: new ones, or with ?from=2030-01-31T12:00:00Z everything since then.
+  // Streams new alerts as server-sent events. Add ?from=2030-01-31T12:00:00Z to start in the past.
   app.get("/api/alerts", pulsar.sse({ topic: alertsTopic }));
-  // Readers of the WebSocket API begin behind a message, not at a time.
+  // WebSocket readers can only start from a message id, so translate the timestamp.
   app.get("/api/telemetry/starts", async ({ query }, response) => {
     const from = Number(query["from"]);
     if (!Number.isSafeInteger(from) || from < 0)
-      throw new HttpProblem(400, "INVALID_TIME", "from: milliseconds since 1970");
+      throw new HttpProblem(400, "INVALID_TIME", "from must be a time in epoch milliseconds");
     response.json(await findStarts(pulsar.client, telemetryTopic, from));
   });
 

@@ -2,8 +2,8 @@ import type { PulsarClient } from "@pulsewire/client";
 import type { ReaderStart } from "@pulsewire/messages";
 
 /**
- * Finds the first message of each partition that was published at a time or later, in milliseconds since 1970. Where there is none, it is the
- * last message.
+ * Finds each partition's first message published at or after `from` (epoch milliseconds). Falls back to the last
+ * message.
  */
 export async function findStarts(client: PulsarClient, topic: string, from: number): Promise<readonly ReaderStart[]> {
   const partitions = await client.getPartitionsForTopic(topic);

@@ -20,14 +20,14 @@ pulsar.websocket({ authorize: mayOpen }).attach(server);
 pulsar.gracefulShutdown(server, { signals: ["SIGTERM", "SIGINT"], timeoutMs: 2000 });
 
 server.once("listening", () => {
-  // Whoever has started it tells the address when everything else is ready too.
+  // If there is a parent process, it prints the URL once all apps are ready.
   if (process.send === undefined) console.log(`http://localhost:${port}`);
   else process.send("ready");
 });
 server.once("error", (error: NodeJS.ErrnoException) => {
   console.error(
     error.code === "EADDRINUSE"
-      ? `Port ${port} is in use. End the program that uses it, or choose another: PORT=${Number(port) + 1}`
+      ? `Port ${port} is in use. Stop the process using it, or choose another port: PORT=${Number(port) + 1}`
       : String(error),
   );
   process.exit(1);

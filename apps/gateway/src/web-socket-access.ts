@@ -8,9 +8,9 @@ const allowedTopics = {
   producer: [alertsTopic],
 };
 
-/** Whether a page may have a producer, consumer or reader: the gateway's own page, and only for what that does. */
+/** Allows only the dashboard's origin, and only the producers, consumers and readers it needs. */
 export function mayOpen({ headers }: IncomingMessage, { kind, topics, subscription }: RequestedSession): boolean {
-  // Browsers let any page open a WebSocket to any server, but they say where the page is from.
+  // The same-origin policy doesn't apply to WebSockets, so check the Origin header.
   if (headers.origin !== undefined && !headers.origin.endsWith(`//${headers.host}`)) return false;
   if (kind === "consumer" && subscription !== onCall) return false;
   return topics.every((topic) => allowedTopics[kind].includes(topic));

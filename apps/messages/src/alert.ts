@@ -1,17 +1,16 @@
-/** Raised by the alerts worker, and by whoever reports something. The key of each message is its host. */
+/** Alerts from the worker and from users, keyed by host. */
 export const alertsTopic = "persistent://public/default/alerts";
 
-/** The subscription of those who deal with alerts: each alert goes to one of them, until somebody acknowledges it. */
+/** Shared subscription of the on-call team. Each alert goes to one member at a time until it is acknowledged. */
 export const onCall = "on-call";
 
-/** Where alerts go that were rejected too often. */
+/** Dead letter topic for alerts that were rejected too many times. */
 export const deadAlertsTopic: string = `${alertsTopic}-${onCall}-DLQ`;
 
-/** Something that a person should look at. */
 export interface Alert {
-  /** The computer or place that it is about. */
+  /** The affected host or location. */
   readonly host: string;
   readonly text: string;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   readonly at: number;
 }

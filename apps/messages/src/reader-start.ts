@@ -1,7 +1,7 @@
-/** Where a reader of the WebSocket API begins. */
+/** Start position of a WebSocket reader. */
 export interface ReaderStart {
-  /** Full name of the topic, or of one of its partitions. */
+  /** Fully qualified topic or partition name. */
   readonly topic: string;
-  /** Id of a message: the reader begins behind it. */
+  /** The reader starts after this message. */
   readonly startMessageId: string;
 }

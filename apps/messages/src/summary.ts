@@ -1,12 +1,11 @@
 /** A request that the alerts worker answers with a {@link Summary}. */
 export const summaryRequest = "alerts-worker.summary";
 
-/** What the alerts worker did since it was started. */
+/** The alerts worker's statistics since startup. */
 export interface Summary {
-  /** Computers that it heard of. */
   readonly hosts: readonly string[];
   readonly measurements: number;
   readonly alerts: number;
-  /** Messages that were no measurements, or failed too often. */
+  /** Number of messages that were invalid or ran out of retries. */
   readonly deadLetters: number;
 }

@@ -1,9 +1,9 @@
-/** A share goes from 0 to 1. */
+/** A share is a fraction from 0 to 1. */
 export type Unit = "share" | "number" | "bytes" | "bytes/s";
 
 const sizes = ["B", "KiB", "MiB", "GiB", "TiB"];
 
-/** E.g. `12 %`, `0.52`, `3.4 MiB/s`. */
+/** Formats a value for display, e.g. `12 %`, `0.52` or `3.4 MiB/s`. */
 export function formatValue(value: number, unit: Unit): string {
   switch (unit) {
     case "share":

@@ -5,14 +5,14 @@ const client = new PulsarClient({ serviceUrl });
 const consumer = await client.subscribe({
   topic: "quickstart",
   subscription: "first-steps",
-  subscriptionType: "Shared", // start this program several times: they share the messages
+  subscriptionType: "Shared", // run several instances to share the messages
   subscriptionInitialPosition: "Earliest",
   schema: Schema.string,
 });
 process.once("SIGINT", () => void client.close()); // ends the loop
 
-console.log("waiting for messages, until Ctrl-C");
+console.log("waiting for messages (Ctrl-C to stop)");
 for await (const message of consumer) {
-  console.log(`${message.messageId.toString()} says: ${message.value}`);
-  await consumer.acknowledge(message); // else it comes again
+  console.log(`received ${message.messageId.toString()}: ${message.value}`);
+  await consumer.acknowledge(message); // unacknowledged messages are redelivered
 }

@@ -6,7 +6,7 @@ const producer = await client.createProducer({ topic: "quickstart", schema: Sche
 
 for (const name of ["Ada", "Grace", "Barbara"]) {
   const messageId = await producer.send({ value: `Hello ${name}`, key: name });
-  console.log(`${messageId.toString()} is stored`);
+  console.log(`published ${messageId.toString()}`);
 }
 
 await client.close();

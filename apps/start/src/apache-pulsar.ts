@@ -10,42 +10,42 @@ import { UserError } from "./options.ts";
 import { retention } from "./retention.ts";
 
 /**
- * Starts a real Apache Pulsar, standalone.
+ * Starts a standalone Apache Pulsar.
  *
- * @param dir where it keeps everything
- * @throws UserError where something is missing for that
+ * @param dir its data directory
+ * @throws UserError if a prerequisite is missing
  */
 export async function startApachePulsar(
   dir: string,
   signal: AbortSignal,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<BrokerAccess> {
   const { ok, problems, isResolved } = await checkRequirements({ signal });
   if (!ok) {
     throw new UserError(
-      `Apache Pulsar cannot be started:\n${problems.map((problem) => `  - ${problem}`).join("\n")}\n` +
-        "Or set PULSAR_SERVICE_URL to a broker that runs, e.g. pulsar://localhost:6650, or leave --pulsar out.",
+      `Cannot start Apache Pulsar:\n${problems.map((problem) => `  - ${problem}`).join("\n")}\n` +
+        "Alternatively, set PULSAR_SERVICE_URL to a running broker, e.g. pulsar://localhost:6650, or omit --pulsar.",
     );
   }
-  say(
+  log(
     isResolved
-      ? "starting Apache Pulsar (some seconds)"
+      ? "starting Apache Pulsar (takes a few seconds)"
       : "starting Apache Pulsar; the first start downloads it (235 MB, a minute or more)",
   );
   const config = {
     defaultRetentionTimeInMinutes: retention.minutes,
     defaultRetentionSizeInMB: retention.megabytes,
-    // Its topics are closed by then, however long that takes: a quarter of this is spent waiting for whoever may still call.
+    // Pulsar spends a quarter of this waiting for late requests. Topics are closed first, regardless of the timeout.
     brokerShutdownTimeoutMs: 2000,
   };
-  const standalone = await startAtPorts({ dir, signal, config, onProgress: (line) => say(`  ${line}`) });
-  say(`Apache Pulsar, at ${standalone.serviceUrl}`);
+  const standalone = await startOnPreferredPorts({ dir, signal, config, onProgress: (line) => log(`  ${line}`) });
+  log(`Apache Pulsar at ${standalone.serviceUrl}`);
   const { serviceUrl, adminUrl } = standalone;
   return { serviceUrl, adminUrl, [Symbol.asyncDispose]: () => standalone.close() };
 }
 
-/** At Pulsar's own ports, so that other programs find it; at any free ones where those are in use. */
-async function startAtPorts(options: StandaloneOptions): Promise<Standalone> {
+/** Prefers Pulsar's default ports, where other programs expect it. Falls back to free ports. */
+async function startOnPreferredPorts(options: StandaloneOptions): Promise<Standalone> {
   try {
     return await startStandalone({ ...options, port: 6650, httpPort: 8080 });
   } catch (error) {

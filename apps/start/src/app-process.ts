@@ -2,51 +2,51 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { Say } from "./say.ts";
+import type { Log } from "./log.ts";
 
-/** How long an app may take to end before it is killed. */
+/** How long an app has to exit before it is killed. */
 const graceMs = 2500;
 
-/** One of the apps, as a process of its own. */
+/** An app running in a child process. */
 export class AppProcess {
   readonly name: string;
   readonly #child: ChildProcess;
-  readonly #say: Say;
-  /** Resolves when the process has ended, whatever the reason. */
-  readonly ended: Promise<void>;
+  readonly #log: Log;
+  /** Resolves when the process exits for any reason. */
+  readonly exited: Promise<void>;
 
-  private constructor(name: string, child: ChildProcess, say: Say) {
+  private constructor(name: string, child: ChildProcess, log: Log) {
     this.name = name;
-    this.#say = say;
+    this.#log = log;
     this.#child = child;
-    this.ended = once(child, "close").then(() => undefined);
+    this.exited = once(child, "close").then(() => undefined);
   }
 
-  /** Starts an app and shows what it prints; resolves when it says that it is ready, or has ended before. */
-  static async start(name: string, url: string, env: NodeJS.ProcessEnv, say: Say): Promise<AppProcess> {
+  /** Starts an app and forwards its output. Resolves once it is ready or has exited. */
+  static async start(name: string, url: string, env: NodeJS.ProcessEnv, log: Log): Promise<AppProcess> {
     const child = fork(fileURLToPath(url), { env, stdio: ["ignore", "pipe", "pipe", "ipc"] });
     for (const stream of [child.stdout, child.stderr]) {
-      if (stream !== null) createInterface(stream).on("line", (line) => say(name, line));
+      if (stream !== null) createInterface(stream).on("line", (line) => log(name, line));
     }
-    // Whatever ends this process must not leave the apps behind.
+    // Don't leave orphans when this process exits.
     process.once("exit", () => child.kill());
-    const app = new AppProcess(name, child, say);
-    await Promise.race([once(child, "message"), app.ended]);
+    const app = new AppProcess(name, child, log);
+    await Promise.race([once(child, "message"), app.exited]);
     return app;
   }
 
-  get hasEnded(): boolean {
+  get hasExited(): boolean {
     return this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
 
-  /** Lets the app end in an orderly way. */
+  /** Shuts the app down gracefully. */
   async stop(): Promise<void> {
-    if (!this.hasEnded) this.#child.kill("SIGTERM");
+    if (!this.hasExited) this.#child.kill("SIGTERM");
     const timer = setTimeout(() => {
-      this.#say(this.name, "did not end in time");
+      this.#log(this.name, "shutdown timed out");
       this.#child.kill("SIGKILL");
     }, graceMs);
-    await this.ended;
+    await this.exited;
     clearTimeout(timer);
   }
 }

@@ -2,12 +2,12 @@ import { isLauncherError } from "@pulsewire/apache-pulsar";
 import { BrokerError } from "@pulsewire/broker";
 import { AppProcess } from "./app-process.ts";
 import { openBroker } from "./broker.ts";
+import { log } from "./log.ts";
 import { type Options, readOptions, UserError, usage } from "./options.ts";
 import { prepareTopics } from "./prepare-topics.ts";
-import { say } from "./say.ts";
 
-/** The apps, in the order in which they end: the worker last, since it deals with what the others send. */
-const mains = [
+/** The apps in shutdown order. The worker stops last because it consumes the others' messages. */
+const entryPoints = [
   ["telemetry-agent", import.meta.resolve("@pulsewire/telemetry-agent")],
   ["gateway", import.meta.resolve("@pulsewire/gateway-app")],
   ["alerts-worker", import.meta.resolve("@pulsewire/alerts-worker")],
@@ -27,19 +27,20 @@ try {
   }
 }
 
-/** Runs everything until Ctrl-C, or until an app ends. The broker ends last. */
+/** Runs until Ctrl-C or until an app exits. Stops the broker last. */
 async function run(options: Options): Promise<void> {
-  await using broker = await openBroker(options, stop.signal, say);
+  await using broker = await openBroker(options, stop.signal, log);
   await prepareTopics(broker, stop.signal);
   const env = { ...process.env, PULSAR_SERVICE_URL: broker.serviceUrl };
-  const apps = await Promise.all(mains.map(([name, url]) => AppProcess.start(name, url, env, say)));
-  if (!apps.some((app) => app.hasEnded)) {
-    console.log(`\nOpen http://localhost:${process.env["PORT"] ?? 3000} in a browser. Ctrl-C ends everything.\n`);
-    await Promise.race([aborted(stop.signal), ...apps.map((app) => app.ended)]);
+  const apps = await Promise.all(entryPoints.map(([name, url]) => AppProcess.start(name, url, env, log)));
+  if (!apps.some((app) => app.hasExited)) {
+    console.log(`\nOpen http://localhost:${process.env["PORT"] ?? 3000} in a browser. Press Ctrl-C to stop.\n`);
+    await Promise.race([aborted(stop.signal), ...apps.map((app) => app.exited)]);
   }
-  const failed = apps.find((app) => app.hasEnded);
+  const failed = apps.find((app) => app.hasExited);
   for (const app of apps) await app.stop();
-  if (failed !== undefined && !stop.signal.aborted) throw new UserError(`${failed.name} has ended: see above`);
+  if (failed !== undefined && !stop.signal.aborted)
+    throw new UserError(`${failed.name} exited unexpectedly; see its output above`);
 }
 
 function aborted(signal: AbortSignal): Promise<void> {
@@ -49,10 +50,10 @@ function aborted(signal: AbortSignal): Promise<void> {
   });
 }
 
-/** A sentence for what a user can put right, everything for what is a bug. */
+/** Returns the message for errors the user can fix, and the stack trace for bugs. */
 function explain(error: unknown): string {
   if (BrokerError.is(error) && error.code === "STORAGE_IN_USE") {
-    return `${error.message}. Does npm start run already? Another folder: npm start -- --data-dir DIR`;
+    return `${error.message}. Is npm start already running? To use another directory: npm start -- --data-dir DIR`;
   }
   if (error instanceof UserError || isLauncherError(error) || BrokerError.is(error)) return error.message;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);

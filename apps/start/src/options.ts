@@ -1,31 +1,28 @@
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
-/** What the command line asks for. */
 export interface Options {
-  /** A real Apache Pulsar rather than the embedded broker. */
+  /** Use Apache Pulsar instead of the embedded broker. */
   readonly pulsar: boolean;
-  /** Folder that the broker keeps everything in. */
   readonly dataDir: string;
   readonly help: boolean;
 }
 
-/** Ignored by git. What was published is there again at the next start. */
+/** Ignored by git. Messages persist across runs. */
 const defaultDataDir = fileURLToPath(new URL("../../../../.pulsewire/data", import.meta.url));
 
-/** Shown for `--help`. */
-export const usage: string = `Starts a broker and the sample apps, and says where their page is.
+export const usage: string = `Starts a broker and the sample apps, and prints the dashboard URL.
 
-  --pulsar        start a real Apache Pulsar (Java 17, Maven) instead of the embedded broker
-  --data-dir DIR  where the broker keeps its messages (.pulsewire/data in the repository)
-  --help          this text
+  --pulsar        start Apache Pulsar (requires Java 17 and Maven) instead of the embedded broker
+  --data-dir DIR  broker data directory (default: .pulsewire/data in the repository)
+  --help          show this help
 
-PORT                port of the page (3000)
-PULSAR_SERVICE_URL  a broker that runs already, e.g. pulsar://localhost:6650; nothing is started then
-PULSAR_TOKEN        its token, where it wants one
-PULSAR_ADMIN_URL    its admin REST interface, e.g. http://localhost:8080: telemetry gets partitions then`;
+PORT                dashboard port (default: 3000)
+PULSAR_SERVICE_URL  use a running broker instead of starting one, e.g. pulsar://localhost:6650
+PULSAR_TOKEN        authentication token for that broker
+PULSAR_ADMIN_URL    its admin REST API, e.g. http://localhost:8080; used to partition the telemetry topic`;
 
-/** @throws UserError for a command line that cannot be used */
+/** @throws UserError if the arguments are invalid */
 export function readOptions(args: readonly string[]): Options {
   try {
     const { values } = parseArgs({
@@ -42,7 +39,7 @@ export function readOptions(args: readonly string[]): Options {
   }
 }
 
-/** Something that the user can put right; the message says how. */
+/** An error the user can fix. The message explains how. */
 export class UserError extends Error {
   override readonly name = "UserError";
 }

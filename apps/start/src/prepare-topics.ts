@@ -7,9 +7,9 @@ import { UserError } from "./options.ts";
 const partitions = 3;
 
 /**
- * Gives telemetry its partitions, where the admin interface is known, and makes sure that the broker answers.
+ * Creates the partitioned telemetry topic if the admin URL is known, and checks the connection to the broker.
  *
- * @throws UserError when it does not
+ * @throws UserError if the check fails
  */
 export async function prepareTopics({ serviceUrl, adminUrl }: BrokerAccess, signal: AbortSignal): Promise<void> {
   const token = process.env["PULSAR_TOKEN"];
@@ -21,8 +21,8 @@ export async function prepareTopics({ serviceUrl, adminUrl }: BrokerAccess, sign
   } catch (error) {
     if (!PulsarError.isPulsarError(error)) throw error;
     throw new UserError(
-      `The broker at ${serviceUrl} cannot be used: ${error.message}\n` +
-        "Correct PULSAR_SERVICE_URL, e.g. pulsar://localhost:6650, or leave it out: then an embedded broker runs here.",
+      `Cannot use the broker at ${serviceUrl}: ${error.message}\n` +
+        "Check PULSAR_SERVICE_URL (e.g. pulsar://localhost:6650), or unset it to use the embedded broker.",
       { cause: error },
     );
   }
@@ -32,7 +32,7 @@ async function createPartitions(admin: AdminClient): Promise<void> {
   try {
     await admin.createPartitionedTopic(telemetryTopic, partitions);
   } catch (error) {
-    const isThere = error instanceof AdminRequestError && error.status === 409;
-    if (!isThere) throw error;
+    const alreadyExists = error instanceof AdminRequestError && error.status === 409;
+    if (!alreadyExists) throw error;
   }
 }

@@ -1,2 +1,2 @@
-/** How long messages are kept that are acknowledged, so that they can be read again. */
+/** Retains acknowledged messages for replay. */
 export const retention = { minutes: 120, megabytes: 500 };

@@ -2,13 +2,13 @@ import { readFileSync, statfsSync } from "node:fs";
 import { cpus, freemem, hostname, loadavg, totalmem } from "node:os";
 import type { Measurement, Metric } from "@pulsewire/messages";
 
-/** What only grows. */
+/** Cumulative counters. */
 interface Counters {
   readonly at: number;
-  /** Milliseconds that all cores were busy, and could have been. */
+  /** Busy and total CPU time, summed over all cores. */
   readonly busyMs: number;
   readonly totalMs: number;
-  /** Microseconds of processor time that this process has used. */
+  /** CPU time used by this process, in microseconds. */
   readonly processUs: number;
   readonly network: Traffic | undefined;
 }
@@ -18,7 +18,7 @@ interface Traffic {
   readonly sent: number;
 }
 
-/** Measures this computer. Rates and shares of time are those since the last look, so the first needs a moment to look back at. */
+/** Samples system metrics. Rates cover the time since the previous sample, so wait briefly before the first. */
 export class Computer {
   readonly #host: string = hostname();
   #last: Counters = readCounters();
@@ -59,13 +59,13 @@ function readCounters(): Counters {
   return { at: Date.now(), busyMs, totalMs, processUs: user + system, network: parseTraffic(readProc("net/dev")) };
 }
 
-/** Bytes that programs can still get: the system's own word where there is one, as `freemem` leaves out what is only cached. */
+/** Returns available memory in bytes. Prefers MemAvailable because `freemem` excludes reclaimable cache. */
 function availableMemory(): number {
   const available = /^MemAvailable:\s+(\d+) kB$/mu.exec(readProc("meminfo") ?? "")?.[1];
   return available === undefined ? freemem() : Number(available) * 1024;
 }
 
-/** A file of `/proc`, which only Linux has. */
+/** Reads a file in `/proc`. Linux only. */
 function readProc(name: string): string | undefined {
   try {
     return readFileSync(`/proc/${name}`, "utf8");
@@ -74,7 +74,7 @@ function readProc(name: string): string | undefined {
   }
 }
 
-/** Adds up `/proc/net/dev`: for each interface its name, 8 numbers of what it received (bytes first), 8 of what it sent. */
+/** Sums `/proc/net/dev`. Each row has an interface name, 8 receive columns and 8 transmit columns, bytes first. */
 export function parseTraffic(text: string | undefined): Traffic | undefined {
   if (text === undefined) return undefined;
   const interfaces = text.split("\n").filter((line) => line.includes(":") && !line.trimStart().startsWith("lo:"));

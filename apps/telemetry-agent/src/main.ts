@@ -12,7 +12,7 @@ const client = new PulsarClient({
 
 const producer = await client.createProducer({
   topic: telemetryTopic,
-  // The broker is told of it: it refuses producers of anything else, and other clients can look it up.
+  // The broker registers this schema, rejects incompatible producers and lets other clients look it up.
   schema: Schema.json<Measurement>({
     definition: {
       type: "record",
@@ -25,9 +25,9 @@ const producer = await client.createProducer({
       ],
     },
   }),
-  // Messages of one key share a batch, so that a Key_Shared subscription can keep their order.
+  // Batch by key so that a Key_Shared subscription can preserve per-key order.
   batchingType: "KeyBased",
-  // While the broker is away, measurements wait here and are published later, in order.
+  // Buffer measurements while the broker is down, and publish them in order after reconnecting.
   sendTimeoutMs: 0,
   maxPendingMessages: 10_000,
 });
@@ -38,7 +38,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop.abor
 function publish(measurement: Measurement): void {
   const { host, metric, at } = measurement;
   producer.send({ value: measurement, key: `${host}/${metric}`, eventTime: at }).catch((error: unknown) => {
-    if (!stop.signal.aborted) console.error("not published:", error);
+    if (!stop.signal.aborted) console.error("failed to publish:", error);
   });
 }
 
@@ -50,7 +50,7 @@ try {
   if (!stop.signal.aborted) throw error;
 }
 
-// Waits for the receipts of all that was sent.
+// Waits for pending sends.
 await client.close({ timeoutMs: 2000 });
 const { totalMsgsSent, totalSendFailed } = producer.statistics();
 console.log(`${totalMsgsSent} measurements published${totalSendFailed === 0 ? "" : `, ${totalSendFailed} lost`}`);

@@ -3,7 +3,7 @@ import { metrics } from "@pulsewire/messages";
 import { expect, it } from "vitest";
 import { Computer, parseTraffic } from "../src/computer.ts";
 
-it("measures this computer, each metric once and at one time", async () => {
+it("samples each metric once with the same timestamp", async () => {
   const computer = new Computer();
   await pause(20);
   const measurements = computer.measure();
@@ -17,7 +17,7 @@ it("measures this computer, each metric once and at one time", async () => {
   }
 });
 
-it("adds up the traffic of all network interfaces but loopback", () => {
+it("sums traffic over all network interfaces except loopback", () => {
   const text = [
     "Inter-|   Receive                                                |  Transmit",
     " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed",
@@ -29,6 +29,6 @@ it("adds up the traffic of all network interfaces but loopback", () => {
   expect(parseTraffic(text)).toEqual({ received: 5100, sent: 23 });
 });
 
-it("knows no traffic where the system does not tell it", () => {
+it("returns undefined when network statistics are unavailable", () => {
   expect(parseTraffic(undefined)).toBeUndefined();
 });

@@ -11,8 +11,8 @@ const consumer = await client.subscribe({
 });
 process.once("SIGINT", () => void client.close()); // ends the loop
 
-console.log("waiting for messages, until Ctrl-C");
+console.log("waiting for messages (Ctrl-C to stop)");
 for await (const message of consumer) {
-  console.log(`${message.messageId} says: ${message.value}`);
-  await consumer.acknowledge(message); // else it comes again
+  console.log(`received ${message.messageId}: ${message.value}`);
+  await consumer.acknowledge(message); // unacknowledged messages are redelivered
 }

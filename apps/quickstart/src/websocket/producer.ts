@@ -6,7 +6,7 @@ const producer = await client.createProducer({ topic: "quickstart-websocket", sc
 
 for (const name of ["Ada", "Grace", "Barbara"]) {
   const messageId = await producer.send({ value: `Hello ${name}`, key: name });
-  console.log(`${messageId} is stored`);
+  console.log(`published ${messageId}`);
 }
 
 await client.close();

@@ -9,7 +9,7 @@ const reader = await client.createReader({
 });
 process.once("SIGINT", () => void client.close()); // ends the loop
 
-console.log("reading, until Ctrl-C");
+console.log("reading (Ctrl-C to stop)");
 for await (const { messageId, publishTime, value } of reader) {
-  console.log(`${messageId} of ${new Date(publishTime).toLocaleTimeString()}: ${value}`);
+  console.log(`${messageId} at ${new Date(publishTime).toLocaleTimeString()}: ${value}`);
 }

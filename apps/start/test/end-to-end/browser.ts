@@ -3,11 +3,11 @@ import { type Browser, chromium } from "playwright-core";
 
 const executablePath = findChromium();
 
-/** Why no browser can be opened, if so. */
+/** Empty if a browser is available. */
 export const browserProblems: readonly string[] =
-  executablePath === undefined ? ["no Chromium on the search path, nor in PULSEWIRE_CHROMIUM"] : [];
+  executablePath === undefined ? ["Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM"] : [];
 
-/** Whether something missing is a failure rather than a reason to skip a test. */
+/** In strict mode, a missing tool fails a test instead of skipping it. */
 export const isStrict: boolean = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
 
 export async function openBrowser(): Promise<Browser> {

@@ -1,7 +1,7 @@
 import { PulsarClient, Schema } from "@pulsewire/client";
 import { isMeasurement, type Measurement, telemetryTopic } from "@pulsewire/messages";
 
-/** How many different measurements the topic has. One that was sent again after a lost connection counts once. */
+/** Counts distinct measurements in the topic, ignoring duplicates resent after a reconnect. */
 export async function countMeasurements(serviceUrl: string): Promise<number> {
   await using client = new PulsarClient({ serviceUrl });
   const schema = Schema.json<Measurement>({ definition: false });

@@ -9,12 +9,12 @@ import { Program } from "./program.ts";
 import type { RestartableBroker } from "./restartable-broker.ts";
 import { runQuickstart } from "./run-quickstart.ts";
 
-const soon = { timeout: 60_000, interval: 100 };
+const polling = { timeout: 60_000, interval: 100 };
 
 /**
- * What a person does with the page, step by step, while all apps run on a broker.
+ * Defines a sequence of dashboard tests with all apps running against one broker.
  *
- * @param problems why that broker cannot be started
+ * @param problems the broker's missing prerequisites
  */
 export function describePage(
   name: string,
@@ -24,7 +24,7 @@ export function describePage(
   const missing = isStrict ? [] : [...browserProblems, ...problems];
   const skipped = missing.length === 0 ? "" : ` (skipped: ${missing.join("; ")})`;
 
-  describe.skipIf(skipped !== "")(`the page, on ${name}${skipped}`, () => {
+  describe.skipIf(skipped !== "")(`dashboard on ${name}${skipped}`, () => {
     let broker: RestartableBroker;
     let apps: Program;
     let browser: Browser;
@@ -35,9 +35,9 @@ export function describePage(
       broker = await start();
       const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
       apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
-      const url = await apps.prints(/http:\/\/localhost:\d+/u);
+      const url = await apps.waitForOutput(/http:\/\/localhost:\d+/u);
       page = await browser.newPage({ locale: "en-GB", reducedMotion: "reduce" });
-      page.setDefaultTimeout(soon.timeout);
+      page.setDefaultTimeout(polling.timeout);
       await page.goto(url);
     });
 
@@ -52,20 +52,20 @@ export function describePage(
     const report = async (text: string): Promise<void> => {
       await page.getByLabel("What").fill(text);
       await click("Publish");
-      await page.getByText("Stored as").waitFor();
+      await page.getByText("Published as").waitFor();
     };
     /** E.g. `CPU since 09:41:07: now 12 % and 0.3 %`. */
     const cpu = async (): Promise<string> =>
       (await page.getByRole("img", { name: /^CPU/u }).getAttribute("aria-label")) ?? "";
     const cpuSince = async (): Promise<string> => /since ([\d:]{8})/u.exec(await cpu())?.[1] ?? "";
 
-    it("shows live data that moves", async () => {
+    it("updates the charts with live data", async () => {
       await page.getByText("Live", { exact: true }).waitFor();
       const before = await cpu();
-      await vi.waitUntil(async () => (await cpu()) !== before, soon);
+      await vi.waitUntil(async () => (await cpu()) !== before, polling);
     });
 
-    it("publishes what somebody reports, and acknowledges it", async () => {
+    it("publishes and acknowledges a reported alert", async () => {
       await report("The door is open");
       await card("on-call", "The door is open").getByText("Acknowledge").click();
       await page.getByText("Acknowledged.").waitFor();
@@ -74,47 +74,47 @@ export function describePage(
       await vi.waitUntil(async () => {
         const stats = (await admin.request("GET", path)) as { subscriptions: Record<string, { msgBacklog: number }> };
         return stats.subscriptions[onCall]?.msgBacklog === 0;
-      }, soon);
+      }, polling);
     });
 
-    it("gives up what is rejected three times", async () => {
+    it("dead-letters an alert after three rejections", async () => {
       await report("The printer is on fire");
       const rejected = card("on-call", "The printer is on fire");
-      for (const time of ["", "second time", "third time"]) {
+      for (const time of ["", "second delivery", "third delivery"]) {
         await rejected.filter({ hasText: time }).getByText("Reject").click();
       }
       await card("dead-letters", "The printer is on fire").waitFor();
       expect(await rejected.count()).toBe(0);
     });
 
-    it("tells those on call of a message that the worker cannot read", async () => {
+    it("raises an alert for an invalid measurement", async () => {
       await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
       const producer = await client.createProducer({ topic: telemetryTopic });
       await producer.send({ value: Buffer.from("{}") });
-      await card("on-call", "this is no measurement").getByText("Acknowledge").click();
+      await card("on-call", "invalid measurement").getByText("Acknowledge").click();
     });
 
-    it("replays what was since a chosen time", async () => {
+    it("replays from a chosen time", async () => {
       const chosen = await page.evaluate(() => new Date(Date.now() - 2000).toLocaleString("sv-SE"));
       const time = chosen.slice(-8);
       expect((await cpuSince()) < time).toBe(true);
       await page.getByLabel("Replay from").fill(chosen.replace(" ", "T"));
       await click("Replay");
-      await vi.waitUntil(async () => (await cpuSince()) >= time, soon);
+      await vi.waitUntil(async () => (await cpuSince()) >= time, polling);
       await click("Back to live");
       await vi.waitUntil(async () => {
         const since = await cpuSince();
         return since !== "" && since < time;
-      }, soon);
+      }, polling);
     });
 
-    it("runs the quickstart meanwhile, also over WebSocket", async () => {
+    it("runs the binary and WebSocket quickstarts alongside the apps", async () => {
       const { serviceUrl: PULSAR_SERVICE_URL, adminUrl } = broker;
       const env = { PULSAR_SERVICE_URL, PULSAR_WEBSOCKET_URL: adminUrl.replace("http", "ws") };
       await Promise.all([runQuickstart("", env), runQuickstart("websocket/", env)]);
     });
 
-    it("recovers by itself when the broker was away", async () => {
+    it("recovers after a broker restart", async () => {
       await broker.stop();
       await page.getByText("Waiting for data").waitFor();
       await broker.start();
@@ -123,7 +123,7 @@ export function describePage(
       await card("on-call", "The broker is back").getByText("Acknowledge").click();
     });
 
-    it("ends at Ctrl-C and loses nothing", async () => {
+    it("exits on Ctrl-C without losing messages", async () => {
       const { code, output } = await apps.stop();
       expect(code).toBe(0);
       const published = Number(/(\d+) measurements published/u.exec(output)?.[1]);

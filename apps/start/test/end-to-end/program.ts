@@ -2,24 +2,23 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 
-/** How a program ended, and all it printed. */
-export interface End {
+export interface ExitResult {
   readonly code: number | null;
   readonly output: string;
 }
 
-/** One of the apps as its user runs it: a process. */
+/** Runs an app in a child process, as a user would. */
 export class Program {
   readonly #child: ChildProcess;
-  readonly #ended: Promise<unknown>;
+  readonly #exited: Promise<unknown>;
   #output = "";
   #onOutput: (() => void) | undefined;
 
-  /** @param file the built program, below `apps` */
+  /** @param file path of the built program, relative to `apps` */
   constructor(file: string, env: NodeJS.ProcessEnv, args: readonly string[] = []) {
     const main = fileURLToPath(new URL(`../../../${file}`, import.meta.url));
     this.#child = spawn(process.execPath, [main, ...args], { env: { ...process.env, ...env } });
-    this.#ended = once(this.#child, "close");
+    this.#exited = once(this.#child, "close");
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.setEncoding("utf8").on("data", (text: string) => {
         this.#output += text;
@@ -28,38 +27,38 @@ export class Program {
     }
   }
 
-  /** What `npm start` runs after the build. */
+  /** Runs the entry point of `npm start`. */
   static start(env: NodeJS.ProcessEnv, args: readonly string[] = []): Program {
     return new Program("start/dist/esm/main.js", env, args);
   }
 
-  /** Resolves with what was found when it was printed; rejects when the program ends before. */
-  async prints(text: string | RegExp): Promise<string> {
+  /** Waits for matching output and returns the match. Rejects if the program exits first. */
+  async waitForOutput(text: string | RegExp): Promise<string> {
     const seen = new Promise<string>((resolve) => {
       this.#onOutput = () => {
-        const [found] = this.#output.match(typeof text === "string" ? literally(text) : text) ?? [];
+        const [found] = this.#output.match(typeof text === "string" ? literalPattern(text) : text) ?? [];
         if (found !== undefined) resolve(found);
       };
       this.#onOutput();
     });
-    const early = this.#ended.then(() => {
-      throw new Error(`it ended without printing ${String(text)}:\n${this.#output}`);
+    const early = this.#exited.then(() => {
+      throw new Error(`the program exited without printing ${String(text)}:\n${this.#output}`);
     });
     return Promise.race([seen, early]);
   }
 
-  async ends(): Promise<End> {
-    await this.#ended;
+  async waitForExit(): Promise<ExitResult> {
+    await this.#exited;
     return { code: this.#child.exitCode, output: this.#output };
   }
 
-  /** Ctrl-C. Resolves with how it ended. */
-  async stop(): Promise<End> {
+  /** Sends SIGINT and waits for the program to exit. */
+  async stop(): Promise<ExitResult> {
     this.#child.kill("SIGINT");
-    return await this.ends();
+    return await this.waitForExit();
   }
 }
 
-function literally(text: string): RegExp {
+function literalPattern(text: string): RegExp {
   return new RegExp(text.replace(/[^\w\s]/gu, "\\$&"));
 }

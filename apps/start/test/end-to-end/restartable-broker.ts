@@ -5,13 +5,13 @@ import { quickStart, reservePort, startStandalone } from "@pulsewire/apache-puls
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { retention } from "../../src/retention.ts";
 
-/** A broker that can be away for a while. Its data and addresses stay. */
+/** A broker that keeps its data and addresses across restarts. */
 export interface RestartableBroker {
   readonly serviceUrl: string;
   readonly adminUrl: string;
   stop(): Promise<void>;
   start(): Promise<void>;
-  /** Ends it and removes its data. */
+  /** Stops the broker and deletes its data. */
   close(): Promise<void>;
 }
 

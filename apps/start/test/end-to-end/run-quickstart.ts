@@ -2,24 +2,24 @@ import { expect } from "vitest";
 import { Program } from "./program.ts";
 
 /**
- * Publishes, consumes and reads by three programs of the quickstart: each sees what was published.
+ * Runs the quickstart producer, consumer and reader, and checks that they see the same messages.
  *
- * @param folder `""`, or `websocket/` for those over the WebSocket API
+ * @param folder `""` for the binary protocol, `websocket/` for the WebSocket API
  */
 export async function runQuickstart(folder: "" | "websocket/", env: NodeJS.ProcessEnv): Promise<void> {
   const start = (name: string): Program => new Program(`quickstart/dist/esm/${folder}${name}.js`, env);
   const consumer = start("consumer");
-  await consumer.prints("waiting for messages");
-  const { code, output } = await start("producer").ends();
+  await consumer.waitForOutput("waiting for messages");
+  const { code, output } = await start("producer").waitForExit();
   expect(code).toBe(0);
-  const messageIds = [...output.matchAll(/^(\S+) is stored$/gmu)].map(([, id = ""]) => id);
+  const messageIds = [...output.matchAll(/^published (\S+)$/gmu)].map(([, id = ""]) => id);
   expect(messageIds).toHaveLength(3);
 
-  for (const id of messageIds) await consumer.prints(`${id} says: Hello`);
+  for (const id of messageIds) await consumer.waitForOutput(`received ${id}: Hello`);
   expect(await consumer.stop()).toMatchObject({ code: 0 });
 
   const reader = start("reader");
-  for (const id of messageIds) await reader.prints(`${id} of `);
-  // The one over WebSocket cannot know where the topic ends.
-  expect(await (folder === "" ? reader.ends() : reader.stop())).toMatchObject({ code: 0 });
+  for (const id of messageIds) await reader.waitForOutput(`${id} at `);
+  // The WebSocket reader can't detect the end of the topic.
+  expect(await (folder === "" ? reader.waitForExit() : reader.stop())).toMatchObject({ code: 0 });
 }

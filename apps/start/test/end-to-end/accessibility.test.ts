@@ -10,9 +10,9 @@ import { type RestartableBroker, startEmbeddedBroker } from "./restartable-broke
 
 const skipped = browserProblems.length === 0 || isStrict ? "" : ` (skipped: ${browserProblems.join("; ")})`;
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
-const desk = { viewport: { width: 1280, height: 900 } };
+const desktop = { viewport: { width: 1280, height: 900 } };
 
-describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
+describe.skipIf(skipped !== "")(`dashboard accessibility${skipped}`, () => {
   let broker: RestartableBroker;
   let apps: Program;
   let browser: Browser;
@@ -22,7 +22,7 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
     broker = await startEmbeddedBroker();
     const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
     apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
-    url = await apps.prints(/http:\/\/localhost:\d+/u);
+    url = await apps.waitForOutput(/http:\/\/localhost:\d+/u);
     browser = await openBrowser();
   });
 
@@ -32,7 +32,7 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
     await broker?.close();
   });
 
-  /** The page, once it has live data. */
+  /** Opens the dashboard and waits for live data. */
   async function open(options: BrowserContextOptions): Promise<Page> {
     const page = await browser.newPage({ locale: "en-GB", reducedMotion: "reduce", ...options });
     page.setDefaultTimeout(60_000);
@@ -44,15 +44,15 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
   const button = (page: Page, name: string): Locator => page.getByRole("button", { name, exact: true });
 
   it.each([
-    ["at a desk, in daylight", { ...desk, colorScheme: "light" }],
-    ["at a desk, in the dark", { ...desk, colorScheme: "dark" }],
-    ["on a phone, in daylight", { ...phone, colorScheme: "light" }],
-    ["on a phone, in the dark", { ...phone, colorScheme: "dark" }],
-  ] as const)("is readable and labelled, and has room for everything, %s", async (_, options) => {
+    ["desktop in light mode", { ...desktop, colorScheme: "light" }],
+    ["desktop in dark mode", { ...desktop, colorScheme: "dark" }],
+    ["mobile in light mode", { ...phone, colorScheme: "light" }],
+    ["mobile in dark mode", { ...phone, colorScheme: "dark" }],
+  ] as const)("has no axe violations or overflow on %s", async (_, options) => {
     const page = await open(options);
     await button(page, "Publish").click();
     await button(page, "Acknowledge").first().waitFor();
-    // As a text: the page allows no scripts but its own.
+    // Evaluate the source, because the page's CSP blocks injected script tags.
     await page.evaluate(await readFile(fileURLToPath(import.meta.resolve("axe-core/axe.min.js")), "utf8"));
     const { violations } = (await page.evaluate("axe.run()")) as AxeResults;
     expect(violations.flatMap(({ help, nodes }) => nodes.map(({ html }) => `${help}: ${html}`))).toEqual([]);
@@ -68,15 +68,15 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
   });
 
   it("can be used without a mouse", async () => {
-    const page = await open(desk);
-    /** Goes on with the Tab key until the element has the focus. */
+    const page = await open(desktop);
+    /** Presses Tab until the element has focus. */
     const tabTo = async (target: Locator): Promise<void> => {
       await target.waitFor();
       for (let presses = 0; presses < 200; presses++) {
         if (await target.evaluate((element) => element === element.ownerDocument.activeElement)) return;
         await page.keyboard.press("Tab");
       }
-      throw new Error(`the Tab key does not lead to ${String(target)}`);
+      throw new Error(`cannot reach ${String(target)} with the Tab key`);
     };
     const text = "The window is open";
     const card = page.locator("#on-call li", { hasText: text });
@@ -85,7 +85,7 @@ describe.skipIf(skipped !== "")(`the page, for everybody${skipped}`, () => {
     await page.keyboard.press("ControlOrMeta+A");
     await page.keyboard.type(text);
     await page.keyboard.press("Enter");
-    for (const time of ["", "second time", "third time"]) {
+    for (const time of ["", "second delivery", "third delivery"]) {
       await tabTo(card.filter({ hasText: time }).getByText("Reject"));
       await page.keyboard.press("Enter");
     }
