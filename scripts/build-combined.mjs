@@ -1,6 +1,5 @@
-// Builds the `pulsewire` package that an install from git gives: a copy of each published package in dist/<name>, with
-// the imports between them turned into relative paths. It needs only the root's dependencies, since npm and Yarn
-// install no others.
+// Builds the combined `pulsewire` package for git installs. Copies each published package to dist/<name> and rewrites
+// imports between them as relative paths. Uses only the root's dependencies, since npm and Yarn install no others.
 import { execFileSync, execSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, posix, resolve } from "node:path";

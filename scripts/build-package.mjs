@@ -1,7 +1,7 @@
-// Builds the package in the current folder into dist/: ES modules (dist/esm) and CommonJS (dist/cjs), each with its
-// own declarations. `--esm-only` leaves the CommonJS half out (private packages). It builds beside dist/ and swaps the
-// two at the end, so that whoever runs from dist/ meanwhile finds it whole. Builds of one package may run at once; the
-// last to end counts. `--out` replaces dist/ as the target, and arguments after `--` go to tsc.
+// Builds the current package as ES modules (dist/esm) and CommonJS (dist/cjs), each with declarations. Builds into a
+// temporary directory and then swaps it in, so running programs never see a partial build. Concurrent builds are safe:
+// the last to finish wins.
+// `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -19,32 +19,32 @@ const { values: flags, positionals: compilerFlags } = parseArgs({
 const folder = process.cwd();
 
 const building = `dist.${process.pid}`;
-const former = `${building}.former`;
-const configOfCommonJs = `tsconfig.build.cjs.${process.pid}.json`;
+const previous = `${building}.former`;
+const commonJsConfig = `tsconfig.build.cjs.${process.pid}.json`;
 process.on("exit", () => {
-  for (const path of [building, former, configOfCommonJs]) rmSync(path, { recursive: true, force: true });
+  for (const path of [building, previous, commonJsConfig]) rmSync(path, { recursive: true, force: true });
 });
 compile("tsconfig.build.json", "esm");
 copyGenerated("esm");
 if (!flags["esm-only"]) {
   // tsc resolves ${configDir} from the file it is given, so the config for CommonJS is written into the package.
-  writeFileSync(configOfCommonJs, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
-  compile(configOfCommonJs, "cjs");
+  writeFileSync(commonJsConfig, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
+  compile(commonJsConfig, "cjs");
   writeFileSync(`${building}/cjs/package.json`, `${JSON.stringify({ type: "commonjs" })}\n`);
   copyGenerated("cjs");
 }
 swap();
 
-/** Another build may put its own dist/ in place between the two renames: then that one is moved away as well. */
+/** Retries if a concurrent build creates dist/ between the two renames. */
 function swap() {
   for (;;) {
-    rmSync(former, { recursive: true, force: true });
-    renameUnless("ENOENT", flags.out, former);
+    rmSync(previous, { recursive: true, force: true });
+    renameUnless("ENOENT", flags.out, previous);
     if (renameUnless("ENOTEMPTY", building, flags.out)) return;
   }
 }
 
-/** Whether it was renamed; false where it failed for that reason (EEXIST is another word for ENOTEMPTY). */
+/** Returns false if the rename fails with the given error code. Treats EEXIST as ENOTEMPTY. */
 function renameUnless(reason, from, to) {
   try {
     renameSync(from, to);
@@ -61,7 +61,7 @@ function compile(config, format) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** The generated codec is JavaScript with declarations of its own: tsc does not copy such a pair. */
+/** Copies the generated codec, because tsc doesn't emit .js files that have their own .d.ts. */
 function copyGenerated(format) {
   const source = "src/gen";
   if (!existsSync(source)) return;

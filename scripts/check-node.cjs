@@ -1,5 +1,5 @@
-// Loaded by `node -r` before any command of package.json: an old Node fails at the first syntax that it does not know, and does
-// not say why. So this file has none that is newer than Node 6.
+// Preloaded with `node -r` by the package.json scripts, because an old Node would otherwise fail with a confusing
+// syntax error. Use only Node 6 syntax in this file.
 "use strict";
 
 const wanted = require("../package.json").engines.node.replace(/^>=/, "");
@@ -12,7 +12,7 @@ const difference = wanted
 if (difference < 0) {
   console.error(
     `Pulsewire needs Node ${wanted} or newer; this is Node ${process.versions.node} (${process.execPath}).\n` +
-      "Install a newer one from https://nodejs.org, or by your version manager, e.g. nvm install 22",
+      "Install a newer version from https://nodejs.org or with a version manager, e.g. nvm install 22",
   );
   process.exit(1);
 }

@@ -1,28 +1,28 @@
-// The environment of what the commands start: pnpm on the search path, nothing of the npm that may have started us.
+// Builds the environment for child processes: adds pnpm to PATH and removes the parent npm's settings.
 import { delimiter } from "node:path";
 
-// npm hands its whole configuration down as npm_config_*; pnpm and a nested npm would obey settings such as a prefix, a
-// workspace or `omit` that were meant for the outer command. How to reach the network stays as the user has set it.
+// npm exports its whole configuration as npm_config_*, so pnpm or a nested npm would pick up `prefix`, `workspace` or
+// `omit` from the outer command. Keep only the network settings.
 const networkSettings =
   /^npm_config_(@.*|\/\/.*|registry|.*proxy|ca|cafile|cert|key|strict[-_]ssl|userconfig|globalconfig|fetch[-_].*|maxsockets)$/i;
 
 /**
  * @param {NodeJS.ProcessEnv} env
- * @param {string | undefined} pnpmFolder folder of the pnpm executable, put first on the search path
+ * @param {string | undefined} pnpmFolder directory of the pnpm executable, prepended to PATH
  * @returns {NodeJS.ProcessEnv}
  */
 export function childEnvironment(env, pnpmFolder) {
   const result = {};
   for (const [name, value] of Object.entries(env)) {
-    // npm sets noproxy to nothing; some tools read that as a setting.
+    // npm sets noproxy to an empty string, which some tools treat as a value.
     if (/^npm_/i.test(name) && (value === "" || !networkSettings.test(name))) continue;
-    // With NODE_ENV=production an install leaves out what the build needs.
+    // NODE_ENV=production would skip the dev dependencies that the build needs.
     if (name === "INIT_CWD" || name === "NODE_ENV") continue;
     result[name] = value;
   }
   const pathName = Object.keys(result).find((name) => name.toLowerCase() === "path") ?? "PATH";
-  // npm has put the node_modules/.bin of every folder above in front; a pnpm or turbo there may be another's.
-  const folders = (result[pathName] ?? "").split(delimiter).filter((folder) => !isOfNpm(folder));
+  // npm prepends every ancestor's node_modules/.bin, which may contain another project's pnpm or turbo.
+  const folders = (result[pathName] ?? "").split(delimiter).filter((folder) => !isAddedByNpm(folder));
   result[pathName] = [...(pnpmFolder === undefined ? [] : [pnpmFolder]), ...folders].join(delimiter);
   result.TURBO_TELEMETRY_DISABLED = "1";
   result.TURBO_NO_UPDATE_NOTIFIER = "1";
@@ -30,6 +30,6 @@ export function childEnvironment(env, pnpmFolder) {
   return result;
 }
 
-function isOfNpm(folder) {
+function isAddedByNpm(folder) {
   return /[\\/]node_modules[\\/]\.bin$|[\\/]node-gyp-bin$/.test(folder);
 }

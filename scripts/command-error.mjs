@@ -1,4 +1,4 @@
-/** A failure that is explained to the user in one sentence, without a stack trace. */
+/** An error that is printed without a stack trace. */
 export class CommandError extends Error {
   /** @param {string} message */
   constructor(message) {
@@ -8,9 +8,9 @@ export class CommandError extends Error {
 }
 
 /**
- * What to tell about a failed download or installation: the known causes by name, and the end of the output.
- * @param {string} what e.g. `pnpm could not be installed`
- * @param {string} output of the command that failed
+ * Creates an error for a failed download or install, with the likely cause and the tail of the output.
+ * @param {string} what e.g. `failed to install pnpm`
+ * @param {string} output the failed command's output
  */
 export function explainInstallFailure(what, output) {
   const tail = output.trim().split("\n").slice(-15).join("\n");
@@ -20,13 +20,13 @@ export function explainInstallFailure(what, output) {
 
 const knownCauses = [
   [/ENOSPC|no space left/i, "the disk is full"],
-  [/EDQUOT|quota exceeded/i, "the disk quota is used up"],
-  [/EACCES|EPERM|permission denied|EROFS/i, "a folder cannot be written"],
+  [/EDQUOT|quota exceeded/i, "disk quota exceeded"],
+  [/EACCES|EPERM|permission denied|EROFS/i, "a directory is not writable"],
   [
     /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|error sending request|dns error|network/i,
-    "the package registry cannot be reached; check the network, or the proxy and registry settings of npm",
+    "cannot reach the package registry; check your network and npm's proxy and registry settings",
   ],
-  [/CERT|certificate/i, "the package registry's certificate is not accepted; check `cafile` in the settings of npm"],
-  [/\bE40[13]\b|\b40[13]\b/, "the package registry refuses the request; check the registry settings of npm"],
+  [/CERT|certificate/i, "the package registry's certificate is not trusted; check npm's `cafile` setting"],
+  [/\bE40[13]\b|\b40[13]\b/, "the package registry denied access; check npm's registry settings"],
   [/frozen-lockfile|OUTDATED_LOCKFILE/, "pnpm-lock.yaml does not match the package.json files; run `pnpm install`"],
 ];

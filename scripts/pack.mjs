@@ -1,10 +1,10 @@
-// `npm run pack -- client broker`: packs these packages, and what they need of the others, as they would be published, and prints
-// the command that installs them in another project. Without a name it packs all.
+// `npm run pack -- client broker` packs the named packages (default: all) and their workspace dependencies, then prints
+// the command to install the tarballs in another project.
 import { mkdirSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
-import { say, withProgress } from "./progress.mjs";
+import { log, withProgress } from "./progress.mjs";
 import { publishedPackages } from "./published-packages.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
@@ -28,16 +28,16 @@ try {
 } catch (error) {
   process.exitCode = interruptedCode() ?? 1;
   if (interruptedCode() === undefined)
-    say(error instanceof CommandError ? error.message : String(error?.stack ?? error));
+    log(error instanceof CommandError ? error.message : String(error?.stack ?? error));
 }
 
-/** The published packages in folders of these names, with those that they depend on. */
+/** Returns the published packages in the named directories, plus their workspace dependencies. */
 function choose(names) {
   const published = publishedPackages();
   const short = ({ folder }) => relative(join(repository, "packages"), folder);
   const unknown = names.find((name) => !published.some((each) => short(each) === name));
   if (unknown !== undefined)
-    throw new CommandError(`there is no package ${unknown}; there are ${published.map(short).join(", ")}`);
+    throw new CommandError(`unknown package "${unknown}"; expected one of ${published.map(short).join(", ")}`);
   const chosen = new Set(published.filter((each) => names.length === 0 || names.includes(short(each))));
   for (const { dependencies = {} } of chosen) {
     for (const each of published) if (each.name in dependencies) chosen.add(each);

@@ -1,5 +1,5 @@
-// Brings the pnpm that package.json pins, by npm alone, into .pulsewire/pnpm: no corepack, nothing global.
-// `node scripts/pnpm.mjs --print-path` prints the folder of the executable, for the search path of a shell.
+// Installs the pinned pnpm into .pulsewire/pnpm with npm, without Corepack or a global install.
+// `node scripts/pnpm.mjs --print-path` prints the directory to add to PATH.
 import "./check-node.cjs";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,20 +14,21 @@ const home = join(repository, ".pulsewire", "pnpm");
 const executables = process.platform === "win32" ? ["pnpm.exe", "pnpm.cmd"] : ["pnpm"];
 
 /**
- * Returns the version in `packageManager` of package.json, e.g. `12.4.2`. `devEngines` there names no version on purpose:
- * `pnpm add <git URL>` then builds with the user's pnpm. Downloading another fails behind a mirror without signatures.
+ * Returns the version in the `packageManager` field, e.g. `12.4.2`. `devEngines` deliberately has no version, so that
+ * `pnpm add <git URL>` builds with the user's pnpm. Downloading another one fails behind a mirror without signatures.
  */
 export function pinnedVersion() {
   const { packageManager } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8"));
   const version = /^pnpm@(\d+\.\d+\.\d+[^+]*)/.exec(packageManager ?? "")?.[1];
-  if (version === undefined) throw new CommandError(`packageManager in package.json pins no pnpm: ${packageManager}`);
+  if (version === undefined)
+    throw new CommandError(`packageManager in package.json must pin a pnpm version, got ${packageManager}`);
   return version;
 }
 
 /**
- * Finds the pinned pnpm in the repository or on the search path, or installs it.
+ * Finds the pinned pnpm in the repository or on PATH, or installs it.
  * @param {(line: string) => void} onProgress called before the download
- * @returns {Promise<string>} the folder of the executable
+ * @returns {Promise<string>} the executable's directory
  */
 export async function ensurePnpm(onProgress) {
   const version = pinnedVersion();
@@ -35,7 +36,7 @@ export async function ensurePnpm(onProgress) {
   if (installedVersion(home) === version && hasExecutable(own)) return own;
   const onPath = await findOnPath(version);
   if (onPath !== undefined) return onPath;
-  onProgress(`fetching pnpm ${version} (once)`);
+  onProgress(`downloading pnpm ${version} (first run only)`);
   await install(version);
   return own;
 }
@@ -63,7 +64,7 @@ async function findOnPath(version) {
 
 async function versionOf(folder, env) {
   const name = executables.find((candidate) => existsSync(join(folder, candidate)));
-  // Not inside the repository: there another pnpm would fetch the pinned one and answer in its name, as would corepack.
+  // Run outside the repository. Inside it, pnpm or Corepack would download the pinned version and report that.
   const options = { cwd: tmpdir(), env: { ...env, COREPACK_ENABLE_NETWORK: "0" }, output: "capture" };
   try {
     const { code, output } = await runCommand(join(folder, name), ["--version"], options);
@@ -74,41 +75,41 @@ async function versionOf(folder, env) {
 }
 
 async function install(version) {
-  // Beside its final place, so that an interrupted download is never taken for a whole one.
-  const draft = `${home}-${process.pid}`;
+  // Use a staging directory, so that an interrupted download is never mistaken for a complete one.
+  const staging = `${home}-${process.pid}`;
   const env = childEnvironment(process.env, undefined);
   try {
-    mkdirSync(draft, { recursive: true });
-    writeFileSync(join(draft, "package.json"), `${JSON.stringify({ private: true })}\n`);
-    const args = ["install", `pnpm@${version}`, "--prefix", draft, "--include=optional", "--no-audit", "--no-fund"];
+    mkdirSync(staging, { recursive: true });
+    writeFileSync(join(staging, "package.json"), `${JSON.stringify({ private: true })}\n`);
+    const args = ["install", `pnpm@${version}`, "--prefix", staging, "--include=optional", "--no-audit", "--no-fund"];
     const [file, ...first] = npmCommand();
-    const options = { cwd: draft, env, output: "capture" };
+    const options = { cwd: staging, env, output: "capture" };
     const { code, output } = await runCommand(
       file,
       [...first, ...args, "--no-update-notifier", "--no-workspaces"],
       options,
     );
     if (interruptedCode() !== undefined) throw new CommandError("interrupted");
-    if (code !== 0) throw explainInstallFailure(`pnpm ${version} could not be fetched by npm`, output);
-    const found = await versionOf(join(draft, "node_modules", ".bin"), env);
-    if (found !== version) throw new CommandError(`pnpm ${version} was fetched, but does not run on this machine`);
+    if (code !== 0) throw explainInstallFailure(`failed to download pnpm ${version} with npm`, output);
+    const found = await versionOf(join(staging, "node_modules", ".bin"), env);
+    if (found !== version) throw new CommandError(`downloaded pnpm ${version}, but it does not run on this machine`);
     rmSync(home, { recursive: true, force: true });
-    renameSync(draft, home);
+    renameSync(staging, home);
   } catch (error) {
     if (error instanceof CommandError) throw error;
-    throw explainInstallFailure(`pnpm ${version} could not be installed`, String(error));
+    throw explainInstallFailure(`failed to install pnpm ${version}`, String(error));
   } finally {
-    rmSync(draft, { recursive: true, force: true });
+    rmSync(staging, { recursive: true, force: true });
   }
 }
 
-/** npm as a script of this Node where it can be found: on Windows the command of the search path needs a shell. */
+/** Prefers running npm's script with the current Node, because the `npm` command needs a shell on Windows. */
 function npmCommand() {
-  const beside = dirname(process.execPath);
+  const nodeDir = dirname(process.execPath);
   const scripts = [
     process.env.npm_execpath,
-    join(beside, "node_modules", "npm", "bin", "npm-cli.js"),
-    join(beside, "..", "lib", "node_modules", "npm", "bin", "npm-cli.js"),
+    join(nodeDir, "node_modules", "npm", "bin", "npm-cli.js"),
+    join(nodeDir, "..", "lib", "node_modules", "npm", "bin", "npm-cli.js"),
   ];
   const script = scripts.find((path) => path?.endsWith("npm-cli.js") && existsSync(path));
   return script === undefined ? ["npm"] : [process.execPath, script];

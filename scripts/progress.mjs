@@ -1,14 +1,14 @@
-// Lines about what a command is doing, for people: plain where the output is no terminal.
+// Progress output. Falls back to plain lines when stderr is not a terminal.
 
 const isTerminal = process.stderr.isTTY === true && process.env.TERM !== "dumb";
 
-/** Prints a line. @param {string} line */
-export function say(line) {
+/** @param {string} line */
+export function log(line) {
   process.stderr.write(`${line}\n`);
 }
 
 /**
- * Shows a line with the seconds that went by while `work` runs.
+ * Shows a label and the elapsed time while `work` runs.
  * @template T
  * @param {string} label
  * @param {() => Promise<T>} work
@@ -17,7 +17,7 @@ export function say(line) {
 export async function withProgress(label, work) {
   const startedAt = Date.now();
   const show = () => process.stderr.write(`\r\x1b[K${label} ... ${formatSeconds(Date.now() - startedAt)}`);
-  if (!isTerminal) say(`${label} ...`);
+  if (!isTerminal) log(`${label} ...`);
   else show();
   const timer = isTerminal ? setInterval(show, 1000) : undefined;
   try {

@@ -1,33 +1,34 @@
-// Child processes that never outlive the command: a signal is passed on once, and who does not end is killed.
+// Runs child processes that never outlive this one. Forwards a signal once, then kills them after a grace period.
 import { spawn } from "node:child_process";
 
-/** Signals that end a command, with the exit code that says so. */
+/** Exit code for each termination signal. */
 const signals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
 const graceMs = 20_000;
 const running = new Set();
 const groups = new WeakSet();
 let interruptedBy;
 
-/** The exit code of an interrupted command; undefined while nothing has interrupted it. */
+/** Returns the exit code for the signal received, if any. */
 export function interruptedCode() {
   return interruptedBy === undefined ? undefined : signals[interruptedBy];
 }
 
 /**
- * Runs a program to its end.
+ * Runs a program to completion.
  * @param {string} file
  * @param {readonly string[]} args
  * @param {object} options
  * @param {string} options.cwd
  * @param {NodeJS.ProcessEnv} options.env
- * @param {"inherit" | "capture"} options.output `inherit` shows it as it comes, `capture` only returns it
- * @param {boolean} [options.signalsGroup] pass a signal to the child's own children too: turbo's launcher does not
- * @returns {Promise<{ code: number, output: string }>} a program ended by a signal has code 1
+ * @param {"inherit" | "capture"} options.output `inherit` streams the output, `capture` returns it
+ * @param {boolean} [options.signalsGroup] signal the whole process group, since turbo's launcher doesn't forward
+ * signals
+ * @returns {Promise<{ code: number, output: string }>} `code` is 1 if a signal killed the program
  */
 export async function runCommand(file, args, { cwd, env, output, signalsGroup = false }) {
   listen();
   const stdio = output === "inherit" ? "inherit" : ["ignore", "pipe", "pipe"];
-  // A group of its own: Ctrl-C in a terminal reaches us alone, and the child gets exactly one signal, from us.
+  // Use a separate process group, so that on Ctrl-C the child receives only the signal we forward.
   const child = spawn(file, args, { cwd, env, stdio, detached: process.platform !== "win32" });
   let text = "";
   for (const stream of [child.stdout, child.stderr]) {
@@ -58,7 +59,7 @@ function listen() {
 }
 
 function interrupt(signal) {
-  // npm passes on the signal that the terminal has sent already: the second within a moment is the same Ctrl-C.
+  // Both the terminal and npm send the signal, so two in quick succession are one Ctrl-C.
   const now = Date.now();
   if (interruptedBy !== undefined) {
     if (now - interrupt.at > 500) for (const child of running) kill(child);
@@ -78,6 +79,6 @@ function kill(child, signal = "SIGKILL") {
     if (process.platform === "win32") child.kill(signal);
     else process.kill(-child.pid, signal);
   } catch {
-    // It has ended already.
+    // Already exited.
   }
 }

@@ -1,6 +1,6 @@
-// Part of `pnpm release:publish`: writes into each published package.json of the current folder where its source is. npm accepts a
-// provenance only if `repository` names the repository that the workflow runs in, so it is taken from there:
-// GITHUB_SERVER_URL and GITHUB_REPOSITORY. With it, npm's pages resolve the links of the READMEs too.
+// Part of `pnpm release:publish`. Adds repository links to each published package.json under the current directory. npm
+// provenance requires `repository` to match the workflow's repository, so it comes from GITHUB_SERVER_URL and
+// GITHUB_REPOSITORY. npm also uses it to resolve relative links in READMEs.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CommandError } from "./command-error.mjs";

@@ -1,8 +1,9 @@
-// `npm start`: a broker and the sample apps, from a clone with nothing but Node and npm. Arguments go on: npm start -- --pulsar
+// `npm start` runs a broker and the sample apps from a fresh clone, using only Node and npm. Arguments are forwarded:
+// npm start -- --pulsar
 import { join } from "node:path";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
-import { say, withProgress } from "./progress.mjs";
+import { log, withProgress } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
 
@@ -22,5 +23,5 @@ try {
 } catch (error) {
   process.exitCode = interruptedCode() ?? 1;
   if (interruptedCode() === undefined)
-    say(error instanceof CommandError ? error.message : String(error?.stack ?? error));
+    log(error instanceof CommandError ? error.message : String(error?.stack ?? error));
 }

@@ -7,7 +7,7 @@ import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
-import { formatSeconds, say, withProgress } from "./progress.mjs";
+import { formatSeconds, log, withProgress } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 import { allSteps, quickSteps } from "./test-steps.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
@@ -31,7 +31,7 @@ try {
     const startedAt = Date.now();
     const ok = await (step.task === undefined ? runTests : runCheck)(step, label, env);
     const outcome = `${ok ? "ok" : "FAILED"} in ${formatSeconds(Date.now() - startedAt)}`;
-    say(`${label}: ${outcome}`);
+    log(`${label}: ${outcome}`);
     timings.push(`${step.name}: ${outcome}`);
     // The other steps would test stale output.
     if (!ok && step.name === "build") break;
@@ -65,14 +65,14 @@ async function runCheck({ task, title }, label, env) {
     runCommand(node, args, { cwd: repository, env, output: "capture", signalsGroup: true }),
   );
   throwIfInterrupted();
-  if (code !== 0) say(output);
+  if (code !== 0) log(output);
   results[code === 0 ? "passed" : "failed"].push(title);
   return code === 0;
 }
 
 /** @type {(step: TestStep, label: string, env: NodeJS.ProcessEnv) => Promise<boolean>} */
 async function runTests(step, label, env) {
-  say(`${label} ...`);
+  log(`${label} ...`);
   const file = join(repository, ".pulsewire", `test-results.${step.name}.json`);
   rmSync(file, { force: true });
   const args = [vitest, "run", ...(step.args ?? []), "--reporter=default", "--reporter=json", `--outputFile=${file}`];
@@ -121,7 +121,7 @@ function report() {
 /** @type {(title: string, lines: readonly string[]) => void} */
 function list(title, lines) {
   if (lines.length === 0) return;
-  say(`\n${title}:`);
-  for (const line of lines.slice(0, MAX_LISTED)) say(`  ${line}`);
-  if (lines.length > MAX_LISTED) say(`  and ${lines.length - MAX_LISTED} more`);
+  log(`\n${title}:`);
+  for (const line of lines.slice(0, MAX_LISTED)) log(`  ${line}`);
+  if (lines.length > MAX_LISTED) log(`  and ${lines.length - MAX_LISTED} more`);
 }

@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { server } from "../../vitest.config.ts";
 
-/** One packing and one installation for all files. */
+/** All test files share one pack and install. */
 export default defineConfig({
   test: {
     include: ["test/*.test.ts"],

@@ -10,7 +10,7 @@ export const text = (value: string) => ({ value: Buffer.from(value) });
 
 export type OpenBroker = Awaited<ReturnType<typeof openBroker>>;
 
-/** Starts a broker with a client. The clock stands still at `nowMs`, so recorded data never expires. */
+/** Starts a broker and a client. The clock is frozen at `nowMs`, so recorded data never expires. */
 export async function openBroker(dataDir: string, nowMs: number) {
   const clock = new ManualClock(nowMs);
   const broker = await EmbeddedBroker.start({

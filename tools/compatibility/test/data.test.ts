@@ -44,7 +44,7 @@ describe.each(releases)("the data directory of release %s", (release) => {
     }
   }
 
-  it("keeps all messages and metadata, also after more writes and a restart", async () => {
+  it("preserves messages and metadata across further writes and a restart", async () => {
     const paths = Object.keys(recorded.admin);
     expect(await readTopics(opened)).toEqual(recorded.topics);
     expect(await readAdmin(opened, paths)).toMatchObject(recorded.admin);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { build } from "vite";
 
-/** Bundles `main.js` of a folder for browsers, as applications are, and gives back the one file that comes of it. */
+/** Bundles a directory's `main.js` for browsers and returns the code. */
 export async function bundleForBrowsers(folder: string): Promise<string> {
   const result = await build({
     root: folder,

@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 
 const names = ["chromium", "chromium-browser", "google-chrome"];
 
-/** Keeps a browser to itself: without graphics, and without connections of its own. */
+/** Disables the GPU and background network traffic. */
 export const chromiumFlags: readonly string[] = [
   "--disable-gpu",
   "--disable-quic",
@@ -13,7 +13,7 @@ export const chromiumFlags: readonly string[] = [
   "--disable-sync",
 ];
 
-/** The browser of `PULSEWIRE_CHROMIUM`, or one on the search path; undefined where there is none. */
+/** Returns `PULSEWIRE_CHROMIUM` if set, or else a Chromium on PATH, if any. */
 export function findChromium(env: NodeJS.ProcessEnv = process.env): string | undefined {
   const given = env["PULSEWIRE_CHROMIUM"];
   if (given !== undefined && given !== "") return given;

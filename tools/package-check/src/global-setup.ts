@@ -7,12 +7,12 @@ import { publishedPackages, repository } from "./repository.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** Folder outside the workspace in which the packed packages are installed. */
+    /** Directory outside the workspace where the tarballs are installed. */
     readonly outside: string;
   }
 }
 
-/** The oldest major that is supported, beside the newest in the workspace. */
+/** The oldest supported major version. The workspace tests the newest. */
 const nest = [
   "@nestjs/common@11.2.14",
   "@nestjs/core@11.2.14",
@@ -21,10 +21,10 @@ const nest = [
   "@nestjs/terminus@11.1.1",
   "@nestjs/testing@11.2.14",
 ];
-/** Types that the declarations of a package need, and that its users install themselves. */
+/** Type packages that our declarations need and users install themselves. */
 const types = ["@types/express@5.0.6"];
 
-/** Packs what would be published and installs it with npm in a new folder outside the workspace. */
+/** Packs the published packages and installs them with npm outside the workspace. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const outside = await realpath(await mkdtemp(join(tmpdir(), "pulsewire-outside-")));
   try {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inject } from "vitest";
 
-/** Texts of files by their path in a folder. */
+/** File contents by relative path. */
 export type ProgramFiles = Readonly<Record<string, string>>;
 
 /** Makes a folder with the given files inside a project, by default the one with the tarballs installed. */

@@ -3,12 +3,12 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { runOrThrow } from "./run-program.ts";
 
-/** npm as a script of this Node where it lies beside it: on Windows the command of the search path needs a shell. */
+/** Prefers running npm's script with the current Node, because the `npm` command needs a shell on Windows. */
 function npmCommand(): readonly [string, ...string[]] {
-  const beside = dirname(process.execPath);
+  const nodeDir = dirname(process.execPath);
   const scripts = [
-    join(beside, "node_modules", "npm", "bin", "npm-cli.js"),
-    join(beside, "..", "lib", "node_modules", "npm", "bin", "npm-cli.js"),
+    join(nodeDir, "node_modules", "npm", "bin", "npm-cli.js"),
+    join(nodeDir, "..", "lib", "node_modules", "npm", "bin", "npm-cli.js"),
   ];
   const script = scripts.find(existsSync);
   return script === undefined ? ["npm"] : [process.execPath, script];

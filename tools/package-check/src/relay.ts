@@ -1,12 +1,12 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
-/** Passes connections on to another address until it cuts them. */
+/** A TCP proxy that can drop its connections on demand. */
 export interface Relay extends AsyncDisposable {
   readonly port: number;
   /** Connections accepted so far. */
   readonly accepted: number;
-  cutAll(): void;
+  disconnectAll(): void;
 }
 
 export async function startRelay(target: URL): Promise<Relay> {
@@ -28,7 +28,7 @@ export async function startRelay(target: URL): Promise<Relay> {
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  const cutAll = (): void => {
+  const disconnectAll = (): void => {
     for (const socket of sockets) socket.destroy();
   };
   return {
@@ -36,9 +36,9 @@ export async function startRelay(target: URL): Promise<Relay> {
     get accepted() {
       return accepted;
     },
-    cutAll,
+    disconnectAll,
     [Symbol.asyncDispose]: async () => {
-      cutAll();
+      disconnectAll();
       server.close();
       await once(server, "close");
     },

@@ -6,7 +6,7 @@ const names = {
   "@pulsewire/websocket": ["PulsarWebSocketClient"],
 };
 
-/** A message there and back with each compression, then from the binary client to the WebSocket one. */
+/** Round-trips a message with each compression type, then reads one with the WebSocket client. */
 const program = `
 const main = async () => {
   const broker = await EmbeddedBroker.start();
@@ -31,7 +31,6 @@ const main = async () => {
 main();
 `;
 
-/** What the program prints before it ends by itself. */
 export const roundTripOutput = "NONE,LZ4,ZLIB,ZSTD,SNAPPY 400\n";
 
 /** The same program as an ES module, `main.mjs`, and as CommonJS, `main.cjs`. */

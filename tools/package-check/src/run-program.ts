@@ -1,12 +1,11 @@
 import { spawnSync } from "node:child_process";
 
-/** How a program ended, and all it printed. */
 export interface ProgramResult {
   readonly code: number | null;
   readonly output: string;
 }
 
-/** Runs a program to its end, with none of the settings that this test run was started with but those given. */
+/** Runs a program to completion with `settings` in its environment, and without the test runner's variables. */
 export function runProgram(
   file: string,
   args: readonly string[],
@@ -29,7 +28,7 @@ export function runProgram(
   return { code: status, output: error === undefined ? `${stdout}${stderr}` : String(error) };
 }
 
-/** Runs a program that must end well; returns what it printed. */
+/** Runs a program and returns its output. Throws if it fails. */
 export function runOrThrow(
   file: string,
   args: readonly string[],
@@ -37,6 +36,6 @@ export function runOrThrow(
   settings: Readonly<Record<string, string>> = {},
 ): string {
   const { code, output } = runProgram(file, args, cwd, settings);
-  if (code !== 0) throw new Error(`${file} ${args.join(" ")} ended with code ${code}:\n${output}`);
+  if (code !== 0) throw new Error(`${file} ${args.join(" ")} exited with code ${code}:\n${output}`);
   return output;
 }

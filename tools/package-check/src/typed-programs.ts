@@ -61,7 +61,7 @@ export function commandsOf(bytes: Uint8Array): Command["type"][] {
 }
 `;
 
-/** As it is written for the official client. */
+/** A program written for the official client. */
 const official = `
 import Pulsar from "@pulsewire/pulsar-client";
 import * as Whole from "@pulsewire/pulsar-client";
@@ -85,7 +85,7 @@ export async function last(topic: string, level: Whole.LogLevel = Whole.LogLevel
 
 export interface Mode {
   readonly name: string;
-  /** Kind of the package that the program is in. */
+  /** The `type` field of the program's package.json. */
   readonly type: "module" | "commonjs";
   readonly options: Readonly<Record<string, unknown>>;
 }

@@ -1,4 +1,4 @@
-// Runs in a browser: produces, consumes and reads over sessions that are cut in between, with a token and encryption.
+// Runs in a browser. Produces, consumes and reads across a disconnect, with token authentication and encryption.
 import { MessageDecryption, MessageEncryption, PulsarWebSocketClient, Schema } from "@pulsewire/websocket";
 
 const numbered = (count, from) => Array.from({ length: count }, (_, index) => `m-${from + index}`);
@@ -16,7 +16,7 @@ globalThis.run = async ({ serviceUrl, token, publicKey, privateKey }) => {
   const read = new Set();
   const consumed = new Set();
   const take = async (count) => {
-    // What was sent again after the cut may be there twice.
+    // Messages resent after the disconnect may be duplicated.
     while (read.size < count) read.add((await reader.readNext({ timeoutMs: 20_000 })).value);
     while (consumed.size < count) {
       const message = await consumer.receive({ timeoutMs: 20_000 });
@@ -26,30 +26,35 @@ globalThis.run = async ({ serviceUrl, token, publicKey, privateKey }) => {
   };
   await send(numbered(50, 0));
   await take(50);
-  // Long enough for signs of life, which a browser has to ask for by messages.
+  // Idle long enough to trigger keep-alives, which a browser has to send as ordinary messages.
   await new Promise((resolve) => setTimeout(resolve, 1700));
-  const quietStates = [...states];
+  const idleStates = [...states];
   const sending = send(numbered(50, 50));
   await globalThis.cut();
   await sending;
   await take(100);
-  const cutStates = new Set(states);
+  const reconnectStates = new Set(states);
 
   const cryptoKeyReader = { getPublicKey: () => ({ key: publicKey }), getPrivateKey: () => ({ key: privateKey }) };
   const decryption = new MessageDecryption({ cryptoKeyReader });
-  const friend = await client.subscribe({ topic: "secret", subscription: "s", schema: Schema.string, decryption });
+  const decryptingConsumer = await client.subscribe({
+    topic: "secret",
+    subscription: "s",
+    schema: Schema.string,
+    decryption,
+  });
   const encryption = new MessageEncryption({ keyName: "k", cryptoKeyReader });
-  const secretive = await client.createProducer({ topic: "secret", schema: Schema.string, encryption });
-  await secretive.send({ value: "psst" });
-  const secret = (await friend.receive({ timeoutMs: 20_000 })).value;
+  const encryptingProducer = await client.createProducer({ topic: "secret", schema: Schema.string, encryption });
+  await encryptingProducer.send({ value: "psst" });
+  const secret = (await decryptingConsumer.receive({ timeoutMs: 20_000 })).value;
   await client.close();
-  return { read: [...read], consumed: consumed.size, quietStates, cutStates: [...cutStates], secret };
+  return { read: [...read], consumed: consumed.size, idleStates, reconnectStates: [...reconnectStates], secret };
 };
 
 globalThis.refused = async ({ serviceUrl }) => {
   const client = new PulsarWebSocketClient({ serviceUrl, operationTimeoutMs: 500 });
   return await client.createProducer({ topic: "browser" }).then(
-    () => "let in",
+    () => "accepted",
     ({ code, retryable }) => ({ code, retryable }),
   );
 };

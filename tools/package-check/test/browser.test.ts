@@ -12,23 +12,23 @@ import { chromiumFlags, findChromium } from "../src/chromium.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { startRelay } from "../src/relay.ts";
 
-it("makes a small bundle of the WebSocket client, without any module of Node", async () => {
+it("bundles the WebSocket client within its size budget and without Node modules", async () => {
   const program =
     'import { PulsarWebSocketClient } from "@pulsewire/websocket"; globalThis.Client = PulsarWebSocketClient;';
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const kib = gzipSync(code).length / 1024;
-  process.stderr.write(`package check: the WebSocket client is ${kib.toFixed(1)} KiB in a browser, gzipped\n`);
+  process.stderr.write(`package check: the WebSocket client's browser bundle is ${kib.toFixed(1)} KiB gzipped\n`);
   expect(kib).toBeLessThan(16.5);
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP/u);
 });
 
 const executablePath = findChromium();
 const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
-const reason = "no Chromium on the search path, nor in PULSEWIRE_CHROMIUM";
+const reason = "Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM";
 const isSkipped = executablePath === undefined && !isStrict;
 
 describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : ""}`, () => {
-  it("produces, consumes and reads, also after a cut, and encrypts", async () => {
+  it("produces, consumes and reads across a reconnect, and encrypts messages", async () => {
     if (executablePath === undefined) throw new Error(reason);
     const secret = randomBytes(32);
     const token = signedToken(secret, "somebody");
@@ -47,7 +47,7 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
       const tab = await browser.newPage();
       const errors: string[] = [];
       tab.on("pageerror", (error) => errors.push(String(error)));
-      await tab.exposeFunction("cut", () => relay.cutAll());
+      await tab.exposeFunction("cut", () => relay.disconnectAll());
       await tab.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
       const keys = generateKeyPairSync("rsa", {
         modulusLength: 2048,
@@ -59,8 +59,8 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
       expect(outcome).toEqual({
         read: Array.from({ length: 100 }, (_, index) => `m-${index}`),
         consumed: 100,
-        quietStates: [],
-        cutStates: ["reconnecting", "ready"],
+        idleStates: [],
+        reconnectStates: ["reconnecting", "ready"],
         secret: "psst",
       });
       expect(await tab.evaluate(`refused(${JSON.stringify({ serviceUrl })})`)).toEqual({

@@ -9,11 +9,11 @@ import { createOutsideFolder } from "../src/outside-folder.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runProgram } from "../src/run-program.ts";
 
-/** Finds its WebAssembly beside itself, so it stays a package of its own. */
+/** Must stay external, because it loads its WebAssembly by relative path. */
 const zstd = "@foxglove/wasm-zstd";
 
-/** Runs a bundle where no other package can be found. */
-async function expectToRunAlone(bundle: (from: string, to: string) => Promise<void>): Promise<void> {
+/** Runs a bundle in a directory where no other package resolves. */
+async function expectSelfContained(bundle: (from: string, to: string) => Promise<void>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "pulsewire-bundle-"));
   try {
     await bundle(createOutsideFolder(roundTripFiles), folder);
@@ -25,8 +25,8 @@ async function expectToRunAlone(bundle: (from: string, to: string) => Promise<vo
   }
 }
 
-it("runs as one file made by esbuild", async () => {
-  await expectToRunAlone(async (from, to) => {
+it("runs when bundled with esbuild", async () => {
+  await expectSelfContained(async (from, to) => {
     const { warnings } = await build({
       entryPoints: [join(from, "main.mjs")],
       outfile: join(to, "main.cjs"),
@@ -40,8 +40,8 @@ it("runs as one file made by esbuild", async () => {
   });
 });
 
-it("runs as one file made by webpack", async () => {
-  await expectToRunAlone(async (from, to) => {
+it("runs when bundled with webpack", async () => {
+  await expectSelfContained(async (from, to) => {
     const compiler = webpack({
       mode: "production",
       target: "node20",
@@ -50,7 +50,7 @@ it("runs as one file made by webpack", async () => {
       output: { path: to, filename: "main.cjs" },
       externals: { [zstd]: `commonjs ${zstd}` },
       optimization: { minimize: false },
-      // Optional: ws and the client do without them.
+      // Optional dependencies of ws and the client.
       ignoreWarnings: [/'(bufferutil|utf-8-validate|avsc)'/u],
     });
     const stats = await promisify(compiler.run.bind(compiler))();

@@ -11,9 +11,9 @@ import { chromiumFlags, findChromium } from "../src/chromium.ts";
 
 const executablePath = findChromium();
 const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
-const reason = "no Chromium on the search path, nor in PULSEWIRE_CHROMIUM";
+const reason = "Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM";
 const isSkipped = executablePath === undefined && !isStrict;
-const PATIENCE = { timeout: 60_000, interval: 100 };
+const POLLING = { timeout: 60_000, interval: 100 };
 
 const page = `<!doctype html><script>
   globalThis.seen = [];
@@ -37,7 +37,7 @@ async function start(serviceUrl: string, port: number): Promise<Application> {
 }
 
 describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : ""}`, () => {
-  it("keeps an EventSource up to date over restarts of its server, without gap or repetition", async () => {
+  it("resumes an EventSource across server restarts without gaps or duplicates", async () => {
     if (executablePath === undefined) throw new Error(reason);
     await using broker = await EmbeddedBroker.start();
     await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
@@ -54,23 +54,23 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
       await tab.goto(`http://127.0.0.1:${port}/`);
       const seen = (): Promise<number[]> => tab.evaluate("seen");
       await publish(20);
-      for (const isOrderly of [true, false]) {
-        await vi.waitFor(async () => expect(await seen()).toHaveLength(sent), PATIENCE);
-        const underWay = publish(50);
-        if (isOrderly) await application.pulsar.gracefulShutdown(application.server, { signals: [] })();
+      for (const isGraceful of [true, false]) {
+        await vi.waitFor(async () => expect(await seen()).toHaveLength(sent), POLLING);
+        const publishing = publish(50);
+        if (isGraceful) await application.pulsar.gracefulShutdown(application.server, { signals: [] })();
         else {
           application.server.close();
           application.server.closeAllConnections();
           await application.pulsar.close({ timeoutMs: 1 });
         }
-        await underWay;
+        await publishing;
         application = await start(broker.serviceUrl, port);
       }
-      await vi.waitFor(async () => expect(await seen()).toHaveLength(sent), PATIENCE);
+      await vi.waitFor(async () => expect(await seen()).toHaveLength(sent), POLLING);
       expect(await seen()).toEqual(Array.from({ length: sent }, (_, index) => index));
       await producer.close();
       await fetch(`${broker.webServiceUrl}/admin/v2/persistent/public/default/events/terminate`, { method: "POST" });
-      await vi.waitFor(async () => expect(await tab.evaluate("source.readyState")).toBe(2), PATIENCE);
+      await vi.waitFor(async () => expect(await tab.evaluate("source.readyState")).toBe(2), POLLING);
       expect(await seen()).toHaveLength(sent);
     } finally {
       await browser.close();

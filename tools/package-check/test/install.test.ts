@@ -15,7 +15,7 @@ interface InstalledFiles {
   readonly files: readonly string[];
 }
 
-/** Everything that npm put into the folder, nested packages included. */
+/** Lists all installed files and packages, including nested ones. */
 function installed(): InstalledFiles {
   const root = join(inject("outside"), "node_modules");
   const files = readdirSync(root, { recursive: true, encoding: "utf8" });
@@ -30,19 +30,19 @@ function installed(): InstalledFiles {
 
 const { manifests, files } = installed();
 
-it("brings the packages and their dependencies", () => {
+it("installs the packages and their dependencies", () => {
   const names = manifests.map(({ name }) => name);
   const ours = ["@pulsewire/broker", "@pulsewire/client", "@pulsewire/protocol"];
   expect(names).toEqual(expect.arrayContaining([...ours, "protobufjs"]));
 });
 
-it("runs nothing at installation, in no package of the whole tree", () => {
+it("has no install scripts in the dependency tree", () => {
   const hooks = ["preinstall", "install", "postinstall"];
   const withHooks = manifests.filter(({ scripts }) => hooks.some((hook) => scripts?.[hook] !== undefined));
   expect(withHooks.map(({ name }) => name)).toEqual([]);
 });
 
-it("brings nothing that would be compiled and no native binary", () => {
+it("has no native addons in the dependency tree", () => {
   expect(files.filter((file) => /(\.node|binding\.gyp)$/u.test(file))).toEqual([]);
 });
 
@@ -55,7 +55,7 @@ it.each([
   ["nestjs", []],
   ["express", []],
   ["pulsar-client", ["index.cjs", "index.d.cts"]],
-])("packs %s without sources, tests or build state, with its licence and README", (name, more) => {
+])("packs %s with its licence and README, and without sources, tests or build caches", (name, more) => {
   const packed = readdirSync(join(inject("outside"), "node_modules", "@pulsewire", name), { encoding: "utf8" });
   expect(packed.sort()).toEqual(["LICENSE", "README.md", ...more, "dist", "package.json"].sort());
 });

@@ -6,7 +6,7 @@ import { runProgram } from "../src/run-program.ts";
 
 const jest = join(dirname(createRequire(import.meta.url).resolve("jest/package.json")), "bin", "jest.js");
 
-it("runs under Jest in a CommonJS project without any configuration of transforms", () => {
+it("runs under Jest in a CommonJS project without transforms", () => {
   const folder = createOutsideFolder({
     "package.json": JSON.stringify({ name: "case", private: true }),
     "jest.config.js":
@@ -24,14 +24,14 @@ it("runs under Jest in a CommonJS project without any configuration of transform
         await expect(client.createProducer({ topic: "t" })).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
         expect(MessageId.latest.compareTo(MessageId.earliest)).toBeGreaterThan(0);
       });
-      test("knows its errors in Jest's own realm", () => {
+      test("recognises its errors in Jest's realm", () => {
         let thrown;
         try { new PulsarClient({ serviceUrl: "" }); } catch (error) { thrown = error; }
         expect(PulsarError.isPulsarError(thrown)).toBe(true);
       });
       describe("with an embedded broker", () => {
         const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
-        test("publishes and looks at what was stored", async () => {
+        test("publishes and inspects stored messages", async () => {
           const client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
           const topic = pulsar.topic();
           const producer = await client.createProducer({ topic });

@@ -5,7 +5,7 @@ import { runProgram } from "../src/run-program.ts";
 
 const use = `
 const id = MessageId.of({ ledgerId: 2n ** 60n, entryId: 7n });
-if (!MessageId.fromBytes(id.toBytes()).equals(id)) throw new Error("a message id does not survive its bytes");
+if (!MessageId.fromBytes(id.toBytes()).equals(id)) throw new Error("the message id changed in a round trip");
 const client = new PulsarClient({ serviceUrl: "pulsar://localhost:6650" });
 client.close().then(() => console.log("closed", id.ledgerId));
 `;
@@ -53,7 +53,7 @@ it("runs an embedded broker as ES modules", () => {
   expect(runProgram(process.execPath, ["main.mjs"], folder)).toEqual({ code: 0, output: "x function true\n" });
 });
 
-it("runs an embedded broker as CommonJS, with a data folder too", () => {
+it("runs an embedded broker with a data directory as CommonJS", () => {
   const folder = createOutsideFolder({
     "main.cjs": `
       const { BrokerError, EmbeddedBroker, ManualClock } = require("@pulsewire/broker");
@@ -70,7 +70,7 @@ const known = PulsarError.isPulsarError(new TimeoutError("late"));
 client.close().then(() => console.log(client.state, known, MessageId.earliest.toBase64()));
 `;
 
-it("loads the WebSocket client as ES modules and CommonJS, whose errors the binary client knows", () => {
+it("loads the WebSocket client as ESM and CommonJS, with errors that the binary client recognises", () => {
   const folder = createOutsideFolder({
     "main.mjs": `import { MessageId, PulsarWebSocketClient, TimeoutError } from "@pulsewire/websocket";
       import { PulsarError } from "@pulsewire/client"; ${webSocket}`,
@@ -92,7 +92,7 @@ const server = express().get("/livez", pulsar.liveness()).listen(0, async () => 
 });
 `;
 
-it("serves an Express application as ES modules and CommonJS, which ends by itself", () => {
+it("serves an Express app as ESM and CommonJS, then exits cleanly", () => {
   const folder = createOutsideFolder({
     "main.mjs": `import express from "express"; import { createPulsar } from "@pulsewire/express"; ${application}`,
     "main.cjs": `const express = require("express"); const { createPulsar } = require("@pulsewire/express"); ${application}`,
@@ -107,7 +107,7 @@ const client = new Pulsar.Client({ serviceUrl: "pulsar://localhost:6650" });
 client.close().then(() => console.log(Pulsar.MessageId.latest().toString(), Pulsar.LogLevel.toString(1)));
 `;
 
-it("loads the official client's API in every way that programs do", () => {
+it("loads the pulsar-client API by default import, namespace import and require", () => {
   const folder = createOutsideFolder({
     "default.mjs": `import Pulsar from "@pulsewire/pulsar-client"; ${official}`,
     "whole.mjs": `import * as Pulsar from "@pulsewire/pulsar-client"; ${official}`,
@@ -119,7 +119,7 @@ it("loads the official client's API in every way that programs do", () => {
   }
 });
 
-it("has a command that says its version and its flags", () => {
+it("provides a broker CLI that prints its version and help", () => {
   const command = join(inject("outside"), "node_modules", "@pulsewire", "broker", "bin", "pulsewire-broker.mjs");
   const folder = createOutsideFolder({});
   expect(runProgram(process.execPath, [command, "--version"], folder)).toMatchObject({ code: 0 });
@@ -130,7 +130,7 @@ it("has a command that says its version and its flags", () => {
   });
 });
 
-it("loads two different copies by import and require, whose errors and message ids recognise each other", () => {
+it("recognises errors and message ids across the ESM and CommonJS copies", () => {
   const folder = createOutsideFolder({
     "main.mjs": `
       import { createRequire } from "node:module";
@@ -151,7 +151,7 @@ it("loads two different copies by import and require, whose errors and message i
           esmProtocol.ProtocolError.isProtocolError(protocolErrorOf(cjsProtocol)),
           cjsProtocol.ProtocolError.isProtocolError(protocolErrorOf(esmProtocol)),
         ],
-        stranger: esm.PulsarError.isPulsarError(new Error("not ours")),
+        unrelated: esm.PulsarError.isPulsarError(new Error("not ours")),
         ids: esm.MessageId.earliest.equals(cjs.MessageId.earliest),
       }));
     `,
@@ -163,7 +163,7 @@ it("loads two different copies by import and require, whose errors and message i
     instance: false,
     client: [true, true],
     protocol: [true, true],
-    stranger: false,
+    unrelated: false,
     ids: true,
   });
 });

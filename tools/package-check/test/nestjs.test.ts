@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { runProgram } from "../src/run-program.ts";
 
-/** JavaScript without decorators: they are functions all the same. */
+/** Plain JavaScript, so decorators are called as functions. */
 const use = `
 class Sums { sum(numbers) { return numbers.reduce((sum, one) => sum + one, 0); } }
 PulsarRequest("sum")(Sums.prototype, "sum", Object.getOwnPropertyDescriptor(Sums.prototype, "sum"));
@@ -39,12 +39,12 @@ const names = {
 it.each([
   ["main.mjs", Object.entries(names).map(([from, what]) => `import ${what} from "${from}";`)],
   ["main.cjs", Object.entries(names).map(([from, what]) => `const ${what} = require("${from}");`)],
-])("serves and calls with NestJS 11, as %s, and ends by itself", (file, lines) => {
+])("handles a request with NestJS 11 in %s, then exits cleanly", (file, lines) => {
   const folder = createOutsideFolder({ [file]: `${lines.join("\n")}\n${use}` });
   expect(runProgram(process.execPath, [file], folder)).toEqual({ code: 0, output: "6\n" });
 });
 
-it("closes a client also while a test fakes the timers, as Sinon does it", () => {
+it("closes a client under Sinon-style fake timers", () => {
   const program = `
     const { PulsarClientProxy } = require("@pulsewire/nestjs");
     const never = () => new Promise(() => {});
@@ -60,13 +60,13 @@ it("closes a client also while a test fakes the timers, as Sinon does it", () =>
 it("passes its own tests with NestJS 11", () => {
   const folder = createOutsideFolder({
     "tsconfig.json": JSON.stringify({ compilerOptions: { experimentalDecorators: true, target: "es2022" } }),
-    // What the tests take from the sources comes from the installed package.
+    // Redirect the tests' source imports to the installed package.
     "src/index.ts": 'export * from "@pulsewire/nestjs";',
     "src/testing/index.ts": 'export * from "@pulsewire/nestjs/testing";',
   });
   cpSync(fileURLToPath(new URL("../../../packages/nestjs/test", import.meta.url)), join(folder, "test"), {
     recursive: true,
-    // Nobody has OpenTelemetry here, nor what the package does not export.
+    // Skip tests that need OpenTelemetry or the package's internals.
     filter: (file) => !/(opentelemetry|reply-writer)\.test\.ts$/u.test(file),
   });
   const vitest = dirname(createRequire(import.meta.url).resolve("vitest/package.json"));
@@ -77,7 +77,7 @@ it("passes its own tests with NestJS 11", () => {
   expect(code, output).toBe(0);
 });
 
-it("tests handlers under Jest in a CommonJS project, with a broker of their own", () => {
+it("tests handlers against an embedded broker under Jest in a CommonJS project", () => {
   const jest = join(dirname(createRequire(import.meta.url).resolve("jest/package.json")), "bin", "jest.js");
   const folder = createOutsideFolder({
     "package.json": JSON.stringify({ name: "case", private: true }),
@@ -103,7 +103,7 @@ it("tests handlers under Jest in a CommonJS project, with a broker of their own"
       const client = { serviceUrl: "pulsar://pulsar.example.com:6650" };
       Module({ imports: [PulsarModule.forRoot({ client })], controllers: [Orders] })(AppModule);
 
-      test("stores orders, and puts aside what it cannot", async () => {
+      test("stores valid orders and dead-letters invalid ones", async () => {
         const module = await Test.createTestingModule({ imports: [AppModule] })
           .overrideProvider(getPulsarClientToken())
           .useValue(pulsar.client)

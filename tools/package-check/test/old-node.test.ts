@@ -10,7 +10,7 @@ const { scripts } = JSON.parse(readFileSync(join(repository, "package.json"), "u
   readonly scripts: Readonly<Record<string, string>>;
 };
 
-it.each(["start", "test", "pack"])("says at npm run %s which Node is needed, where this one is too old", (name) => {
+it.each(["start", "test", "pack"])("prints the required version when npm run %s is run on an old Node", (name) => {
   const folder = createOutsideFolder({
     "old.cjs": 'Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.20.8" } });',
   });
@@ -22,9 +22,9 @@ it.each(["start", "test", "pack"])("says at npm run %s which Node is needed, whe
   expect(code).toBe(1);
 });
 
-it("says so in words that an old Node understands", () => {
+it("uses only syntax that an old Node can parse in the version check", () => {
   const source = readFileSync(join(repository, "scripts", "check-node.cjs"), "utf8");
-  // What is too new for the target is rewritten, and nothing else.
+  // esbuild only rewrites syntax that is too new for the target.
   const print = (text: string, target: string): string => transformSync(text, { target }).code;
   expect(print("a ??= b", "node10")).not.toBe(print("a ??= b", "esnext"));
   expect(print(source, "node10")).toBe(print(source, "esnext"));

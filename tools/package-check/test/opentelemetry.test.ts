@@ -12,7 +12,7 @@ const files = {
   "main.cjs": `const { PulsarInstrumentation } = require("@pulsewire/client/opentelemetry"); ${use}`,
 };
 
-it("is not installed with the client, whose part for it says what is missing", () => {
+it("doesn't install @opentelemetry/api, and names it in the import error", () => {
   const folder = createOutsideFolder(files);
   for (const file of Object.keys(files)) {
     const { code, output } = runProgram(process.execPath, [file], folder);
@@ -21,7 +21,7 @@ it("is not installed with the client, whose part for it says what is missing", (
   }
 });
 
-it("loads as ES modules and as CommonJS where it is", () => {
+it("loads as ESM and CommonJS when @opentelemetry/api is installed", () => {
   const folder = createOutsideFolder(files);
   const copy = (from: string, name: string): void =>
     cpSync(realpathSync(join(from, name)), join(folder, "node_modules", name), { recursive: true });

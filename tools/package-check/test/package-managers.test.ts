@@ -6,7 +6,7 @@ import { pnpm, yarn } from "../src/package-managers.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runProgram } from "../src/run-program.ts";
 
-/** The packed packages by name; what they need of each other must come from there too, since no registry has it. */
+/** Maps package names to tarballs. Dependencies between them must also use tarballs, since they are unpublished. */
 function packed(...names: readonly string[]): Readonly<Record<string, string>> {
   const files = readdirSync(inject("outside"));
   return Object.fromEntries(
@@ -18,10 +18,10 @@ function packed(...names: readonly string[]): Readonly<Record<string, string>> {
 }
 
 it.each([
-  // It gives a package only what its own package.json names.
+  // pnpm catches undeclared dependencies.
   { name: "pnpm", run: pnpm, args: ["install", "--ignore-scripts"] },
   { name: "yarn", run: yarn, args: ["install", "--ignore-scripts", "--no-lockfile"] },
-])("runs as installed by $name", ({ name, run, args }) => {
+])("runs when installed with $name", ({ name, run, args }) => {
   const folder = mkdtempSync(join(tmpdir(), `pulsewire-${name}-`));
   try {
     const dependencies = packed("client", "broker", "websocket");

@@ -14,7 +14,7 @@ function read(...path: readonly string[]): Record<string, unknown> {
 describe.each(published)("@pulsewire/%s", (name) => {
   const folder = join(inject("outside"), "node_modules", "@pulsewire", name);
 
-  it("says what users and bundlers ask for", () => {
+  it("has the manifest fields that users and bundlers need", () => {
     const manifest = read(folder, "package.json");
     expect(manifest).toMatchObject({ license: "Apache-2.0", type: "module", sideEffects: false });
     expect(manifest).toMatchObject({ exports: { "./package.json": "./package.json" } });
@@ -23,7 +23,7 @@ describe.each(published)("@pulsewire/%s", (name) => {
     expect(JSON.stringify(manifest)).not.toContain("workspace:");
   });
 
-  it("has its README in the order of the others", () => {
+  it("has its README sections in the standard order", () => {
     const order = ["Install", "The shortest program", "Tasks", "Options", "Errors", "What is guaranteed", "Known gaps"];
     const sections = readFileSync(join(folder, "README.md"), "utf8").matchAll(/^## (.*)$/gmu);
     const places = [...sections].map(([, title = ""]) => order.findIndex((known) => title.startsWith(known)));
@@ -33,7 +33,7 @@ describe.each(published)("@pulsewire/%s", (name) => {
   });
 });
 
-describe("the workflow that publishes", () => {
+describe("release workflow", () => {
   let copy = "";
 
   beforeEach(() => {
@@ -50,7 +50,7 @@ describe("the workflow that publishes", () => {
 
   const script = join(repository, "scripts", "set-repository.mjs");
 
-  it("writes the repository it runs in into each package, as a provenance needs it", () => {
+  it("adds the repository to each manifest for npm provenance", () => {
     const env = { GITHUB_SERVER_URL: "https://github.com", GITHUB_REPOSITORY: "acme/pulsewire" };
     expect(runProgram(process.execPath, [script], copy, env)).toEqual({ code: 0, output: "" });
     expect(read(copy, "packages", "compat", "package.json")).toMatchObject({
@@ -62,7 +62,7 @@ describe("the workflow that publishes", () => {
     expect(read(copy, "packages", "conformance", "package.json")).not.toHaveProperty("repository");
   });
 
-  it("publishes nothing without one", () => {
+  it("fails if GITHUB_REPOSITORY is not set", () => {
     const { code, output } = runProgram(process.execPath, [script], copy, { GITHUB_REPOSITORY: "" });
     expect(code).toBe(1);
     expect(output).toContain("GITHUB_REPOSITORY must be OWNER/NAME");

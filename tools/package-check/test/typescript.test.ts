@@ -6,22 +6,22 @@ import { bundler, commonjs, modules, node10, nodenext, program, typedProject } f
 
 describe.each([
   { version: "5.9", folder: "typescript-5.9", modes: [nodenext, commonjs, bundler, node10] },
-  // TypeScript 7 has no node10 any more.
+  // TypeScript 7 removed node10 resolution.
   { version: "7.0", folder: "typescript", modes: [nodenext, commonjs, bundler] },
 ])("TypeScript $version", ({ folder: compiler, modes, version }) => {
   const tsc = join(modules, compiler, "bin", "tsc");
 
-  it("is what it is meant to be", () => {
+  it("uses the expected compiler version", () => {
     expect(runProgram(process.execPath, [tsc, "--version"], modules).output).toContain(`Version ${version}.`);
   });
 
-  it.each(modes)("accepts a program in a $type package with $name, library checks included", (mode) => {
+  it.each(modes)("compiles a $type package with $name resolution and without skipLibCheck", (mode) => {
     const folder = createOutsideFolder(typedProject(mode));
     expect(runProgram(process.execPath, [tsc, "-p", "."], folder)).toEqual({ code: 0, output: "" });
   });
 });
 
-it("refuses a value of the wrong type", () => {
+it("rejects a value of the wrong type", () => {
   const folder = createOutsideFolder({
     "package.json": JSON.stringify({ name: "case", private: true, type: "module" }),
     "main.ts": program.replace("value: text", "value: 1"),

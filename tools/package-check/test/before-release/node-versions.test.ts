@@ -5,7 +5,7 @@ import { npm } from "../../src/package-managers.ts";
 import { roundTripFiles, roundTripOutput } from "../../src/round-trip.ts";
 import { runProgram } from "../../src/run-program.ts";
 
-/** The oldest that is supported, and the newest of each line that npm has as a package. */
+/** The minimum supported version, and the latest of each release line available on npm. */
 const versions = ["20.19.0", "20.20.2", "22.24.0", "24.24.0"];
 const platform = `node-${process.platform === "win32" ? "win" : process.platform}-${process.arch}`;
 

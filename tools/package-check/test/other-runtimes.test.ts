@@ -20,11 +20,11 @@ const consumer = await client.subscribe({ topic, subscription: "s", schema });
 const refusal = await client.subscribe({ topic, subscription: "s" }).catch(({ code, httpStatus }) => code + " " + httpStatus);
 const producer = await client.createProducer({ topic, schema });
 const publish = (from) => Promise.all(Array.from({ length: 1000 }, (_, index) => producer.send({ value: String(from + index) })));
-const isBack = new Promise((resolve) => producer.on("stateChange", ({ state }) => state === "ready" && resolve()));
+const reconnected = new Promise((resolve) => producer.on("stateChange", ({ state }) => state === "ready" && resolve()));
 
 await publish(0);
 console.log("cut me off");
-await isBack;
+await reconnected;
 await publish(1000);
 const consumed = new Set();
 while (consumed.size < 2000) {
@@ -41,7 +41,7 @@ console.log(refusal, consumed.size, read);
 
 let folder = "";
 
-/** Both are programs in packages of npm. */
+/** Bun and Deno are both available as npm packages. */
 beforeAll(() => {
   folder = createOutsideFolder({
     "package.json": '{ "private": true }',
@@ -55,7 +55,7 @@ beforeAll(() => {
 it.each([
   ["bun", ["main.mjs"]],
   ["deno", ["run", "--allow-all", "main.mjs"]],
-])("publishes, consumes and reads in %s, also after a cut", async (host, args) => {
+])("publishes, consumes and reads across a reconnect in %s", async (host, args) => {
   await using broker = await EmbeddedBroker.start();
   await using relay = await startRelay(new URL(broker.webServiceUrl));
   const env = { ...process.env, SERVICE_URL: `ws://127.0.0.1:${relay.port}`, HOST_NAME: host };
@@ -64,7 +64,7 @@ it.each([
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text: string) => {
       output += text;
-      if (text.includes("cut me off")) relay.cutAll();
+      if (text.includes("cut me off")) relay.disconnectAll();
     });
   }
   const [code] = (await once(child, "close")) as [number | null];
