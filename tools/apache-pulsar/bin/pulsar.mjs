@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs the command line from its sources, so that nothing has to be built first.
+// Runs the CLI from source, so it needs no build.
 import { register } from "tsx/esm/api";
 
 register();

@@ -1,7 +1,7 @@
-// Outlives the process that started it by a moment. It reads lines from its standard input:
+// Cleans up after its parent process. Reads these commands from stdin:
 //   +process PID   -process PID   +folder PATH   -folder PATH
-// When the input ends, because the other side closed it or died in whatever way, it kills the processes and removes
-// the folders that are still on its list. Signals meant for the other side (Ctrl-C reaches a whole terminal) are ignored.
+// When stdin closes, including when the parent dies, kills the registered processes and removes the registered
+// directories. Ignores signals, because Ctrl-C reaches every process in the terminal.
 import { rmSync } from "node:fs";
 import { createInterface } from "node:readline";
 
@@ -22,15 +22,15 @@ lines.on("close", () => {
     try {
       process.kill(Number(pid), "SIGKILL");
     } catch {
-      // It has ended by itself.
+      // Already exited.
     }
   }
   for (const path of guarded.folder) {
     try {
-      // A process that was just killed may still write for a moment.
+      // Retry, because a process that was just killed may still be writing.
       rmSync(path, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
     } catch {
-      // Nobody is left to be told.
+      // The parent is gone, so there is nowhere to report the error.
     }
   }
 });

@@ -1,4 +1,4 @@
-/** What went wrong, as a stable word that callers may compare. */
+/** Stable error codes. */
 export type LauncherErrorCode =
   | "REQUIREMENT_MISSING"
   | "RESOLVE_FAILED"
@@ -9,10 +9,10 @@ export type LauncherErrorCode =
   | "ABORTED"
   | "ADMIN_REQUEST_FAILED";
 
-/** In the global registry, so that two loaded copies of this package know one another's errors. */
+/** A global symbol, so that errors are recognised across copies of this package. */
 const brand = Symbol.for("pulsewire.apache-pulsar.error");
 
-/** Base of every error that this package throws. Compare `code`; use {@link isLauncherError} to recognise one. */
+/** Base class of this package's errors. Detect it with {@link isLauncherError} and match on `code`. */
 export class LauncherError extends Error {
   readonly code: LauncherErrorCode;
 
@@ -24,17 +24,17 @@ export class LauncherError extends Error {
   }
 }
 
-/** A request to the admin REST interface was answered with a status other than 2xx, or not at all (`status` 0). */
+/** An admin request got a non-2xx response or no response. */
 export class AdminRequestError extends LauncherError {
-  /** HTTP status, or 0 where no answer came. */
+  /** HTTP status, or 0 if there was no response. */
   readonly status: number;
-  /** The answer as it came, mostly `{"reason": "..."}`. */
+  /** Raw response body, usually `{"reason": "..."}`. */
   readonly body: string;
 
   constructor(request: string, status: number, body: string, options?: { readonly cause?: unknown }) {
     super(
       "ADMIN_REQUEST_FAILED",
-      status === 0 ? `${request} was not answered: ${body}` : `${request} was answered with ${status}: ${body}`,
+      status === 0 ? `${request} got no response: ${body}` : `${request} failed with status ${status}: ${body}`,
       options,
     );
     this.name = "AdminRequestError";
@@ -43,7 +43,7 @@ export class AdminRequestError extends LauncherError {
   }
 }
 
-/** True for every error of this package, also from another loaded copy of it. */
+/** Checks for a {@link LauncherError}, including one from another copy of this package. */
 export function isLauncherError(error: unknown): error is LauncherError {
   return typeof error === "object" && error !== null && brand in error;
 }

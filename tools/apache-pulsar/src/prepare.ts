@@ -4,29 +4,32 @@ import { type ProgressListener, resolveClassPath } from "./distribution/class-pa
 import { findJava, type Java } from "./requirements/find-java.ts";
 import { runTraining } from "./standalone/training-run.ts";
 
-/** What is needed to start any part of Apache Pulsar. */
+/** The Java runtime and classes needed to run Apache Pulsar. */
 export interface Distribution {
   readonly java: Java;
   readonly classPath: string;
   readonly classArchive: string | undefined;
 }
 
-/** Options of {@link prepare}, part of the options of every start. */
+/** Options for {@link prepare}, also accepted by the start functions. */
 export interface PrepareOptions extends WaitOptions {
-  /** Receives a line about each longer step. Default: lines go to standard error with a prefix. */
+  /** Called with a progress line for each slow step. Default: writes to stderr. */
   readonly onProgress?: ProgressListener | undefined;
-  /** Use an archive of loaded classes, made once in about 30 s, which halves the time of every start. Default: true. */
+  /**
+   * Use a class data sharing archive, which nearly halves startup time. Creating it takes about 30 s once. Default:
+   * true.
+   */
   readonly useClassArchive?: boolean | undefined;
 }
 
 const prepareTimeoutMs = 15 * 60_000;
 
 /**
- * Checks Java, resolves Apache Pulsar by Maven and makes the class archive; all but the check is done once per machine.
- * Default of `timeoutMs`: 15 minutes. Throws `REQUIREMENT_MISSING` and `RESOLVE_FAILED`.
+ * Checks Java, resolves Apache Pulsar with Maven and creates the class archive. The last two are cached per machine.
+ * `timeoutMs` defaults to 15 minutes. Throws `REQUIREMENT_MISSING` or `RESOLVE_FAILED`.
  */
 export async function prepare(options: PrepareOptions = {}): Promise<Distribution> {
-  const deadline = new Deadline("the preparation of Apache Pulsar", options, prepareTimeoutMs);
+  const deadline = new Deadline("Apache Pulsar setup", options, prepareTimeoutMs);
   const onProgress = options.onProgress ?? reportOnStandardError;
   const java = await findJava(deadline);
   const classPath = await resolveClassPath(deadline, onProgress);

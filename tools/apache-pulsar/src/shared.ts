@@ -3,27 +3,28 @@ import { LauncherError } from "./errors.ts";
 import { startStandalone } from "./standalone/standalone.ts";
 import type { StandaloneOptions } from "./standalone/standalone-options.ts";
 
-/** The one Apache Pulsar of a test run. */
+/** An Apache Pulsar instance shared by a test run. */
 export interface SharedPulsar extends AsyncDisposable {
   /** `pulsar://host:port`. */
   readonly serviceUrl: string;
-  /** `http://host:port` of admin REST. */
+  /** `http://host:port` of the admin REST API. */
   readonly adminUrl: string;
-  /** `ws://host:port`, to which `/ws/v2/...` is added. */
+  /** `ws://host:port`, without the `/ws/v2/...` path. */
   readonly webSocketUrl: string;
   readonly admin: AdminClient;
-  /** True where it was there before: somebody else's, or started earlier in this test run. */
+  /** Whether the instance was already running, including one started earlier in this test run. */
   readonly isExternal: boolean;
-  /** Ends it where this call started it, else does nothing. */
+  /** Stops the instance unless it is external. */
   close(): Promise<void>;
 }
 
 const variables = ["PULSAR_SERVICE_URL", "PULSAR_ADMIN_URL", "PULSAR_WEBSOCKET_URL"] as const;
 
 /**
- * The Apache Pulsar named by `PULSAR_SERVICE_URL` and `PULSAR_ADMIN_URL` (and `PULSAR_WEBSOCKET_URL`, else derived from the admin URL,
- * and `PULSAR_TOKEN`), where they are set. Else a standalone one is started and these variables are set to it until it is closed, so that processes started
- * from here (the workers of a test run) find it by the same call. Meant for a `globalSetup` of vitest:
+ * Returns the instance at `PULSAR_SERVICE_URL` and `PULSAR_ADMIN_URL` if they are set. `PULSAR_TOKEN` and
+ * `PULSAR_WEBSOCKET_URL` (default: derived from the admin URL) are optional. Otherwise starts a standalone instance and
+ * sets these variables until it is closed, so child processes such as test workers share it. Use it in a Vitest
+ * `globalSetup`:
  *
  * ```ts
  * export default async () => { const pulsar = await acquireShared(); return () => pulsar.close(); };

@@ -1,15 +1,14 @@
 import { createHmac } from "node:crypto";
 import { LauncherError } from "./errors.ts";
 
-/** What a token says besides its subject. */
 export interface TokenOptions {
-  /** Milliseconds from now until the broker refuses it; 0 or less makes a token that has expired. Default: never. */
+  /** Token lifetime. Use 0 or less for an expired token. Default: no expiry. */
   readonly expiresInMs?: number | undefined;
 }
 
-/** A JSON Web Token (HS256) for a subject, which the broker takes as the client's role. */
+/** Creates an HS256 JWT. The broker uses the subject as the role. */
 export function createToken(secret: Buffer, subject: string, options: TokenOptions = {}): string {
-  if (subject === "") throw new LauncherError("INVALID_OPTION", "the subject of a token must not be empty");
+  if (subject === "") throw new LauncherError("INVALID_OPTION", "the token subject must be a non-empty string");
   const nowMs = Date.now();
   const claims = {
     sub: subject,

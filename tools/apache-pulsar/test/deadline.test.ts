@@ -4,7 +4,7 @@ import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { Deadline } from "../src/deadline.ts";
 
-it("ends a pause with ABORTED when the caller gives up", async () => {
+it("rejects with ABORTED when the caller aborts", async () => {
   const caller = new AbortController();
   const deadline = new Deadline("the start of it", { signal: caller.signal }, 60_000);
   const pause = deadline.pause(60_000);
@@ -13,7 +13,7 @@ it("ends a pause with ABORTED when the caller gives up", async () => {
   expect(deadline.isOver).toBe(true);
 });
 
-it("ends a pause with TIMEOUT when the time is over, also where the caller's own time is", async () => {
+it("rejects with TIMEOUT when its own or the caller's timeout expires", async () => {
   const deadline = new Deadline("the start of it", { timeoutMs: 1 }, 60_000);
   await expect(deadline.pause(60_000)).rejects.toMatchObject({
     code: "TIMEOUT",
@@ -23,7 +23,7 @@ it("ends a pause with TIMEOUT when the time is over, also where the caller's own
   expect(inner.error()).toMatchObject({ code: "TIMEOUT" });
 });
 
-it("refuses a time that is none", () => {
+it("rejects an invalid timeout", () => {
   expect(() => new Deadline("it", { timeoutMs: 0 }, 1)).toThrow("timeoutMs must be a number above 0, was 0");
 });
 

@@ -3,7 +3,7 @@ import { acquireShared } from "../src/shared.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("uses the Apache Pulsar that the environment names", async () => {
+it("uses the URLs from the environment", async () => {
   vi.stubEnv("PULSAR_SERVICE_URL", "pulsar://broker:6650");
   vi.stubEnv("PULSAR_ADMIN_URL", "http://broker:8080");
   const shared = await acquireShared();
@@ -17,7 +17,7 @@ it("uses the Apache Pulsar that the environment names", async () => {
   expect(process.env["PULSAR_SERVICE_URL"]).toBe("pulsar://broker:6650");
 });
 
-it("refuses half an address", async () => {
+it("rejects a service URL without an admin URL", async () => {
   vi.stubEnv("PULSAR_SERVICE_URL", "pulsar://broker:6650");
   vi.stubEnv("PULSAR_ADMIN_URL", "");
   await expect(acquireShared()).rejects.toMatchObject({

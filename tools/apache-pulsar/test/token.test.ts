@@ -13,11 +13,11 @@ it("signs header and claims with HMAC-SHA-256", () => {
   expect(signature).toBe(createHmac("sha256", secret).update(`${header}.${claims}`).digest("base64url"));
 });
 
-it("says when it expires", () => {
+it("sets the exp claim", () => {
   const { iat, exp } = decode(createToken(secret, "role", { expiresInMs: -5_000 }).split(".")[1]);
   expect(Number(exp) - Number(iat)).toBe(-5);
 });
 
-it("refuses an empty subject", () => {
-  expect(() => createToken(secret, "")).toThrow("must not be empty");
+it("rejects an empty subject", () => {
+  expect(() => createToken(secret, "")).toThrow("must be a non-empty string");
 });

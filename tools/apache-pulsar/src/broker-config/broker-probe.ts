@@ -1,32 +1,31 @@
 import { AdminClient } from "../admin/admin-client.ts";
 import { AdminRequestError } from "../errors.ts";
 
-/** What {@link missingOfBroker} asks. */
 export interface BrokerProbe {
   /** `http://host:port` of the broker. */
   readonly adminUrl: string;
   readonly token: string | undefined;
-  /** With automatic creation off, a lookup of a topic that does not exist is answered with 404 by a usable broker. */
+  /** If false, a ready broker returns 404 for the lookup of a nonexistent topic. */
   readonly autoTopicCreation: boolean;
-  /** How many brokers must be known to this one, itself included. */
+  /** Expected number of active brokers, including this one. */
   readonly brokers: () => number;
 }
 
 /**
- * What a broker lacks until clients can use `public/default` through it, or undefined where it lacks nothing. A broker that is
- * started again has the namespace from the beginning and answers lookups long before it serves topics and transactions.
+ * Describes the first unmet readiness condition, or returns undefined once clients can use `public/default`. A lookup
+ * alone isn't enough: a restarted broker answers lookups long before it serves topics and transactions.
  */
-export async function missingOfBroker(probe: BrokerProbe, signal: AbortSignal): Promise<string | undefined> {
+export async function probeBroker(probe: BrokerProbe, signal: AbortSignal): Promise<string | undefined> {
   const admin = new AdminClient(probe.adminUrl, { token: probe.token, timeoutMs: 5_000 });
   const topic = "/lookup/v2/topic/persistent/public/default/is-usable";
   let step = "";
   try {
-    step = "the end of its start";
+    step = "the broker to report ready";
     await admin.request("GET", "/admin/v2/brokers/ready", undefined, signal);
     step = "the namespace public/default";
     await admin.request("GET", "/admin/v2/namespaces/public/default", undefined, signal);
     const expected = probe.brokers();
-    step = `${expected} brokers to know one another`;
+    step = `${expected} brokers to register`;
     const brokers = await admin.request("GET", "/admin/v2/brokers/standalone", undefined, signal);
     if (!Array.isArray(brokers) || brokers.length < expected) return step;
     step = "a lookup in public/default";
@@ -46,12 +45,12 @@ export async function missingOfBroker(probe: BrokerProbe, signal: AbortSignal): 
   }
 }
 
-/** A broker that was killed and is started again may not know its bookie yet: then no topic can be written to. */
+/** Checks that topics are writable. After a crash, the broker may not have discovered its bookie yet. */
 async function createAndDelete(admin: AdminClient, topic: string, signal: AbortSignal): Promise<void> {
   try {
     await admin.request("PUT", topic, undefined, signal);
   } finally {
-    // Also what an attempt without a bookie has left: the next one begins anew.
+    // Clean up after a failed attempt too, so that the next one starts fresh.
     await admin.request("DELETE", `${topic}?force=true`, undefined, signal).catch(() => {});
   }
 }

@@ -3,7 +3,7 @@ import { createToken } from "../token.ts";
 import { passwordFile } from "./password-file.ts";
 import type { Settings } from "./properties-text.ts";
 
-/** Ports of one broker; the TLS ones are there where TLS is on. */
+/** The TLS ports are set only when TLS is enabled. */
 export interface BrokerPorts {
   readonly binary: number;
   readonly http: number;
@@ -11,28 +11,27 @@ export interface BrokerPorts {
   readonly httpTls?: number | undefined;
 }
 
-/** How clients prove who they are, resolved. */
+/** Resolved TLS, authentication and authorization settings. */
 export interface BrokerSecurity {
   readonly tls: TlsFiles | undefined;
-  /** Refuse a TLS connection without a client certificate. */
   readonly requireClientCertificate: boolean;
-  /** Take the common name of a client certificate as its role. */
+  /** Use a client certificate's common name as its role. */
   readonly authenticateByCertificate: boolean;
-  /** Secret of the tokens, where token authentication is on. */
+  /** Token signing secret, if token authentication is enabled. */
   readonly tokenSecret: Buffer | undefined;
-  /** Passwords by user name, where there are some. */
+  /** Passwords by user name. */
   readonly users?: Readonly<Record<string, string>> | undefined;
-  /** Also ask, per namespace, what a role may do. */
+  /** Enforce per-namespace permissions. */
   readonly authorization: boolean;
 }
 
-/** The role that may do everything. */
+/** The superuser role. */
 export const adminRole = "admin";
 
-/** Name of the address that brokers and clients use that ask for none. */
-const ownListener = "own";
+/** The listener for brokers, and for clients that don't request one. */
+const internalListener = "own";
 
-/** What standalone and cluster brokers have in common: every feature on that a client can see. */
+/** Settings shared by standalone and cluster brokers. Enables every client-visible feature. */
 export const featureSettings: Settings = {
   bindAddress: "127.0.0.1",
   advertisedAddress: "127.0.0.1",
@@ -45,20 +44,20 @@ export const featureSettings: Settings = {
   managedLedgerDefaultAckQuorum: 1,
   acknowledgmentAtBatchIndexLevelEnabled: true,
   transactionCoordinatorEnabled: true,
-  // With more, two topics that are opened together can wait 30 s for one snapshot of transactions, and their messages with them.
+  // With more threads, two topics that load concurrently can block for 30 s on one transaction snapshot.
   numTransactionReplayThreadPoolSize: 1,
   systemTopicEnabled: true,
   topicLevelPoliciesEnabled: true,
   exposingBrokerEntryMetadataToClientEnabled: true,
   brokerEntryMetadataInterceptors:
     "org.apache.pulsar.common.intercept.AppendBrokerTimestampMetadataInterceptor,org.apache.pulsar.common.intercept.AppendIndexMetadataInterceptor",
-  // Without it on broker and bookie alike, messages in chunks of 5 MiB hang.
+  // Must be set on both broker and bookie, or 5 MiB chunks hang.
   nettyMaxFrameSizeBytes: 5_253_120,
-  // The quiet period at shutdown is a part of it: 60 s, the default, make every stop last 5 s.
+  // The shutdown quiet period is derived from this. With the default of 60 s, every stop takes 5 s.
   brokerShutdownTimeoutMs: 10_000,
 };
 
-/** Settings for the ports of a broker and for how its clients prove who they are. */
+/** Returns a broker's port, TLS and authentication settings. */
 export function accessSettings(ports: BrokerPorts, security: BrokerSecurity): Settings {
   return {
     brokerServicePort: ports.binary,
@@ -69,16 +68,16 @@ export function accessSettings(ports: BrokerPorts, security: BrokerSecurity): Se
 }
 
 /**
- * Settings for a broker that can be reached at other addresses too.
+ * Returns the settings for additional advertised listeners.
  *
- * @param listeners service URLs by the name that clients ask for
+ * @param listeners service URLs by listener name
  */
 export function listenerSettings(ports: BrokerPorts, listeners: Readonly<Record<string, string>> = {}): Settings {
   const others = Object.entries(listeners).map(([name, url]) => `${name}:${url}`);
   if (others.length === 0) return {};
-  const own = [`${ownListener}:pulsar://127.0.0.1:${ports.binary}`];
-  if (ports.binaryTls !== undefined) own.push(`${ownListener}:pulsar+ssl://127.0.0.1:${ports.binaryTls}`);
-  return { internalListenerName: ownListener, advertisedListeners: [...own, ...others].join(",") };
+  const own = [`${internalListener}:pulsar://127.0.0.1:${ports.binary}`];
+  if (ports.binaryTls !== undefined) own.push(`${internalListener}:pulsar+ssl://127.0.0.1:${ports.binaryTls}`);
+  return { internalListenerName: internalListener, advertisedListeners: [...own, ...others].join(",") };
 }
 
 function tlsSettings(ports: BrokerPorts, security: BrokerSecurity): Settings {

@@ -1,4 +1,4 @@
-/** Packages of the JDK that the broker and its libraries reach into. */
+/** JDK packages that the broker and its libraries access by reflection. */
 const opened = [
   "java.base/java.io",
   "java.base/java.lang",
@@ -15,21 +15,19 @@ const opened = [
 /** Start options for short-lived brokers. Without the optimizing compiler, a start takes half the CPU time. */
 export const quickStart: { readonly jvmArgs: readonly string[] } = { jvmArgs: ["-XX:TieredStopAtLevel=1"] };
 
-/** What the JVM arguments depend on. */
 export interface JvmArgumentOptions {
-  /** Largest heap in MiB. */
+  /** Maximum heap size in MiB. */
   readonly heapMb: number;
-  /** Largest memory outside the heap (buffers of messages) in MiB. */
+  /** Maximum direct memory (message buffers) in MiB. */
   readonly directMemoryMb: number;
   /** Log4j configuration. */
   readonly loggingFile: string;
-  /** Archive of loaded classes, or undefined to load each from its jar. */
+  /** Class data sharing archive, if available. */
   readonly classArchive: string | undefined;
-  /** Added at the end, so that they win. */
-  readonly more: readonly string[];
+  /** Appended last, so they take precedence. */
+  readonly extraArgs: readonly string[];
 }
 
-/** The arguments of a JVM that runs a part of Apache Pulsar. */
 export function jvmArguments(options: JvmArgumentOptions): readonly string[] {
   return [
     ...opened.flatMap((name) => ["--add-opens", `${name}=ALL-UNNAMED`]),
@@ -41,6 +39,6 @@ export function jvmArguments(options: JvmArgumentOptions): readonly string[] {
     ...(options.classArchive === undefined
       ? []
       : [`-XX:SharedArchiveFile=${options.classArchive}`, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"]),
-    ...options.more,
+    ...options.extraArgs,
   ];
 }

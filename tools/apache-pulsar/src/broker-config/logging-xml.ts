@@ -1,4 +1,4 @@
-/** The Log4j configuration of every JVM that is started: one line an event on standard output. */
+/** Log4j configuration for all JVMs: one line per event on stdout. */
 export const loggingXml = `<Configuration status="warn">
   <Appenders>
     <Console name="console"><PatternLayout pattern="%d{HH:mm:ss.SSS} %-5p %c{1} - %m%n"/></Console>

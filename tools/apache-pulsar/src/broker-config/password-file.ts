@@ -2,10 +2,10 @@ import { createHash, randomBytes } from "node:crypto";
 
 const digits = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const magic = "$apr1$";
-/** Bytes of the digest in the order in which they are written, three at a time. */
+/** Order in which digest bytes are encoded, in groups of three. */
 const order = [0, 6, 12, 1, 7, 13, 2, 8, 14, 3, 9, 15, 4, 10, 5, 11] as const;
 
-/** Users and passwords as `htpasswd -m` writes them, the form that Pulsar's basic authentication reads. */
+/** Returns a password file in `htpasswd -m` format, for Pulsar's basic authentication. */
 export function passwordFile(users: Readonly<Record<string, string>>): string {
   const lines = Object.entries(users).map(([user, password]) => {
     const salt = Array.from(randomBytes(8), (byte) => digits[byte & 63]).join("");
@@ -14,7 +14,7 @@ export function passwordFile(users: Readonly<Record<string, string>>): string {
   return lines.join("");
 }
 
-/** Apache's variant of the crypt function that is made of MD5. */
+/** Hashes a password with APR1, Apache's variant of MD5-crypt. */
 export function hashPassword(password: string, salt: string): string {
   const md5 = (...parts: readonly (string | Buffer)[]): Buffer => {
     const hash = createHash("md5");

@@ -1,7 +1,7 @@
-/** Settings as a broker reads them: names and values in Pulsar's own words. */
+/** Broker settings, named as in `broker.conf`. */
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-/** The text of a Java properties file that holds the settings, one a line, escaped where the format asks for it. */
+/** Serializes settings as a Java properties file. */
 export function toPropertiesText(settings: Settings): string {
   return Object.entries(settings)
     .map(([key, value]) => `${escapeKey(key)}=${escapeValue(String(value))}\n`)

@@ -1,27 +1,26 @@
 import { pulsarVersion } from "../distribution/cache-folder.ts";
 
-/** What `help` prints. */
-export const helpText: string = `Starts a real Apache Pulsar ${pulsarVersion} on this machine, from its published Maven artifacts.
+export const helpText: string = `Runs Apache Pulsar ${pulsarVersion} locally from its Maven artifacts.
 
 Usage: pnpm pulsar <command> [options]
 
 Commands
-  up        start it, print its URLs and run until Ctrl-C
-  check     tell whether Java and Maven are there and new enough
-  prepare   download and prepare everything that the first start needs
-  help      print this
+  up        start Pulsar, print its URLs and run until Ctrl-C
+  check     check for supported versions of Java and Maven
+  prepare   download and set up Pulsar ahead of the first start
+  help      show this help
 
-Options of up
-  --port N         port of the binary protocol; 0 for a free one (default 6650; broker i of a cluster gets N + i)
-  --http-port N    port of admin REST and WebSocket; 0 for a free one (default 8080; broker i of a cluster gets N + i)
-  --tls            open TLS ports too, with certificates made for the instance
-  --token          clients must show a token; prints one for the role "admin"
-  --cluster N      a cluster of ZooKeeper, a bookie and N brokers instead of standalone
-  --set key=value  any broker setting; may be repeated
-  --dir D          keep configuration, data and logs in D and start again what is there
-  --keep           keep the temporary folder at the end
+Options for up
+  --port N         binary protocol port, or 0 for a free one (default 6650; cluster broker i uses N + i)
+  --http-port N    admin and WebSocket port, or 0 for a free one (default 8080; cluster broker i uses N + i)
+  --tls            also listen on TLS ports, using generated certificates
+  --token          require token authentication and print a token for the "admin" role
+  --cluster N      run ZooKeeper, a bookie and N brokers instead of standalone
+  --set key=value  override a broker setting (repeatable)
+  --dir D          store configuration, data and logs in D, reusing existing data
+  --keep           keep the temporary directory on exit
 
 Environment
-  JAVA_HOME        the Java to use (17 or newer), else java of the search path
-  PULSEWIRE_CACHE  where the resolved class path is kept (default ~/.cache/pulsewire)
+  JAVA_HOME        Java installation, version 17 or newer (default: java on PATH)
+  PULSEWIRE_CACHE  classpath cache directory (default ~/.cache/pulsewire)
 `;

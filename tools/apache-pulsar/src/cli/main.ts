@@ -6,7 +6,7 @@ import { helpText } from "./help-text.ts";
 import { runUp } from "./up-command.ts";
 import { parseUpOptions, upFlags } from "./up-options.ts";
 
-/** Runs one command line; gives back the exit code of the process. */
+/** Runs the CLI and returns the exit code. */
 export async function main(args: readonly string[]): Promise<number> {
   try {
     const { values, positionals } = parseArgs({ args: [...args], options: upFlags, allowPositionals: true });
@@ -15,7 +15,7 @@ export async function main(args: readonly string[]): Promise<number> {
       process.stdout.write(helpText);
       return command === undefined && values.help !== true ? 2 : 0;
     }
-    if (rest.length > 0) return misuse(`"${rest.join(" ")}" was not expected after "${command}"`);
+    if (rest.length > 0) return usageError(`unexpected argument "${rest.join(" ")}" after "${command}"`);
     switch (command) {
       case "up":
         return await runUp(parseUpOptions(values));
@@ -23,10 +23,10 @@ export async function main(args: readonly string[]): Promise<number> {
         return await printCheck();
       case "prepare":
         await prepare();
-        process.stdout.write("Apache Pulsar is ready to be started.\n");
+        process.stdout.write("Apache Pulsar is ready to start.\n");
         return 0;
       default:
-        return misuse(`there is no command "${command}"`);
+        return usageError(`unknown command "${command}"`);
     }
   } catch (error) {
     if (isLauncherError(error)) {
@@ -34,13 +34,13 @@ export async function main(args: readonly string[]): Promise<number> {
       return error.code === "INVALID_OPTION" ? 2 : 1;
     }
     if (error instanceof TypeError && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS")) {
-      return misuse(error.message);
+      return usageError(error.message);
     }
     throw error;
   }
 }
 
-function misuse(message: string): number {
+function usageError(message: string): number {
   process.stderr.write(`${message}\n\n${helpText}`);
   return 2;
 }

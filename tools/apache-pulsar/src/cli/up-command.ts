@@ -6,14 +6,14 @@ import type { UpOptions } from "./up-options.ts";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Starts what the options ask for, prints where it is and runs until a signal; gives back the exit code. */
+/** Starts Apache Pulsar, prints its URLs and runs until interrupted. Returns the exit code. */
 export async function runUp(options: UpOptions): Promise<number> {
   const interrupt = new AbortController();
   const onSignal = (): void => {
-    // The second one means now: the JVMs go down with this process.
+    // Exit immediately on the second signal. The watchdog kills the JVMs.
     if (interrupt.signal.aborted) process.exit(130);
     interrupt.abort();
-    process.stderr.write("stopping ... (again to kill)\n");
+    process.stderr.write("stopping ... (press Ctrl-C again to force)\n");
   };
   for (const signal of signals) process.on(signal, onSignal);
   try {
@@ -40,7 +40,7 @@ async function start(options: UpOptions, signal: AbortSignal): Promise<Standalon
   return await startCluster({ ...options.start, brokers, ports: row(port), httpPorts: row(httpPort), signal });
 }
 
-/** Undefined after a signal, else which part ended by itself. */
+/** Resolves with an error message if a service exits, or with undefined on a signal. */
 async function untilInterruptedOrEnded(
   instance: Standalone | Cluster,
   signal: AbortSignal,
@@ -52,7 +52,7 @@ async function untilInterruptedOrEnded(
   });
   const ended = parts.map(async (part) => {
     await part.untilStopped();
-    return `${part.name} ended by itself. Log: ${part.logFile}`;
+    return `${part.name} exited unexpectedly. Log: ${part.logFile}`;
   });
   return await Promise.race([interrupted, ...ended]);
 }
@@ -74,15 +74,15 @@ function describe(instance: Standalone | Cluster): string {
   }
   lines.push(...describeAccess(instance), ["folder", instance.dir]);
   const text = lines.flatMap(([name, value]) => (value === undefined ? [] : `${name.padEnd(26)}${value}`));
-  return `${text.join("\n")}\nReady. Ctrl-C stops it.\n`;
+  return `${text.join("\n")}\nReady. Press Ctrl-C to stop.\n`;
 }
 
 function describeAccess(access: InstanceAccess): readonly (readonly [string, string | undefined])[] {
   return [
-    ["trusted certificate", access.tls?.caFile],
+    ["CA certificate", access.tls?.caFile],
     ...Object.entries(access.tls?.clients ?? {}).map(([name, files]) => {
-      return [`certificate of ${name}`, `${files.certFile} ${files.keyFile}`] as const;
+      return [`${name} certificate`, `${files.certFile} ${files.keyFile}`] as const;
     }),
-    ["token of admin", access.adminToken],
+    ["admin token", access.adminToken],
   ];
 }

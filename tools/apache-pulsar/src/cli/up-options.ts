@@ -1,7 +1,6 @@
 import { LauncherError } from "../errors.ts";
 import type { StartOptions } from "../standalone/standalone-options.ts";
 
-/** Flags of the command line, as `parseArgs` takes them. */
 export const upFlags = {
   help: { type: "boolean", short: "h" },
   port: { type: "string" },
@@ -14,7 +13,6 @@ export const upFlags = {
   keep: { type: "boolean" },
 } as const;
 
-/** Flags as `parseArgs` gives them back. */
 export interface UpFlagValues {
   readonly port?: string | undefined;
   readonly "http-port"?: string | undefined;
@@ -26,16 +24,15 @@ export interface UpFlagValues {
   readonly keep?: boolean | undefined;
 }
 
-/** What `up` is to start. */
 export interface UpOptions {
   readonly port: number;
   readonly httpPort: number;
-  /** Number of brokers of a cluster, or undefined for standalone. */
+  /** Cluster size, or undefined for standalone. */
   readonly brokers: number | undefined;
   readonly start: StartOptions;
 }
 
-/** Reads the flags of `up`; throws `INVALID_OPTION` naming the flag and what was given. */
+/** Throws `INVALID_OPTION` for an invalid flag value. */
 export function parseUpOptions(values: UpFlagValues): UpOptions {
   return {
     port: toInteger("--port", values.port, 0, 65_535) ?? 6650,
@@ -51,11 +48,11 @@ export function parseUpOptions(values: UpFlagValues): UpOptions {
   };
 }
 
-function toInteger(flag: string, text: string | undefined, least: number, most: number): number | undefined {
+function toInteger(flag: string, text: string | undefined, min: number, max: number): number | undefined {
   if (text === undefined) return undefined;
   const value = /^\d+$/u.test(text) ? Number(text) : Number.NaN;
-  if (value >= least && value <= most) return value;
-  throw new LauncherError("INVALID_OPTION", `${flag} must be an integer from ${least} to ${most}, was "${text}"`);
+  if (value >= min && value <= max) return value;
+  throw new LauncherError("INVALID_OPTION", `${flag} must be an integer from ${min} to ${max}, was "${text}"`);
 }
 
 function toSetting(text: string): readonly [string, string] {

@@ -1,11 +1,10 @@
 import type { StartOptions } from "../standalone/standalone-options.ts";
 
-/** Options of `startCluster`. */
 export interface ClusterOptions extends StartOptions {
-  /** How many brokers, 1 to 8. Default: 2. */
+  /** Number of brokers, from 1 to 8. Default: 2. */
   readonly brokers?: number | undefined;
-  /** Ports of the binary protocol, one a broker; 0 is a free one. Default: free ones. */
+  /** Binary protocol port for each broker. Default: 0 for each, which picks a free port. */
   readonly ports?: readonly number[] | undefined;
-  /** Ports of admin REST and WebSocket, one a broker; 0 is a free one. Default: free ones. */
+  /** Admin and WebSocket port for each broker. Default: 0 for each, which picks a free port. */
   readonly httpPorts?: readonly number[] | undefined;
 }

@@ -3,16 +3,15 @@ import { LauncherError } from "../errors.ts";
 import { choosePorts } from "../process/free-ports.ts";
 import type { ClusterOptions } from "./cluster-options.ts";
 
-/** Ports of all parts of a cluster. */
 export interface ClusterPorts {
   readonly zooKeeper: number;
   readonly bookie: number;
   readonly brokers: readonly BrokerPorts[];
-  /** All of them by name, as an instance remembers them. */
+  /** All ports in the form saved to `instance.json`. */
   readonly byName: Readonly<Record<string, number>>;
 }
 
-/** How many brokers the options ask for. */
+/** Validates and returns the number of brokers. */
 export function brokerCount(options: ClusterOptions): number {
   const count = options.brokers ?? 2;
   if (!Number.isInteger(count) || count < 1 || count > 8) {
@@ -23,30 +22,30 @@ export function brokerCount(options: ClusterOptions): number {
     if (given !== count) {
       throw new LauncherError(
         "INVALID_OPTION",
-        `${name} must hold one port for each of ${count} brokers, held ${given}`,
+        `${name} must list one port per broker: expected ${count}, got ${given}`,
       );
     }
   }
   return count;
 }
 
-/** Chooses the ports: those of the options, else those of an earlier start, else free ones. */
+/** Prefers ports from the options, then saved ports, then free ones. */
 export async function chooseClusterPorts(
   options: ClusterOptions,
-  remembered: Readonly<Record<string, number>>,
+  saved: Readonly<Record<string, number>>,
   withTls: boolean,
 ): Promise<ClusterPorts> {
   const wanted: Record<string, number> = {
-    zooKeeper: remembered["zooKeeper"] ?? 0,
-    bookie: remembered["bookie"] ?? 0,
+    zooKeeper: saved["zooKeeper"] ?? 0,
+    bookie: saved["bookie"] ?? 0,
   };
   const indexes = Array.from({ length: brokerCount(options) }, (_, index) => index);
   for (const index of indexes) {
-    wanted[`binary${index}`] = options.ports?.[index] ?? remembered[`binary${index}`] ?? 0;
-    wanted[`http${index}`] = options.httpPorts?.[index] ?? remembered[`http${index}`] ?? 0;
+    wanted[`binary${index}`] = options.ports?.[index] ?? saved[`binary${index}`] ?? 0;
+    wanted[`http${index}`] = options.httpPorts?.[index] ?? saved[`http${index}`] ?? 0;
     if (!withTls) continue;
-    wanted[`binaryTls${index}`] = remembered[`binaryTls${index}`] ?? 0;
-    wanted[`httpTls${index}`] = remembered[`httpTls${index}`] ?? 0;
+    wanted[`binaryTls${index}`] = saved[`binaryTls${index}`] ?? 0;
+    wanted[`httpTls${index}`] = saved[`httpTls${index}`] ?? 0;
   }
   const byName: Readonly<Record<string, number>> = await choosePorts(wanted);
   const port = (name: string): number => byName[name] ?? 0;

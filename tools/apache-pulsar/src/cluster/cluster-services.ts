@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { missingOfBroker } from "../broker-config/broker-probe.ts";
+import { probeBroker } from "../broker-config/broker-probe.ts";
 import { accessSettings, adminRole, type BrokerSecurity, featureSettings } from "../broker-config/broker-settings.ts";
 import { jvmArguments } from "../broker-config/jvm-arguments.ts";
 import { loggingXml } from "../broker-config/logging-xml.ts";
@@ -10,38 +10,36 @@ import type { JavaCommand } from "../process/java-process.ts";
 import { JavaService } from "../process/java-service.ts";
 import { createToken } from "../token.ts";
 import type { ClusterPorts } from "./cluster-ports.ts";
-import { dumpSessions, holdsNode } from "./ephemeral-nodes.ts";
+import { dumpSessions, hasNode } from "./ephemeral-nodes.ts";
 
-/** What a cluster is made of, everything resolved. */
 export interface ClusterServicesOptions {
   readonly distribution: Distribution;
   /** Holds configuration, data and logs. */
   readonly folder: string;
   readonly ports: ClusterPorts;
   readonly security: BrokerSecurity;
-  /** Override all other settings of the brokers. */
+  /** Overrides all other broker settings. */
   readonly settings: Settings;
   readonly heapMb: number;
   readonly directMemoryMb: number;
   readonly jvmArgs: readonly string[];
 }
 
-/** The parts of a cluster, none of which is started yet. */
 export interface ClusterServices {
   readonly zooKeeper: JavaService;
-  /** Writes the cluster's first metadata into ZooKeeper and ends. */
+  /** A one-off command that initializes the cluster metadata in ZooKeeper. */
   readonly metadataSetup: JavaCommand;
   readonly bookie: JavaService;
   readonly brokers: readonly JavaService[];
 }
 
-/** Pulsar's own drivers for the bookie's metadata, which the bookie does not know by itself. */
+/** Registers Pulsar's metadata drivers, which BookKeeper doesn't load by default. */
 const bookieDrivers = [
   "-Dbookkeeper.metadata.client.drivers=org.apache.pulsar.metadata.bookkeeper.PulsarMetadataClientDriver",
   "-Dbookkeeper.metadata.bookie.drivers=org.apache.pulsar.metadata.bookkeeper.PulsarMetadataBookieDriver",
 ];
 
-/** Writes the configuration of all parts and makes their services. */
+/** Writes the configuration files and creates the services without starting them. */
 export async function createClusterServices(options: ClusterServicesOptions): Promise<ClusterServices> {
   const { folder, ports } = options;
   await mkdir(join(folder, "data"), { recursive: true });
@@ -65,14 +63,14 @@ function createCommand(
   mainClass: string,
   args: readonly string[],
   memory: { readonly heapMb: number; readonly directMemoryMb: number },
-  more: readonly string[],
+  extraArgs: readonly string[],
 ): JavaCommand {
   const { distribution, folder } = options;
   const jvmArgs = jvmArguments({
     ...memory,
     loggingFile: join(folder, "log4j2.xml"),
     classArchive: distribution.classArchive,
-    more,
+    extraArgs,
   });
   return {
     java: distribution.java.file,
@@ -105,9 +103,9 @@ async function createZooKeeper(options: ClusterServicesOptions): Promise<JavaSer
   return new JavaService({
     name: "ZooKeeper",
     command: createCommand(options, "zookeeper", main, [config], { heapMb: 256, directMemoryMb: 128 }, []),
-    // Its port opens before it serves.
+    // ZooKeeper opens its port before it is ready.
     missing: async (signal) =>
-      (await dumpSessions(ports.zooKeeper, signal)) === undefined ? `an answer on port ${ports.zooKeeper}` : undefined,
+      (await dumpSessions(ports.zooKeeper, signal)) === undefined ? `a response on port ${ports.zooKeeper}` : undefined,
     graceMs: 10_000,
     startTimeoutMs: 60_000,
   });
@@ -144,30 +142,31 @@ async function createBookie(options: ClusterServicesOptions, metadataUrl: string
     ledgerStorageClass: "org.apache.bookkeeper.bookie.storage.ldb.DbLedgerStorage",
     dbStorage_writeCacheMaxSizeMb: 64,
     dbStorage_readAheadCacheMaxSizeMb: 32,
-    // What was written outlives the process, though not a crash of the machine.
+    // Writes survive a process crash, but not a machine crash.
     journalSyncData: false,
     httpServerEnabled: false,
     nettyMaxFrameSizeBytes:
       options.settings["nettyMaxFrameSizeBytes"] ?? featureSettings["nettyMaxFrameSizeBytes"] ?? 0,
     diskUsageThreshold: 0.99,
     diskUsageWarnThreshold: 0.99,
-    // How long a killed bookie stays registered, and the next one has to wait.
+    // How long a killed bookie stays registered and blocks a restart.
     zkTimeout: 4_000,
   });
   const registration = `/ledgers/available/127.0.0.1:${ports.bookie}`;
   const isRegistered = async (signal: AbortSignal): Promise<boolean | undefined> => {
     const dump = await dumpSessions(ports.zooKeeper, signal);
-    return dump === undefined ? undefined : holdsNode(dump, registration);
+    return dump === undefined ? undefined : hasNode(dump, registration);
   };
   const memory = { heapMb: 384, directMemoryMb: 512 };
   const main = "org.apache.bookkeeper.server.Main";
   return new JavaService({
     name: "bookie",
     command: createCommand(options, "bookie", main, ["--conf", config], memory, bookieDrivers),
-    // A bookie that finds itself registered by an earlier, killed process ends again, after its port has opened.
+    // A bookie that finds a stale registration opens its port and then exits.
     obstacle: async (signal) =>
-      (await isRegistered(signal)) === false ? undefined : "the end of the last bookie's session in ZooKeeper",
-    missing: async (signal) => ((await isRegistered(signal)) === true ? undefined : "its registration in ZooKeeper"),
+      (await isRegistered(signal)) === false ? undefined : "the previous bookie's ZooKeeper session to expire",
+    missing: async (signal) =>
+      (await isRegistered(signal)) === true ? undefined : "the bookie to register in ZooKeeper",
     graceMs: 10_000,
     startTimeoutMs: 60_000,
   });
@@ -186,7 +185,7 @@ async function createBroker(
     clusterName: "standalone",
     metadataStoreUrl: metadataUrl,
     configurationMetadataStoreUrl: metadataUrl,
-    // How long the topics of a killed broker stay without one.
+    // How long a killed broker's topics stay unavailable.
     metadataStoreSessionTimeoutMillis: 8_000,
     ...featureSettings,
     bookkeeperNumberOfChannelsPerBookie: 4,
@@ -207,7 +206,7 @@ async function createBroker(
   return new JavaService({
     name: `broker ${index}`,
     command: createCommand(options, name, main, ["--broker-conf", config], options, options.jvmArgs),
-    missing: async (signal) => await missingOfBroker(probe, signal),
+    missing: async (signal) => await probeBroker(probe, signal),
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });

@@ -3,8 +3,8 @@ import { LauncherError } from "../errors.ts";
 import { Broker, type BrokerHandle } from "../instance/broker-handle.ts";
 import { createAccess, type InstanceAccess } from "../instance/instance-access.ts";
 import { InstanceFolder } from "../instance/instance-folder.ts";
-import { toInstanceMemory } from "../instance/instance-memory.ts";
 import { createSecurity } from "../instance/instance-security.ts";
+import { toSavedState } from "../instance/saved-state.ts";
 import { Service, type ServiceHandle } from "../instance/service-handle.ts";
 import { withStartAttempts } from "../instance/start-attempts.ts";
 import { prepare } from "../prepare.ts";
@@ -14,35 +14,34 @@ import type { ClusterOptions } from "./cluster-options.ts";
 import { brokerCount, chooseClusterPorts } from "./cluster-ports.ts";
 import { type ClusterServices, createClusterServices } from "./cluster-services.ts";
 
-/** A running cluster: ZooKeeper, a bookie and brokers, each a process of its own. */
+/** A running cluster with ZooKeeper, a bookie and brokers in separate processes. */
 export interface Cluster extends InstanceAccess, AsyncDisposable {
-  /** The brokers, by index; each may be stopped, killed and started on its own. */
+  /** Each broker can be stopped, killed and started independently. */
   readonly brokers: readonly BrokerHandle[];
   readonly bookie: ServiceHandle;
   readonly zooKeeper: ServiceHandle;
-  /** `pulsar://` with all brokers: `pulsar://127.0.0.1:a,127.0.0.1:b`. */
+  /** Multi-host URL of all brokers, e.g. `pulsar://127.0.0.1:a,127.0.0.1:b`. */
   readonly serviceUrl: string;
-  /** `pulsar+ssl://` with all brokers, undefined without TLS. */
+  /** Multi-host `pulsar+ssl://` URL, or undefined without TLS. */
   readonly serviceUrlTls: string | undefined;
   /** Holds configuration, data and logs. */
   readonly dir: string;
-  /** Starts whatever is not running: ZooKeeper, bookie, then the brokers. Default of `timeoutMs`: 180 000. */
+  /** Starts any stopped services: ZooKeeper, then the bookie, then the brokers. `timeoutMs` defaults to 180,000. */
   start(options?: WaitOptions): Promise<void>;
-  /** Ends all in an orderly way: brokers, bookie, ZooKeeper. Data and ports stay. */
+  /** Gracefully stops the brokers, then the bookie, then ZooKeeper. Keeps data and ports. */
   stop(): Promise<void>;
-  /** Kills all at once (SIGKILL). Data and ports stay. */
+  /** Sends SIGKILL to all services. Keeps data and ports. */
   kill(): Promise<void>;
-  /** Stops all, then starts all. */
   restart(options?: WaitOptions): Promise<void>;
-  /** Stops all and removes the temporary folder; it cannot be started again. */
+  /** Permanently stops the cluster and removes its temporary directory. */
   close(): Promise<void>;
 }
 
 const startTimeoutMs = 180_000;
 
 /**
- * Starts a cluster and waits until `public/default` is usable through every broker and all know one another. Default of `timeoutMs`:
- * 180 000. Throws as `startStandalone` does.
+ * Starts a cluster and waits until all brokers are registered and serve `public/default`. `timeoutMs` defaults to
+ * 180,000. Throws the same errors as `startStandalone`.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   brokerCount(options);
@@ -51,13 +50,13 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     onProgress: options.onProgress,
     useClassArchive: options.useClassArchive,
   });
-  const deadline = new Deadline("the start of the Apache Pulsar cluster", options, startTimeoutMs);
+  const deadline = new Deadline("Apache Pulsar cluster startup", options, startTimeoutMs);
   const folder = await InstanceFolder.open(options.dir, options.keep ?? false);
-  const memory = toInstanceMemory(await folder.readMemory());
-  return await withStartAttempts(folder, memory !== undefined, async () => {
+  const saved = toSavedState(await folder.readState());
+  return await withStartAttempts(folder, saved !== undefined, async () => {
     deadline.check();
-    const security = await createSecurity(options, folder.path, memory);
-    const ports = await chooseClusterPorts(options, memory?.ports ?? {}, security.tls !== undefined);
+    const security = await createSecurity(options, folder.path, saved);
+    const ports = await chooseClusterPorts(options, saved?.ports ?? {}, security.tls !== undefined);
     const services = await createClusterServices({
       distribution,
       folder: folder.path,
@@ -70,12 +69,12 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     });
     const wait: WaitOptions = { signal: deadline.signal, timeoutMs: options.timeoutMs ?? startTimeoutMs };
     try {
-      await startServices(services, wait, memory === undefined ? deadline : undefined);
+      await startServices(services, wait, saved === undefined ? deadline : undefined);
     } catch (error) {
       await killServices(services);
       throw error;
     }
-    await folder.writeMemory({
+    await folder.writeState({
       ports: ports.byName,
       tokenSecret: security.tokenSecret?.toString("base64"),
       tls: security.tls,
@@ -95,7 +94,7 @@ function createCluster(
   folder: InstanceFolder,
 ): Cluster {
   const start = async (wait: WaitOptions = {}): Promise<void> => {
-    const deadline = new Deadline("the start of the Apache Pulsar cluster", wait, startTimeoutMs);
+    const deadline = new Deadline("Apache Pulsar cluster startup", wait, startTimeoutMs);
     await startServices(services, { signal: deadline.signal, timeoutMs: wait.timeoutMs ?? startTimeoutMs }, undefined);
   };
   const stop = async (): Promise<void> => await stopServices(services);
@@ -123,21 +122,21 @@ function createCluster(
   };
 }
 
-/** `scheme://a,b` from `scheme://a` and `scheme://b`; undefined from nothing. */
+/** Joins `scheme://a` and `scheme://b` into `scheme://a,b`. */
 function joinUrls(urls: readonly string[]): string | undefined {
   const [first, ...rest] = urls;
   return first === undefined ? undefined : [first, ...rest.map((url) => url.replace(/^.*:\/\//u, ""))].join(",");
 }
 
-/** With `setup`, the metadata of a new cluster is written before anything reads it. */
+/** Pass `setup` for a new cluster, to initialize its metadata before the bookie starts. */
 async function startServices(services: ClusterServices, wait: WaitOptions, setup: Deadline | undefined): Promise<void> {
   await services.zooKeeper.start(wait);
-  if (setup !== undefined) await runToEnd("the setup of the cluster's metadata", services.metadataSetup, setup);
+  if (setup !== undefined) await runToEnd("cluster metadata setup", services.metadataSetup, setup);
   await services.bookie.start(wait);
   await settleAll(services.brokers.map((broker) => broker.start(wait)));
 }
 
-/** Brokers go first: one whose bookie is gone hangs for minutes in its own shutdown. */
+/** Stops brokers first, because their shutdown hangs for minutes without a bookie. */
 async function stopServices(services: ClusterServices): Promise<void> {
   await settleAll(services.brokers.map((broker) => broker.stop()));
   await services.bookie.stop();
@@ -148,7 +147,7 @@ async function killServices(services: ClusterServices): Promise<void> {
   await settleAll([...services.brokers, services.bookie, services.zooKeeper].map((service) => service.kill()));
 }
 
-/** Waits for all, then throws what the first one that failed threw: nothing goes on behind the caller's back. */
+/** Waits for all promises before throwing the first error, so nothing is left running. */
 async function settleAll(promises: readonly Promise<void>[]): Promise<void> {
   const results = await Promise.allSettled(promises);
   for (const result of results) if (result.status === "rejected") throw result.reason;

@@ -1,18 +1,15 @@
 import { connect } from "node:net";
 
-/** Part of every dump; a ZooKeeper that has opened its port and does not serve yet answers with a sentence instead. */
+/** Appears in every dump. A ZooKeeper that is still starting returns an error message instead. */
 const HEADING = "ephemeral nodes dump";
 
-/**
- * The answer of a ZooKeeper of this machine to its command `dump`: sessions and their ephemeral nodes. Undefined where none
- * serves.
- */
+/** Returns a local ZooKeeper's `dump` of sessions and ephemeral nodes, or undefined if it isn't ready. */
 export async function dumpSessions(port: number, signal: AbortSignal): Promise<string | undefined> {
-  const answer = await ask(port, "dump", signal);
+  const answer = await sendCommand(port, "dump", signal);
   return answer.includes(HEADING) ? answer : undefined;
 }
 
-async function ask(port: number, command: string, signal: AbortSignal): Promise<string> {
+async function sendCommand(port: number, command: string, signal: AbortSignal): Promise<string> {
   return await new Promise<string>((resolve) => {
     const socket = connect({ port, host: "127.0.0.1", signal });
     let answer = "";
@@ -26,7 +23,6 @@ async function ask(port: number, command: string, signal: AbortSignal): Promise<
   });
 }
 
-/** True where a session of the dump holds the ephemeral node. */
-export function holdsNode(dump: string, path: string): boolean {
+export function hasNode(dump: string, path: string): boolean {
   return dump.split(/\r?\n/u).some((line) => line.trim() === path);
 }

@@ -8,12 +8,12 @@ import { guardFolder, unguardFolder } from "../process/watchdog.ts";
 import { distributionFolder } from "./cache-folder.ts";
 import type { ProgressListener } from "./class-path.ts";
 
-/** Runs a standalone broker to its end with one more JVM argument; its classes land in the archive as it ends. */
+/** Starts and stops a standalone broker with an extra JVM argument. The JVM writes the archive on exit. */
 export type TrainingRun = (folder: string, jvmArgument: string, wait: WaitOptions) => Promise<void>;
 
 /**
- * The archive of loaded classes (class data sharing) for a Java and a class path: with it a broker is up in about 60 % of the
- * time. Made once by a training run, which takes about half a minute. Undefined where that failed: brokers then start without.
+ * Returns the class data sharing archive for a Java build and classpath, which cuts startup time by about 40%. The
+ * first call creates it in a training run of about 30 s. Returns undefined if that fails, and brokers start without it.
  */
 export async function classArchive(
   javaBuild: string,
@@ -27,10 +27,10 @@ export async function classArchive(
   const file = join(folder, `classes-${hash}.jsa`);
   if (await exists(file)) return file;
   await mkdir(folder, { recursive: true });
-  const waiting = (): void => onProgress("waiting for another process that makes the class archive");
+  const waiting = (): void => onProgress("waiting for another process to create the class archive");
   return await withLockFile(`${file}.lock`, deadline, waiting, async () => {
     if (await exists(file)) return file;
-    onProgress("making an archive of loaded classes, once (about 30 s); later starts take half the time");
+    onProgress("creating a class archive to speed up later starts (first run only, about 30 s)");
     const temporary = `${file}.${process.pid}`;
     const runFolder = await mkdtemp(join(tmpdir(), "pulsewire-training-"));
     guardFolder(runFolder);
@@ -40,7 +40,7 @@ export async function classArchive(
       return file;
     } catch (error) {
       deadline.check();
-      onProgress(`no archive of loaded classes: ${error instanceof Error ? error.message : String(error)}`);
+      onProgress(`failed to create the class archive: ${error instanceof Error ? error.message : String(error)}`);
       return undefined;
     } finally {
       await rm(temporary, { force: true });

@@ -8,12 +8,11 @@ import { findMaven } from "../requirements/find-maven.ts";
 import { distributionFolder, pomFile, pulsarVersion } from "./cache-folder.ts";
 import { DownloadProgress } from "./download-progress.ts";
 
-/** Receives one line about what is going on. */
 export type ProgressListener = (line: string) => void;
 
 const classPathGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 
-/** The class path from the cache, or undefined where it is not there or one of its jars is gone. */
+/** Returns the cached classpath, or undefined if it or any of its jars is missing. */
 export async function cachedClassPath(): Promise<string | undefined> {
   try {
     const classPath = (await readFile(join(await distributionFolder(), "classpath"), "utf8")).trim();
@@ -25,22 +24,22 @@ export async function cachedClassPath(): Promise<string | undefined> {
   }
 }
 
-/** The class path from the cache, else resolved by Maven, which downloads what the local repository lacks. */
+/** Returns the cached classpath, or resolves it with Maven, which downloads any missing jars. */
 export async function resolveClassPath(deadline: Deadline, onProgress: ProgressListener): Promise<string> {
   const cached = await cachedClassPath();
   if (cached !== undefined) return cached;
   const folder = await distributionFolder();
   await mkdir(folder, { recursive: true });
-  const waiting = (): void => onProgress("waiting for another process that resolves Apache Pulsar");
+  const waiting = (): void => onProgress("waiting for another process to resolve Apache Pulsar");
   return await withLockFile(join(folder, "classpath.lock"), deadline, waiting, async () => {
-    return (await cachedClassPath()) ?? (await resolveByMaven(folder, deadline, onProgress));
+    return (await cachedClassPath()) ?? (await resolveWithMaven(folder, deadline, onProgress));
   });
 }
 
-async function resolveByMaven(folder: string, deadline: Deadline, onProgress: ProgressListener): Promise<string> {
+async function resolveWithMaven(folder: string, deadline: Deadline, onProgress: ProgressListener): Promise<string> {
   const maven = await findMaven(deadline);
   onProgress(
-    `resolving Apache Pulsar ${pulsarVersion} by Maven ${maven.version}; a fresh machine downloads about 317 jars (235 MB), once`,
+    `resolving Apache Pulsar ${pulsarVersion} with Maven ${maven.version}; the first run downloads about 317 jars (235 MB)`,
   );
   const output = join(folder, `classpath.${process.pid}`);
   const progress = new DownloadProgress(onProgress);

@@ -1,6 +1,6 @@
 const bytesPerUnit: Readonly<Record<string, number>> = { B: 1, kB: 1e3, KB: 1e3, MB: 1e6, GB: 1e9 };
 
-/** Turns Maven's lines about downloads into a line of progress, at most one per interval. */
+/** Summarizes Maven's download output in at most one progress line per interval. */
 export class DownloadProgress {
   #jars = 0;
   #bytes = 0;
@@ -16,12 +16,10 @@ export class DownloadProgress {
     this.#reportedAt = now();
   }
 
-  /** What was downloaded so far, in words. */
   get summary(): string {
     return `${this.#jars} downloaded, ${(this.#bytes / 1e6).toFixed(0)} MB`;
   }
 
-  /** Takes one line of Maven's output. */
   onLine(line: string): void {
     const match = /Downloaded from \S+: \S+\.jar \(([\d.]+) ([kKMG]?B)/u.exec(line);
     if (match === null) return;

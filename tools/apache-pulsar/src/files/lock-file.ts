@@ -1,12 +1,12 @@
 import { open, readFile, rm, stat } from "node:fs/promises";
 import type { Deadline } from "../deadline.ts";
 
-/** An empty lock this old was left by a process that died before it could sign it. */
-const unsignedLockAgeMs = 10_000;
+/** An empty lock file this old was left by a process that died before writing its PID. */
+const emptyLockMaxAgeMs = 10_000;
 
 /**
- * Runs `work` while no other process holds the lock file; a lock whose owner is gone is taken over.
- * `onWait` is called once where there is somebody to wait for.
+ * Runs `work` while holding a lock file, taking over a stale lock if its owner has died. Calls `onWait` once if another
+ * process holds the lock.
  */
 export async function withLockFile<T>(
   file: string,
@@ -15,8 +15,8 @@ export async function withLockFile<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   let waiting = false;
-  while (!(await take(file))) {
-    if (await isAbandoned(file)) {
+  while (!(await tryLock(file))) {
+    if (await isStale(file)) {
       await rm(file, { force: true });
       continue;
     }
@@ -31,7 +31,7 @@ export async function withLockFile<T>(
   }
 }
 
-async function take(file: string): Promise<boolean> {
+async function tryLock(file: string): Promise<boolean> {
   try {
     const handle = await open(file, "wx");
     await handle.writeFile(String(process.pid));
@@ -43,17 +43,16 @@ async function take(file: string): Promise<boolean> {
   }
 }
 
-async function isAbandoned(file: string): Promise<boolean> {
+async function isStale(file: string): Promise<boolean> {
   try {
     const owner = Number(await readFile(file, "utf8"));
     if (owner > 0) return !isAlive(owner);
-    return Date.now() - (await stat(file)).mtimeMs > unsignedLockAgeMs;
+    return Date.now() - (await stat(file)).mtimeMs > emptyLockMaxAgeMs;
   } catch {
     return false;
   }
 }
 
-/** True while a process with this id exists. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);

@@ -3,25 +3,24 @@ import type { BrokerPorts } from "../broker-config/broker-settings.ts";
 import type { JavaService } from "../process/java-service.ts";
 import { Service, type ServiceHandle } from "./service-handle.ts";
 
-/** One broker and where it is reached. */
+/** A broker and its addresses. */
 export interface BrokerHandle extends ServiceHandle {
   /** `pulsar://127.0.0.1:port`. */
   readonly serviceUrl: string;
   /** `pulsar+ssl://127.0.0.1:port`, undefined without TLS. */
   readonly serviceUrlTls: string | undefined;
-  /** `http://127.0.0.1:port`, of the admin REST interface and lookups over HTTP. */
+  /** `http://127.0.0.1:port`, for the admin REST API and HTTP lookups. */
   readonly adminUrl: string;
   /** `https://127.0.0.1:port`, undefined without TLS. */
   readonly adminUrlTls: string | undefined;
-  /** `ws://127.0.0.1:port`, to which `/ws/v2/...` is added. */
+  /** `ws://127.0.0.1:port`, without the `/ws/v2/...` path. */
   readonly webSocketUrl: string;
   /** `wss://127.0.0.1:port`, undefined without TLS. */
   readonly webSocketUrlTls: string | undefined;
-  /** The admin REST interface of this broker, with the rights of the role `admin`. */
+  /** Admin client for this broker, using the `admin` role. */
   readonly admin: AdminClient;
 }
 
-/** A broker's handle over its service. */
 export class Broker extends Service implements BrokerHandle {
   readonly serviceUrl: string;
   readonly serviceUrlTls: string | undefined;

@@ -3,17 +3,16 @@ import { LauncherError } from "../errors.ts";
 import type { TlsFiles } from "../tls/tls-files.ts";
 import { createToken, type TokenOptions } from "../token.ts";
 
-/** What clients need to be let in. */
+/** Client credentials for an instance. */
 export interface InstanceAccess {
   /** Certificates, undefined without TLS. */
   readonly tls: TlsFiles | undefined;
-  /** A token of the role `admin`, undefined without `auth`. */
+  /** Token for the `admin` role, undefined without `auth`. */
   readonly adminToken: string | undefined;
-  /** A token for a role. Throws `INVALID_STATE` where the instance was started without `auth`. */
+  /** Creates a token for a role. Throws `INVALID_STATE` if the instance was started without `auth`. */
   token(subject: string, options?: TokenOptions): string;
 }
 
-/** The access that goes with a broker's security. */
 export function createAccess(security: BrokerSecurity): InstanceAccess {
   const { tls, tokenSecret } = security;
   return {

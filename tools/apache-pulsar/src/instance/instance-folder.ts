@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { guardFolder, unguardFolder } from "../process/watchdog.ts";
 
-/** The folder of one instance: temporary, or one that the user named and keeps. */
+/** An instance's directory, either temporary or supplied by the user. */
 export class InstanceFolder {
   readonly path: string;
-  /** True where the folder stays at the end. */
+  /** Whether the directory survives `close()`. */
   readonly isKept: boolean;
 
   private constructor(path: string, isKept: boolean) {
@@ -14,7 +14,7 @@ export class InstanceFolder {
     this.isKept = isKept;
   }
 
-  /** Makes the folder; a temporary one is removed when this process is gone, however it went. */
+  /** Creates the directory. A temporary one is removed even if this process crashes. */
   static async open(dir: string | undefined, keep: boolean): Promise<InstanceFolder> {
     if (dir !== undefined) {
       await mkdir(dir, { recursive: true });
@@ -25,38 +25,36 @@ export class InstanceFolder {
     return new InstanceFolder(path, keep);
   }
 
-  /** What an earlier start in this folder left for later ones, or undefined. */
-  async readMemory(): Promise<unknown> {
+  /** Reads the state saved by a previous run, if any. */
+  async readState(): Promise<unknown> {
     try {
-      return JSON.parse(await readFile(this.#memoryFile, "utf8")) as unknown;
+      return JSON.parse(await readFile(this.#stateFile, "utf8")) as unknown;
     } catch {
       return undefined;
     }
   }
 
-  /** Leaves something for later starts in this folder. */
-  async writeMemory(memory: unknown): Promise<void> {
-    await writeFile(this.#memoryFile, `${JSON.stringify(memory, undefined, 2)}\n`, { mode: 0o600 });
+  async writeState(saved: unknown): Promise<void> {
+    await writeFile(this.#stateFile, `${JSON.stringify(saved, undefined, 2)}\n`, { mode: 0o600 });
   }
 
-  /** Removes data of a start that did not succeed. */
+  /** Removes data left by a failed start. */
   async clearData(): Promise<void> {
     await rm(join(this.path, "data"), { recursive: true, force: true });
   }
 
-  /** Leaves a temporary folder behind, for a look at its logs. */
-  leaveBehind(): void {
+  /** Keeps a temporary directory so that its logs can be inspected. */
+  preserve(): void {
     unguardFolder(this.path);
   }
 
-  /** Removes the folder unless it is to be kept. */
   async close(): Promise<void> {
     if (this.isKept) return;
     await rm(this.path, { recursive: true, force: true, maxRetries: 10, retryDelay: 100 });
     unguardFolder(this.path);
   }
 
-  get #memoryFile(): string {
+  get #stateFile(): string {
     return join(this.path, "instance.json");
   }
 }

@@ -3,21 +3,21 @@ import { join } from "node:path";
 import type { BrokerSecurity } from "../broker-config/broker-settings.ts";
 import type { StartOptions, TlsOptions } from "../standalone/standalone-options.ts";
 import { createTlsFiles } from "../tls/tls-files.ts";
-import type { InstanceMemory } from "./instance-memory.ts";
+import type { SavedState } from "./saved-state.ts";
 
-/** Makes the certificates and the token secret that the options ask for, or takes those of an earlier start. */
+/** Creates the requested certificates and token secret, or reuses saved ones. */
 export async function createSecurity(
   options: StartOptions,
   folder: string,
-  memory: InstanceMemory | undefined,
+  saved: SavedState | undefined,
 ): Promise<BrokerSecurity> {
   const tls: TlsOptions | undefined = options.tls === true ? {} : options.tls === false ? undefined : options.tls;
   const authenticateByCertificate = tls?.authenticate ?? false;
   const { auth, authorization, users } = options;
   const withTokens = auth === true || authorization === true || authenticateByCertificate || users !== undefined;
-  const secret = memory?.tokenSecret === undefined ? randomBytes(32) : Buffer.from(memory.tokenSecret, "base64");
+  const secret = saved?.tokenSecret === undefined ? randomBytes(32) : Buffer.from(saved.tokenSecret, "base64");
   return {
-    tls: tls === undefined ? undefined : (memory?.tls ?? (await createTlsFiles(join(folder, "tls"), tls))),
+    tls: tls === undefined ? undefined : (saved?.tls ?? (await createTlsFiles(join(folder, "tls"), tls))),
     requireClientCertificate: tls?.requireClientCertificate ?? false,
     authenticateByCertificate,
     tokenSecret: withTokens ? secret : undefined,

@@ -1,29 +1,27 @@
 import type { WaitOptions } from "../deadline.ts";
 import type { JavaService } from "../process/java-service.ts";
 
-/** A JVM of an instance, which may be started, stopped and killed again and again; its ports and data stay. */
+/** A JVM that can be started, stopped and killed repeatedly, keeping its ports and data. */
 export interface ServiceHandle {
-  /** For people, e.g. `broker 1`. */
+  /** Display name, e.g. `broker 1`. */
   readonly name: string;
-  /** Its log, appended to over all starts. */
+  /** Appended to across restarts. */
   readonly logFile: string;
-  /** `running` means usable; a service that died by itself is `stopped`. */
+  /** `running` means ready for use. A crashed service is `stopped`. */
   readonly state: "stopped" | "starting" | "running" | "stopping";
-  /** Process id of its JVM, or undefined while there is none. */
+  /** The JVM's process id, or undefined if it isn't running. */
   readonly pid: number | undefined;
-  /** Starts it and waits until it is usable (default of `timeoutMs`: 120 000); does nothing where it is running. */
+  /** Starts the service if necessary and waits until it is ready. `timeoutMs` defaults to 120,000. */
   start(options?: WaitOptions): Promise<void>;
-  /** Ends it in an orderly way, by force only after 30 s; does nothing where it is stopped. */
+  /** Stops the service gracefully if it is running. Kills it after 30 s (10 s for a bookie or ZooKeeper). */
   stop(): Promise<void>;
-  /** Kills it at once (SIGKILL), also in the middle of a start. */
+  /** Sends SIGKILL, even during startup. */
   kill(): Promise<void>;
-  /** Resolves once it does not run, for whatever reason; at once where it is not running now. */
+  /** Resolves when the service stops for any reason, or immediately if it isn't running. */
   untilStopped(): Promise<void>;
-  /** Stops it, then starts it. */
   restart(options?: WaitOptions): Promise<void>;
 }
 
-/** The handle over a service. */
 export class Service implements ServiceHandle {
   readonly #service: JavaService;
 

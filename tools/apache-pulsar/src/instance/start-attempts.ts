@@ -5,8 +5,8 @@ import type { InstanceFolder } from "./instance-folder.ts";
 const attempts = 3;
 
 /**
- * Runs a whole start, with new ports each time, again while somebody else takes a port between its choice and its use. An instance that
- * has data of an earlier start is bound to its ports and gets one attempt. Where a start fails, its folder stays for a look at the logs.
+ * Retries startup with new ports if another process takes one first. An instance with existing data can't change ports,
+ * so it gets one attempt. Keeps the directory on failure so that the logs can be inspected.
  */
 export async function withStartAttempts<T>(
   folder: InstanceFolder,
@@ -21,10 +21,10 @@ export async function withStartAttempts<T>(
         await folder.clearData();
         continue;
       }
-      // Nobody looks at the logs of a start that its caller gave up or that its options forbade.
+      // The logs are of no use after an abort or an invalid option.
       const isQuiet = error instanceof LauncherError && (error.code === "ABORTED" || error.code === "INVALID_OPTION");
       if (isQuiet) await folder.close();
-      else folder.leaveBehind();
+      else folder.preserve();
       throw error;
     }
   }

@@ -5,8 +5,8 @@ import { createServer, type Server } from "node:net";
 import { LauncherError } from "../errors.ts";
 
 /**
- * Returns a free TCP port that stays free while its server restarts. It is below the range that the system assigns to
- * other sockets, and a UDP socket on the same number keeps other callers away until this process exits.
+ * Returns a TCP port that stays free while its server restarts. It is below the ephemeral range, and a UDP socket on
+ * the same number locks out other callers until this process exits.
  */
 export async function reservePort(): Promise<number> {
   for (let attempt = 1; ; attempt++) {
@@ -42,7 +42,7 @@ export async function choosePorts<Name extends string>(
 
 async function listen(name: string, port: number): Promise<Server> {
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
-    throw new LauncherError("INVALID_OPTION", `port ${name} must be an integer from 0 to 65535, was ${String(port)}`);
+    throw new LauncherError("INVALID_OPTION", `${name} port must be an integer from 0 to 65535, was ${String(port)}`);
   }
   const server = createServer();
   server.unref();
@@ -51,7 +51,9 @@ async function listen(name: string, port: number): Promise<Server> {
     await once(server, "listening");
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
-    throw new LauncherError("INVALID_OPTION", `port ${name} cannot be ${port}: ${code ?? String(cause)}`, { cause });
+    throw new LauncherError("INVALID_OPTION", `cannot listen on ${name} port ${port}: ${code ?? String(cause)}`, {
+      cause,
+    });
   }
   return server;
 }

@@ -4,32 +4,30 @@ import { closeSync, openSync } from "node:fs";
 import { LauncherError } from "../errors.ts";
 import { guardProcess, unguardProcess } from "./watchdog.ts";
 
-/** One Java program with its arguments. */
 export interface JavaCommand {
   readonly java: string;
   readonly jvmArgs: readonly string[];
   readonly classPath: string;
   readonly mainClass: string;
   readonly args: readonly string[];
-  /** Working folder. */
+  /** Working directory. */
   readonly folder: string;
-  /** Receives standard output and standard error; appended to. */
+  /** Stdout and stderr are appended to this file. */
   readonly logFile: string;
 }
 
-/** How a program ended. */
 export interface ExitStatus {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
 /**
- * A running Java program. It gets no signals of this process' terminal, keeps this process alive by no means, and never
- * outlives it: the watchdog kills it.
+ * A running JVM, detached from the terminal. It doesn't keep this process alive, and the watchdog kills it when this
+ * process exits.
  */
 export class JavaProcess {
   readonly pid: number;
-  /** Resolves when the program has ended, however. */
+  /** Resolves when the JVM exits for any reason. */
   readonly exited: Promise<ExitStatus>;
   #status: ExitStatus | undefined;
   readonly #child: ChildProcess;
@@ -46,7 +44,7 @@ export class JavaProcess {
     });
   }
 
-  /** Starts the program; resolves when it is running, though not yet ready for anything. */
+  /** Spawns the JVM without waiting for it to be ready. */
   static async start(command: JavaCommand): Promise<JavaProcess> {
     const log = openSync(command.logFile, "a");
     try {
@@ -54,14 +52,14 @@ export class JavaProcess {
       const child = spawn(command.java, args, {
         cwd: command.folder,
         stdio: ["ignore", log, log],
-        // A terminal's Ctrl-C would stop broker and bookie in any order; the owner stops them in the right one.
+        // Otherwise Ctrl-C would stop the broker and bookie in arbitrary order.
         detached: true,
         windowsHide: true,
       });
       const { pid } = child;
       if (pid === undefined) {
         const [cause] = (await once(child, "error")) as [Error];
-        throw new LauncherError("START_FAILED", `${command.java} could not be started: ${cause.message}`, { cause });
+        throw new LauncherError("START_FAILED", `failed to start ${command.java}: ${cause.message}`, { cause });
       }
       guardProcess(pid);
       child.unref();
@@ -71,18 +69,18 @@ export class JavaProcess {
     }
   }
 
-  /** How it ended, or undefined while it runs. */
+  /** Undefined while the JVM is running. */
   get exitStatus(): ExitStatus | undefined {
     return this.#status;
   }
 
-  /** As {@link exited}, and keeps this process alive until then. */
+  /** Like {@link exited}, but keeps this process alive while waiting. */
   async untilExit(): Promise<ExitStatus> {
     if (this.#status === undefined) this.#child.ref();
     return await this.exited;
   }
 
-  /** Asks the program to end, and kills it if it has not after `graceMs`. Returns how it ended. */
+  /** Sends SIGTERM, then SIGKILL after `graceMs`. */
   async stop(graceMs: number): Promise<ExitStatus> {
     if (this.#status !== undefined) return this.#status;
     const timer = setTimeout(() => this.#child.kill("SIGKILL"), graceMs);
@@ -94,7 +92,6 @@ export class JavaProcess {
     }
   }
 
-  /** Kills the program at once (SIGKILL). */
   async kill(): Promise<ExitStatus> {
     if (this.#status !== undefined) return this.#status;
     this.#child.kill("SIGKILL");

@@ -1,6 +1,6 @@
 import { open, stat } from "node:fs/promises";
 
-/** The size of a file in bytes, 0 where there is none. */
+/** Returns the size in bytes, or 0 if the file is missing. */
 export async function fileSize(file: string): Promise<number> {
   try {
     return (await stat(file)).size;
@@ -9,7 +9,7 @@ export async function fileSize(file: string): Promise<number> {
   }
 }
 
-/** The text of a file from a position on, of which at most the last `maxBytes` are read; empty where there is none. */
+/** Reads from `position` to the end, limited to the last `maxBytes`. Returns "" if the file is missing. */
 export async function readFrom(file: string, position: number, maxBytes: number = 256 * 1024): Promise<string> {
   try {
     const handle = await open(file, "r");
@@ -27,7 +27,7 @@ export async function readFrom(file: string, position: number, maxBytes: number 
   }
 }
 
-/** The last lines of a text that are not empty, each cut at 300 characters. */
+/** Returns the last non-empty lines, each truncated to 300 characters. */
 export function lastLines(text: string, count: number): string {
   const lines = text.split(/\r?\n/u).filter((line) => line.trim() !== "");
   return lines
@@ -36,7 +36,7 @@ export function lastLines(text: string, count: number): string {
     .join("\n");
 }
 
-/** True where a log tells that a port was taken by somebody else. */
+/** Checks a log for a port conflict. */
 export function tellsBindClash(log: string): boolean {
   return /BindException|Address already in use|address already in use|Failed to bind to/u.test(log);
 }

@@ -2,17 +2,16 @@ import { spawn } from "node:child_process";
 import { StringDecoder } from "node:string_decoder";
 import type { Deadline } from "../deadline.ts";
 
-/** What a finished command left. */
 export interface CommandResult {
-  /** Exit code, or null where a signal ended it. */
+  /** Exit code, or null if killed by a signal. */
   readonly code: number | null;
-  /** Standard output and standard error together, in the order in which they came. */
+  /** Interleaved stdout and stderr. */
   readonly output: string;
 }
 
 /**
- * Runs a command to its end and gives back its output; `onLine` sees each line as it comes.
- * Rejects where it cannot be started (as `spawn` does) and where the deadline passes (the command is killed).
+ * Runs a command to completion, calling `onLine` for each line of output. Rejects if it can't be spawned. Kills it and
+ * rejects if the deadline passes.
  */
 export async function runCommand(
   file: string,
@@ -21,7 +20,7 @@ export async function runCommand(
   onLine?: (line: string) => void,
 ): Promise<CommandResult> {
   deadline.check();
-  // Windows starts mvn.cmd only through a shell.
+  // Windows needs a shell to run mvn.cmd.
   const shell = process.platform === "win32" && file.endsWith(".cmd");
   const child = spawn(file, [...args], { stdio: ["ignore", "pipe", "pipe"], shell });
   const onAbort = (): void => {

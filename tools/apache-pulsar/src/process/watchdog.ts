@@ -4,28 +4,27 @@ import type { Writable } from "node:stream";
 import { packageFolder } from "../package-folder.ts";
 
 /**
- * Owns the one watchdog of this process: a small child that kills the guarded processes and removes the guarded folders
- * as soon as this process is gone, even by SIGKILL. It notices by its standard input closing, and keeps nothing alive.
+ * Entries registered with the watchdog, a child that kills processes and removes directories when this process exits,
+ * even on SIGKILL. It detects the exit when its stdin closes, and doesn't keep this process alive.
  */
 const guarded = new Set<string>();
 let watchdog: { readonly child: ChildProcess; readonly input: Writable } | undefined;
 
-/** Has the process killed once this process is gone. */
+/** Registers a process to kill on exit. */
 export function guardProcess(pid: number): void {
   guard(`process ${pid}`);
 }
 
-/** To be called as soon as the process has ended, before its id is given to another. */
+/** Call as soon as the process exits, before its PID is reused. */
 export function unguardProcess(pid: number): void {
   unguard(`process ${pid}`);
 }
 
-/** Has the folder removed once this process is gone. */
+/** Registers a directory to remove on exit. */
 export function guardFolder(path: string): void {
   guard(`folder ${path}`);
 }
 
-/** Leaves the folder where it is. */
 export function unguardFolder(path: string): void {
   unguard(`folder ${path}`);
 }

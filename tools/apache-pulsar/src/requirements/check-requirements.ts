@@ -3,27 +3,27 @@ import { cachedClassPath } from "../distribution/class-path.ts";
 import { findJava } from "./find-java.ts";
 import { findMaven } from "./find-maven.ts";
 
-/** One thing that is needed: there, with what was found, or missing, with the reason. */
+/** The status of one prerequisite. */
 export type Requirement =
   | { readonly kind: "found"; readonly version: string }
   | { readonly kind: "missing"; readonly reason: string };
 
-/** What this machine has of what a start needs. */
+/** The result of {@link checkRequirements}. */
 export interface Requirements {
-  /** True where a start would find all it needs. */
+  /** Whether all prerequisites are met. */
   readonly ok: boolean;
   readonly java: Requirement;
   /** Needed only while `isResolved` is false. */
   readonly maven: Requirement;
-  /** True where Apache Pulsar is there already: nothing will be downloaded. */
+  /** Whether Apache Pulsar is already downloaded. */
   readonly isResolved: boolean;
-  /** Why a start would fail; empty where `ok`. */
+  /** Reasons why startup would fail. Empty if `ok`. */
   readonly problems: readonly string[];
 }
 
-/** Tells what is missing for a start, and why, without throwing, downloading or starting anything. Default of `timeoutMs`: 60 000. */
+/** Reports missing prerequisites without throwing, downloading or starting a broker. `timeoutMs` defaults to 60,000. */
 export async function checkRequirements(options: WaitOptions = {}): Promise<Requirements> {
-  const deadline = new Deadline("the check of Java and Maven", options, 60_000);
+  const deadline = new Deadline("the Java and Maven check", options, 60_000);
   const [java, maven, classPath] = await Promise.all([
     settle(findJava(deadline)),
     settle(findMaven(deadline)),

@@ -3,36 +3,35 @@ import type { Deadline } from "../deadline.ts";
 import { LauncherError } from "../errors.ts";
 import { type CommandResult, runCommand } from "../process/run-command.ts";
 
-/** Apache Pulsar 4.0 needs this version of Java or a newer one. */
+/** Required by Apache Pulsar 4.0. */
 const minimumJavaVersion = 17;
 
-/** A Java that can run the broker. */
 export interface Java {
-  /** The executable: a path where `JAVA_HOME` is set, else `java` of the search path. */
+  /** The executable under `JAVA_HOME` if set, otherwise `java` on PATH. */
   readonly file: string;
   /** E.g. `17.0.15`. */
   readonly version: string;
-  /** The whole answer to `java -version`, which tells two builds of one version apart. */
+  /** Full output of `java -version`, which distinguishes builds of the same version. */
   readonly build: string;
 }
 
-/** The version in the answer to `java -version`, e.g. `17.0.15` or `1.8.0_402`; undefined where there is none. */
+/** Extracts the version from `java -version` output, e.g. `17.0.15` or `1.8.0_402`. */
 export function parseJavaVersion(output: string): string | undefined {
   return /version "([^"]+)"/u.exec(output)?.[1];
 }
 
-/** The major version: 17 for `17.0.15`, 8 for `1.8.0_402`. */
+/** Returns 17 for `17.0.15` and 8 for `1.8.0_402`. */
 export function majorJavaVersion(version: string): number {
   const [first, second] = version.split(/[._-]/u).map(Number);
   return (first === 1 ? second : first) ?? 0;
 }
 
-/** Finds Java by `JAVA_HOME`, else on the search path. Throws `REQUIREMENT_MISSING` naming what was found instead. */
+/** Finds Java in `JAVA_HOME` or on PATH. Throws `REQUIREMENT_MISSING` if it is missing or too old. */
 export async function findJava(deadline: Deadline, env: NodeJS.ProcessEnv = process.env): Promise<Java> {
   const home = env["JAVA_HOME"];
   const fromHome = home !== undefined && home !== "";
   const file = fromHome ? join(home, "bin", process.platform === "win32" ? "java.exe" : "java") : "java";
-  const where = fromHome ? `${file} (from JAVA_HOME)` : "java on the search path";
+  const where = fromHome ? `${file} (from JAVA_HOME)` : "java on PATH";
   let result: CommandResult;
   try {
     result = await runCommand(file, ["-version"], deadline);
@@ -49,7 +48,7 @@ export async function findJava(deadline: Deadline, env: NodeJS.ProcessEnv = proc
   if (result.code !== 0 || version === undefined) {
     throw new LauncherError(
       "REQUIREMENT_MISSING",
-      `Java ${minimumJavaVersion} or newer is needed, but ${where} does not tell its version. It said: ${result.output.trim()}`,
+      `Java ${minimumJavaVersion} or newer is needed, but ${where} did not report a version. Output: ${result.output.trim()}`,
     );
   }
   if (majorJavaVersion(version) < minimumJavaVersion) {

@@ -5,19 +5,18 @@ import { type CommandResult, runCommand } from "../process/run-command.ts";
 /** The oldest Maven that resolves the broker's artifacts. */
 const minimumMavenVersion = "3.6.3";
 
-/** A Maven that can resolve the broker's artifacts. */
 export interface Maven {
   readonly file: string;
   /** E.g. `3.8.7`. */
   readonly version: string;
 }
 
-/** The version in the answer to `mvn -version`; undefined where there is none. Colour codes do not matter. */
+/** Extracts the version from `mvn -version` output, ignoring colour codes. */
 export function parseMavenVersion(output: string): string | undefined {
   return /Apache Maven (\d+(?:\.\d+)*)/u.exec(output)?.[1];
 }
 
-/** True where `version` is `minimum` or newer, both as numbers parted by dots. */
+/** Compares two dot-separated version numbers. */
 export function isAtLeast(version: string, minimum: string): boolean {
   const given = version.split(".").map(Number);
   for (const [index, wanted] of minimum.split(".").map(Number).entries()) {
@@ -27,7 +26,7 @@ export function isAtLeast(version: string, minimum: string): boolean {
   return true;
 }
 
-/** Finds Maven on the search path. Throws `REQUIREMENT_MISSING` naming what was found instead. */
+/** Finds Maven on PATH. Throws `REQUIREMENT_MISSING` if it is missing or too old. */
 export async function findMaven(deadline: Deadline): Promise<Maven> {
   const file = process.platform === "win32" ? "mvn.cmd" : "mvn";
   let result: CommandResult;
@@ -37,7 +36,7 @@ export async function findMaven(deadline: Deadline): Promise<Maven> {
     deadline.check();
     throw new LauncherError(
       "REQUIREMENT_MISSING",
-      `Maven ${minimumMavenVersion} or newer is needed to fetch Apache Pulsar once, but mvn on the search path cannot be run. Install Maven.`,
+      `Maven ${minimumMavenVersion} or newer is needed to download Apache Pulsar, but mvn cannot be run. Install Maven and add it to PATH.`,
       { cause },
     );
   }
@@ -45,13 +44,13 @@ export async function findMaven(deadline: Deadline): Promise<Maven> {
   if (result.code !== 0 || version === undefined) {
     throw new LauncherError(
       "REQUIREMENT_MISSING",
-      `Maven ${minimumMavenVersion} or newer is needed, but mvn on the search path does not tell its version. It said: ${result.output.trim()}`,
+      `Maven ${minimumMavenVersion} or newer is needed, but mvn on PATH did not report a version. Output: ${result.output.trim()}`,
     );
   }
   if (!isAtLeast(version, minimumMavenVersion)) {
     throw new LauncherError(
       "REQUIREMENT_MISSING",
-      `Maven ${minimumMavenVersion} or newer is needed, but mvn on the search path is ${version}.`,
+      `Maven ${minimumMavenVersion} or newer is needed, but mvn on PATH is ${version}.`,
     );
   }
   return { file, version };

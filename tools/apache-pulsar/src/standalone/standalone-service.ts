@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { missingOfBroker } from "../broker-config/broker-probe.ts";
+import { probeBroker } from "../broker-config/broker-probe.ts";
 import {
   accessSettings,
   adminRole,
@@ -15,21 +15,20 @@ import type { Distribution } from "../prepare.ts";
 import { JavaService } from "../process/java-service.ts";
 import { createToken } from "../token.ts";
 
-/** What a standalone broker is made of, everything resolved. */
 export interface StandaloneServiceOptions {
   readonly distribution: Distribution;
-  /** Holds configuration, data and log. */
+  /** Holds configuration, data and logs. */
   readonly folder: string;
   readonly ports: BrokerPorts & { readonly bookie: number };
   readonly security: BrokerSecurity;
-  /** Override all other settings. */
+  /** Overrides all other settings. */
   readonly settings: Settings;
   readonly heapMb: number;
   readonly directMemoryMb: number;
   readonly jvmArgs: readonly string[];
 }
 
-/** Writes the configuration of a standalone broker and makes its service, which is not started yet. */
+/** Writes a standalone broker's configuration and creates its service without starting it. */
 export async function createStandaloneService(options: StandaloneServiceOptions): Promise<JavaService> {
   const { distribution, folder, ports, security } = options;
   const configFile = join(folder, "standalone.conf");
@@ -38,7 +37,7 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
     clusterName: "standalone",
     ...featureSettings,
     loadBalancerEnabled: false,
-    // A disk that is nearly full elsewhere must not turn the bookie read-only.
+    // Keep the bookie writable on a nearly full disk.
     diskUsageThreshold: 0.99,
     diskUsageWarnThreshold: 0.99,
     ...accessSettings(ports, security),
@@ -62,7 +61,7 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
         directMemoryMb: options.directMemoryMb,
         loggingFile,
         classArchive: distribution.classArchive,
-        more: options.jvmArgs,
+        extraArgs: options.jvmArgs,
       }),
       classPath: distribution.classPath,
       mainClass: "org.apache.pulsar.PulsarStandaloneStarter",
@@ -75,14 +74,14 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
         join(folder, "data", "metadata"),
         "--bookkeeper-dir",
         join(folder, "data", "bookkeeper"),
-        // The bookie keeps the port of its first start for ever: it is written into its data.
+        // The bookie's port is stored in its data, so it can never change.
         "--bookkeeper-port",
         String(ports.bookie),
       ],
       folder,
       logFile: join(folder, "pulsar.log"),
     },
-    missing: async (signal) => await missingOfBroker(probe, signal),
+    missing: async (signal) => await probeBroker(probe, signal),
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });

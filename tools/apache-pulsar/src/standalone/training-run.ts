@@ -3,7 +3,7 @@ import type { Distribution } from "../prepare.ts";
 import { choosePorts } from "../process/free-ports.ts";
 import { createStandaloneService } from "./standalone-service.ts";
 
-/** Starts a standalone broker with one more JVM argument, waits until it is usable and ends it in an orderly way. */
+/** Starts a standalone broker with an extra JVM argument and stops it gracefully once it is ready. */
 export async function runTraining(
   distribution: Distribution,
   folder: string,

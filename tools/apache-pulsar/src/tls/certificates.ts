@@ -6,27 +6,27 @@ import * as der from "./der.ts";
 const dayMs = 86_400_000;
 const validDays = 365;
 
-/** sha256WithRSAEncryption: RSA is what every client of every language and its TLS library takes. */
-const signatureAlgorithm = der.sequence(der.objectIdentifier("1.2.840.113549.1.1.11"), der.nothing);
+/** sha256WithRSAEncryption, because every client's TLS library supports RSA. */
+const signatureAlgorithm = der.sequence(der.objectIdentifier("1.2.840.113549.1.1.11"), der.nullValue);
 
-/** Bits of the key usage extension (RFC 5280, 4.2.1.3), as the byte that holds them. */
+/** Bit masks for the key usage extension (RFC 5280, 4.2.1.3). */
 const keyUsage = { digitalSignatureAndKeyEncipherment: 0xa0, certificateAndListSigning: 0x06 } as const;
 
 const purpose = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
 
-/** A certificate with its private key, both as PEM text (the key as PKCS #8). */
+/** A PEM-encoded certificate and its PKCS #8 private key. */
 export interface CertificatePem {
   readonly certificate: string;
   readonly key: string;
 }
 
-/** A certificate authority that lives as long as its object: its key is never written anywhere. */
+/** An in-memory certificate authority. Its key is never written to disk. */
 export interface CertificateAuthority {
-  /** Its own certificate as PEM text, for clients and brokers to trust. */
+  /** The PEM-encoded CA certificate. */
   readonly certificate: string;
-  /** A certificate for a server that answers to these host names and IP addresses. */
+  /** Issues a server certificate for these host names and IP addresses. */
   issueServer(hostNames: readonly string[]): Promise<CertificatePem>;
-  /** A certificate for a client; the broker takes the common name as the client's role. */
+  /** Issues a client certificate. The broker uses the common name as the role. */
   issueClient(commonName: string): Promise<CertificatePem>;
 }
 
@@ -43,7 +43,7 @@ interface CertificateContent {
   readonly extensions: readonly Buffer[];
 }
 
-/** Makes a certificate authority (RSA 2048, X.509 version 3, valid from yesterday for a year). */
+/** Creates a CA (RSA 2048, X.509 v3) that is valid from yesterday for a year. */
 export async function createCertificateAuthority(): Promise<CertificateAuthority> {
   const authorityKeys = await newKeys();
   const authorityName = "Pulsewire test authority";
@@ -89,7 +89,7 @@ async function newKeys(): Promise<KeyPair> {
   return await promisify(generateKeyPair)("rsa", { modulusLength: 2048 });
 }
 
-/** Certificate (RFC 5280, 4.1): what is to be signed, the algorithm once more, the signature. */
+/** Encodes tbsCertificate, signatureAlgorithm and signatureValue (RFC 5280, 4.1). */
 function createCertificate(content: CertificateContent): string {
   const now = Date.now();
   const serialNumber = randomBytes(16);

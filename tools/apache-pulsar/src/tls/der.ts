@@ -1,13 +1,13 @@
 import { isIPv4 } from "node:net";
 
 /**
- * Distinguished encoding rules (ITU-T X.690), as far as a certificate needs them. A value is
+ * Encodes a DER value (ITU-T X.690). This file covers only what certificates need.
  *
  * | offset | size | meaning |
  * | --- | --- | --- |
  * | 0 | 1 | tag |
- * | 1 | 1 | length where below 128, else 128 + the number of length bytes that follow |
- * | 2 | 0-4 | length, big endian |
+ * | 1 | 1 | length if below 128, otherwise 128 + the number of length bytes |
+ * | 2 | 0-4 | length, big-endian |
  * | .. | length | content |
  */
 function value(tag: number, ...content: readonly Uint8Array[]): Buffer {
@@ -18,12 +18,10 @@ function value(tag: number, ...content: readonly Uint8Array[]): Buffer {
   return Buffer.concat([Buffer.from(header), body]);
 }
 
-/** SEQUENCE. */
 export function sequence(...members: readonly Uint8Array[]): Buffer {
   return value(0x30, ...members);
 }
 
-/** SET. */
 export function set(...members: readonly Uint8Array[]): Buffer {
   return value(0x31, ...members);
 }
@@ -38,39 +36,35 @@ export function implicit(tag: number, content: Uint8Array): Buffer {
   return value(0x80 | tag, content);
 }
 
-/** INTEGER of at least 0, from its bytes, big endian. */
+/** Encodes a non-negative INTEGER from big-endian bytes. */
 export function integer(bytes: Uint8Array): Buffer {
   const negative = ((bytes[0] ?? 0) & 0x80) !== 0;
   return value(0x02, negative ? Buffer.concat([Buffer.from([0]), bytes]) : bytes);
 }
 
-/** BOOLEAN TRUE, the only one written: false is the default wherever a certificate has one. */
+/** FALSE is never encoded, because it is the default for every boolean in a certificate. */
 export const booleanTrue: Buffer = value(0x01, Buffer.from([0xff]));
 
-/** NULL. */
-export const nothing: Buffer = value(0x05);
+export const nullValue: Buffer = value(0x05);
 
-/** OCTET STRING. */
 export function octetString(content: Uint8Array): Buffer {
   return value(0x04, content);
 }
 
-/** BIT STRING; `unusedBits` at the end of the last byte do not count. */
+/** `unusedBits` is the number of padding bits in the last byte. */
 export function bitString(content: Uint8Array, unusedBits = 0): Buffer {
   return value(0x03, Buffer.from([unusedBits]), content);
 }
 
-/** UTF8String. */
 export function utf8String(text: string): Buffer {
   return value(0x0c, Buffer.from(text, "utf8"));
 }
 
-/** GeneralizedTime, to the second, in UTC. */
+/** Encodes a UTC time with second precision. */
 export function generalizedTime(date: Date): Buffer {
   return value(0x18, Buffer.from(`${date.toISOString().slice(0, 19).replace(/[-:T]/gu, "")}Z`, "latin1"));
 }
 
-/** OBJECT IDENTIFIER from its numbers parted by dots. */
 export function objectIdentifier(dotted: string): Buffer {
   const [first = 0, second = 0, ...rest] = dotted.split(".").map(Number);
   const bytes = [first * 40 + second];

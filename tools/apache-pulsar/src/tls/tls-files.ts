@@ -9,9 +9,9 @@ export interface KeyFiles {
   readonly keyFile: string;
 }
 
-/** Paths of everything that a TLS client or broker of one instance needs. */
+/** Paths of an instance's certificates and keys. */
 export interface TlsFiles {
-  /** The authority that signed all the others: what a client has to trust. */
+  /** The CA certificate that clients must trust. */
   readonly caFile: string;
   /** The broker's certificate. */
   readonly server: KeyFiles;
@@ -19,20 +19,22 @@ export interface TlsFiles {
   readonly clients: Readonly<Record<string, KeyFiles>>;
 }
 
-/** What {@link createTlsFiles} makes. */
 export interface TlsFilesOptions {
-  /** Names and addresses of the server certificate. Default: `localhost`, `127.0.0.1`, `::1`. */
+  /** Host names and IP addresses in the server certificate. Default: `localhost`, `127.0.0.1`, `::1`. */
   readonly hostNames?: readonly string[] | undefined;
-  /** Common names of the client certificates, letters, digits, `.`, `_` and `-` only. Default: `admin`, `client`. */
+  /** Client common names, using only letters, digits, `.`, `_` and `-`. Default: `admin`, `client`. */
   readonly clients?: readonly string[] | undefined;
 }
 
-/** Writes a new authority's certificate, a server certificate and client certificates into a folder. */
+/** Generates CA, server and client certificates and writes them to a directory. */
 export async function createTlsFiles(folder: string, options: TlsFilesOptions = {}): Promise<TlsFiles> {
   const clientNames = options.clients ?? ["admin", "client"];
   const wrong = clientNames.find((name) => !/^[\w.-]+$/u.test(name));
   if (wrong !== undefined) {
-    throw new LauncherError("INVALID_OPTION", `tls.clients must be letters, digits, ".", "_" and "-", was "${wrong}"`);
+    throw new LauncherError(
+      "INVALID_OPTION",
+      `tls.clients must contain only letters, digits, ".", "_" and "-", was "${wrong}"`,
+    );
   }
   await mkdir(folder, { recursive: true });
   const write = async (name: string, pem: CertificatePem): Promise<KeyFiles> => {

@@ -17,7 +17,7 @@ const serve = async (handler: (request: IncomingMessage, response: ServerRespons
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 };
 
-it("keeps the token on its way to the broker in charge", async () => {
+it("keeps the token when following a redirect", async () => {
   const owner = await serve((request, response) => {
     response.end(JSON.stringify({ token: request.headers.authorization, method: request.method, path: request.url }));
   });
@@ -32,31 +32,31 @@ it("keeps the token on its way to the broker in charge", async () => {
   });
 });
 
-it("throws status and body of an answer that is a failure", async () => {
+it("includes the status and body of a failed response in the error", async () => {
   const url = await serve((_, response) => {
     response.writeHead(409).end('{"reason":"exists"}');
   });
   const error: unknown = await new AdminClient(url).createTopic("t").catch((reason: unknown) => reason);
   expect(isLauncherError(error)).toBe(true);
   expect(error).toMatchObject({ code: "ADMIN_REQUEST_FAILED", status: 409, body: '{"reason":"exists"}' });
-  expect(String(error)).toContain(`PUT ${url}/admin/v2/persistent/public/default/t was answered with 409`);
+  expect(String(error)).toContain(`PUT ${url}/admin/v2/persistent/public/default/t failed with status 409`);
 });
 
-it("throws status 0 where nobody answers", async () => {
+it("reports status 0 when there is no response", async () => {
   const url = await serve((_, response) => {
     response.destroy();
   });
   await expect(new AdminClient(url).brokers()).rejects.toMatchObject({ code: "ADMIN_REQUEST_FAILED", status: 0 });
 });
 
-it("gives up a loop of redirects", async () => {
+it("stops following a redirect loop", async () => {
   const url = await serve((_, response) => {
     response.writeHead(307, { location: "/again" }).end();
   });
   await expect(new AdminClient(url).brokers()).rejects.toMatchObject({ status: 307 });
 });
 
-it("gives back text that is not JSON, and undefined for nothing", async () => {
+it("returns a non-JSON body as text and an empty body as undefined", async () => {
   const url = await serve((request, response) => {
     response.end(request.url === "/text" ? "ok" : "");
   });
@@ -65,7 +65,7 @@ it("gives back text that is not JSON, and undefined for nothing", async () => {
   expect(await admin.request("GET", "/nothing")).toBeUndefined();
 });
 
-it("shows ids of messages as bigint", async () => {
+it("returns message ids as bigints", async () => {
   const url = await serve((_, response) => {
     response.end('{"ledgerId":12,"entryId":-1,"partitionIndex":-1}');
   });

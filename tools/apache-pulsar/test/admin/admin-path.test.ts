@@ -6,15 +6,15 @@ it.each([
   ["a/b/t", "/admin/v2/persistent/a/b/t"],
   ["persistent://a/b/t", "/admin/v2/persistent/a/b/t"],
   ["non-persistent://a/b/t/u v", "/admin/v2/non-persistent/a/b/t%2Fu%20v"],
-])("finds the topic %s at %s", (topic, path) => {
+])("maps topic %s to %s", (topic, path) => {
   expect(topicPath(topic)).toBe(path);
 });
 
-it.each(["", "a/b"])("refuses %j as a topic", (topic) => {
-  expect(() => topicPath(topic)).toThrow("is not the name of a topic");
+it.each(["", "a/b"])("rejects the topic name %j", (topic) => {
+  expect(() => topicPath(topic)).toThrow("invalid topic name");
 });
 
-it("finds a namespace and refuses what is none", () => {
+it("encodes a namespace and rejects an invalid one", () => {
   expect(namespacePath("a/b c")).toBe("/admin/v2/namespaces/a/b%20c");
-  expect(() => namespacePath("a")).toThrow("is not the name of a namespace");
+  expect(() => namespacePath("a")).toThrow("invalid namespace");
 });

@@ -11,11 +11,11 @@ const open: BrokerSecurity = {
 const ports = { binary: 1, http: 2, binaryTls: 3, httpTls: 4 };
 const tls = { caFile: "ca", server: { certFile: "cert", keyFile: "key" }, clients: {} };
 
-it("opens the plain ports only, to everybody, by default", () => {
+it("disables TLS and authentication by default", () => {
   expect(accessSettings(ports, open)).toEqual({ brokerServicePort: 1, webServicePort: 2 });
 });
 
-it("advertises other addresses beside its own", () => {
+it("advertises additional listeners alongside the internal one", () => {
   expect(listenerSettings(ports)).toEqual({});
   expect(listenerSettings(ports, { outside: "pulsar://pulsar.example:6650" })).toEqual({
     internalListenerName: "own",
@@ -34,7 +34,7 @@ it("opens TLS ports with the instance's certificates", () => {
   });
 });
 
-it("asks for tokens and gives the broker one of its own", () => {
+it("enables token authentication and issues the broker a token", () => {
   const settings = accessSettings(ports, {
     ...open,
     tokenSecret: Buffer.from("secret"),
@@ -50,7 +50,7 @@ it("asks for tokens and gives the broker one of its own", () => {
   expect(settings["brokerClientAuthenticationParameters"]).toMatch(/^token:ey/u);
 });
 
-it("lets users in by their passwords", () => {
+it("enables basic authentication for the given users", () => {
   const settings = accessSettings(ports, { ...open, tokenSecret: Buffer.from("secret"), users: { otto: "x" } });
   expect(settings["authenticationProviders"]).toMatch(/Token,.+Basic$/u);
   const file = Buffer.from(String(settings["basicAuthConf"]).slice("data:;base64,".length), "base64").toString();

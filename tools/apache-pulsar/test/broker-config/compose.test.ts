@@ -5,12 +5,12 @@ import { featureSettings } from "../../src/broker-config/broker-settings.ts";
 import { pulsarVersion } from "../../src/distribution/cache-folder.ts";
 import { packageFolder } from "../../src/package-folder.ts";
 
-it("gives the official image the launcher's version, settings and default ports", async () => {
+it("keeps compose.yaml in sync with the launcher's version, settings and default ports", async () => {
   const compose = await readFile(join(packageFolder(), "compose.yaml"), "utf8");
   const given = Object.fromEntries(
     [...compose.matchAll(/PULSAR_PREFIX_(\w+): "([^"]*)"/gu)].map(([, name, value]) => [name, value]),
   );
-  const { bindAddress: _inTheContainerItMustBeAll, ...shared } = featureSettings;
+  const { bindAddress: _differsInContainer, ...shared } = featureSettings;
   const wanted = Object.fromEntries(Object.entries(shared).map(([name, value]) => [name, String(value)]));
   expect(given).toMatchObject(wanted);
   expect(compose).toContain(`image: apachepulsar/pulsar:${pulsarVersion}\n`);

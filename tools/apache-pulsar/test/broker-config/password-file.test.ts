@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { hashPassword, passwordFile } from "../../src/broker-config/password-file.ts";
 
-// Each made by `openssl passwd -apr1`.
+// Generated with `openssl passwd -apr1`.
 it.each([
   ["secret", "saltsalt", "LrttParrLPdxvgutaSXWJ0"],
   ["a much longer password than one digest holds", "./0Az9zZ", "1dlL39fiTTW0ps20CcPL30"],

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect, it } from "vitest";
-import { dumpSessions, holdsNode } from "../../src/cluster/ephemeral-nodes.ts";
+import { dumpSessions, hasNode } from "../../src/cluster/ephemeral-nodes.ts";
 
 const dump = `SessionTracker dump:
 ephemeral nodes dump:
@@ -10,12 +10,12 @@ Sessions with Ephemerals (1):
 \t/ledgers/available/127.0.0.1:3181
 `;
 
-it("finds a node in a dump by its whole path", () => {
-  expect(holdsNode(dump, "/ledgers/available/127.0.0.1:3181")).toBe(true);
-  expect(holdsNode(dump, "/ledgers/available/127.0.0.1:318")).toBe(false);
+it("matches a node by its full path", () => {
+  expect(hasNode(dump, "/ledgers/available/127.0.0.1:3181")).toBe(true);
+  expect(hasNode(dump, "/ledgers/available/127.0.0.1:318")).toBe(false);
 });
 
-it("asks ZooKeeper for a dump and takes all of the answer", async () => {
+it("requests a dump and reads the whole response", async () => {
   const server = createServer((socket) => {
     socket.once("data", (command) => socket.end(`${command.toString()}: ${dump}`));
   }).listen(0, "127.0.0.1");
@@ -27,7 +27,7 @@ it("asks ZooKeeper for a dump and takes all of the answer", async () => {
   expect(await dumpSessions(port, AbortSignal.timeout(10_000))).toBeUndefined();
 });
 
-it("takes no dump from a ZooKeeper that has opened its port and does not serve yet", async () => {
+it("returns undefined while ZooKeeper is listening but not ready", async () => {
   const server = createServer((socket) => {
     socket.once("data", () => socket.end("This ZooKeeper instance is not currently serving requests\n"));
   }).listen(0, "127.0.0.1");

@@ -22,11 +22,11 @@ const cacheJars = async (...names: readonly string[]): Promise<string> => {
   return classPath;
 };
 
-it("keeps the class path by version and pom under PULSEWIRE_CACHE", async () => {
+it("caches the classpath by version and POM hash under PULSEWIRE_CACHE", async () => {
   expect(await distributionFolder()).toMatch(new RegExp(`^${cache}.apache-pulsar-${pulsarVersion}-[0-9a-f]{12}$`, "u"));
 });
 
-it("gives back a cached class path while all its jars are there", async () => {
+it("returns the cached classpath only if all its jars exist", async () => {
   const classPath = await cacheJars("a.jar", "b.jar");
   await writeFile(join(cache, "a.jar"), "");
   expect(await cachedClassPath()).toBeUndefined();
@@ -34,6 +34,6 @@ it("gives back a cached class path while all its jars are there", async () => {
   expect(await cachedClassPath()).toBe(classPath);
 });
 
-it("has no class path in an empty cache", async () => {
+it("returns undefined for an empty cache", async () => {
   expect(await cachedClassPath()).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DownloadProgress } from "../../src/distribution/download-progress.ts";
 
-it("counts jars and bytes and reports once an interval", () => {
+it("counts jars and bytes and reports once per interval", () => {
   const lines: string[] = [];
   let now = 0;
   const progress = new DownloadProgress(

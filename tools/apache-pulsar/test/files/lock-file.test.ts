@@ -14,7 +14,7 @@ beforeEach(async () => {
 afterEach(async () => await rm(folder, { recursive: true, force: true }));
 const deadline = (): Deadline => new Deadline("the test", {}, 10_000);
 
-it("lets one holder work at a time and tells the other one that it waits", async () => {
+it("allows one holder at a time and calls onWait for the other", async () => {
   const events: string[] = [];
   let finish = (): void => undefined;
   const first = withLockFile(
@@ -41,7 +41,7 @@ it("lets one holder work at a time and tells the other one that it waits", async
   expect(events).toEqual(["waiting", "first", "second"]);
 });
 
-it("takes over the lock of a process that is gone", async () => {
+it("takes over a dead process's lock", async () => {
   await writeFile(file, "999999999");
   expect(
     await withLockFile(

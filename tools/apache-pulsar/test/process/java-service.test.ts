@@ -4,21 +4,21 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { JavaService } from "../../src/process/java-service.ts";
 
-// A connection may be accepted by a service that never answers on it: the whole start waited for that one answer.
+// A service may accept a connection and never respond. That must not block startup.
 it.skipIf(process.platform === "win32")(
-  "asks again when what stands in the way does not answer",
+  "retries a pre-start check that hangs",
   async () => {
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-service-"));
     const java = join(folder, "java");
     await writeFile(java, "#!/bin/sh\nexec sleep 600\n");
     await chmod(java, 0o755);
-    let questions = 0;
+    let probes = 0;
     const service = new JavaService({
       name: "a service",
       command: { java, jvmArgs: [], classPath: "", mainClass: "", args: [], folder, logFile: join(folder, "log") },
       obstacle: async (signal) => {
-        questions += 1;
-        if (questions > 1) return undefined;
+        probes += 1;
+        if (probes > 1) return undefined;
         await new Promise((resolve) => signal.addEventListener("abort", resolve));
         return "an answer";
       },
@@ -29,7 +29,7 @@ it.skipIf(process.platform === "win32")(
     try {
       await service.start();
       expect(service.state).toBe("running");
-      expect(questions).toBe(2);
+      expect(probes).toBe(2);
     } finally {
       await service.kill();
       await rm(folder, { recursive: true });

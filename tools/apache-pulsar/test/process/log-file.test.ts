@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { fileSize, lastLines, readFrom, tellsBindClash } from "../../src/process/log-file.ts";
 
-it("reads a log from a position on, at most its end", async () => {
+it("reads a log from an offset, limited to its last maxBytes", async () => {
   const folder = await mkdtemp(join(tmpdir(), "log-"));
   const file = join(folder, "log");
   expect(await fileSize(file)).toBe(0);
@@ -16,12 +16,12 @@ it("reads a log from a position on, at most its end", async () => {
   await rm(folder, { recursive: true });
 });
 
-it("gives the last lines that say something, cut where they are long", () => {
+it("returns the last non-empty lines and truncates long ones", () => {
   expect(lastLines("a\n\nb\r\nc\n", 2)).toBe("b\nc");
   expect(lastLines("x".repeat(400), 1)).toBe(`${"x".repeat(300)}...`);
 });
 
-it("knows a bind clash from other failures", () => {
+it("distinguishes a port conflict from other failures", () => {
   expect(tellsBindClash("java.io.IOException: Failed to bind to /127.0.0.1:8080")).toBe(true);
   expect(tellsBindClash("java.net.BindException: Address already in use")).toBe(true);
   expect(tellsBindClash("java.lang.OutOfMemoryError")).toBe(false);

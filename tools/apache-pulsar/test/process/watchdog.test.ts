@@ -8,7 +8,7 @@ import { expect, it, vi } from "vitest";
 import { isAlive } from "../../src/files/lock-file.ts";
 import { packageFolder } from "../../src/package-folder.ts";
 
-/** Guards a process and two folders, gives one folder free again, and waits for its end. */
+/** Guards a process and two directories, unguards one directory, and waits to be killed. */
 const script = (kept: string, removed: string): string => `
   import { spawn } from "node:child_process";
   import { register } from "tsx/esm/api";
@@ -24,7 +24,7 @@ const script = (kept: string, removed: string): string => `
 `;
 
 it.skipIf(process.platform === "win32").each(["SIGKILL", "SIGINT"] as const)(
-  "kills what is guarded and removes guarded folders when the guarding process ends by %s",
+  "cleans up guarded processes and directories when the parent dies from %s",
   async (signal) => {
     const [kept, removed] = [mkdtempSync(join(tmpdir(), "kept-")), mkdtempSync(join(tmpdir(), "removed-"))];
     writeFileSync(join(removed, "file"), "content");

@@ -9,7 +9,7 @@ let second: BrokerHandle;
 beforeAll(async () => {
   cluster = await startCluster({ ...quickStart, brokers: 2 });
   const [a, b] = cluster.brokers;
-  if (a === undefined || b === undefined) throw new Error("there are not two brokers");
+  if (a === undefined || b === undefined) throw new Error("expected two brokers");
   [first, second] = [a, b];
   for (const topic of topics) await first.admin.createTopic(topic);
 });
@@ -18,14 +18,14 @@ afterAll(async () => await cluster?.close());
 const owners = async (broker: BrokerHandle): Promise<readonly string[]> =>
   await Promise.all(topics.map(async (topic) => (await broker.admin.lookup(topic)).brokerUrl));
 
-it("spreads topics over its brokers, which agree on who owns what", async () => {
+it("spreads topics across brokers that agree on ownership", async () => {
   const seen = await owners(first);
   expect(new Set(seen)).toEqual(new Set([first.serviceUrl, second.serviceUrl]));
   expect(await owners(second)).toEqual(seen);
   expect(cluster.serviceUrl).toBe(`${first.serviceUrl},${second.serviceUrl.replace("pulsar://", "")}`);
 });
 
-it("hands the topics of a killed broker to the other one, and takes the broker back", async () => {
+it("fails over a killed broker's topics and lets it rejoin", async () => {
   await second.kill();
   await vi.waitUntil(
     async () => (await owners(first).catch(() => [second.serviceUrl])).every((url) => url === first.serviceUrl),
@@ -40,7 +40,7 @@ it("keeps messages when every process is killed", async () => {
   await first.admin.request("PUT", `/admin/v2/persistent/public/default/${topic}/subscription/all`);
   await publish((await first.admin.lookup(topic)).httpUrl, topic, ["one"]);
   await cluster.kill();
-  // Less than the test has, so that it fails with what the start waited for.
+  // Shorter than the test timeout, so that a failure reports what startup was waiting for.
   await cluster.start({ timeoutMs: 150_000 });
   expect(await peek((await first.admin.lookup(topic)).httpUrl, topic, "all", 1)).toBe("one");
 });

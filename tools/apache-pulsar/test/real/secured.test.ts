@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(async () => await pulsar?.close());
 
-it("lets in who shows a valid token, and nobody else", async () => {
+it("accepts only valid tokens", async () => {
   const status = async (token: string | undefined): Promise<unknown> =>
     await new AdminClient(pulsar.adminUrl, { token }).brokers().then(
       () => 200,
@@ -23,7 +23,7 @@ it("lets in who shows a valid token, and nobody else", async () => {
   expect(await status(pulsar.adminToken)).toBe(200);
 });
 
-it("speaks the binary protocol over TLS with a certificate of its authority", async () => {
+it("presents a CA-signed certificate on the binary TLS port", async () => {
   const url = new URL(pulsar.serviceUrlTls?.replace("pulsar+ssl", "https") ?? "");
   const ca = await readFile(pulsar.tls?.caFile ?? "");
   const socket = connect({ host: url.hostname, port: Number(url.port), ca });
@@ -32,7 +32,7 @@ it("speaks the binary protocol over TLS with a certificate of its authority", as
   socket.destroy();
 });
 
-it("answers admin requests over TLS, with a client certificate in place of a token", async () => {
+it("accepts a client certificate instead of a token for admin requests", async () => {
   const files = pulsar.tls?.clients["admin"];
   const options = {
     agent: false as const,

@@ -12,14 +12,14 @@ beforeAll(async () => {
 });
 afterAll(async () => await pulsar?.close());
 
-it("is usable as soon as it is started", async () => {
+it("is ready as soon as startup resolves", async () => {
   expect(pulsar.state).toBe("running");
   expect(await pulsar.admin.lookup("any")).toEqual({ brokerUrl: pulsar.serviceUrl, httpUrl: pulsar.adminUrl });
   expect(await pulsar.admin.brokers()).toHaveLength(1);
   expect(await readFile(pulsar.logFile, "utf8")).toContain("messaging service is ready");
 });
 
-it("takes settings of the caller", async () => {
+it("applies custom settings", async () => {
   const settings = await pulsar.admin.request("GET", "/admin/v2/brokers/configuration/runtime");
   expect(settings).toMatchObject({
     managedLedgerNewEntriesCheckDelayInMillis: "25",
@@ -27,7 +27,7 @@ it("takes settings of the caller", async () => {
   });
 });
 
-it("keeps metadata and messages over a restart", async () => {
+it("keeps metadata and messages across a restart", async () => {
   const before = pulsar.pid;
   await pulsar.restart();
   expect(pulsar.pid).not.toBe(before);
@@ -44,14 +44,14 @@ it("keeps metadata and messages when it is killed", async () => {
   expect(await peek(pulsar.adminUrl, "kept", "all", 3)).toBe("three");
 });
 
-it("notices a JVM that dies by itself", async () => {
+it("detects a JVM crash", async () => {
   const ended = pulsar.untilStopped();
   process.kill(pulsar.pid ?? 0, "SIGKILL");
   await ended;
   expect(pulsar.state).toBe("stopped");
 });
 
-it("removes its temporary folder at the end", async () => {
+it("removes its temporary directory on close", async () => {
   await pulsar.close();
   await expect(access(pulsar.dir)).rejects.toMatchObject({ code: "ENOENT" });
 });

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Deadline } from "../../src/deadline.ts";
 import { findJava, majorJavaVersion, parseJavaVersion } from "../../src/requirements/find-java.ts";
 
-describe("the version of Java", () => {
+describe("Java version", () => {
   it.each([
     ['openjdk version "17.0.15" 2025-04-15', "17.0.15", 17],
     ['java version "1.8.0_402"', "1.8.0_402", 8],
@@ -17,7 +17,7 @@ describe("the version of Java", () => {
     expect(majorJavaVersion(version)).toBe(major);
   });
 
-  it("is unknown where the output names none", () => {
+  it("is undefined for unrecognised output", () => {
     expect(parseJavaVersion("command not found")).toBeUndefined();
   });
 });
@@ -30,7 +30,7 @@ describe.skipIf(process.platform === "win32")("findJava", () => {
   });
   afterEach(async () => await rm(home, { recursive: true, force: true }));
 
-  const javaSays = async (text: string): Promise<void> => {
+  const fakeJava = async (text: string): Promise<void> => {
     const file = join(home, "bin", "java");
     await writeFile(file, `#!/bin/sh\necho '${text}' >&2\n`);
     await chmod(file, 0o755);
@@ -38,25 +38,25 @@ describe.skipIf(process.platform === "win32")("findJava", () => {
   const find = async (): Promise<unknown> =>
     await findJava(new Deadline("the test", {}, 10_000), { JAVA_HOME: home }).catch((error: unknown) => error);
 
-  it("takes the Java of JAVA_HOME", async () => {
-    await javaSays('openjdk version "17.0.1" 2021-10-19');
+  it("uses JAVA_HOME", async () => {
+    await fakeJava('openjdk version "17.0.1" 2021-10-19');
     expect(await find()).toMatchObject({ file: join(home, "bin", "java"), version: "17.0.1" });
   });
 
-  it("refuses a Java that is too old and names its version and place", async () => {
-    await javaSays('java version "1.8.0_402"');
+  it("rejects an old Java and reports its version and path", async () => {
+    await fakeJava('java version "1.8.0_402"');
     expect(await find()).toMatchObject({ code: "REQUIREMENT_MISSING" });
     expect(String(await find())).toContain("1.8.0_402");
     expect(String(await find())).toContain(home);
   });
 
-  it("says that JAVA_HOME holds no Java", async () => {
+  it("reports a JAVA_HOME without Java", async () => {
     expect(await find()).toMatchObject({ code: "REQUIREMENT_MISSING" });
     expect(String(await find())).toContain("(from JAVA_HOME) cannot be run");
   });
 
-  it("shows what a Java without a version said", async () => {
-    await javaSays("this is no Java");
+  it("includes the output when the version can't be parsed", async () => {
+    await fakeJava("this is no Java");
     expect(String(await find())).toContain("this is no Java");
   });
 });

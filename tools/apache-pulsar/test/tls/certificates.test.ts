@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 
 describe("a server certificate", () => {
-  it("names all hosts and addresses and is signed by the authority", () => {
+  it("lists all hosts and addresses and is signed by the CA", () => {
     const ca = new X509Certificate(authority.certificate);
     const certificate = new X509Certificate(server.certificate);
     expect(certificate.subjectAltName).toBe("DNS:localhost, IP Address:127.0.0.1, IP Address:0:0:0:0:0:0:0:1");
@@ -29,7 +29,7 @@ describe("a server certificate", () => {
     expect(new Date(certificate.validTo).getTime()).toBeGreaterThan(Date.now());
   });
 
-  it("convinces a TLS client that trusts the authority, and a client certificate its server", async () => {
+  it("completes a mutual TLS handshake", async () => {
     const client = await authority.issueClient("admin");
     const listener = createServer({
       cert: server.certificate,
@@ -56,7 +56,7 @@ describe("a server certificate", () => {
     listener.close();
   });
 
-  it("does not convince a client that trusts another authority", async () => {
+  it("fails verification against another CA", async () => {
     const other = await createCertificateAuthority();
     expect(new X509Certificate(server.certificate).verify(new X509Certificate(other.certificate).publicKey)).toBe(
       false,

@@ -6,7 +6,7 @@ it.each([
   ["::1", "00000000000000000000000000000001"],
   ["2001:db8::8:800", "20010db8000000000000000000080800"],
   ["1:2:3:4:5:6:7:8", "00010002000300040005000600070008"],
-])("turns the address %s into bytes", (address, hex) => {
+])("encodes the address %s", (address, hex) => {
   expect(ipAddressBytes(address).toString("hex")).toBe(hex);
 });
 

@@ -2,9 +2,9 @@ import { inject, it } from "vitest";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** What this machine lacks to run Apache Pulsar. */
+    /** The missing prerequisites. */
     readonly missing: string;
   }
 }
 
-it.skip(`Apache Pulsar itself (skipped: ${inject("missing")})`, () => undefined);
+it.skip(`Apache Pulsar (skipped: ${inject("missing")})`, () => undefined);

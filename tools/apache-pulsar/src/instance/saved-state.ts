@@ -1,16 +1,16 @@
 import type { KeyFiles, TlsFiles } from "../tls/tls-files.ts";
 
-/** What an instance must find again when it is started once more from its folder. */
-export interface InstanceMemory {
-  /** Ports by name: those of bookie and ZooKeeper are written into the data and cannot change. */
+/** State needed to restart an instance from its directory. */
+export interface SavedState {
+  /** Ports by name. The bookie and ZooKeeper ports are stored in the data, so they cannot change. */
   readonly ports: Readonly<Record<string, number>>;
-  /** Secret of the tokens, base64. */
+  /** Base64-encoded token signing secret. */
   readonly tokenSecret: string | undefined;
   readonly tls: TlsFiles | undefined;
 }
 
-/** Reads a memory from parsed JSON; undefined where it is none. */
-export function toInstanceMemory(json: unknown): InstanceMemory | undefined {
+/** Returns undefined if the parsed JSON is not valid saved state. */
+export function toSavedState(json: unknown): SavedState | undefined {
   if (!isRecord(json) || !isRecord(json["ports"])) return undefined;
   const ports = Object.entries(json["ports"]).filter((entry): entry is [string, number] => Number.isInteger(entry[1]));
   const secret = json["tokenSecret"];
