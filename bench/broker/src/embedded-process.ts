@@ -1,6 +1,6 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 
-// What is stored stays to be consumed by one run after the other.
+// Unlimited retention lets every run consume the same messages.
 const retention = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
 const dataDir = process.argv[2];
 const broker = await EmbeddedBroker.start({

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { BrokerKind } from "./arguments.ts";
 
-/** A broker under measurement. */
 export interface BenchBroker {
   readonly name: string;
   readonly serviceUrl: string;
@@ -15,14 +14,14 @@ export interface BenchBroker {
 
 const program = fileURLToPath(new URL("./embedded-process.ts", import.meta.url));
 
-/** Starts the embedded broker in a process of its own, so that it shares nothing with the load. */
+/** Starts the embedded broker in a separate process, isolated from the load generator. */
 export async function startEmbedded(kind: BrokerKind): Promise<BenchBroker> {
   const dataDir = kind === "data-folder" ? await mkdtemp(join(tmpdir(), "pulsewire-bench-broker-")) : undefined;
   const child = spawn(process.execPath, ["--import", "tsx", program, ...(dataDir === undefined ? [] : [dataDir])], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   const [serviceUrl] = (await once(child, "message")) as [unknown];
-  if (typeof serviceUrl !== "string") throw new Error("the embedded broker's process did not tell its URL");
+  if (typeof serviceUrl !== "string") throw new Error("the embedded broker process did not report its URL");
   return {
     name: `embedded, ${kind}`,
     serviceUrl,

@@ -4,7 +4,6 @@ import { payloadOf } from "@pulsewire/bench-client/payload";
 import type { Peer } from "@pulsewire/bench-client/peers";
 import type { BenchBroker } from "./embedded.ts";
 
-/** One thing that every broker has to bear. */
 export type Load = Case;
 
 const plain = { sizeBytes: 1024, compression: "NONE", batched: true, openSends: 10_000, stored: 0 } as const;
@@ -16,13 +15,12 @@ export const LOADS: readonly Load[] = [
   { ...plain, name: "consume-1024-unbatched", kind: "consume", batched: false, stored: 200_000 },
 ];
 
-/** How much to measure. */
 export interface Rounds {
   readonly rounds: number;
   readonly seconds: number;
 }
 
-/** Rates of one broker, median of the rounds. */
+/** One broker's medians across rounds. */
 export interface LoadSummary {
   readonly broker: string;
   readonly messagesPerSecond: number;
@@ -32,7 +30,7 @@ export interface LoadSummary {
 
 const WARM_UP_MESSAGES = 50_000;
 
-/** In each round every broker bears the load once, in turn, so that all meet the same machine. */
+/** Runs every broker once per round, so that machine noise affects them equally. */
 export async function measureLoad(
   each: Load,
   brokers: readonly BenchBroker[],
@@ -41,11 +39,11 @@ export async function measureLoad(
 ): Promise<LoadSummary[]> {
   const topic = `persistent://public/default/bench-${each.name}-${Date.now()}`;
   const outcomes = new Map<string, Outcome[]>(brokers.map(({ name }) => [name, []]));
-  if (each.kind === "consume") for (const broker of brokers) await peer.run(filling(each, broker, topic));
+  if (each.kind === "consume") for (const broker of brokers) await peer.run(fillJob(each, broker, topic));
   for (let round = 1; round <= rounds.rounds; round++) {
     for (const broker of brokers) {
       const outcome = await peer.run(
-        each.kind === "produce" ? producing(each, broker, topic, rounds) : consuming(each, broker, topic, round),
+        each.kind === "produce" ? produceJob(each, broker, topic, rounds) : consumeJob(each, broker, topic, round),
       );
       outcomes.get(broker.name)?.push(outcome);
       console.error(`${each.name}, round ${round}, ${broker.name}: ${(rateOf(outcome) / 1000).toFixed(1)} k msg/s`);
@@ -61,16 +59,16 @@ function base(each: Load, { serviceUrl }: BenchBroker, topic: string): Job {
   return { kind, serviceUrl, topic, subscription: "", payload, compression, batched, openSends, ...limits };
 }
 
-function filling(each: Load, broker: BenchBroker, topic: string): Job {
+function fillJob(each: Load, broker: BenchBroker, topic: string): Job {
   return { ...base(each, broker, topic), kind: "produce", warmUpMessages: 1, warmUpSeconds: 0, messages: each.stored };
 }
 
-function producing(each: Load, broker: BenchBroker, topic: string, { seconds }: Rounds): Job {
+function produceJob(each: Load, broker: BenchBroker, topic: string, { seconds }: Rounds): Job {
   return { ...base(each, broker, topic), seconds };
 }
 
-function consuming(each: Load, broker: BenchBroker, topic: string, round: number): Job {
-  // The rest of a batch at the end may never fill a queue: leave it.
+function consumeJob(each: Load, broker: BenchBroker, topic: string, round: number): Job {
+  // Skip the last messages, because a partial batch may never fill the queue.
   const messages = each.stored - WARM_UP_MESSAGES - 2000;
   return {
     ...base(each, broker, topic),
@@ -91,13 +89,13 @@ function summarise(broker: string, rounds: readonly Outcome[]): LoadSummary {
   return { broker, messagesPerSecond: of(rateOf), p50Ms: of(({ p50Ms }) => p50Ms), p99Ms: of(({ p99Ms }) => p99Ms) };
 }
 
-/** One case as a Markdown table, with each broker's ratio to Apache Pulsar. */
+/** Renders a case as a Markdown table, with ratios to Apache Pulsar. */
 export function renderLoad({ name, kind }: Load, summaries: readonly LoadSummary[]): string {
   const pulsar = summaries.find(({ broker }) => broker === "apache-pulsar");
   const lines = [
     `### ${name}`,
     "",
-    "| broker | k msg/s | of Apache Pulsar | p50 ms | p99 ms |",
+    "| broker | k msg/s | vs Apache Pulsar | p50 ms | p99 ms |",
     "| --- | ---: | ---: | ---: | ---: |",
   ];
   for (const { broker, messagesPerSecond, p50Ms, p99Ms } of summaries) {

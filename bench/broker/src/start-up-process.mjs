@@ -1,4 +1,4 @@
-// One start, measured in a fresh process on the built packages.
+// Measures one startup of the built packages in a fresh process.
 import { setTimeout as sleep } from "node:timers/promises";
 import { EmbeddedBroker } from "@pulsewire/broker";
 

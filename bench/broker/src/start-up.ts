@@ -4,14 +4,13 @@ import { fileURLToPath } from "node:url";
 
 const program = fileURLToPath(new URL("./start-up-process.mjs", import.meta.url));
 
-/** What a fresh process measures of itself. */
 interface StartUp {
   readonly listeningMs: number;
   readonly firstMessageMs: number;
   readonly idleRssMb: number;
 }
 
-/** Starts the broker in fresh processes and tells the medians: until it listens, until a first message, memory when idle. */
+/** Reports median time to listen, time to first message and idle memory, using a fresh process for each. */
 export async function measureStart(rounds: number): Promise<string> {
   const results: StartUp[] = [];
   for (let round = 0; round < rounds; round++) results.push(await startOnce());
@@ -20,7 +19,7 @@ export async function measureStart(rounds: number): Promise<string> {
   return [
     "### start",
     "",
-    "| `EmbeddedBroker.start()` until it listens, ms | until a first message is received, ms | idle RSS of a broker's process, MB |",
+    "| `EmbeddedBroker.start()`, ms | time to first message, ms | idle RSS, MB |",
     "| ---: | ---: | ---: |",
     `| ${median((each) => each.listeningMs)} | ${median((each) => each.firstMessageMs)} | ${median((each) => each.idleRssMb)} |`,
     "",
@@ -28,12 +27,12 @@ export async function measureStart(rounds: number): Promise<string> {
 }
 
 async function startOnce(): Promise<StartUp> {
-  const first = await ask("first-message");
-  const idle = await ask("idle");
+  const first = await runChild("first-message");
+  const idle = await runChild("idle");
   return { ...first, idleRssMb: idle.idleRssMb };
 }
 
-async function ask(what: string): Promise<StartUp> {
+async function runChild(what: string): Promise<StartUp> {
   const child = spawn(process.execPath, [program, what], { stdio: ["ignore", "inherit", "inherit", "ipc"] });
   const [answer] = (await once(child, "message")) as [StartUp];
   await once(child, "exit");

@@ -6,10 +6,10 @@ export async function startBroker(): Promise<Standalone> {
     heapMb: 1024,
     directMemoryMb: 1024,
     config: {
-      // With its default of 10 every client shows 10 ms from end to end.
+      // The default of 10 gives every client an end-to-end latency of 10 ms.
       managedLedgerNewEntriesCheckDelayInMillis: 0,
       journalSyncData: false,
-      // What is stored stays to be consumed by one client after the other.
+      // Unlimited retention lets every client consume the same messages.
       defaultRetentionTimeInMinutes: -1,
       defaultRetentionSizeInMB: -1,
       backlogQuotaDefaultLimitGB: -1,

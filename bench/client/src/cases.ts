@@ -1,6 +1,5 @@
 import type { Job, JobKind } from "./job.ts";
 
-/** One thing to measure with every client. */
 export interface Case {
   readonly name: string;
   readonly kind: JobKind;
@@ -8,13 +7,12 @@ export interface Case {
   readonly compression: Job["compression"];
   readonly batched: boolean;
   readonly openSends: number;
-  /** Messages that a topic is filled with before it is consumed. */
+  /** Number of messages to preload for a consume case. */
   readonly stored: number;
 }
 
 const plain = { sizeBytes: 1024, compression: "NONE", batched: true, openSends: 1000, stored: 0 } as const;
 
-/** All of them, in the order they are measured in. */
 export const CASES: readonly Case[] = [
   { ...plain, name: "produce-100-batched", kind: "produce", sizeBytes: 100 },
   { ...plain, name: "produce-1024-batched", kind: "produce" },

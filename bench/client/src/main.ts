@@ -14,7 +14,7 @@ for (const name of plan.peers) {
     peers.push(await preparePeer(name));
   } catch (error) {
     if (name === "pulsewire") throw error;
-    console.error(`without ${name}: ${String(error)}`);
+    console.error(`skipping ${name}: ${String(error)}`);
   }
 }
 const broker = plan.serviceUrl === undefined ? await startBroker() : undefined;
@@ -26,11 +26,11 @@ try {
     const clients = await measureCase(each, peers, serviceUrl, plan);
     console.log(renderCase(each, clients));
     cases.push({ name: each.name, clients });
-    // After each case: an interrupted run keeps what it has measured.
+    // Write after each case, so that an interrupted run keeps its results.
     const results = { measuredAt: new Date(), machine, rounds: plan.rounds, seconds: plan.seconds, cases };
     await writeFile(plan.json, `${JSON.stringify(results, undefined, 2)}\n`);
   }
-  if (plan.cases.length > 0) console.error(`all figures are in ${plan.json}`);
+  if (plan.cases.length > 0) console.error(`results written to ${plan.json}`);
   if (plan.withMemory) console.log(await measureMemory(serviceUrl));
 } finally {
   await broker?.close();

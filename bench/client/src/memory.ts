@@ -1,28 +1,32 @@
 import { PulsarClient } from "@pulsewire/client";
 
 const MESSAGES = 10_000_000;
-const OPEN_SENDS = 1000;
+const MAX_PENDING_SENDS = 1000;
 const STEP = 500_000;
 const SETTLED_AFTER = 1_000_000;
 
 /**
- * Produces and consumes ten million messages in this process and reports the resident memory every half million. It is
- * flat when the second half needs no more than the first, once everything has been warmed up.
+ * Produces and consumes ten million messages in this process, sampling RSS every half million. Memory counts as flat
+ * if, after warm-up, the second half peaks at most 10% above the first.
  */
 export async function measureMemory(serviceUrl: string): Promise<string> {
   const topic = `persistent://public/default/bench-memory-${Date.now()}`;
   await using client = new PulsarClient({ serviceUrl });
   const consumer = await client.subscribe({ topic, subscription: "memory", subscriptionType: "Shared" });
-  const producer = await client.createProducer({ topic, maxPendingMessages: OPEN_SENDS, blockIfQueueFull: true });
+  const producer = await client.createProducer({
+    topic,
+    maxPendingMessages: MAX_PENDING_SENDS,
+    blockIfQueueFull: true,
+  });
   const producing = (async () => {
     const open: Promise<unknown>[] = [];
     for (let sent = 0; sent < MESSAGES; sent++) {
       const value = Buffer.allocUnsafe(100);
       value.writeUInt32BE(sent, 0);
-      // A ring of sends: place i is free again when send i - OPEN_SENDS has its receipt.
-      const place = sent % OPEN_SENDS;
-      await open[place];
-      open[place] = producer.send({ value });
+      // A ring buffer of pending sends. A slot is free once its previous send has resolved.
+      const slot = sent % MAX_PENDING_SENDS;
+      await open[slot];
+      open[slot] = producer.send({ value });
     }
     await Promise.all(open);
   })();
@@ -49,7 +53,7 @@ function renderMemory(samples: readonly number[]): string {
   return [
     "### memory: 10 million messages of 100 bytes produced and consumed by one process",
     "",
-    `Highest in the first half ${first.toFixed(0)} MB, in the second ${second.toFixed(0)} MB: ${second <= first * 1.1 ? "flat" : "GROWING"}.`,
+    `Peak RSS was ${first.toFixed(0)} MB in the first half and ${second.toFixed(0)} MB in the second: ${second <= first * 1.1 ? "flat" : "GROWING"}.`,
     "",
     "| million messages | MB resident |",
     "| ---: | ---: |",

@@ -1,4 +1,4 @@
-/** Text of so many bytes that looks like what is published: JSON records, which compress to a quarter or so. */
+/** Returns a realistic payload of JSON records, which compresses about 4:1. */
 export function payloadOf(sizeBytes: number): string {
   let text = "";
   for (let i = 0; text.length < sizeBytes; i++) {

@@ -7,18 +7,17 @@ import { fileURLToPath } from "node:url";
 import { type Job, type Outcome, parseOutcome } from "./job.ts";
 import { runCommand } from "./run-command.ts";
 
-/** A client under measurement: a program that does one job. */
+/** A benchmarked client. Each job runs in a new process. */
 export interface Peer {
   readonly name: string;
   run(job: Job): Promise<Outcome>;
 }
 
 interface Recipe {
-  /** Folder of its sources in `peers/`, or undefined where nothing is built. */
+  /** Source directory under `peers/`, or undefined if there is no build step. */
   readonly sources: string | undefined;
-  /** Builds into a folder. */
   build(sources: string, target: string): Promise<void>;
-  /** The command that runs it: file, then arguments before the job. */
+  /** Returns the command line, to which the job is appended. */
   command(target: string): readonly [file: string, ...args: string[]];
 }
 
@@ -30,13 +29,13 @@ const recipes: Readonly<Record<string, Recipe>> = {
   pulsewire: {
     sources: undefined,
     build: async () => undefined,
-    // The built packages without a loader, as users run them.
+    // Imports the built packages, as users do.
     command: () => [process.execPath, "--import", "tsx", join(here, "pulsewire", "main.ts")],
   },
   go: {
     sources: "go",
     async build(sources, target) {
-      // Without cgo nothing but Go itself is needed.
+      // Disabling cgo avoids the need for a C toolchain.
       const env = { CGO_ENABLED: "0" };
       await runCommand("go", ["build", "-o", join(target, "bench"), "."], {
         cwd: sources,
@@ -76,13 +75,12 @@ const recipes: Readonly<Record<string, Recipe>> = {
   },
 };
 
-/** Names of all clients, ours first. */
 export const PEER_NAMES: readonly string[] = Object.keys(recipes);
 
-/** Makes a client's program ready, building it once; the result is kept in `~/.cache/pulsewire`. */
+/** Builds a client's program if needed and caches it in `~/.cache/pulsewire`. */
 export async function preparePeer(name: string): Promise<Peer> {
   const recipe = recipes[name];
-  if (recipe === undefined) throw new Error(`no client ${name}; there are ${PEER_NAMES.join(", ")}`);
+  if (recipe === undefined) throw new Error(`unknown client "${name}"; expected one of ${PEER_NAMES.join(", ")}`);
   const target =
     recipe.sources === undefined ? here : await built(name, recipe, join(here, "..", "peers", recipe.sources));
   const [file, ...args] = recipe.command(target);
@@ -96,11 +94,11 @@ export async function preparePeer(name: string): Promise<Peer> {
 async function built(name: string, recipe: Recipe, sources: string): Promise<string> {
   const target = join(homedir(), ".cache", "pulsewire", `bench-${name}-${await fingerprint(sources)}`);
   if (existsSync(join(target, ".built"))) return target;
-  console.error(`building the ${name} client's program ...`);
+  console.error(`building the ${name} benchmark ...`);
   await rm(target, { recursive: true, force: true });
   await mkdir(target, { recursive: true });
   await recipe.build(sources, target);
-  // A build that was cut off leaves no mark and is made again.
+  // Write the marker last, so that an interrupted build is redone.
   await mkdir(join(target, ".building"));
   await rename(join(target, ".building"), join(target, ".built"));
   return target;

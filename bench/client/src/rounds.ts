@@ -4,7 +4,6 @@ import { payloadOf } from "./payload.ts";
 import type { Peer } from "./peers.ts";
 import { type Summary, summarise } from "./summary.ts";
 
-/** How much to measure. */
 export interface Rounds {
   readonly rounds: number;
   readonly seconds: number;
@@ -12,14 +11,14 @@ export interface Rounds {
 
 const WARM_UP_MESSAGES = 50_000;
 
-/** Measures a case: in each round every client once, in turn, so that all meet the same machine and broker. */
+/** Runs every client once per round, so that machine and broker noise affect them equally. */
 export async function measureCase(
   each: Case,
   all: readonly Peer[],
   serviceUrl: string,
   { rounds, seconds }: Rounds,
 ): Promise<Summary[]> {
-  // The Go client 0.19.0 gets no more than the first messages of a non-persistent topic when it acknowledges them.
+  // Go client 0.19.0 stops receiving from a non-persistent topic after acknowledging the first messages.
   const peers = each.kind === "latency" ? all.filter(({ name }) => name !== "go") : all;
   const domain = each.kind === "latency" ? "non-persistent" : "persistent";
   const topic = `${domain}://public/default/bench-${each.name}-${Date.now()}`;
@@ -50,34 +49,34 @@ export async function measureCase(
   return peers.map(({ name }) => summarise(name, outcomes.get(name) ?? []));
 }
 
-/** Where messages are received, each run has a topic or a subscription of its own. */
+/** Gives each consuming run its own topic or subscription. */
 function jobOf({ kind, stored }: Case, job: Job, run: string): Job {
   switch (kind) {
     case "produce":
       return job;
     case "consume":
-      return consuming(job, stored, run);
+      return consumeJob(job, stored, run);
     case "round-trip":
     case "latency":
       return { ...job, topic: `${job.topic}-${run}` };
   }
 }
 
-function consuming(job: Job, stored: number, subscription: string): Job {
+function consumeJob(job: Job, stored: number, subscription: string): Job {
   return {
     ...job,
     subscription,
     warmUpMessages: WARM_UP_MESSAGES,
     warmUpSeconds: 0,
-    // The rest of a batch at the end may never fill a queue: leave it.
+    // Skip the last messages, because a partial batch may never fill the queue.
     messages: stored - WARM_UP_MESSAGES - 2000,
   };
 }
 
-/** Fills a topic; by Go where it is there, so that the entries do not depend on our own client. */
+/** Preloads a topic. Prefers the Go client, so that the stored entries don't depend on ours. */
 async function fill(job: Job, messages: number, peers: readonly Peer[]): Promise<void> {
   const filler = peers.find(({ name }) => name === "go") ?? peers[0];
-  if (filler === undefined) throw new Error("no client to fill a topic with");
+  if (filler === undefined) throw new Error("no client available to preload the topic");
   await filler.run({
     ...job,
     kind: "produce",

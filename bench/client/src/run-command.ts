@@ -1,13 +1,12 @@
 import { spawn } from "node:child_process";
 
-/** How a program is run. */
 export interface RunOptions {
   readonly cwd?: string | undefined;
   readonly env?: NodeJS.ProcessEnv | undefined;
   readonly timeoutMs: number;
 }
 
-/** Runs a program and gives what it printed; rejects with the end of its errors when it fails or takes too long. */
+/** Runs a program and returns its stdout. Rejects with the tail of stderr on failure or timeout. */
 export function runCommand(file: string, args: readonly string[], options: RunOptions): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = spawn(file, args, {
@@ -28,7 +27,7 @@ export function runCommand(file: string, args: readonly string[], options: RunOp
     child.on("error", reject);
     child.on("close", (code, signal) => {
       if (code === 0) resolve(output);
-      else reject(new Error(`${file} ended with ${signal ?? code}: ${errors.trim()}`));
+      else reject(new Error(`${file} exited with ${signal ?? code}: ${errors.trim()}`));
     });
   });
 }

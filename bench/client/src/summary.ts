@@ -1,7 +1,7 @@
 import type { Case } from "./cases.ts";
 import type { Outcome } from "./job.ts";
 
-/** Medians of one client's rounds in one case. */
+/** One client's medians across the rounds of a case. */
 export interface Summary {
   readonly peer: string;
   readonly messagesPerSecond: number;
@@ -11,7 +11,6 @@ export interface Summary {
   readonly peakRssMb: number;
 }
 
-/** Medians over rounds. */
 export function summarise(peer: string, rounds: readonly Outcome[]): Summary {
   const of = (figure: (outcome: Outcome) => number): number => median(rounds.map(figure));
   return {
@@ -31,13 +30,13 @@ function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? 0) + upper) / 2;
 }
 
-/** One case as a Markdown table, with each client's ratio to Go. */
+/** Renders a case as a Markdown table, with ratios to Go. */
 export function renderCase({ name, kind }: Case, summaries: readonly Summary[]): string {
   const go = summaries.find(({ peer }) => peer === "go");
   const lines = [
     `### ${name}`,
     "",
-    "| client | k msg/s | of Go | CPU s / million | of Go | p50 ms | p99 ms | peak RSS MB |",
+    "| client | k msg/s | vs Go | CPU s / million | vs Go | p50 ms | p99 ms | peak RSS MB |",
     "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |",
   ];
   for (const summary of summaries) {

@@ -9,21 +9,21 @@ async function fill(client: PulsarClient, topic: string): Promise<void> {
   await using producer = await client.createProducer({ topic, schema: Schema.string, blockIfQueueFull: true });
   const open: Promise<unknown>[] = [];
   for (let sent = 0; sent < KEYS; sent++) {
-    const place = sent % 1000;
-    await open[place];
-    open[place] = producer.send({ key: `customer-${sent}`, value: VALUE + sent });
+    const slot = sent % 1000;
+    await open[slot];
+    open[slot] = producer.send({ key: `customer-${sent}`, value: VALUE + sent });
   }
   await Promise.all(open);
 }
 
-/** Megabytes in use after everything that can go is gone. */
+/** Returns memory usage after garbage collection. */
 function megabytes(): number {
   globalThis.gc?.();
   const { heapUsed, external } = process.memoryUsage();
   return (heapUsed + external) / 1e6;
 }
 
-/** Reads a table of a million keys, and says what it takes of time and memory. */
+/** Measures the time and memory needed to load a table view with a million keys. */
 async function measure(serviceUrl: string): Promise<void> {
   await using client = new PulsarClient({ serviceUrl });
   const topic = `persistent://public/default/bench-table-${Date.now()}`;
@@ -38,7 +38,9 @@ async function measure(serviceUrl: string): Promise<void> {
     const seconds = (performance.now() - startedAt) / 1000;
     const taken = megabytes() - before;
     const kind = schema === Schema.string ? "text" : "bytes";
-    console.log(`${view.size} keys with ${kind} of 107 B: ${taken.toFixed(0)} MB, read in ${seconds.toFixed(1)} s`);
+    console.log(
+      `${view.size} keys with 107 B ${kind} values: ${taken.toFixed(0)} MB, loaded in ${seconds.toFixed(1)} s`,
+    );
     await view.close();
   }
 }

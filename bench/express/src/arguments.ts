@@ -1,17 +1,15 @@
 import { parseArgs } from "node:util";
-import { listed, positive } from "@pulsewire/bench-client/argument-values";
+import { parseList, parsePositive } from "@pulsewire/bench-client/argument-values";
 import { ROUTES, type Route } from "./routes.ts";
 
-/** What to measure. */
 export interface Plan {
   readonly rounds: number;
   readonly seconds: number;
-  /** Requests under way at a time. */
+  /** Concurrent connections, each with four pipelined requests. */
   readonly connections: number;
   readonly routes: readonly Route[];
 }
 
-/** Reads the command line. Throws an error that tells what may be given. */
 export function parsePlan(args: readonly string[]): Plan {
   const { values } = parseArgs({
     args: [...args],
@@ -22,11 +20,11 @@ export function parsePlan(args: readonly string[]): Plan {
       routes: { type: "string" },
     },
   });
-  const names = listed(values.routes, ROUTES, "route");
+  const names = parseList(values.routes, ROUTES, "route");
   return {
-    rounds: positive("rounds", values.rounds),
-    seconds: positive("seconds", values.seconds),
-    connections: positive("connections", values.connections),
+    rounds: parsePositive("rounds", values.rounds),
+    seconds: parsePositive("seconds", values.seconds),
+    connections: parsePositive("connections", values.connections),
     routes: ROUTES.filter((route) => names.includes(route)),
   };
 }

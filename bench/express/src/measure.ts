@@ -1,21 +1,21 @@
 import autocannon from "autocannon";
 import type { Plan } from "./arguments.ts";
-import { type Child, processorTime } from "./child.ts";
+import { type Child, cpuTime } from "./child.ts";
 import type { Route } from "./routes.ts";
 
-/** What a route has shown in one round. */
+/** One route's results for one round. */
 export interface Round {
   readonly requestsPerSecond: number;
-  /** Milliseconds that half of the requests took at most, and 99 of 100. */
+  /** Latency percentiles in milliseconds. */
   readonly p50: number;
   readonly p99: number;
-  /** Microseconds of processor time of its server for one request. */
+  /** Server CPU time in microseconds. */
   readonly cpuPerRequest: number;
 }
 
 const BODY = JSON.stringify({ id: "4711", customer: "c-1029", amount: 129.9, items: [{ sku: "a-1", count: 2 }] });
 
-/** In each round every route bears the load once, in an order that turns, so that all meet the same machine. */
+/** Runs every route once per round in alternating order, so that machine noise affects them equally. */
 export async function measure(
   servers: ReadonlyMap<Route, Child>,
   { rounds, seconds, connections }: Plan,
@@ -34,12 +34,12 @@ export async function measure(
   for (const { url } of servers.values()) await load(url, 2);
   for (let round = 1; round <= rounds; round++) {
     console.error(`round ${round}`);
-    const inTurn = round % 2 === 1 ? [...servers] : [...servers].reverse();
-    for (const [route, server] of inTurn) {
-      const before = await processorTime(server);
+    const ordered = round % 2 === 1 ? [...servers] : [...servers].reverse();
+    for (const [route, server] of ordered) {
+      const before = await cpuTime(server);
       const { requests, latency, duration, non2xx, errors } = await load(server.url, seconds);
-      const used = (await processorTime(server)) - before;
-      if (non2xx + errors > 0) throw new Error(`${route}: ${non2xx} refused, ${errors} without an answer`);
+      const used = (await cpuTime(server)) - before;
+      if (non2xx + errors > 0) throw new Error(`${route}: ${non2xx} non-2xx responses, ${errors} connection errors`);
       const requestsPerSecond = requests.total / duration;
       results.get(route)?.push({
         requestsPerSecond,
@@ -52,10 +52,7 @@ export async function measure(
   return results;
 }
 
-/**
- * A Markdown table of medians. A ratio is the median of those of the rounds, each to the route written by hand in the same round: what
- * else the machine does concerns both.
- */
+/** Renders medians as a Markdown table. Ratios to the hand-written route are computed per round to cancel out noise. */
 export function render(results: ReadonlyMap<Route, readonly Round[]>): string {
   const byHand = results.get("by-hand") ?? [];
   const rows = Array.from(results, ([route, rounds]) => {

@@ -2,13 +2,13 @@ import { PulsarClient } from "@pulsewire/client";
 import { createPulsar } from "@pulsewire/express";
 import express, { type Express } from "express";
 
-/** What is measured, each in a process of its own. */
+/** Each route runs in its own process. */
 export const ROUTES = ["publish", "by-hand", "middleware", "nothing"] as const;
 export type Route = (typeof ROUTES)[number];
 
 const TOPIC = "persistent://public/default/bench-express";
 
-/** An application that answers `POST /` in one of the ways that are compared. All answers look alike. */
+/** Creates an app that serves `POST /` with the given implementation. All return the same response shape. */
 export async function createApp(route: Route, serviceUrl: string): Promise<Express> {
   const app = express();
   switch (route) {
@@ -30,13 +30,13 @@ export async function createApp(route: Route, serviceUrl: string): Promise<Expre
     }
     case "middleware":
       app.use(createPulsar({ serviceUrl }).middleware());
-      return withNothing(app);
+      return withNoopRoute(app);
     case "nothing":
-      return withNothing(app);
+      return withNoopRoute(app);
   }
 }
 
-function withNothing(app: Express): Express {
+function withNoopRoute(app: Express): Express {
   app.post("/", express.json(), (_, response) => {
     response.status(202).json({ messageId: "12:345:-1", topic: TOPIC });
   });

@@ -4,10 +4,10 @@ import { createApp, ROUTES } from "./routes.ts";
 
 const [name, serviceUrl = ""] = process.argv.slice(2);
 const route = ROUTES.find((each) => each === name);
-if (route === undefined) throw new Error(`no route ${name}`);
+if (route === undefined) throw new Error(`unknown route "${name}"`);
 const server = (await createApp(route, serviceUrl)).listen(0, "127.0.0.1");
 await once(server, "listening");
-// Whoever asks gets the processor time used so far, in microseconds.
+// Replies to any message with the CPU time in microseconds.
 process.on("message", () => {
   const { user, system } = process.cpuUsage();
   process.send?.(user + system);

@@ -5,7 +5,7 @@ import type { Order, Target } from "./transports.ts";
 const parse = (bytes: Buffer): Order => JSON.parse(bytes.toString("utf8")) as Order;
 const encode = (order: Order): Buffer => Buffer.from(JSON.stringify(order), "utf8");
 
-/** Requests and replies by hand: a topic for each, matched by the number of the order. The least that a round trip can cost. */
+/** The baseline: hand-written request/reply over two topics, correlated by order id. */
 export class BinaryCaller implements Caller {
   readonly #client: PulsarClient;
   readonly #requests: Producer<Uint8Array>;
@@ -54,7 +54,7 @@ export class BinaryCaller implements Caller {
   }
 }
 
-/** The other side. @param onEvent called for each event */
+/** The server for {@link BinaryCaller}. */
 export async function serveByHand({ address, prefix }: Target, onEvent: () => void): Promise<void> {
   const client = new PulsarClient({ serviceUrl: address });
   const replies = await client.createProducer({ topic: `${prefix}-replies`, blockIfQueueFull: true });

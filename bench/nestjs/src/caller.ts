@@ -4,16 +4,15 @@ import { lastValueFrom, type Observable } from "rxjs";
 import { BinaryCaller } from "./binary-client.ts";
 import type { Order, Target } from "./transports.ts";
 
-/** Calls a service. */
 export interface Caller {
   /** Resolves with the reply. */
   request(order: Order): Promise<unknown>;
-  /** Resolves when the transport says that the event is on its way; what that means differs. */
+  /** Resolves once the transport has accepted the event. The guarantee varies by transport. */
   emit(order: Order): Promise<unknown>;
   close(): Promise<void>;
 }
 
-/** What all clients of Nest have in common. */
+/** Methods common to all NestJS clients. */
 interface NestClient {
   send(pattern: string, data: Order): Observable<unknown>;
   emit(pattern: string, data: Order): Observable<unknown>;

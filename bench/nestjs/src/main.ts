@@ -11,7 +11,7 @@ const outcomes = new Map<Case, Map<Transport, Outcome[]>>(
   plan.cases.map((what) => [what, new Map(plan.transports.map((transport) => [transport, []]))]),
 );
 try {
-  // In each round every transport has its turn, so that all meet the same machine.
+  // Run every transport once per round, so that machine noise affects them equally.
   for (let round = 1; round <= plan.rounds; round++) {
     for (const transport of plan.transports) {
       const target = { transport, address: await brokers.addressOf(transport), prefix: `bench-${Date.now()}` };
@@ -22,13 +22,13 @@ try {
         await measure(what, Math.ceil(calls / 4), caller, service);
         const outcome = await measure(what, calls, caller, service);
         outcomes.get(what)?.get(transport)?.push(outcome);
-        console.error(`${what}, round ${round}, ${NAMES[transport]}: ${outcome.perSecond.toFixed(0)} a second`);
+        console.error(`${what}, round ${round}, ${NAMES[transport]}: ${outcome.perSecond.toFixed(0)} calls/s`);
       }
       await caller.close();
       await service.close();
     }
   }
-  for (const [what, ofTransports] of outcomes) console.log(render(what, ofTransports));
+  for (const [what, byTransport] of outcomes) console.log(render(what, byTransport));
 } finally {
   await brokers.close();
 }

@@ -2,22 +2,22 @@ import type { Caller } from "./caller.ts";
 import type { Service } from "./processes.ts";
 import { orderOf } from "./transports.ts";
 
-/** What is measured: events, requests one after the other, and requests of which a hundred are under way. */
+/** `request` is sequential, and `requests` keeps 100 in flight. */
 export const CASES = ["events", "request", "requests"] as const;
 
 export type Case = (typeof CASES)[number];
 
-/** What a transport has shown in one round. */
+/** One transport's results for one round. */
 export interface Outcome {
   readonly perSecond: number;
-  /** Milliseconds from the call to the reply; for events until the transport has taken it. */
+  /** Time until the reply arrives, or until the transport accepts the event. */
   readonly p50Ms: number;
   readonly p99Ms: number;
 }
 
 const IN_FLIGHT: Readonly<Record<Case, number>> = { events: 1000, request: 1, requests: 100 };
 
-/** Makes so many calls, and waits until the service has handled them. */
+/** Makes the calls and waits until the service has handled them. */
 export async function measure(what: Case, calls: number, caller: Caller, service: Service): Promise<Outcome> {
   const latencies = new Float64Array(calls);
   const events = what === "events" ? await service.expect(calls) : undefined;

@@ -5,9 +5,8 @@ import { fileURLToPath } from "node:url";
 import { startBroker } from "@pulsewire/bench-client/broker";
 import type { Target, Transport } from "./transports.ts";
 
-/** What the transports need, once it runs. */
 export interface Brokers {
-  /** As in a {@link Target}. */
+  /** Returns the address for a {@link Target}. */
   addressOf(transport: Transport): Promise<string>;
   close(): Promise<void>;
 }
@@ -21,13 +20,13 @@ export async function startBrokers(transports: readonly Transport[]): Promise<Br
   const nats = needs("nats")
     ? spawn("nats-server", ["-a", "127.0.0.1", "-p", String(natsPort)], { stdio: ["ignore", "ignore", "pipe"] })
     : undefined;
-  // It says so when it listens.
+  // nats-server logs to stderr on startup.
   if (nats !== undefined) await once(nats.stderr, "data");
   return {
     addressOf: async (transport) => {
       if (transport === "tcp") return String(await freePort());
       if (transport === "nats") return `nats://127.0.0.1:${natsPort}`;
-      return (transport === "embedded" ? embedded?.said : pulsar?.serviceUrl) ?? "";
+      return (transport === "embedded" ? embedded?.message : pulsar?.serviceUrl) ?? "";
     },
     close: async () => {
       for (const child of [embedded?.child, nats]) if (child !== undefined) await end(child);
@@ -36,9 +35,8 @@ export async function startBrokers(transports: readonly Transport[]): Promise<Br
   };
 }
 
-/** A service that runs. */
 export interface Service {
-  /** Says how many events are about to come; resolves when it knows, with a promise of their end. */
+  /** Announces the number of events and resolves once the service is ready. `handled` resolves after the last one. */
   expect(events: number): Promise<{ readonly handled: Promise<unknown> }>;
   close(): Promise<void>;
 }
@@ -59,13 +57,13 @@ export async function startService(target: Target): Promise<Service> {
 async function startProcess(
   file: string,
   ...args: readonly string[]
-): Promise<{ readonly child: ChildProcess; readonly said: string }> {
+): Promise<{ readonly child: ChildProcess; readonly message: string }> {
   const program = fileURLToPath(new URL(file, import.meta.url));
   const child = spawn(process.execPath, ["--import", "tsx", program, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
-  const [said] = (await once(child, "message")) as [string];
-  return { child, said };
+  const [message] = (await once(child, "message")) as [string];
+  return { child, message };
 }
 
 async function end(child: ChildProcess): Promise<void> {

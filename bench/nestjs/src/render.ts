@@ -1,7 +1,7 @@
 import type { Case, Outcome } from "./measure.ts";
 import { NAMES, type Transport } from "./transports.ts";
 
-/** One case as a Markdown table: medians over the rounds. */
+/** Renders a case's medians as a Markdown table. */
 export function render(what: Case, outcomes: ReadonlyMap<Transport, readonly Outcome[]>): string {
   const rows = Array.from(outcomes, ([transport, rounds]) => {
     const of = (figure: (outcome: Outcome) => number): number => median(rounds.map(figure));
@@ -12,7 +12,7 @@ export function render(what: Case, outcomes: ReadonlyMap<Transport, readonly Out
   return [
     `### ${what}`,
     "",
-    "| transport | a second | p50 ms | p99 ms |",
+    "| transport | calls/s | p50 ms | p99 ms |",
     "| --- | ---: | ---: | ---: |",
     ...rows,
     "",

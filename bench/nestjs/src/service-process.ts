@@ -6,7 +6,7 @@ import { PulsarServer } from "@pulsewire/nestjs";
 import { serveByHand } from "./binary-client.ts";
 import type { Order, Target } from "./transports.ts";
 
-// One service that a caller measures. It is told how many events will come, and tells when it has handled them.
+// The benchmarked service. Receives the expected event count over IPC and reports when all are handled.
 const target = JSON.parse(process.argv[2] ?? "") as Target;
 const { transport, address, prefix } = target;
 let missing = 0;

@@ -1,9 +1,9 @@
-/** Ways to reach a service: Nest's transports, and the binary client without Nest. */
+/** NestJS transports, plus `client` for the binary client without NestJS. */
 export const TRANSPORTS = ["tcp", "nats", "pulsar", "embedded", "client"] as const;
 
 export type Transport = (typeof TRANSPORTS)[number];
 
-/** Names in the tables. */
+/** Display names. */
 export const NAMES: Readonly<Record<Transport, string>> = {
   tcp: "Nest, TCP",
   nats: "Nest, NATS",
@@ -12,23 +12,23 @@ export const NAMES: Readonly<Record<Transport, string>> = {
   client: "no Nest, Apache Pulsar",
 };
 
-/** What a service and its caller have to know. */
+/** Settings shared by a service and its caller. */
 export interface Target {
   readonly transport: Transport;
-  /** URL of the broker; of TCP the port that the service listens on. */
+  /** The broker URL, or the service's port for TCP. */
   readonly address: string;
-  /** Names of topics begin with it. */
+  /** Topic name prefix. */
   readonly prefix: string;
 }
 
-/** Payload of every event and request; a request is answered with the same. */
+/** Payload of every event and request. Replies echo it. */
 export interface Order {
   readonly id: number;
   readonly customer: string;
   readonly lines: readonly { readonly product: string; readonly count: number }[];
 }
 
-/** An order of some 200 bytes as JSON. */
+/** Returns an order of about 200 bytes in JSON. */
 export function orderOf(id: number): Order {
   const lines = Array.from({ length: 4 }, (_, count) => ({ product: `apples-${count}-of-the-season`, count }));
   return { id, customer: "ada@example.com", lines };

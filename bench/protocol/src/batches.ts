@@ -1,5 +1,5 @@
 import { BatchReader, BatchWriter, encodeSendFrame } from "@pulsewire/protocol";
-import { kept, type Measurement, measure } from "./measure.ts";
+import { type Measurement, measure, sink } from "./measure.ts";
 import { asFromSocket, noise } from "./socket-bytes.ts";
 import { renderTable } from "./table.ts";
 
@@ -37,7 +37,7 @@ function unpack(container: Buffer): number {
   let bytes = 0;
   for (let single = reader.next(); single !== undefined; single = reader.next()) {
     bytes += reader.payloadEnd - reader.payloadStart;
-    kept.value = single;
+    sink.value = single;
   }
   return bytes;
 }
@@ -46,13 +46,13 @@ function unpackToViews(container: Buffer): number {
   const reader = new BatchReader(container, MESSAGES);
   let count = 0;
   for (let single = reader.next(); single !== undefined; single = reader.next()) {
-    kept.value = reader.payload();
+    sink.value = reader.payload();
     count++;
   }
   return count;
 }
 
-/** Batches of 1000 messages, both ways. The goal is 5 million messages of 100 bytes a second each way. */
+/** Packs and unpacks batches of 1000 messages. Target: 5 million 100-byte messages per second in each direction. */
 export function benchBatches(): string {
   return [100, 1024]
     .map((size) => renderTable(`Batch of ${MESSAGES} x ${size} bytes`, "message", rows(size)))
@@ -74,7 +74,7 @@ function rows(size: number): Measurement[] {
       encodeSendFrame(send, metadata, pack(payloads, full).payload()),
     ),
     measure("unpack", work, () => unpack(plain)),
-    measure("unpack, a view of each payload", work, () => unpackToViews(plain)),
+    measure("unpack with payload views", work, () => unpackToViews(plain)),
     measure("unpack with key and event time", work, () => unpack(keyed)),
   ];
 }

@@ -7,7 +7,7 @@ import { renderTable } from "./table.ts";
 
 const SIZES = [100, 1024, 10_240, 102_400];
 
-/** CRC32-C beside the packages that offer it. */
+/** Compares CRC32-C implementations. */
 export function benchChecksums(): string {
   const candidates: readonly (readonly [string, (bytes: Buffer) => unknown])[] = [
     ["@pulsewire/protocol", (bytes) => crc32c(bytes)],

@@ -6,7 +6,7 @@ import { renderTable } from "./table.ts";
 
 const SIZES = [10_240, 102_400];
 
-/** Each codec beside the alternatives, on JSON records. Every package reads what ours wrote before it is measured. */
+/** Compares compression libraries on JSON records, checking that each can decompress our output. */
 export async function benchCodecs(): Promise<string> {
   const registry = new CompressionRegistry();
   const peers = compressionPeers();
@@ -36,7 +36,8 @@ function compare(type: CompressionType, size: number, candidates: readonly Compr
     rows.push(row);
   }
   for (const { name, decompress } of candidates) {
-    if (Buffer.compare(decompress(compressed, size), plain) !== 0) throw new Error(`${name} does not read our ${type}`);
+    if (Buffer.compare(decompress(compressed, size), plain) !== 0)
+      throw new Error(`${name} cannot decompress our ${type} output`);
     rows.push(measure(`decompress: ${name}`, work, () => decompress(compressed, size)));
   }
   return renderTable(`${type}, ${size} bytes of JSON records`, "payload", rows, ratios);

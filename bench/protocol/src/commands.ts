@@ -47,7 +47,7 @@ function command<T extends CommandType>(type: T, number: number, field: string, 
   return { type, number, field, body };
 }
 
-/** The hand-written codecs beside protobufjs static code and @bufbuild/protobuf. */
+/** Compares the hand-written codecs with protobufjs static code and @bufbuild/protobuf. */
 export async function benchCommands(): Promise<string> {
   const root = await loadDefinitions();
   const generated = await loadStaticCode(root);
@@ -109,7 +109,7 @@ function compare(
 
 const SIXTY_FOUR_BITS = /^(producerId|sequenceId|publishTime|ledgerId|entryId|consumerId|highestSequenceId)$/;
 
-/** The same value with each 64-bit field as a bigint. */
+/** Converts 64-bit fields to bigint. */
 function bufbuildFields(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(bufbuildFields);
   if (typeof value !== "object" || value === null) return value;
@@ -121,7 +121,8 @@ function bufbuildFields(value: unknown): unknown {
   );
 }
 
-/** A codec that writes other bytes must not be compared. */
+/** The comparison is only fair if all codecs produce the same bytes. */
 function expectSame(name: string, bytes: Uint8Array, expected: Uint8Array): void {
-  if (Buffer.compare(bytes, expected) !== 0) throw new Error(`${name} writes ${Buffer.from(bytes).toString("hex")}`);
+  if (Buffer.compare(bytes, expected) !== 0)
+    throw new Error(`${name} produced different bytes: ${Buffer.from(bytes).toString("hex")}`);
 }

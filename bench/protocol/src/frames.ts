@@ -9,7 +9,7 @@ import {
   type FrameView,
   readPayloadPart,
 } from "@pulsewire/protocol";
-import { kept, type Measurement, measure, measureInTurn } from "./measure.ts";
+import { type Measurement, measure, measureInterleaved, sink } from "./measure.ts";
 import { noise } from "./socket-bytes.ts";
 import { renderTable } from "./table.ts";
 
@@ -19,7 +19,7 @@ const FRAMES = 16;
 const send = { producerId: 3, sequenceId: 1234, numMessages: 1 };
 const metadata = { producerName: "standalone-0-17", sequenceId: 1234, publishTime: 1_760_000_000_123 };
 
-/** A stream of MESSAGE frames, beginning at an odd offset of its memory. */
+/** Returns a stream of MESSAGE frames at an unaligned offset. */
 function messageStream(payloadBytes: number, frames: number): Buffer {
   const sent = encodeSendFrame(send, metadata, noise(payloadBytes));
   const entry = sent.subarray(8 + sent.readUInt32BE(4));
@@ -46,20 +46,20 @@ function chunked(stream: Buffer, chunkBytes: number): Buffer[] {
   );
 }
 
-/** What a connection does with a frame: command, and the entry behind it with its checksum verified. */
+/** Decodes the command and entry and verifies the checksum, as a connection does. */
 function readFrame({ buffer, commandStart, commandEnd, end }: FrameView): void {
-  kept.value = decodeCommand(buffer, commandStart, commandEnd);
-  if (commandEnd < end) kept.value = decodeEntry(buffer, commandEnd, end);
+  sink.value = decodeCommand(buffer, commandStart, commandEnd);
+  if (commandEnd < end) sink.value = decodeEntry(buffer, commandEnd, end);
 }
 
-/** Runs the bytes under the checksum of each frame through the checksum alone. */
+/** The baseline: computes each frame's checksum without decoding it. */
 function checksumOnly(stream: Buffer): () => void {
   const ranges: [number, number][] = [];
   new FrameDecoder().decode(stream, ({ buffer, commandEnd, end }) => {
     ranges.push([readPayloadPart(buffer, commandEnd, end).checksumStart, end]);
   });
   return () => {
-    for (const [start, end] of ranges) kept.value = crc32c(stream, start, end);
+    for (const [start, end] of ranges) sink.value = crc32c(stream, start, end);
   };
 }
 
@@ -71,13 +71,13 @@ function decoding(stream: Buffer, chunkBytes: number, reusesChunks: boolean): ()
   };
 }
 
-/** Frames in and out. The first table carries the goal: decoding within 1.5 times of the checksum alone. */
+/** Encodes and decodes frames. Target for the first table: at most 1.5 times the cost of the checksum alone. */
 export function benchFrames(): string {
   const large = messageStream(PAYLOAD_BYTES, FRAMES);
   const largeWork = { operations: FRAMES, bytes: large.length };
-  const [crc, ...decoded] = measureInTurn([
+  const [crc, ...decoded] = measureInterleaved([
     { name: "CRC32-C alone", work: largeWork, run: checksumOnly(large) },
-    { name: "chunks of their own, 1 MiB: views", work: largeWork, run: decoding(large, large.length, false) },
+    { name: "separate chunks, 1 MiB: views", work: largeWork, run: decoding(large, large.length, false) },
     { name: "reused chunks, 1 MiB: one copy", work: largeWork, run: decoding(large, large.length, true) },
     { name: "reused chunks, 64 KiB: every frame split", work: largeWork, run: decoding(large, 65_536, true) },
     { name: "reused chunks, 16 KiB", work: largeWork, run: decoding(large, 16_384, true) },
@@ -120,7 +120,7 @@ function framing(stream: Buffer): () => void {
   const decoder = new FrameDecoder();
   return () => {
     decoder.decode(stream, (frame) => {
-      kept.value = frame.end;
+      sink.value = frame.end;
     });
   };
 }

@@ -16,7 +16,7 @@ const sections: Readonly<Record<string, () => string | Promise<string>>> = {
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !(name in sections));
 if (unknown.length > 0) {
-  console.error(`unknown: ${unknown.join(", ")}; there are ${Object.keys(sections).join(", ")}`);
+  console.error(`unknown section "${unknown.join(", ")}"; expected one of ${Object.keys(sections).join(", ")}`);
   process.exit(2);
 }
 console.log(`Node ${process.version}, ${cpus()[0]?.model ?? "unknown processor"}; CPU time.\n`);

@@ -1,20 +1,19 @@
-/** What one run of a measured function did. */
+/** The work done by one call. */
 export interface Work {
   /** Operations per call: messages, frames, commands. */
   readonly operations: number;
-  /** Bytes per call; leave it out where a rate in bytes says nothing. */
+  /** Bytes per call. Omit if byte throughput is not meaningful. */
   readonly bytes?: number;
 }
 
-/** Cost of one operation in CPU time of the process, garbage collection included. */
+/** CPU time per operation, including garbage collection. */
 export interface Measurement {
   readonly name: string;
   readonly nanosPerOperation: number;
-  /** Undefined where the work named no bytes. */
+  /** Undefined if `Work.bytes` was omitted. */
   readonly megabytesPerSecond: number | undefined;
 }
 
-/** How long to measure. */
 export interface Effort {
   readonly rounds: number;
   readonly roundMs: number;
@@ -22,17 +21,16 @@ export interface Effort {
 
 const DEFAULT_EFFORT: Effort = { rounds: 9, roundMs: 60 };
 
-/** What the measured functions return lands here, so that no call can be dropped as useless. */
-export const kept: { value: unknown } = { value: undefined };
+/** Holds results so that the optimizer can't eliminate the calls. */
+export const sink: { value: unknown } = { value: undefined };
 
-/** A function to measure, and what one call of it does. */
 export interface Case {
   readonly name: string;
   readonly work: Work;
   readonly run: () => unknown;
 }
 
-/** Measures a function: calls until a round is long enough to be timed, two rounds to warm up, then the best of the rest. */
+/** Calibrates the calls per round, warms up for two rounds, then returns the best round. */
 export function measure(name: string, work: Work, run: () => unknown, effort: Effort = DEFAULT_EFFORT): Measurement {
   const calls = callsPerRound(run, effort);
   let best = Number.POSITIVE_INFINITY;
@@ -41,10 +39,13 @@ export function measure(name: string, work: Work, run: () => unknown, effort: Ef
 }
 
 /**
- * Measures functions whose ratio matters: their rounds take turns, so that a machine whose speed changes is the same for
- * all of them. Medians, for the best round of one may fall into a faster moment than that of another.
+ * Interleaves the cases' rounds, so that changes in machine speed don't skew their ratios. Uses medians, because one
+ * case's best round may fall in an unusually fast period.
  */
-export function measureInTurn(cases: readonly Case[], effort: Effort = { rounds: 31, roundMs: 60 }): Measurement[] {
+export function measureInterleaved(
+  cases: readonly Case[],
+  effort: Effort = { rounds: 31, roundMs: 60 },
+): Measurement[] {
   const running = cases.map((each) => ({ ...each, calls: callsPerRound(each.run, effort), seconds: [] as number[] }));
   for (let round = 0; round < effort.rounds; round++) {
     for (const { run, calls, seconds } of running) seconds.push(secondsOf(run, calls) / calls);
@@ -71,10 +72,10 @@ function measurementOf(name: string, work: Work, secondsPerCall: number): Measur
 }
 
 function secondsOf(run: () => unknown, calls: number): number {
-  // Garbage of the round before is not this one's cost.
+  // Don't charge this round for the previous round's garbage.
   globalThis.gc?.({ type: "minor", execution: "sync" });
   const before = process.cpuUsage();
-  for (let call = 0; call < calls; call++) kept.value = run();
+  for (let call = 0; call < calls; call++) sink.value = run();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1e6;
 }

@@ -1,11 +1,11 @@
-/** The same bytes inside a larger buffer at an odd offset, as a socket delivers them. */
+/** Copies bytes to an unaligned offset in a larger buffer, like data from a socket. */
 export function asFromSocket(bytes: Uint8Array): Buffer {
   const memory = Buffer.alloc(bytes.length + 64, 0x55);
   memory.set(bytes, 13);
   return memory.subarray(13, 13 + bytes.length);
 }
 
-/** Bytes without pattern, the same on each run. */
+/** Returns deterministic pseudorandom bytes. */
 export function noise(length: number): Buffer {
   const bytes = Buffer.alloc(length);
   let state = 0x2545f491;
@@ -18,7 +18,7 @@ export function noise(length: number): Buffer {
   return bytes;
 }
 
-/** Records as applications publish them, one JSON object a line, cut to a length. */
+/** Returns realistic newline-delimited JSON, truncated to `length`. */
 export function records(length: number): Buffer {
   const random = noise(length);
   const lines: string[] = [];

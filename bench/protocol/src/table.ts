@@ -1,6 +1,6 @@
 import type { Measurement } from "./measure.ts";
 
-/** Renders measurements as a Markdown table. `unit` names the operation; `perSecond` adds operations per second. */
+/** Renders measurements as a Markdown table. `unit` names the operation. */
 export function renderTable(
   title: string,
   unit: string,
@@ -22,7 +22,7 @@ export function renderTable(
   return [`### ${title}`, "", ...lines.map((cells) => `| ${cells.join(" | ")} |`), ""].join("\n");
 }
 
-/** Three significant digits. */
+/** Formats a number with about three significant digits. */
 export function figure(value: number): string {
   if (value >= 100) return Math.round(value).toString();
   return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);

@@ -1,15 +1,13 @@
 import { parseArgs } from "node:util";
-import { listed, positive } from "@pulsewire/bench-client/argument-values";
+import { parseList, parsePositive } from "@pulsewire/bench-client/argument-values";
 import { LOADS, type Load } from "./load.ts";
 
-/** What to measure. */
 export interface Plan {
   readonly rounds: number;
   readonly seconds: number;
   readonly loads: readonly Load[];
 }
 
-/** Reads the command line. Throws an error that tells what may be given. */
 export function parsePlan(args: readonly string[]): Plan {
   const { values } = parseArgs({
     args: [...args],
@@ -19,10 +17,10 @@ export function parsePlan(args: readonly string[]): Plan {
       cases: { type: "string" },
     },
   });
-  const names = listed(values.cases, LOADS, "case");
+  const names = parseList(values.cases, LOADS, "case");
   return {
-    rounds: positive("rounds", values.rounds),
-    seconds: positive("seconds", values.seconds),
+    rounds: parsePositive("rounds", values.rounds),
+    seconds: parsePositive("seconds", values.seconds),
     loads: LOADS.filter((load) => names.includes(load)),
   };
 }

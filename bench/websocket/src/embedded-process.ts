@@ -1,6 +1,6 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 
-// What is stored stays to be consumed by one run after the other.
+// Unlimited retention lets every run consume the same messages.
 const retentionPolicies = { retentionTimeInMinutes: -1, retentionSizeInMB: -1 };
 const broker = await EmbeddedBroker.start({
   maxMemoryBytes: 4 * 1024 ** 3,

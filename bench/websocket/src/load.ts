@@ -3,24 +3,23 @@ import { PulsarClient } from "@pulsewire/client";
 import { WebSocket } from "ws";
 import type { Service } from "./services.ts";
 
-/** What the one session of a measurement does: publish one by one, publish in batches, or consume and acknowledge. */
+/** Workloads, each run on a single session. `consume` also acknowledges. */
 export const LOADS = ["produce", "produce-batched", "consume"] as const;
 export type Load = (typeof LOADS)[number];
 
-/** Bytes of a payload, before base64. */
+/** Payload size before base64 encoding. */
 export const SIZE_BYTES = 1024;
 
-/** Publishes without a reply at a time. */
-const OPEN_PUBLISHES = 1000;
+const MAX_PENDING_SENDS = 1000;
 const PATH = "persistent/public/default";
 
-/** Messages that a session has got through since `restart`. */
+/** A running workload that counts its messages. */
 export interface Session {
   count(): number;
   close(): Promise<void>;
 }
 
-/** Opens a session that works without end. */
+/** Runs a workload until the session is closed. */
 export async function startLoad(load: Load, { url }: Service, topic: string, subscription: string): Promise<Session> {
   return load === "consume"
     ? await consume(`${url}/ws/v2/consumer/${PATH}/${topic}/${subscription}?subscriptionInitialPosition=Earliest`)
@@ -32,11 +31,11 @@ async function produce(url: string): Promise<Session> {
   const text = JSON.stringify({ payload: Buffer.alloc(SIZE_BYTES, "x").toString("base64"), context: "1" });
   let replies = 0;
   webSocket.on("message", (reply: Buffer) => {
-    if (!reply.includes('"result":"ok"')) throw new Error(`not published: ${reply.toString()}`);
+    if (!reply.includes('"result":"ok"')) throw new Error(`failed to publish: ${reply.toString()}`);
     replies += 1;
     webSocket.send(text);
   });
-  for (let open = 0; open < OPEN_PUBLISHES; open++) webSocket.send(text);
+  for (let open = 0; open < MAX_PENDING_SENDS; open++) webSocket.send(text);
   return { count: () => replies, close: () => end(webSocket) };
 }
 
@@ -45,14 +44,14 @@ async function consume(url: string): Promise<Session> {
   let messages = 0;
   webSocket.on("message", (message: Buffer) => {
     messages += 1;
-    // Without parsing the whole: the load is not what is measured.
+    // Avoid JSON.parse to keep the load generator cheap.
     const start = message.indexOf('"messageId":"') + 13;
     webSocket.send(`{"messageId":"${message.toString("latin1", start, message.indexOf(34, start))}"}`);
   });
   return { count: () => messages, close: () => end(webSocket) };
 }
 
-/** Puts messages there to be consumed. */
+/** Preloads a topic. */
 export async function fill({ serviceUrl }: Service, topic: string, messages: number): Promise<void> {
   await using client = new PulsarClient({ serviceUrl });
   const producer = await client.createProducer({ topic, blockIfQueueFull: true, maxPendingMessages: 10_000 });

@@ -4,26 +4,26 @@ import { fill, type Load, startLoad } from "./load.ts";
 import { processSeconds } from "./process-time.ts";
 import type { Service } from "./services.ts";
 
-/** What a service has shown, median of the rounds. */
+/** One service's medians across rounds. */
 export interface Result {
   readonly service: string;
   readonly messagesPerSecond: number;
-  /** To the first service in the same round, which met the same machine. */
+  /** Throughput relative to the first service in the same round. */
   readonly ratio: number;
-  /** Seconds of processor time for a million messages, all of the service's processes together. */
+  /** CPU seconds per million messages, summed over the service's processes. */
   readonly secondsPerMillion: number;
 }
 
 const WARM_UP_MS = 1500;
-/** More than any service delivers in the time. */
+/** More than any service can deliver in one round. */
 const STORED = 600_000;
 
-/** In each round every service bears the load once, in turn, so that all meet the same machine. */
+/** Runs every service once per round, so that machine noise affects them equally. */
 export async function measure(load: Load, services: readonly Service[], plan: Plan): Promise<readonly Result[]> {
   const rounds = new Map<string, Omit<Result, "service" | "ratio">[]>(services.map(({ name }) => [name, []]));
   const topic = `bench-websocket-${load}-${Date.now()}`;
   if (load === "consume") {
-    // The gateway's broker is one of the others'.
+    // The gateway shares the Apache Pulsar broker, so preload it only once.
     const brokers = new Map(services.map((service) => [service.serviceUrl, service]));
     for (const service of brokers.values()) await fill(service, topic, STORED);
   }
@@ -54,7 +54,7 @@ export async function measure(load: Load, services: readonly Service[], plan: Pl
   }));
 }
 
-/** One load as a Markdown table, with each service's ratio to the first. */
+/** Renders a workload as a Markdown table, with ratios to the first service. */
 export function render(load: Load, results: readonly Result[]): string {
   const rows = results.map(({ service, messagesPerSecond, ratio, secondsPerMillion }) => {
     return `| ${service} | ${(messagesPerSecond / 1000).toFixed(1)} | ${ratio.toFixed(2)} | ${secondsPerMillion.toFixed(0)} |`;

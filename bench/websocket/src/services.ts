@@ -3,18 +3,18 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { startBroker } from "@pulsewire/bench-client/broker";
 
-/** One way to reach a broker over WebSockets. */
+/** A WebSocket endpoint to benchmark. */
 export interface Service {
   readonly name: string;
   /** `ws://host:port` */
   readonly url: string;
-  /** Where messages are put that are to be consumed. */
+  /** Binary protocol URL for preloading messages. */
   readonly serviceUrl: string;
-  /** Everything that works for it, the broker included. */
+  /** All processes that serve the endpoint, including the broker. */
   readonly pids: readonly number[];
 }
 
-/** What a process of this benchmark tells once it listens. */
+/** Sent by a child process once it is listening. */
 export interface Listening {
   readonly url: string;
   readonly serviceUrl: string;
@@ -25,20 +25,22 @@ interface Started extends Listening {
   readonly close: () => Promise<void>;
 }
 
-/** Starts Apache Pulsar with its own service, our gateway in front of the same broker, and the embedded broker. */
+/**
+ * Starts Apache Pulsar with its WebSocket service, our gateway in front of the same broker, and the embedded broker.
+ */
 export async function startServices(): Promise<{
   readonly services: readonly Service[];
   readonly close: () => Promise<void>;
 }> {
   const pulsar = await startBroker();
   const { serviceUrl, webSocketUrl, pid } = pulsar;
-  if (pid === undefined) throw new Error("Apache Pulsar does not run");
+  if (pid === undefined) throw new Error("Apache Pulsar is not running");
   const gateway = await startProcess("gateway-process.ts", serviceUrl);
   const embedded = await startProcess("embedded-process.ts");
   return {
     services: [
       { name: "Apache Pulsar", url: webSocketUrl, serviceUrl, pids: [pid] },
-      { name: "gateway before Apache Pulsar", url: gateway.url, serviceUrl, pids: [pid, gateway.pid] },
+      { name: "gateway + Apache Pulsar", url: gateway.url, serviceUrl, pids: [pid, gateway.pid] },
       { name: "embedded broker", url: embedded.url, serviceUrl: embedded.serviceUrl, pids: [embedded.pid] },
     ],
     close: async () => {
@@ -55,7 +57,7 @@ async function startProcess(file: string, ...args: readonly string[]): Promise<S
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   const [listening] = (await once(child, "message")) as [Listening];
-  if (child.pid === undefined) throw new Error(`${file} does not run`);
+  if (child.pid === undefined) throw new Error(`failed to start ${file}`);
   return {
     ...listening,
     pid: child.pid,

@@ -1,4 +1,4 @@
-// One measurement of the Go client: reads a job as JSON from its argument and prints the outcome as JSON.
+// Benchmarks the Go client. Takes a JSON job as its argument and prints the result as JSON.
 package main
 
 import (
@@ -81,7 +81,7 @@ func createProducer(client pulsar.Client, j job) pulsar.Producer {
 	return producer
 }
 
-// sendMany sends until a number of messages or seconds, with a bounded number of sends without a receipt.
+// sendMany sends until the message or time limit, with a cap on pending sends.
 func sendMany(producer pulsar.Producer, j job, count int, limit float64, latencies *[]float64) int {
 	payload := []byte(j.Payload)
 	room := make(chan struct{}, j.OpenSends)
@@ -111,12 +111,12 @@ func sendMany(producer pulsar.Producer, j job, count int, limit float64, latenci
 	return sent
 }
 
-// reached tells whether so many messages or seconds are over; 0 is no limit of that kind.
+// reached reports whether the message or time limit is reached. 0 means unlimited.
 func reached(seen int, count int, limit float64, end time.Time) bool {
 	return (count > 0 && seen >= count) || (limit > 0 && seen%64 == 0 && !time.Now().Before(end))
 }
 
-// measured runs something that counts messages and tells what it took.
+// measured times run, which returns a message count.
 func measured(run func(latencies *[]float64) int) outcome {
 	latencies := make([]float64, 0, 1<<20)
 	started, cpu := time.Now(), cpuSeconds()
@@ -164,7 +164,7 @@ func consume(client pulsar.Client, j job) outcome {
 	return measured(func(*[]float64) int { return receive(j.Messages, j.Seconds) })
 }
 
-// roundTrip publishes and consumes at once, until the last message is back.
+// roundTrip publishes and consumes concurrently until the last message arrives.
 func roundTrip(client pulsar.Client, j job) outcome {
 	consumer, producer := subscribe(client, j), createProducer(client, j)
 	end := []byte("end")
@@ -187,7 +187,7 @@ func roundTrip(client pulsar.Client, j job) outcome {
 	return measured(func(*[]float64) int { return run(j.Messages, j.Seconds) })
 }
 
-// sendAndReceive sends one message after the other, each when the one before was received.
+// sendAndReceive sends each message after the previous one is received.
 func sendAndReceive(client pulsar.Client, j job) outcome {
 	consumer, producer := subscribe(client, j), createProducer(client, j)
 	payload := []byte(j.Payload)

@@ -20,7 +20,7 @@ import org.apache.pulsar.client.api.PulsarClient;
 import org.apache.pulsar.client.api.SubscriptionInitialPosition;
 import org.apache.pulsar.client.api.SubscriptionType;
 
-/** One measurement of the Java client: reads a job as JSON from its argument and prints the outcome as JSON. */
+/** Benchmarks the Java client. Takes a JSON job as its argument and prints the result as JSON. */
 public final class Bench {
     static final class Job {
         String kind;
@@ -84,7 +84,7 @@ public final class Bench {
         return measured(latencies, () -> sendMany(producer, job, job.messages, job.seconds, latencies));
     }
 
-    /** Sends until a number of messages or seconds, with a bounded number of sends without a receipt. */
+    /** Sends until the message or time limit, with a cap on pending sends. */
     static int sendMany(Producer<byte[]> producer, Job job, int count, double limit, double[] latencies)
             throws Exception {
         byte[] payload = job.payload.getBytes(StandardCharsets.UTF_8);
@@ -127,7 +127,7 @@ public final class Bench {
         return seen;
     }
 
-    /** Publishes and consumes at once, until the last message is back. */
+    /** Publishes and consumes concurrently until the last message arrives. */
     static Map<String, Object> roundTrip(PulsarClient client, Job job) throws Exception {
         Consumer<byte[]> consumer = subscribe(client, job);
         Producer<byte[]> producer = createProducer(client, job);
@@ -156,7 +156,7 @@ public final class Bench {
         }
     }
 
-    /** Sends one message after the other, each when the one before was received. */
+    /** Sends each message after the previous one is received. */
     static Map<String, Object> sendAndReceive(PulsarClient client, Job job) throws Exception {
         Consumer<byte[]> consumer = subscribe(client, job);
         Producer<byte[]> producer = createProducer(client, job);
@@ -181,12 +181,12 @@ public final class Bench {
         return seen;
     }
 
-    /** Whether so many messages or seconds are over; 0 is no limit of that kind. */
+    /** Whether the message or time limit is reached. 0 means unlimited. */
     static boolean reached(int seen, int count, double limit, long end) {
         return (count > 0 && seen >= count) || (limit > 0 && seen % 64 == 0 && System.nanoTime() >= end);
     }
 
-    /** Runs something that counts messages and tells what it took. */
+    /** Times {@code run}, which returns a message count. */
     static Map<String, Object> measured(double[] latencies, Callable<Integer> run) throws Exception {
         long started = System.nanoTime();
         double cpu = cpuSeconds();

@@ -1,4 +1,4 @@
-"""One measurement of the Python (C++) client: reads a job as JSON from its argument and prints the outcome as JSON."""
+"""Benchmarks the Python (C++) client. Takes a JSON job as its argument and prints the result as JSON."""
 
 import json
 import resource
@@ -51,12 +51,12 @@ def subscribe(client, job):
 
 
 def reached(seen, count, limit, end):
-    """Whether so many messages or seconds are over; 0 is no limit of that kind."""
+    """Whether the message or time limit is reached. 0 means unlimited."""
     return (count > 0 and seen >= count) or (limit > 0 and seen % 64 == 0 and time.perf_counter() >= end)
 
 
 def send_many(producer, job, count, limit, latencies):
-    """Sends until the limit, with a bounded number of sends without a receipt."""
+    """Sends until the limit, with a cap on pending sends."""
     payload = job["payload"].encode()
     room = threading.Semaphore(job["openSends"])
     end = time.perf_counter() + limit
@@ -80,7 +80,7 @@ def send_many(producer, job, count, limit, latencies):
 
 
 def measured(run):
-    """Runs something that counts messages and tells what it took; latencies are those it returns beside the number."""
+    """Times `run`, which returns a message count and latencies."""
     started, cpu = time.perf_counter(), cpu_seconds()
     messages, latencies = run()
     seconds, used = time.perf_counter() - started, cpu_seconds() - cpu
@@ -121,7 +121,7 @@ def consume(client, job):
 
 
 def round_trip(client, job):
-    """Publishes and consumes at once, until the last message is back."""
+    """Publishes and consumes concurrently until the last message arrives."""
     consumer, producer = subscribe(client, job), create_producer(client, job)
 
     def publish(count, limit):
@@ -143,7 +143,7 @@ def round_trip(client, job):
 
 
 def send_and_receive(client, job):
-    """Sends one message after the other, each when the one before was received."""
+    """Sends each message after the previous one is received."""
     consumer, producer = subscribe(client, job), create_producer(client, job)
     payload = job["payload"].encode()
 

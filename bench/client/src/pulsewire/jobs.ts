@@ -4,21 +4,21 @@ import { Limit } from "./limit.ts";
 import { measured } from "./measured.ts";
 import { Sender } from "./sender.ts";
 
-/** Publishes as much as it can. */
+/** Publishes as fast as possible. */
 export async function produce(client: PulsarClient, job: Job): Promise<Outcome> {
   const sender = new Sender(await createProducer(client, job), Buffer.from(job.payload), job.openSends);
   await sender.run(warmUpOf(job));
   return measured((latenciesMs) => sender.run(limitOf(job), latenciesMs));
 }
 
-/** Consumes what is stored. */
+/** Consumes preloaded messages. */
 export async function consume(client: PulsarClient, job: Job): Promise<Outcome> {
   const consumer = await subscribe(client, job);
   await receive(consumer, warmUpOf(job));
   return measured(() => receive(consumer, limitOf(job)));
 }
 
-/** Publishes and consumes at once, and ends when the last message is back. */
+/** Publishes and consumes concurrently until the last message arrives. */
 export async function roundTrip(client: PulsarClient, job: Job): Promise<Outcome> {
   const consumer = await subscribe(client, job);
   const producer = await createProducer(client, job);
@@ -41,7 +41,7 @@ export async function roundTrip(client: PulsarClient, job: Job): Promise<Outcome
   return measured(() => run(limitOf(job)));
 }
 
-/** Sends one message after the other, each when the one before was received. */
+/** Sends each message after the previous one is received. */
 export async function sendAndReceive(client: PulsarClient, job: Job): Promise<Outcome> {
   const consumer = await subscribe(client, job);
   const producer = await createProducer(client, job);
@@ -62,7 +62,7 @@ export async function sendAndReceive(client: PulsarClient, job: Job): Promise<Ou
   return measured((latenciesMs) => run(limitOf(job), latenciesMs));
 }
 
-// Tells the consumer of a round trip that nothing more comes: no payload is as short.
+// Marks the end of a round trip. It is recognised by its length, since all payloads are longer.
 const END = Buffer.from("end");
 
 function createProducer(client: PulsarClient, job: Job): Promise<Producer<Uint8Array>> {

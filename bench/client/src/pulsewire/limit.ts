@@ -1,4 +1,4 @@
-/** When a run ends: after so many messages or so many seconds, whichever comes first; 0 for no limit of that kind. */
+/** Ends a run after a message count or a duration, whichever comes first. 0 means unlimited. */
 export class Limit {
   readonly #messages: number;
   readonly #endMs: number;
@@ -8,7 +8,7 @@ export class Limit {
     this.#endMs = seconds === 0 ? Number.POSITIVE_INFINITY : performance.now() + seconds * 1000;
   }
 
-  /** The clock is looked at once in 64 messages, as in the other programs. */
+  /** Reads the clock every 64 messages, like the other clients' programs. */
   isReached(count: number): boolean {
     return count >= this.#messages || (count % 64 === 0 && performance.now() >= this.#endMs);
   }

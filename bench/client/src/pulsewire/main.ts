@@ -2,7 +2,7 @@ import { PulsarClient } from "@pulsewire/client";
 import type { Job, Outcome } from "../job.ts";
 import { consume, produce, roundTrip, sendAndReceive } from "./jobs.ts";
 
-// One measurement of our client: reads a job as JSON from its argument and prints the outcome as JSON.
+// Benchmarks the Pulsewire client. Takes a JSON job as its argument and prints the result as JSON.
 const job = JSON.parse(process.argv[2] ?? "{}") as Job;
 await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
 console.log(JSON.stringify(await run()));

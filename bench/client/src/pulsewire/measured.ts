@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Outcome } from "../job.ts";
 
-/** Runs something that counts messages, and tells what it took. Latencies are those it has added by then. */
+/** Measures `run`, which returns a message count and may record latencies. */
 export async function measured(run: (latenciesMs: number[]) => Promise<number>): Promise<Outcome> {
   const latencies: number[] = [];
   const startedMs = performance.now();
@@ -21,7 +21,7 @@ export async function measured(run: (latenciesMs: number[]) => Promise<number>):
   };
 }
 
-/** As the other programs read it. */
+/** Reads VmHWM, like the other clients' programs. */
 function peakRssMb(): number {
   try {
     const [, kib] = /VmHWM:\s+(\d+)/.exec(readFileSync("/proc/self/status", "utf8")) ?? [];

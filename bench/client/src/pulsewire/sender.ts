@@ -1,7 +1,7 @@
 import type { Producer } from "@pulsewire/client";
 import type { Limit } from "./limit.ts";
 
-/** Sends one payload again and again, with a bounded number of sends without a receipt. */
+/** Sends the same payload repeatedly, with a limit on pending sends. */
 export class Sender {
   readonly #producer: Producer<Uint8Array>;
   readonly #payload: Uint8Array;
@@ -16,7 +16,7 @@ export class Sender {
     this.#openSends = openSends;
   }
 
-  /** Sends until the limit and waits for all receipts. Latencies go from `send` to the receipt. */
+  /** Sends until the limit is reached and waits for all receipts. Records send-to-receipt latencies. */
   async run(limit: Limit, latenciesMs?: number[]): Promise<number> {
     let sent = 0;
     for (; !limit.isReached(sent); sent++) {

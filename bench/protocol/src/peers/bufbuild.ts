@@ -3,15 +3,14 @@ import { type DescriptorProto, FileDescriptorSetSchema } from "@bufbuild/protobu
 import type protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
 
-/** One message type of @bufbuild/protobuf. */
 export interface BufbuildCodec {
-  /** Makes the message from plain fields once; encoding starts from it. */
+  /** Builds the message that `encode` takes. Not timed. */
   create(fields: object): object;
   encode(message: object): Uint8Array;
   decode(bytes: Uint8Array): object;
 }
 
-/** Makes the message types of @bufbuild/protobuf from the definitions, as its generated code does. */
+/** Builds @bufbuild/protobuf message types from the definitions, as its generated code does. */
 export function loadBufbuild(root: protobuf.Root): (message: string) => BufbuildCodec {
   const withDescriptor = root as protobuf.Root & { toDescriptor(syntax: string): protobuf.Message };
   const set = descriptor.FileDescriptorSet.encode(withDescriptor.toDescriptor("proto2")).finish();
@@ -20,7 +19,7 @@ export function loadBufbuild(root: protobuf.Root): (message: string) => Bufbuild
   const registry = createFileRegistry(files);
   return (name) => {
     const schema: DescMessage | undefined = registry.getMessage(`pulsar.proto.${name}`);
-    if (schema === undefined) throw new Error(`no message ${name}`);
+    if (schema === undefined) throw new Error(`unknown message type "${name}"`);
     return {
       create: (fields) => create(schema, fields as never),
       encode: (message) => toBinary(schema, message as never),
@@ -29,7 +28,7 @@ export function loadBufbuild(root: protobuf.Root): (message: string) => Bufbuild
   };
 }
 
-/** protobufjs writes the names of field types as they stand in the definitions; a descriptor has full ones. */
+/** protobufjs emits relative type names, but descriptors need fully qualified ones. */
 function qualifyTypeNames(root: protobuf.Root, scope: string, type: DescriptorProto): void {
   const fullName = `${scope}.${type.name}`;
   const { fieldsById } = root.lookupType(fullName);

@@ -4,7 +4,7 @@ import { decompress as fzstdDecompress } from "fzstd";
 import { snappyCompressor, snappyUncompressor } from "hysnappy";
 import { deflate as pakoDeflate, inflate as pakoInflate } from "pako";
 
-/** One way to compress and restore a payload; `compress` is missing where the package cannot. */
+/** A compression library. `compress` is absent if it only decompresses. */
 export interface CompressionPeer {
   readonly name: string;
   readonly compress?: (input: Uint8Array) => Uint8Array;
@@ -13,7 +13,7 @@ export interface CompressionPeer {
 
 const require = createRequire(import.meta.url);
 
-/** The alternatives to each codec, all without a compiler or a download at install. */
+/** Returns alternative libraries for each codec. None compiles or downloads anything on install. */
 export function compressionPeers(): Readonly<Record<string, readonly CompressionPeer[]>> {
   return {
     LZ4: [lz4Wasm(), lz4Js()],
@@ -26,7 +26,7 @@ export function compressionPeers(): Readonly<Record<string, readonly Compression
   };
 }
 
-/** This package puts the size in four bytes before the block: they are cut off and put back. */
+/** This library prefixes blocks with a 4-byte size, which Pulsar's format doesn't have. */
 function lz4Wasm(): CompressionPeer {
   const lz4 = require("lz4-wasm-nodejs") as Record<"compress" | "decompress", (input: Uint8Array) => Uint8Array>;
   return {

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs";
 
-/** One message type of the protobufjs static code, plain as its command line tool writes it. */
+/** A message type in unmodified protobufjs static code. */
 export interface StaticCodec {
   encode(message: object): { finish(): Uint8Array };
   decode(bytes: Uint8Array): object;
@@ -19,7 +19,6 @@ type StaticTarget = (
 const require = createRequire(import.meta.url);
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** The definitions of the protocol. */
 export async function loadDefinitions(): Promise<protobuf.Root> {
   const text = await readFile(join(here, "../../../../proto/PulsarApi.proto"), "utf8");
   const { root } = protobuf.parse(text, new protobuf.Root());
@@ -50,7 +49,7 @@ export async function loadStaticCode(root: protobuf.Root): Promise<Record<string
       error === null || error === undefined ? resolve(generated) : reject(error),
     );
   });
-  // Inside the package, so that the generated code finds protobufjs.
+  // Write inside the package, so that the generated code can resolve protobufjs.
   const folder = await mkdtemp(join(here, "../../node_modules/.static-"));
   try {
     const file = join(folder, "pulsar-api.cjs");

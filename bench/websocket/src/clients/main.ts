@@ -6,11 +6,11 @@ import { startOurConsumer, startOurProducer } from "./our-client.ts";
 import { startRawConsumer, startRawProducer } from "./raw-client.ts";
 import type { Work } from "./work.ts";
 
-// Our client beside hand-written code for `ws`: the same work in one process, in turn.
+// Compares our client with hand-written `ws` code, alternating the same workload in one process.
 const clients = ["pulsewire", "hand-written"] as const;
 type Client = (typeof clients)[number];
 
-/** Figures of one client, one for each round. */
+/** One client's results, with one entry per round. */
 interface Rounds {
   readonly messagesPerSecond: number[];
   readonly secondsPerMillion: number[];
@@ -38,9 +38,9 @@ async function compare(load: Load, service: Service): Promise<void> {
     clients.map((client) => [client, { messagesPerSecond: [], secondsPerMillion: [] }]),
   );
   for (let round = 1; round <= plan.rounds; round++) {
-    // Whoever comes second meets a warmer service: they take turns in that too.
-    const inTurn = round % 2 === 1 ? clients : clients.toReversed();
-    for (const client of inTurn) {
+    // Alternate the order, because the second client gets a warmer service.
+    const ordered = round % 2 === 1 ? clients : clients.toReversed();
+    for (const client of ordered) {
       const work = await start(client, load, service, topic, `${client}-${round}`);
       await setTimeout(WARM_UP_MS);
       const [count, before, startMs] = [work.count, process.cpuUsage(), performance.now()];
@@ -74,7 +74,7 @@ function render(load: Load, { name }: Service, results: ReadonlyMap<Client, Roun
     const ratio = rate / (rates.get("hand-written") ?? 1);
     return `| ${client} | ${(rate / 1000).toFixed(1)} | ${ratio.toFixed(2)} | ${median(rounds.secondsPerMillion).toFixed(0)} |`;
   });
-  const head = ["| client | k msg/s | ratio | its CPU seconds per million |", "| --- | ---: | ---: | ---: |"];
+  const head = ["| client | k msg/s | ratio | client CPU seconds per million |", "| --- | ---: | ---: | ---: |"];
   return [`### ${load}, ${name}`, "", ...head, ...rows, ""].join("\n");
 }
 

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
-import { OPEN_PUBLISHES, type Work } from "./work.ts";
+import { MAX_PENDING_SENDS, type Work } from "./work.ts";
 
-/** What a good program without a library would do: base64, a promise for each message, replies matched by their context. */
+/** A typical hand-written producer: base64 payloads, a promise per message, and replies matched by context. */
 export async function startRawProducer(url: string, payload: Uint8Array): Promise<Work> {
   const webSocket = await connect(url);
   const waiting = new Map<string, { resolve(id: string): void; reject(error: Error): void }>();
@@ -27,17 +27,17 @@ export async function startRawProducer(url: string, payload: Uint8Array): Promis
       work.count += 1;
     }
   };
-  for (let open = 0; open < OPEN_PUBLISHES; open++) void keepSending();
+  for (let open = 0; open < MAX_PENDING_SENDS; open++) void keepSending();
   return work;
 }
 
-/** Reads each message, its payload decoded, and acknowledges it. */
+/** Decodes and acknowledges each message. */
 export async function startRawConsumer(url: string): Promise<Work> {
   const webSocket = await connect(url);
   const work: Work = { count: 0, close: () => end(webSocket) };
   webSocket.on("message", (data: Buffer) => {
     const { messageId, payload } = JSON.parse(data.toString()) as Record<"messageId" | "payload", string>;
-    if (Buffer.from(payload, "base64").length === 0) throw new Error("a message without payload");
+    if (Buffer.from(payload, "base64").length === 0) throw new Error("received an empty payload");
     webSocket.send(JSON.stringify({ messageId }));
     work.count += 1;
   });

@@ -1,7 +1,6 @@
-/** Publishes without a reply at a time. */
-export const OPEN_PUBLISHES = 1000;
+export const MAX_PENDING_SENDS = 1000;
 
-/** A session at work. */
+/** A running producer or consumer. */
 export interface Work {
   /** Messages published or consumed so far. */
   count: number;

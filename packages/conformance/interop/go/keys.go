@@ -6,7 +6,7 @@ import (
 	"github.com/apache/pulsar-client-go/pulsar/crypto"
 )
 
-// keys are PEM texts by name, public or private.
+// keys maps names to PEM-encoded public or private keys.
 type keys map[string]string
 
 func (k keys) names() []string {

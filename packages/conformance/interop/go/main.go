@@ -1,4 +1,4 @@
-// The Go client behind the line protocol of interop/README.md.
+// Exposes the Go client through the line protocol in interop/README.md.
 package main
 
 import (

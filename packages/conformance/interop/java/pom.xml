@@ -17,7 +17,7 @@
       <artifactId>pulsar-client</artifactId>
       <version>4.0.7</version>
     </dependency>
-    <!-- Its messages serve as Protobuf values. -->
+    <!-- Provides message types for the Protobuf schema tests. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>

@@ -1,5 +1,5 @@
-// Scenarios of pulsar-flex: `scenarios.cjs serviceUrl adminUrl name...`, or `scenarios.cjs list`.
-// Prints `ok name` or `failed name reason` for each. Run with NODE_PATH at its node_modules folder.
+// Runs pulsar-flex scenarios: `scenarios.cjs serviceUrl adminUrl name...`, or `scenarios.cjs list`.
+// Prints `ok name` or `failed name reason` for each. Set NODE_PATH to the node_modules that contains pulsar-flex.
 const { Consumer, Producer, logLevel } = require("pulsar-flex");
 
 const scenarios = {

@@ -1,4 +1,4 @@
-"""The Python client (the C++ one underneath) behind the line protocol of interop/README.md."""
+"""Exposes the Python (C++) client through the line protocol in interop/README.md."""
 
 import base64
 import json
@@ -58,7 +58,7 @@ def text(data):
 
 
 def key_reader(keys):
-    """The client reads one key for all names, from a file."""
+    """The client reads a single key from a file and uses it for all key names."""
     (key,) = keys.values()
     with tempfile.NamedTemporaryFile("w", suffix=".pem", delete=False) as file:
         file.write(key)
@@ -203,7 +203,7 @@ def main():
         request = json.loads(line)
         try:
             answer = operations[request["op"]](request)
-        except Exception as error:  # every failure is an answer
+        except Exception as error:  # report every failure to the caller
             answer = {"error": f"{type(error).__name__}: {error}"}
         answer["id"] = request["id"]
         print(json.dumps(answer), flush=True)

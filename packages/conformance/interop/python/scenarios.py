@@ -1,4 +1,4 @@
-"""Scenarios of the Python (C++) client: `scenarios.py serviceUrl adminUrl name...`, or `scenarios.py list`.
+"""Runs Python (C++) client scenarios: `scenarios.py serviceUrl adminUrl name...`, or `scenarios.py list`.
 
 Prints `ok name` or `failed name reason` for each.
 """

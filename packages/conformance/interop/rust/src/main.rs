@@ -1,4 +1,4 @@
-//! Scenarios of the Rust client: `pulsewire-rust-scenarios serviceUrl adminUrl name...`, or `... list`.
+//! Runs Rust client scenarios: `pulsewire-rust-scenarios serviceUrl adminUrl name...`, or `... list`.
 //! Prints `ok name` or `failed name reason` for each.
 
 use std::{env, time::Duration};
@@ -106,8 +106,8 @@ async fn negative_ack(context: &Context) -> Result<(), Failure> {
     consume(&mut consumer, 1).await
 }
 
-/// With Failover: `seek` subscribes anew while the old consumer, closed by the broker for the seek, does so too, and lets go
-/// of the old one last. Of two Exclusive ones, the one that comes second is refused for ever.
+/// Uses Failover because `seek` creates a new consumer while the old one, which the broker closed, is resubscribing.
+/// The old one is dropped last, so on an Exclusive subscription the second to arrive would be rejected forever.
 async fn seek(context: &Context) -> Result<(), Failure> {
     let mut consumer = context.consumer(SubType::Failover).await?;
     produce(context, 10, ProducerOptions::default()).await?;

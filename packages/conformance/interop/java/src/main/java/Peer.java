@@ -32,7 +32,7 @@ import org.apache.pulsar.client.api.TableView;
 import org.apache.pulsar.client.api.TypedMessageBuilder;
 import org.apache.pulsar.client.api.transaction.Transaction;
 
-/** The Java client behind the line protocol of interop/README.md. */
+/** Exposes the Java client through the line protocol in interop/README.md. */
 public final class Peer {
     private final Gson gson = new GsonBuilder().serializeNulls().create();
     private final Map<String, Consumer<byte[]>> consumers = new HashMap<>();
@@ -102,7 +102,7 @@ public final class Peer {
         }
     }
 
-    /** The transaction that a request belongs to; null for none. */
+    /** Returns the request's transaction, or null. */
     private Transaction transactionOf(JsonObject request) {
         return request.has("transaction") ? transactions.get(request.get("transaction").getAsString()) : null;
     }
@@ -132,7 +132,7 @@ public final class Peer {
                 .batchingMaxBytes(8 * 1024 * 1024)
                 .batchingMaxPublishDelay(10, TimeUnit.SECONDS)
                 .compressionType(CompressionType.valueOf(request.get("compression").getAsString()))
-                // The client demands it of producers in transactions.
+                // The client requires transactional producers to disable the send timeout.
                 .sendTimeout(transaction == null ? 30 : 0, TimeUnit.SECONDS)
                 .create()) {
             List<CompletableFuture<MessageId>> sent = new ArrayList<>();
@@ -252,7 +252,7 @@ public final class Peer {
         return answer;
     }
 
-    /** Keys in PEM by name, of either kind. */
+    /** PEM-encoded public or private keys by name. */
     private static final class Keys implements CryptoKeyReader {
         private final JsonObject keys;
 

@@ -18,7 +18,7 @@ import org.apache.pulsar.client.api.schema.GenericRecord;
 import org.apache.pulsar.common.schema.KeyValue;
 import org.apache.pulsar.common.schema.KeyValueEncodingType;
 
-/** The schemas that values are exchanged in, by name, and the JSON form of their values: see interop/README.md. */
+/** Named test schemas and the JSON encoding of their values. See interop/README.md. */
 final class Values<T> {
     final Schema<T> schema;
     final Function<JsonElement, T> read;
@@ -30,19 +30,19 @@ final class Values<T> {
         this.write = write;
     }
 
-    /** A record with what Java makes of references: they may be null. */
+    /** Java maps reference fields to nullable types. */
     public static final class Reading {
         public String host;
         public long value;
         public List<Part> parts;
     }
 
-    /** A record in a list. */
+    /** A record nested in a list. */
     public static final class Part {
         public double x;
     }
 
-    /** The schema of a name. */
+    /** Looks up a schema by name. */
     static Values<?> of(String name) {
         switch (name) {
             case "STRING":
@@ -98,7 +98,7 @@ final class Values<T> {
         }
     }
 
-    /** Values that are told as their text. */
+    /** Encodes values as JSON strings. */
     private static <T> Values<T> texts(Schema<T> schema, Function<String, T> parse) {
         return new Values<>(schema, json -> parse.apply(json.getAsString()), value -> new JsonPrimitive(value.toString()));
     }
@@ -159,7 +159,7 @@ final class Values<T> {
         return json;
     }
 
-    /** The names and texts of the fields of a record; the text of anything else, which has none. */
+    /** Converts a record's fields to strings, or the value itself if it has no fields. */
     private static JsonElement anyToJson(GenericRecord record) {
         if (record.getFields() == null || record.getFields().isEmpty()) {
             return new JsonPrimitive(String.valueOf(record.getNativeObject()));

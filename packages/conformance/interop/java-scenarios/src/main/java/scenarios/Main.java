@@ -6,7 +6,7 @@ import org.apache.pulsar.client.admin.PulsarAdmin;
 import org.apache.pulsar.client.api.PulsarClient;
 
 /**
- * Runs scenarios of the Java client: {@code Main serviceUrl adminUrl name...}. Prints {@code ok name} or {@code failed name
+ * Runs Java client scenarios: {@code Main serviceUrl adminUrl name...}. Prints {@code ok name} or {@code failed name
  * reason} per scenario; {@code Main list} prints the names.
  */
 public final class Main {

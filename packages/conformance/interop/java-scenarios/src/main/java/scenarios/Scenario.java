@@ -7,7 +7,7 @@ import org.apache.pulsar.client.api.Consumer;
 import org.apache.pulsar.client.api.Message;
 import org.apache.pulsar.client.api.PulsarClient;
 
-/** One thing that users of the Java client do, on a topic of its own. */
+/** A Java client use case that runs on its own topic. */
 interface Scenario {
     void run(PulsarClient client, PulsarAdmin admin, String topic) throws Exception;
 
@@ -23,14 +23,14 @@ interface Scenario {
         }
     }
 
-    /** The next message, which must come. */
+    /** Returns the next message, or fails on timeout. */
     static <T> Message<T> next(Consumer<T> consumer) throws Exception {
         Message<T> message = consumer.receive(10, TimeUnit.SECONDS);
         check(message != null, "no message came to " + consumer.getSubscription());
         return message;
     }
 
-    /** Nothing may come for a while. */
+    /** Fails if a message arrives within 300 ms. */
     static void checkNothing(Consumer<?> consumer) throws Exception {
         Message<?> message = consumer.receive(300, TimeUnit.MILLISECONDS);
         check(message == null, "a message came that was not expected: " + (message == null ? "" : message.getMessageId()));

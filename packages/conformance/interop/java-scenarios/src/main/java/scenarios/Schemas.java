@@ -23,20 +23,20 @@ final class Schemas {
     private Schemas() {
     }
 
-    /** First form of a record. */
+    /** The original schema version. */
     public static final class Reading {
         public String host;
         public double value;
     }
 
-    /** A later form: one field more, nullable by Java's default. */
+    /** Adds a field, which is nullable by default in Java. */
     public static final class ReadingWithUnit {
         public String host;
         public double value;
         public String unit;
     }
 
-    /** Another type for a field. */
+    /** Changes a field's type. */
     public static final class ReadingInText {
         public String host;
         public String value;

@@ -86,7 +86,7 @@ final class Topics {
     private static void pattern(PulsarClient client, PulsarAdmin admin, String topic) throws Exception {
         Pattern pattern = Pattern.compile(topic + "-.*");
         admin.topics().createNonPartitionedTopic(topic + "-a");
-        // Earliest: a broker may have stored the first message of the later topic before the client subscribes to it.
+        // Start at Earliest, because the new topic's first message may be published before the client subscribes.
         try (Consumer<byte[]> consumer = client.newConsumer()
                 .topicsPattern(pattern)
                 .subscriptionName("s")

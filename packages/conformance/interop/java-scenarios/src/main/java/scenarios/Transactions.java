@@ -16,7 +16,7 @@ import org.apache.pulsar.client.api.PulsarClient;
 import org.apache.pulsar.client.api.SubscriptionType;
 import org.apache.pulsar.client.api.transaction.Transaction;
 
-/** Messages and acknowledgements that count together or not at all. */
+/** Transactional sends and acknowledgements. */
 final class Transactions {
     private Transactions() {
     }
