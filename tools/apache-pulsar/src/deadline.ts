@@ -18,17 +18,17 @@ export function withTimeout(signal: AbortSignal | undefined, timeoutMs: number):
 
 /** Ends a wait on the caller's signal or a timeout, whichever comes first. */
 export class Deadline {
-  /** Aborts when the wait is over, for whatever takes a signal. */
+  /** Aborts on timeout or when the caller aborts. */
   readonly signal: AbortSignal;
   readonly #what: string;
   readonly #timeoutMs: number;
   readonly #caller: AbortSignal | undefined;
 
-  /** `what` completes the sentence "... was given up" in the error, e.g. `the start of broker 1`. */
+  /** `what` names the operation in errors, e.g. `broker 1 startup`. */
   constructor(what: string, options: WaitOptions, defaultTimeoutMs: number) {
     const timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     if (!Number.isFinite(timeoutMs) || timeoutMs <= 0) {
-      throw new LauncherError("INVALID_OPTION", `timeoutMs must be a number above 0, was ${String(timeoutMs)}`);
+      throw new LauncherError("INVALID_OPTION", `timeoutMs must be a positive number, was ${String(timeoutMs)}`);
     }
     this.#what = what;
     this.#timeoutMs = timeoutMs;
@@ -36,31 +36,30 @@ export class Deadline {
     this.signal = withTimeout(options.signal, Math.min(Math.ceil(timeoutMs), 2 ** 31 - 1));
   }
 
-  /** True once the wait is over. */
-  get isOver(): boolean {
+  get isExpired(): boolean {
     return this.signal.aborted;
   }
 
-  /** Throws {@link error} once the wait is over. */
+  /** Throws {@link error} if the signal has aborted. */
   check(): void {
     if (this.signal.aborted) throw this.error();
   }
 
-  /** The error that ends the wait; `details` are added to its message. */
+  /** Returns the `ABORTED` or `TIMEOUT` error, with `details` appended to its message. */
   error(details?: string): LauncherError {
     const tail = details === undefined ? "" : `\n${details}`;
     const reason: unknown = this.#caller?.reason;
-    // A caller that is itself out of time passes that on as a signal.
+    // The caller's signal may come from an outer deadline that timed out.
     const isTimeout = reason instanceof Error && reason.name === "TimeoutError";
     if (this.#caller?.aborted === true && !isTimeout) {
-      return new LauncherError("ABORTED", `${this.#what} was given up by its caller${tail}`, {
+      return new LauncherError("ABORTED", `${this.#what} was aborted${tail}`, {
         cause: reason,
       });
     }
-    return new LauncherError("TIMEOUT", `${this.#what} took longer than ${this.#timeoutMs} ms${tail}`);
+    return new LauncherError("TIMEOUT", `timed out after ${this.#timeoutMs} ms waiting for ${this.#what}${tail}`);
   }
 
-  /** Waits `ms` milliseconds, or throws {@link error} as soon as the wait is over. */
+  /** Waits `ms` milliseconds, or throws {@link error} as soon as the signal aborts. */
   async pause(ms: number): Promise<void> {
     this.check();
     try {

@@ -6,25 +6,25 @@ import { Deadline } from "../src/deadline.ts";
 
 it("rejects with ABORTED when the caller aborts", async () => {
   const caller = new AbortController();
-  const deadline = new Deadline("the start of it", { signal: caller.signal }, 60_000);
+  const deadline = new Deadline("startup", { signal: caller.signal }, 60_000);
   const pause = deadline.pause(60_000);
   caller.abort(new Error("enough"));
-  await expect(pause).rejects.toMatchObject({ code: "ABORTED", message: "the start of it was given up by its caller" });
-  expect(deadline.isOver).toBe(true);
+  await expect(pause).rejects.toMatchObject({ code: "ABORTED", message: "startup was aborted" });
+  expect(deadline.isExpired).toBe(true);
 });
 
 it("rejects with TIMEOUT when its own or the caller's timeout expires", async () => {
-  const deadline = new Deadline("the start of it", { timeoutMs: 1 }, 60_000);
+  const deadline = new Deadline("startup", { timeoutMs: 1 }, 60_000);
   await expect(deadline.pause(60_000)).rejects.toMatchObject({
     code: "TIMEOUT",
-    message: "the start of it took longer than 1 ms",
+    message: "timed out after 1 ms waiting for startup",
   });
-  const inner = new Deadline("a part of it", { signal: deadline.signal }, 60_000);
+  const inner = new Deadline("a nested step", { signal: deadline.signal }, 60_000);
   expect(inner.error()).toMatchObject({ code: "TIMEOUT" });
 });
 
 it("rejects an invalid timeout", () => {
-  expect(() => new Deadline("it", { timeoutMs: 0 }, 1)).toThrow("timeoutMs must be a number above 0, was 0");
+  expect(() => new Deadline("it", { timeoutMs: 0 }, 1)).toThrow("timeoutMs must be a positive number, was 0");
 });
 
 it("times out after a garbage collection", async () => {

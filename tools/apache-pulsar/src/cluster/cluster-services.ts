@@ -104,7 +104,7 @@ async function createZooKeeper(options: ClusterServicesOptions): Promise<JavaSer
     name: "ZooKeeper",
     command: createCommand(options, "zookeeper", main, [config], { heapMb: 256, directMemoryMb: 128 }, []),
     // ZooKeeper opens its port before it is ready.
-    missing: async (signal) =>
+    readinessProbe: async (signal) =>
       (await dumpSessions(ports.zooKeeper, signal)) === undefined ? `a response on port ${ports.zooKeeper}` : undefined,
     graceMs: 10_000,
     startTimeoutMs: 60_000,
@@ -163,9 +163,9 @@ async function createBookie(options: ClusterServicesOptions, metadataUrl: string
     name: "bookie",
     command: createCommand(options, "bookie", main, ["--conf", config], memory, bookieDrivers),
     // A bookie that finds a stale registration opens its port and then exits.
-    obstacle: async (signal) =>
+    preStartProbe: async (signal) =>
       (await isRegistered(signal)) === false ? undefined : "the previous bookie's ZooKeeper session to expire",
-    missing: async (signal) =>
+    readinessProbe: async (signal) =>
       (await isRegistered(signal)) === true ? undefined : "the bookie to register in ZooKeeper",
     graceMs: 10_000,
     startTimeoutMs: 60_000,
@@ -206,7 +206,7 @@ async function createBroker(
   return new JavaService({
     name: `broker ${index}`,
     command: createCommand(options, name, main, ["--broker-conf", config], options, options.jvmArgs),
-    missing: async (signal) => await probeBroker(probe, signal),
+    readinessProbe: async (signal) => await probeBroker(probe, signal),
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });

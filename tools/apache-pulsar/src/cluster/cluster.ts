@@ -158,7 +158,7 @@ async function runToEnd(what: string, command: JavaCommand, deadline: Deadline):
   const onAbort = (): void => void process.kill();
   deadline.signal.addEventListener("abort", onAbort);
   try {
-    if (deadline.isOver) onAbort();
+    if (deadline.isExpired) onAbort();
     const { code } = await process.untilExit();
     deadline.check();
     if (code === 0) return;

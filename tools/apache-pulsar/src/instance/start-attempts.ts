@@ -17,7 +17,7 @@ export async function withStartAttempts<T>(
     try {
       return await start();
     } catch (error) {
-      if (error instanceof ServiceStartError && error.bindClash && !hasData && attempt < attempts) {
+      if (error instanceof ServiceStartError && error.isPortConflict && !hasData && attempt < attempts) {
         await folder.clearData();
         continue;
       }

@@ -37,6 +37,6 @@ export function lastLines(text: string, count: number): string {
 }
 
 /** Checks a log for a port conflict. */
-export function tellsBindClash(log: string): boolean {
+export function hasPortConflict(log: string): boolean {
   return /BindException|Address already in use|address already in use|Failed to bind to/u.test(log);
 }

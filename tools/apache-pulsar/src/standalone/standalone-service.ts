@@ -81,7 +81,7 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
       folder,
       logFile: join(folder, "pulsar.log"),
     },
-    missing: async (signal) => await probeBroker(probe, signal),
+    readinessProbe: async (signal) => await probeBroker(probe, signal),
     graceMs: 30_000,
     startTimeoutMs: 120_000,
   });

@@ -16,13 +16,13 @@ it.skipIf(process.platform === "win32")(
     const service = new JavaService({
       name: "a service",
       command: { java, jvmArgs: [], classPath: "", mainClass: "", args: [], folder, logFile: join(folder, "log") },
-      obstacle: async (signal) => {
+      preStartProbe: async (signal) => {
         probes += 1;
         if (probes > 1) return undefined;
         await new Promise((resolve) => signal.addEventListener("abort", resolve));
         return "an answer";
       },
-      missing: async () => undefined,
+      readinessProbe: async () => undefined,
       graceMs: 1_000,
       startTimeoutMs: 60_000,
     });

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { fileSize, lastLines, readFrom, tellsBindClash } from "../../src/process/log-file.ts";
+import { fileSize, hasPortConflict, lastLines, readFrom } from "../../src/process/log-file.ts";
 
 it("reads a log from an offset, limited to its last maxBytes", async () => {
   const folder = await mkdtemp(join(tmpdir(), "log-"));
@@ -22,7 +22,7 @@ it("returns the last non-empty lines and truncates long ones", () => {
 });
 
 it("distinguishes a port conflict from other failures", () => {
-  expect(tellsBindClash("java.io.IOException: Failed to bind to /127.0.0.1:8080")).toBe(true);
-  expect(tellsBindClash("java.net.BindException: Address already in use")).toBe(true);
-  expect(tellsBindClash("java.lang.OutOfMemoryError")).toBe(false);
+  expect(hasPortConflict("java.io.IOException: Failed to bind to /127.0.0.1:8080")).toBe(true);
+  expect(hasPortConflict("java.net.BindException: Address already in use")).toBe(true);
+  expect(hasPortConflict("java.lang.OutOfMemoryError")).toBe(false);
 });
