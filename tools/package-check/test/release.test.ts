@@ -24,7 +24,7 @@ describe.each(published)("@pulsewire/%s", (name) => {
   });
 
   it("has its README sections in the standard order", () => {
-    const order = ["Install", "The shortest program", "Tasks", "Options", "Errors", "What is guaranteed", "Known gaps"];
+    const order = ["Install", "Quick start", "Documentation", "Limitations", "Requirements"];
     const sections = readFileSync(join(folder, "README.md"), "utf8").matchAll(/^## (.*)$/gmu);
     const places = [...sections].map(([, title = ""]) => order.findIndex((known) => title.startsWith(known)));
     const known = places.filter((place) => place !== -1);
