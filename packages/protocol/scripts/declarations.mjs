@@ -1,5 +1,5 @@
-// Writes the TypeScript declarations of the generated codec from the parsed definitions: one interface a message,
-// one constant object and union an enum, and the codec objects behind `pulsar.proto`.
+// Generates TypeScript declarations for the codec: an interface per message, a constant object and union per enum, and
+// the codec objects under `pulsar.proto`.
 
 const scalars = {
   double: "number",
@@ -95,7 +95,7 @@ function fieldType(field) {
   const scalar = scalars[field.type];
   if (scalar !== undefined) return scalar;
   const name = flatName(field.resolvedType);
-  // Open enums: a newer broker may send a number that these definitions do not have.
+  // Enums are open: a newer broker may send unknown values.
   return field.resolvedType.values ? `${name} | (number & {})` : name;
 }
 

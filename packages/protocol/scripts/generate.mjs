@@ -1,11 +1,10 @@
-// Generates src/gen from proto/: the protobufjs static codec (ES module and CommonJS) and the TypeScript
-// declarations of every message and enum. Nothing it writes is committed or edited by hand.
+// Generates src/gen from proto/: the protobufjs static codec (ESM and CommonJS) and its TypeScript declarations. The
+// output is not committed; do not edit it.
 //
-// Two things differ from what the command line tool would write, both because of how brokers evolve and how big
-// Pulsar's ids are:
-//  - enums are open: a number that a newer broker sends stays a number, instead of making the field look absent;
-//  - an unset optional field reads as undefined, whatever default the definition names: presence matters in places.
-//    64-bit values go through the reader and writer in src/protobuf, which know only Int64 and never a Long.
+// It differs from plain pbjs output in these ways:
+// - Enums are open, so an unknown value from a newer broker is preserved instead of dropped.
+// - Unset optional fields read as undefined rather than their default, because presence sometimes matters.
+// - 64-bit values are Int64, never Long. See the reader and writer in src/protobuf.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -56,7 +55,7 @@ function generate(wrap) {
   });
 }
 
-/** Drops the prototype defaults, so that presence can be seen; empty lists stay. */
+/** Removes prototype defaults, except empty arrays, so that unset fields read as undefined. */
 function adapt(code) {
   const adapted = code
     .replace("/*undefined*/\n", "")

@@ -1,4 +1,4 @@
-/** Stable reasons for which bytes or values are refused. A closed set: new releases may add to it, never change one. */
+/** Stable error codes. New releases may add codes but never change existing ones. */
 export type ProtocolErrorCode =
   | "FRAME_TOO_LARGE"
   | "FRAME_TRUNCATED"
@@ -26,31 +26,30 @@ export type ProtocolErrorCode =
   | "INVALID_CHUNK"
   | "INVALID_ARGUMENT";
 
-/** What may be known about a refusal besides its code and reason. */
+/** Optional details for a {@link ProtocolError}. */
 export interface ProtocolErrorOptions {
-  /** Offset in bytes from the start of the decoded input, where known. */
+  /** Byte offset in the input, if known. */
   readonly offset?: number;
-  /** The error underneath, where there is one. */
+  /** The underlying error. */
   readonly cause?: unknown;
 }
 
-// A registered symbol, so that the ES module and the CommonJS copy recognise one another's errors.
+// A registered symbol lets the ESM and CommonJS builds recognise each other's errors.
 const BRAND = Symbol.for("pulsewire.ProtocolError");
 
 /**
- * Bytes, text or arguments that break a rule of the protocol. Everything in this package that refuses its input throws
- * this class, or a RangeError if the input may be valid but is too large to decode.
- * Match on {@link ProtocolError.code}, which is stable, not on the message.
+ * Thrown for any input or argument that violates the protocol. Input that may be valid but is too large to decode
+ * throws a RangeError instead. Match on {@link ProtocolError.code}, which is stable, not on the message.
  */
 export class ProtocolError extends Error {
   override readonly name = "ProtocolError";
-  /** Stable code of the refusal. */
+  /** Stable error code. */
   readonly code: ProtocolErrorCode;
-  /** What was wrong, in words, without the offset. */
+  /** The message without the offset. */
   readonly reason: string;
-  /** Offset in bytes from the start of the decoded input; undefined where it has no meaning. */
+  /** Byte offset in the input, if applicable. */
   readonly offset: number | undefined;
-  /** The same input gives the same error: never worth a retry. */
+  /** Always false: the same input fails the same way. */
   readonly retryable = false;
 
   constructor(code: ProtocolErrorCode, reason: string, options: ProtocolErrorOptions = {}) {

@@ -1,4 +1,4 @@
-// biome-ignore-all assist/source/organizeImports: grouped by what they are for
+// biome-ignore-all assist/source/organizeImports: grouped by subject
 
 // Errors and 64-bit values
 export { ProtocolError } from "./errors.ts";
@@ -125,7 +125,7 @@ export type { SchemaType } from "./schema-info/schema-type.ts";
 export { schemaVersionFromBytes, schemaVersionToBytes } from "./schema-info/schema-version.ts";
 export { schemaInfoFromWire, schemaInfoToWire } from "./schema-info/wire-schema.ts";
 
-// The messages of the protocol definition
+// Generated protobuf message types
 export type {
   AuthData,
   BrokerEntryMetadata,

@@ -1,12 +1,9 @@
 import type { Parameters } from "fast-check";
 
-/** Properties that share the package's time budget, about. */
+/** Roughly the number of properties that share the package's time budget. */
 const SHARES = 40;
 
-/**
- * Run parameters of one property: as many runs as fit into its share of PULSEWIRE_FUZZ_SECONDS (default 10 for the whole
- * package). Pass `shares` to give a property more than one share.
- */
+/** Limits a property test to `shares` shares of PULSEWIRE_FUZZ_SECONDS (default 10 for the whole package). */
 export function fuzzBudget<T = unknown>(shares = 1): Parameters<T> {
   const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
   return {

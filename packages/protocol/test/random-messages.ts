@@ -18,7 +18,7 @@ const int64 = fc.oneof(
   fc.nat(1000).map(BigInt),
 );
 const int32 = fc.oneof(fc.integer(), fc.nat(300), fc.constantFrom(-1, 2 ** 31 - 1, -(2 ** 31)));
-// Whole UTF-16: unpaired surrogates too, which become U+FFFD on the wire. Longer than 42 and 127 units as well.
+// Includes lone surrogates, which become U+FFFD on the wire, and lengths above 42 and 127 code units.
 const text = fc.oneof(
   fc.string({ unit: "binary", maxLength: 60 }),
   fc.string({ unit: fc.integer({ min: 0, max: 0xffff }).map((unit) => String.fromCharCode(unit)), maxLength: 60 }),
@@ -26,10 +26,7 @@ const text = fc.oneof(
 );
 const bytes = fc.uint8Array({ maxLength: 200 });
 
-/**
- * Random values of a message of the protocol, each optional field there or not. 64-bit values may be bigints that are not
- * canonical; enums may hold numbers that no version has.
- */
+/** Generates protocol messages with random optional fields, non-canonical bigints and unknown enum values. */
 export function randomMessage(message: string, depth = 0): fc.Arbitrary<object> {
   const fields = definitions.messages[message];
   if (fields === undefined) throw new Error(`no definition of ${message}`);
@@ -62,11 +59,11 @@ function singleValue(field: FieldDefinition, depth: number): fc.Arbitrary<unknow
     case "bytes":
       return bytes;
     default:
-      throw new Error(`no random values of ${field.type}`);
+      throw new Error(`no generator for type ${field.type}`);
   }
 }
 
-/** Fields that no version of the protocol has: each wire type, a group with a field inside. */
+/** One unknown field of each wire type, including a non-empty group. */
 export const unknownFields: readonly Buffer[] = [
   "f83f05", // field 1023, varint
   "f93f0102030405060708", // 64 bits
@@ -75,7 +72,7 @@ export const unknownFields: readonly Buffer[] = [
   "fd3f01020304", // 32 bits
 ].map((hex) => Buffer.from(hex, "hex"));
 
-/** Cuts an encoded message into its top-level fields. */
+/** Splits an encoded message into its top-level fields. */
 export function fieldsOfWire(encoded: Uint8Array): Buffer[] {
   const buffer = Buffer.from(encoded);
   const fields: Buffer[] = [];

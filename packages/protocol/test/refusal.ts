@@ -1,6 +1,6 @@
 import { ProtocolError } from "../src/errors.ts";
 
-/** The ProtocolError that a call throws; anything else, a value included, fails the test. */
+/** Returns the ProtocolError thrown by `run`. Any other outcome fails the test. */
 export function refusalOf(run: () => unknown): ProtocolError {
   try {
     run();
@@ -8,10 +8,10 @@ export function refusalOf(run: () => unknown): ProtocolError {
     if (ProtocolError.isProtocolError(error)) return error;
     throw error;
   }
-  throw new Error("nothing was refused");
+  throw new Error("expected a ProtocolError, but nothing was thrown");
 }
 
-/** True when the call returns, false when it refuses with a ProtocolError; anything else is thrown on. */
+/** Returns false if `run` throws a ProtocolError. Rethrows other errors. */
 export function accepts(run: () => unknown): boolean {
   try {
     run();

@@ -1,16 +1,16 @@
 import { ProtocolError } from "../errors.ts";
 import { type Int64, int64FromParts, int64High, int64Low } from "../int64/int64.ts";
 
-/** Batches larger than this are refused before anything is allocated for them. */
+/** Larger batches are rejected before allocating. */
 const MAX_BATCH_SIZE = 1 << 24;
 
 /**
- * Which messages of one batch are still to be acknowledged: bit i is 1 while message i is not acknowledged, which is the
- * form that ACK, SEEK and MESSAGE carry as `ack_set`. Mutable, kept per entry by consumers and subscriptions; works on
- * 32-bit numbers and makes 64-bit words only for the wire.
+ * A mutable bit set of the unacknowledged messages in a batch. Bit i is 1 until message i is acknowledged, as in the
+ * `ack_set` field of ACK, SEEK and MESSAGE. Consumers and subscriptions keep one per entry. Uses 32-bit words
+ * internally and 64-bit words only on the wire.
  */
 export class AckSet {
-  /** Messages in the batch. */
+  /** Number of messages in the batch. */
   readonly size: number;
   readonly #bits: Int32Array;
   #remaining: number;
@@ -22,9 +22,9 @@ export class AckSet {
   }
 
   /**
-   * A set for a batch of which nothing is acknowledged.
+   * Creates a set with every message unacknowledged.
    *
-   * @param size messages in the batch, 0 to 16 777 216
+   * @param size the batch size, from 0 to 16,777,216
    * @throws ProtocolError `INVALID_ARGUMENT`
    */
   static ofSize(size: number): AckSet {
@@ -34,9 +34,9 @@ export class AckSet {
   }
 
   /**
-   * A set from the words of the wire; words that are missing count as acknowledged, bits beyond the batch are dropped.
+   * Creates a set from `ack_set` words. Missing words count as acknowledged; bits beyond the batch are ignored.
    *
-   * @param size messages in the batch, default as many as the words have bits
+   * @param size the batch size; defaults to the number of bits in `words`
    * @throws ProtocolError `INVALID_ARGUMENT`
    */
   static fromWords(words: readonly Int64[], size: number = words.length * 64): AckSet {
@@ -45,7 +45,7 @@ export class AckSet {
     return new AckSet(size, bits, countOnes(bits));
   }
 
-  /** Messages not yet acknowledged. */
+  /** Number of unacknowledged messages. */
   get remaining(): number {
     return this.#remaining;
   }
@@ -55,12 +55,12 @@ export class AckSet {
     return this.#remaining === 0;
   }
 
-  /** True while the message at `index` is not acknowledged; false outside of the batch. */
+  /** Returns whether the message at `index` is unacknowledged. False if `index` is out of range. */
   isUnacknowledged(index: number): boolean {
     return index >= 0 && index < this.size && (((this.#bits[index >>> 5] as number) >>> (index & 31)) & 1) === 1;
   }
 
-  /** Whether a message that these words show as not acknowledged is not acknowledged here either. */
+  /** Returns whether any message is unacknowledged in both this set and `words`. */
   overlaps(words: readonly Int64[]): boolean {
     return this.#bits.some((bits, i) => {
       const word = words[i >>> 1] ?? 0;
@@ -68,7 +68,7 @@ export class AckSet {
     });
   }
 
-  /** Acknowledges one message. Returns true when it was not acknowledged before. */
+  /** Acknowledges one message. Returns true if it was newly acknowledged. */
   ack(index: number): boolean {
     if (!this.isUnacknowledged(index)) return false;
     this.#bits[index >>> 5] = (this.#bits[index >>> 5] as number) & ~(1 << (index & 31));
@@ -76,7 +76,7 @@ export class AckSet {
     return true;
   }
 
-  /** Acknowledges all messages up to and including `index`. Returns how many were not acknowledged before. */
+  /** Acknowledges all messages up to and including `index`. Returns the number newly acknowledged. */
   ackCumulative(index: number): number {
     const before = this.#remaining;
     const stop = Math.min(index + 1, this.size);
@@ -87,14 +87,11 @@ export class AckSet {
     return before - this.#remaining;
   }
 
-  /**
-   * Acknowledges what another set has acknowledged, as a broker does with the words of an ACK. Returns how many were not
-   * acknowledged before.
-   */
+  /** Applies the `ack_set` of an ACK command. Returns the number of newly acknowledged messages. */
   ackWords(words: readonly Int64[]): number {
     const before = this.#remaining;
     const bits = this.#bits;
-    // Without a copy of the words: clients acknowledge the messages of a batch one by one.
+    // Avoid copying the words: clients acknowledge batched messages one at a time.
     for (let i = 0; i < bits.length; i++) {
       const word = words[i >>> 1] ?? 0;
       bits[i] = (bits[i] as number) & ((i & 1) === 0 ? int64Low(word) : int64High(word));
@@ -103,7 +100,7 @@ export class AckSet {
     return before - this.#remaining;
   }
 
-  /** The words for the wire, trailing zero words dropped: none at all when everything is acknowledged. */
+  /** Returns the `ack_set` words without trailing zeros. Empty if every message is acknowledged. */
   toWords(): Int64[] {
     const words: Int64[] = [];
     let last = this.#bits.length - 1;
@@ -112,7 +109,7 @@ export class AckSet {
     return words;
   }
 
-  /** An independent copy. */
+  /** Returns an independent copy. */
   clone(): AckSet {
     return new AckSet(this.size, this.#bits.slice(), this.#remaining);
   }

@@ -1,6 +1,6 @@
 /**
- * Standard base64 with padding, as the protocol's texts carry it. No Node module: runs in browsers too, and takes the
- * host's Buffer where there is one, which is far quicker for large payloads.
+ * Standard padded base64. Imports no Node module, so it runs in browsers, but uses the global Buffer when available
+ * because that is much faster for large payloads.
  */
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -15,7 +15,7 @@ interface BufferHost {
 
 const host = globalThis as unknown as BufferHost;
 
-/** Bytes to padded base64 text. */
+/** Encodes bytes as padded base64. */
 export function toBase64(bytes: Uint8Array): string {
   if (host.Buffer !== undefined) {
     return host.Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
@@ -24,17 +24,17 @@ export function toBase64(bytes: Uint8Array): string {
 }
 
 /**
- * Base64 text to bytes, or undefined when the text is none: letters of the URL-safe alphabet, spaces and line breaks are
- * refused, missing padding is not.
+ * Decodes base64, or returns undefined if it is invalid. Rejects URL-safe characters and whitespace. Padding is
+ * optional.
  */
 export function fromBase64(text: string): Uint8Array | undefined {
   const unpadded = text.endsWith("==") ? text.length - 2 : text.endsWith("=") ? text.length - 1 : text.length;
   if (unpadded % 4 === 1) return undefined;
-  // Padding, where it is written, completes a group of four.
+  // Padding, if present, must complete a group of four.
   if (unpadded !== text.length && text.length % 4 !== 0) return undefined;
   if (host.Buffer !== undefined) {
     const bytes = host.Buffer.from(text, "base64");
-    // It passes over what is no base64, so the number of bytes tells. That is quicker than a look at each letter before.
+    // Buffer skips invalid characters, so checking the length detects them faster than scanning the input.
     if (bytes.length !== Math.floor((unpadded * 3) / 4)) return undefined;
     if (text.includes("-") || text.includes("_") || ![-1, unpadded].includes(text.indexOf("="))) return undefined;
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -42,7 +42,7 @@ export function fromBase64(text: string): Uint8Array | undefined {
   return VALID.test(text) ? decodeBase64(text, unpadded) : undefined;
 }
 
-/** {@link toBase64} without a host's help. */
+/** Fallback for {@link toBase64} when Buffer is unavailable. */
 export function encodeBase64(bytes: Uint8Array): string {
   let text = "";
   for (let at = 0; at < bytes.length; at += 3) {
@@ -58,7 +58,7 @@ export function encodeBase64(bytes: Uint8Array): string {
   return text;
 }
 
-/** {@link fromBase64} without a host's help, of `length` letters already checked. */
+/** Fallback for {@link fromBase64}. The first `length` characters must already be validated. */
 export function decodeBase64(text: string, length: number): Uint8Array {
   const bytes = new Uint8Array(Math.floor((length * 3) / 4));
   let group = 0;

@@ -9,8 +9,8 @@ import { readSingleMessageMetadata } from "./single-message-metadata.ts";
 const HEAP_BYTES_PER_METADATA_BYTE = 8;
 
 /**
- * Walks over a batch container (drawn at BatchWriter). It copies nothing: a message's payload is the range
- * `payloadStart` to `payloadEnd` of `container`.
+ * Iterates over a batch container without copying (see BatchWriter for the layout). The current payload spans
+ * `payloadStart` to `payloadEnd` in `container`.
  *
  * ```ts
  * const batch = new BatchReader(container, metadata.numMessagesInBatch);
@@ -19,9 +19,9 @@ const HEAP_BYTES_PER_METADATA_BYTE = 8;
  */
 export class BatchReader {
   readonly container: Buffer;
-  /** Index of the message that {@link next} gave last; -1 before the first. */
+  /** Index of the current message, or -1 before the first call to {@link next}. */
   index = -1;
-  /** Bounds of its payload inside the container. */
+  /** Bounds of the current payload in the container. */
   payloadStart = 0;
   payloadEnd = 0;
   readonly #numMessages: number;
@@ -29,9 +29,9 @@ export class BatchReader {
   #heapBytes: number;
 
   /**
-   * @param container the uncompressed payload of the entry
-   * @param numMessages what the entry's metadata says in `numMessagesInBatch`
-   * @throws ProtocolError `INVALID_BATCH` for a count that is no count, or that the container is too small for.
+   * @param container the entry's uncompressed payload
+   * @param numMessages `numMessagesInBatch` from the entry's metadata
+   * @throws ProtocolError `INVALID_BATCH` if the count is invalid or too large for the container
    */
   constructor(container: Uint8Array, numMessages: number) {
     // A message takes at least its size field and a payload size: six bytes.
@@ -46,10 +46,10 @@ export class BatchReader {
   }
 
   /**
-   * Metadata of the next message; undefined after the last.
+   * Advances to the next message and returns its metadata, or undefined at the end.
    *
-   * @throws ProtocolError `INVALID_BATCH` when the container ends early or its sizes lie.
-   * @throws RangeError when the messages would not fit in memory.
+   * @throws ProtocolError `INVALID_BATCH` if the container is truncated or has invalid sizes
+   * @throws RangeError if the messages would not fit in memory
    */
   next(): SingleMessageMetadata | undefined {
     if (this.index + 1 >= this.#numMessages) return undefined;
@@ -77,7 +77,7 @@ export class BatchReader {
     return metadata;
   }
 
-  /** A view of the payload of the message that {@link next} gave last. */
+  /** Returns a view of the current message's payload. */
   payload(): Buffer {
     return this.container.subarray(this.payloadStart, this.payloadEnd);
   }

@@ -3,8 +3,8 @@ import { writeUint32 } from "../protobuf/raw-bytes.ts";
 import { type SingleMessageFields, writeSingleMessageMetadata } from "./single-message-metadata.ts";
 
 /**
- * A batch container ready to be framed. The `headroom` bytes before `start` belong to the frame encoder: it puts the
- * frame's head there instead of copying the messages once more.
+ * A batch container ready for framing. The frame encoder writes its header into the `headroom` bytes before `start`,
+ * which avoids copying the messages again.
  */
 export interface BatchPayload {
   readonly buffer: Buffer;
@@ -13,28 +13,28 @@ export interface BatchPayload {
   readonly headroom: number;
 }
 
-/** Room for a frame head with an ordinary metadata: sizes, SEND, checksum, producer name, key, ids. */
+/** Fits a typical frame header: sizes, SEND, checksum, producer name, key and ids. */
 const HEADROOM_BYTES = 512;
 
 /**
- * Packs messages into a batch container:
+ * Packs messages into a batch container. Each message is laid out as:
  *
- * | size | meaning               |                |
- * | ---- | --------------------- | -------------- |
- * | 4    | metadata size         | once a message |
- * | n    | SingleMessageMetadata |                |
- * | n    | payload               |                |
+ * | size | meaning               |
+ * | ---- | --------------------- |
+ * | 4    | metadata size         |
+ * | n    | SingleMessageMetadata |
+ * | n    | payload               |
  *
- * Compression and encryption apply to the container as a whole. A writer makes one batch: its memory goes with the frame,
- * and may serve another writer once nobody reads that frame any more.
+ * Compression and encryption apply to the whole container. A writer builds one batch. The frame shares its buffer, so
+ * reuse the buffer only once the frame is no longer needed.
  */
 export class BatchWriter {
   readonly #writer: ProtoWriter;
   #count = 0;
 
   /**
-   * @param room to begin with: a number of bytes for the container, or the {@link BatchWriter.memory} of a writer that is
-   * done with. It grows by doubling. Default 16 KiB.
+   * @param capacity initial size in bytes (default 16 KiB), or the {@link BatchWriter.memory} of a finished writer to
+   * reuse. The buffer doubles as needed.
    */
   constructor(room: number | Buffer = 16_384) {
     const isUsable = typeof room !== "number" && room.length > HEADROOM_BYTES;
@@ -42,12 +42,12 @@ export class BatchWriter {
     this.#writer.pos = HEADROOM_BYTES;
   }
 
-  /** All the memory of the container and its headroom. */
+  /** The underlying buffer, including headroom. */
   get memory(): Buffer {
     return this.#writer.buffer;
   }
 
-  /** Messages in the batch. */
+  /** Number of messages in the batch. */
   get count(): number {
     return this.#count;
   }
@@ -69,13 +69,13 @@ export class BatchWriter {
     this.#count++;
   }
 
-  /** The container to be framed in place. Nothing may be added afterwards. */
+  /** Returns the container for in-place framing. Do not add messages afterwards. */
   payload(): BatchPayload {
     const { buffer, pos } = this.#writer;
     return { buffer, start: HEADROOM_BYTES, end: pos, headroom: HEADROOM_BYTES };
   }
 
-  /** A view of the container, to be compressed or encrypted. */
+  /** Returns a view of the container for compression or encryption. */
   bytes(): Buffer {
     return this.#writer.buffer.subarray(HEADROOM_BYTES, this.#writer.pos);
   }

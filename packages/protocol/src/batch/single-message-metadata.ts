@@ -4,7 +4,7 @@ import { readKeyValue, writeKeyValues } from "../metadata/key-values.ts";
 import { missingField, type ProtoReader } from "../protobuf/proto-reader.ts";
 import type { ProtoWriter } from "../protobuf/proto-writer.ts";
 
-/** What a message of a batch says about itself, apart from the size of its payload. */
+/** The metadata of a batched message, without its payload size. */
 export type SingleMessageFields = Omit<SingleMessageMetadata, "payloadSize">;
 
 /** Writes the fields in ascending order, each only when set. */

@@ -1,13 +1,12 @@
 /**
- * CRC-32C by tables, sixteen bytes a step, in plain JavaScript: what short input and hosts without WebAssembly use.
+ * Slicing-by-16 CRC-32C in plain JavaScript, used for short inputs and when WebAssembly is unavailable.
  *
- * Table k holds the register after a byte value followed by k zero bytes, so the sixteen bytes of a step are looked up
- * independently of one another and only combined at the end.
+ * Table k holds the CRC of a byte followed by k zero bytes, so the 16 lookups of a step are independent.
  */
 
 const POLYNOMIAL = 0x82f63b78;
 
-/** The sixteen tables one after another, 256 words each. */
+/** The 16 tables of 256 words, concatenated. */
 export const CRC32C_TABLES: Int32Array = createTables();
 
 function createTables(): Int32Array {
@@ -28,7 +27,7 @@ function tableAfter(zeros: number): Int32Array {
   return CRC32C_TABLES.slice(zeros * 256, (zeros + 1) * 256);
 }
 
-// Separate constants: the engine then knows each table's address, which one flat table does not give (about 5 %).
+// Separate constants let the engine inline each table's address, about 5% faster than one flat table.
 const T0 = tableAfter(0);
 const T1 = tableAfter(1);
 const T2 = tableAfter(2);
@@ -46,14 +45,10 @@ const T13 = tableAfter(13);
 const T14 = tableAfter(14);
 const T15 = tableAfter(15);
 
-/** From this length on making a view for 32-bit reads costs less than it saves. */
+/** Input length at which 32-bit reads outweigh the cost of creating a DataView. */
 const WORDS_FROM = 768;
 
-/**
- * CRC-32C of `buf[start, end)`, going on from the checksum of the bytes before it.
- *
- * @returns the checksum as an unsigned number
- */
+/** Returns the unsigned CRC-32C of `buf[start, end)`, continuing from `previous`. */
 export function crc32cByTables(buf: Uint8Array, start: number, end: number, previous: number): number {
   const stop = end - ((end - start) & 15);
   const steps = end - start < WORDS_FROM ? stepsOfBytes : stepsOfWords;
@@ -65,7 +60,7 @@ export function crc32cByTables(buf: Uint8Array, start: number, end: number, prev
 function stepsOfBytes(buf: Uint8Array, start: number, stop: number, register: number): number {
   let crc = register;
   for (let at = start; at < stop; at += 16) {
-    // The four that need the register of the step before come last.
+    // The four lookups that depend on the previous step come last.
     crc =
       (T11[buf[at + 4] as number] as number) ^
       (T10[buf[at + 5] as number] as number) ^

@@ -1,14 +1,14 @@
 import { CRC32C_TABLES } from "./crc32c-table.ts";
 
-/** The module assembled from `crc32c.wat`; a test assembles that text again and compares. */
+/** Assembled from `crc32c.wat`. A test checks that the two match. */
 export const CRC32C_MODULE_BASE64 =
   "AGFzbQEAAAABCAFgA39/fwF/AwIBAAUDAQACBxMCBm1lbW9yeQIABnVwZGF0ZQAACtUCAdICAQV/IAJBEGshAwJAA0AgASADSg0BIAAgASgCAHMhBCABKAIEIQUgASgCCCEGIAEoAgwhByAEQQJ0QfwHcSgCgHggBEEGdkH8B3EoAoBwcyAEQQ52QfwHcSgCgGggBEEWdkH8B3EoAoBgc3MgBUECdEH8B3EoAoBYIAVBBnZB/AdxKAKAUHMgBUEOdkH8B3EoAoBIIAVBFnZB/AdxKAKAQHNzcyAGQQJ0QfwHcSgCgDggBkEGdkH8B3EoAoAwcyAGQQ52QfwHcSgCgCggBkEWdkH8B3EoAoAgc3MgB0ECdEH8B3EoAoAYIAdBBnZB/AdxKAKAEHMgB0EOdkH8B3EoAoAIIAdBFnZB/AdxKAIAc3NzcyEAIAFBEGohAQwACwsCQANAIAEgAk4NASAAQQh2IAAgAS0AAHNB/wFxQQJ0KAIAcyEAIAFBAWohAQwACwsgAAs=";
 
-/** Bytes of input that fit behind the tables in the module's memory of two pages. */
+/** The input follows the tables in the module's two memory pages. */
 const INPUT_AT = 16 * 1024;
 const INPUT_LIMIT = 2 * 65536 - INPUT_AT;
 
-/** The part of the global WebAssembly object in use here: the language's own library of types leaves it to the host. */
+/** The subset of the WebAssembly global used here. TypeScript's ES libs do not declare it. */
 interface WebAssemblyHost {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (
@@ -21,12 +21,12 @@ interface WebAssemblyHost {
   };
 }
 
-/** A CRC-32C over a range of bytes, going on from a previous checksum. */
+/** Computes the CRC-32C of a byte range, continuing from a previous checksum. */
 export type Crc32cFunction = (buf: Uint8Array, start: number, end: number, previous: number) => number;
 
 /**
- * Compiles the module and returns its function, or undefined where WebAssembly is missing or forbidden. Synchronous: the
- * module is so small that compiling takes well under a millisecond.
+ * Compiles the module, or returns undefined if WebAssembly is unavailable. Synchronous, because compiling it takes well
+ * under a millisecond.
  */
 export function createCrc32cWasm(): Crc32cFunction | undefined {
   const host = (globalThis as { readonly WebAssembly?: WebAssemblyHost }).WebAssembly;
@@ -45,7 +45,7 @@ export function createCrc32cWasm(): Crc32cFunction | undefined {
       return ~register >>> 0;
     };
   } catch {
-    // A content security policy may forbid compiling; tables do the same work more slowly.
+    // A content security policy may block compilation. The caller falls back to the slower tables.
     return undefined;
   }
 }

@@ -1,19 +1,18 @@
 import { crc32cByTables } from "./crc32c-table.ts";
 import { type Crc32cFunction, createCrc32cWasm } from "./crc32c-wasm.ts";
 
-/** From this length on copying into the WebAssembly memory pays. */
+/** Input length at which WebAssembly outweighs the cost of copying into its memory. */
 const WASM_FROM = 192;
 
 let long: Crc32cFunction | undefined;
 let plugged: Crc32cFunction | undefined;
 
 /**
- * CRC-32C (Castagnoli) of `buf[start, end)` as Pulsar's frames carry it.
+ * Returns the unsigned CRC-32C (Castagnoli) of `buf[start, end)`, as used in Pulsar frames.
  *
  * Incremental: `crc32c(b2, 0, b2.length, crc32c(b1))` is the checksum of the concatenation.
  *
- * @param previous checksum of the bytes before, default 0 for none
- * @returns the checksum as an unsigned number
+ * @param previous checksum of the preceding bytes; default 0
  */
 export function crc32c(buf: Uint8Array, start = 0, end: number = buf.length, previous = 0): number {
   if (plugged !== undefined) return plugged(buf, start, end, previous);
@@ -23,8 +22,8 @@ export function crc32c(buf: Uint8Array, start = 0, end: number = buf.length, pre
 }
 
 /**
- * Puts another implementation (a native one, say) in the place of the built-in ones for the whole process; `undefined`
- * brings the built-in ones back. It must be incremental and return an unsigned number, as {@link crc32c} does.
+ * Replaces the CRC-32C implementation process-wide, e.g. with a native one. Pass `undefined` to restore the default.
+ * Like {@link crc32c}, it must be incremental and return an unsigned number.
  */
 export function setCrc32c(implementation: Crc32cFunction | undefined): void {
   plugged = implementation;

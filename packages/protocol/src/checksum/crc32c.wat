@@ -1,6 +1,6 @@
-;; CRC-32C (Castagnoli, reflected polynomial 0x82f63b78), sixteen bytes a step.
+;; CRC-32C (Castagnoli, reflected polynomial 0x82f63b78), slicing-by-16.
 ;;
-;; Memory: 0..16383 sixteen tables of 256 words, written by the host; from 16384 on the input, written by the host.
+;; Memory: the host writes 16 tables of 256 words at 0..16383 and the input from 16384.
 ;; Table k holds the register after a byte value and k zero bytes; byte i of a step is looked up in table 15 - i.
 ;;
 ;; update(register, start, end) -> register. The host inverts the register before and after.
@@ -8,7 +8,7 @@
   (memory (export "memory") 2)
   (func (export "update") (param $crc i32) (param $at i32) (param $end i32) (result i32)
     (local $stop i32) (local $a i32) (local $b i32) (local $c i32) (local $d i32)
-    ;; Last address at which a whole step of sixteen fits.
+    ;; Last address at which a full 16-byte step fits.
     (local.set $stop (i32.sub (local.get $end) (i32.const 16)))
     (block $tail
       (loop $step

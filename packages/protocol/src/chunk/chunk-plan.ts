@@ -1,7 +1,7 @@
 import { ProtocolError } from "../errors.ts";
 import { type Int64, toBigInt } from "../int64/int64.ts";
 
-/** Bounds of one chunk in the payload that is cut: bytes `start` up to, not including, `end`. */
+/** The byte range `[start, end)` of one chunk in a payload. */
 export interface ChunkBounds {
   readonly chunkId: number;
   readonly start: number;
@@ -9,19 +9,19 @@ export interface ChunkBounds {
 }
 
 /**
- * Cuts a payload, already compressed and not yet encrypted, into chunks: all full but the last. An empty payload is one
- * empty chunk.
+ * Splits a payload into chunks, after compression and before encryption. Only the last chunk may be short. An empty
+ * payload yields one empty chunk.
  *
- * @param payloadSize bytes of the payload, `total_chunk_msg_size` in the metadata of each chunk
- * @param maxChunkSize most bytes of a chunk: the maximum message size less the size of the serialised metadata
- * @throws ProtocolError `INVALID_CHUNK` when no chunk can hold anything, or for sizes that are none
+ * @param payloadSize size in bytes, sent as `total_chunk_msg_size` in each chunk's metadata
+ * @param maxChunkSize the maximum message size minus the size of the serialised metadata
+ * @throws ProtocolError `INVALID_CHUNK` if either size is invalid
  */
 export function planChunks(payloadSize: number, maxChunkSize: number): ChunkBounds[] {
   if (!Number.isSafeInteger(payloadSize) || payloadSize < 0) {
-    throw new ProtocolError("INVALID_CHUNK", `payload size ${payloadSize} is no size`);
+    throw new ProtocolError("INVALID_CHUNK", `payload size must be a non-negative integer, got ${payloadSize}`);
   }
   if (!Number.isSafeInteger(maxChunkSize) || maxChunkSize < 1) {
-    throw new ProtocolError("INVALID_CHUNK", `chunks of at most ${maxChunkSize} bytes have no room for a payload`);
+    throw new ProtocolError("INVALID_CHUNK", `maximum chunk size must be a positive integer, got ${maxChunkSize}`);
   }
   const chunks: ChunkBounds[] = [];
   for (let start = 0; start < payloadSize || chunks.length === 0; start += maxChunkSize) {
@@ -30,7 +30,7 @@ export function planChunks(payloadSize: number, maxChunkSize: number): ChunkBoun
   return chunks;
 }
 
-/** The text that ties the chunks of a message together, `uuid` in their metadata. */
+/** Returns the `uuid` shared by all chunks of a message. */
 export function chunkUuid(producerName: string, sequenceId: Int64): string {
   return `${producerName}-${toBigInt(sequenceId)}`;
 }

@@ -2,7 +2,7 @@ import { ProtocolError } from "../errors.ts";
 import { MessageId } from "../message-id/message-id.ts";
 import { PartialMessage } from "./partial-message.ts";
 
-/** One received chunk: what its metadata says, its id, and its payload after decryption and before decompression. */
+/** A received chunk. Its payload is decrypted but still compressed. */
 export interface ChunkPart {
   readonly uuid: string;
   readonly chunkId: number;
@@ -11,39 +11,38 @@ export interface ChunkPart {
   /** `total_chunk_msg_size` */
   readonly totalSizeBytes: number;
   readonly messageId: MessageId;
-  /** Copied: may be a view into a buffer that is used again. */
+  /** The assembler copies it, so it may be a view of a reused buffer. */
   readonly payload: Uint8Array;
 }
 
 /**
- * Why an unfinished message was given up:
- * - `restarted`: its first chunk came again with another id, so the producer sent it anew; acknowledge the old ids.
- * - `gap`: a chunk is missing in between; leave the ids unacknowledged, the broker delivers them again.
- * - `evicted`: too many messages were unfinished, or held too much, and this was the oldest; acknowledge or redeliver by the
- *   user's setting.
- * - `expired`: it did not become complete in time; acknowledge.
- * - `invalid`: its chunks contradict one another or their limits; acknowledge with a validation error or redeliver.
+ * Why an incomplete message was discarded, and what the caller should do:
+ * - `restarted`: the producer resent it, so its first chunk arrived with a new id. Acknowledge the old ids.
+ * - `gap`: a chunk is missing. Leave the ids unacknowledged so that the broker redelivers them.
+ * - `evicted`: it was the oldest when a count or size limit was hit. Acknowledge or redeliver, as configured.
+ * - `expired`: it did not complete in time. Acknowledge.
+ * - `invalid`: its chunks are inconsistent or exceed a limit. Acknowledge with a validation error, or redeliver.
  */
 export type ChunkDiscardReason = "restarted" | "gap" | "evicted" | "expired" | "invalid";
 
-/** An unfinished message that was given up. */
+/** An incomplete message that was discarded. */
 export interface DiscardedChunks {
   readonly reason: ChunkDiscardReason;
   readonly uuid: string;
-  /** Ids of its chunks received so far, in order, with the one that showed the defect last. */
+  /** Ids of the chunks received, in order. The offending chunk, if any, is last. */
   readonly messageIds: readonly MessageId[];
-  /** What is wrong, for reason `invalid`. */
+  /** Set when `reason` is `invalid`. */
   readonly error?: ProtocolError;
 }
 
 /**
- * What became of a chunk:
- * - `incomplete`: kept; more are to come. Its permit goes back at once.
- * - `complete`: the message is whole.
- * - `duplicate`: has been received already; `acknowledge` is true when this copy has an id of its own, to be acknowledged.
- * - `dropped`: nothing can be made of it, see `discarded`.
+ * The result of adding a chunk:
+ * - `incomplete`: buffered until the rest arrives. Return its permit immediately.
+ * - `complete`: the message is fully assembled.
+ * - `duplicate`: already received. `acknowledge` is true if this copy has a different id that must be acknowledged.
+ * - `dropped`: unusable; see `discarded`.
  *
- * Every outcome carries the messages given up on the way.
+ * Every result lists the messages discarded during the call.
  */
 export type ChunkOutcome =
   | { readonly kind: "incomplete"; readonly discarded: readonly DiscardedChunks[] }
@@ -54,30 +53,30 @@ export type ChunkOutcome =
       readonly discarded: readonly DiscardedChunks[];
       /** The whole payload, owned by the caller. */
       readonly payload: Uint8Array;
-      /** Id of the message: the last chunk's, carrying the first chunk's. */
+      /** The last chunk's id, with `firstChunkMessageId` set. */
       readonly messageId: MessageId;
-      /** Ids of all chunks in order: acknowledging or redelivering the message names them all. */
+      /** Ids of all chunks, in order. Acknowledgements and redelivery requests must include them all. */
       readonly chunkMessageIds: readonly MessageId[];
     };
 
-/** Limits of an assembler. */
+/** Limits for a {@link ChunkedMessageAssembler}. */
 export interface ChunkedMessageAssemblerOptions {
-  /** Unfinished messages kept at a time; one more gives up the oldest. Default 10, 0 for no limit. */
+  /** Maximum number of incomplete messages before the oldest is evicted. Default 10; 0 for no limit. */
   readonly maxPendingMessages?: number;
-  /** Age in ms, counted from the first chunk, at which an unfinished message is given up. Default 60 000, 0 for never. */
+  /** Time after its first chunk at which an incomplete message expires. Default 60,000; 0 disables expiry. */
   readonly expireAfterMs?: number;
   /**
-   * Bytes that unfinished messages may hold together; beyond, the oldest are given up, but never the one whose chunk has just
-   * come. Default 0: no limit.
+   * Maximum total size of incomplete messages before the oldest are evicted. The message that just received a chunk is
+   * exempt. Default 0 (no limit).
    */
   readonly maxPendingBytes?: number;
-  /** Most bytes that a whole message may claim, default 2^31 - 1. */
+  /** Maximum declared size of an assembled message. Default 2^31 - 1. */
   readonly maxTotalSizeBytes?: number;
 }
 
 /**
- * Puts chunked messages together for one consumer. Chunks of different producers may interleave; those of one message come
- * in order. No I/O and no clock: the caller passes the time and acts on what is returned.
+ * Reassembles chunked messages for one consumer. Chunks from different producers may interleave, but each message's
+ * chunks arrive in order. Uses no I/O or clock: the caller passes the time and acts on the result.
  */
 export class ChunkedMessageAssembler {
   readonly #maxPending: number;
@@ -97,19 +96,19 @@ export class ChunkedMessageAssembler {
     this.#maxTotal = checked("maxTotalSizeBytes", options.maxTotalSizeBytes ?? 0x7fffffff);
   }
 
-  /** Messages of which some chunks have come and some have not. */
+  /** Number of incomplete messages. */
   get pendingMessages(): number {
     return this.#pending.size;
   }
 
-  /** Bytes held for unfinished messages. */
+  /** Bytes allocated for incomplete messages. */
   get pendingBytes(): number {
     let bytes = 0;
     for (const message of this.#pending.values()) bytes += message.heldBytes;
     return bytes;
   }
 
-  /** Takes one chunk. Never throws for what a peer may send. */
+  /** Adds a chunk. Never throws on invalid input from a peer. */
   add(part: ChunkPart, nowMs: number): ChunkOutcome {
     const discarded = [...this.expire(nowMs)];
     const known = this.#pending.get(part.uuid);
@@ -137,7 +136,7 @@ export class ChunkedMessageAssembler {
     return { kind: "complete", discarded, ...wholeOf(message) };
   }
 
-  /** Gives up the unfinished messages that are too old. */
+  /** Discards and returns expired messages. */
   expire(nowMs: number): DiscardedChunks[] {
     const discarded: DiscardedChunks[] = [];
     if (this.#expireAfterMs === 0) return discarded;
@@ -148,14 +147,14 @@ export class ChunkedMessageAssembler {
     return discarded;
   }
 
-  /** Forgets one unfinished message, and returns the ids of its chunks. */
+  /** Removes an incomplete message and returns the ids of its chunks. */
   remove(uuid: string): readonly MessageId[] {
     const messageIds = this.#pending.get(uuid)?.messageIds ?? [];
     this.#pending.delete(uuid);
     return messageIds;
   }
 
-  /** Forgets all unfinished messages: after a seek, a reconnect or a close the broker delivers their chunks again. */
+  /** Removes all incomplete messages. The broker redelivers their chunks after a seek, reconnect or close. */
   clear(): void {
     this.#pending.clear();
   }
@@ -183,7 +182,7 @@ export class ChunkedMessageAssembler {
     return message;
   }
 
-  /** Gives up the oldest of the other messages until the rest holds no more than is allowed. */
+  /** Evicts the oldest other messages until the total is within `maxPendingBytes`. */
   #makeRoom(newest: PartialMessage): DiscardedChunks[] {
     const discarded: DiscardedChunks[] = [];
     if (this.#maxPendingBytes === 0) return discarded;
@@ -222,14 +221,14 @@ function wholeOf(message: PartialMessage): {
   const [first] = ids;
   const last = ids.at(-1);
   if (first === undefined || last === undefined)
-    throw new ProtocolError("INVALID_CHUNK", "a whole message has no chunk");
+    throw new ProtocolError("INVALID_CHUNK", "assembled message has no chunks");
   const messageId = new MessageId(last.ledger, last.entry, last.partitionIndex, -1, 0, first, last.topic);
   return { payload: message.payload(), messageId, chunkMessageIds: ids };
 }
 
 function checked(option: string, value: number): number {
   if (!Number.isSafeInteger(value) || value < 0) {
-    throw new ProtocolError("INVALID_ARGUMENT", `${option} must be an integer from 0 on, got ${value}`);
+    throw new ProtocolError("INVALID_ARGUMENT", `${option} must be a non-negative integer, got ${value}`);
   }
   return value;
 }

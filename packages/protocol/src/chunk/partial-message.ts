@@ -2,12 +2,10 @@ import { ProtocolError } from "../errors.ts";
 import type { MessageId } from "../message-id/message-id.ts";
 import type { ChunkPart } from "./chunked-message-assembler.ts";
 
-/** Memory for a message starts at so many times its first chunk, or its total where that is less. */
+/** The initial buffer is this multiple of the first chunk's size, capped at the total size. */
 const FIRST_GROWTH = 8;
 
-/**
- * The chunks of one message received so far. Memory grows with what has really come, so that a false total claims nothing.
- */
+/** The chunks of a message received so far. The buffer grows with the data, so a false total cannot exhaust memory. */
 export class PartialMessage {
   readonly uuid: string;
   readonly startedAtMs: number;
@@ -24,15 +22,16 @@ export class PartialMessage {
     this.#totalBytes = first.totalSizeBytes;
   }
 
-  /** What is wrong with the metadata of a chunk by itself, if anything. */
+  /** Validates one chunk's metadata and returns the error, if any. */
   static check(part: ChunkPart, maxTotalBytes: number): ProtocolError | undefined {
     const { chunkId, numChunks, totalSizeBytes } = part;
-    if (!Number.isInteger(numChunks) || numChunks < 1) return invalid(`${numChunks} chunks make no message`);
+    if (!Number.isInteger(numChunks) || numChunks < 1)
+      return invalid(`chunk count must be a positive integer, got ${numChunks}`);
     if (!Number.isInteger(chunkId) || chunkId < 0 || chunkId >= numChunks) {
-      return invalid(`chunk ${chunkId} of ${numChunks} does not exist`);
+      return invalid(`chunk id ${chunkId} is out of range for ${numChunks} chunks`);
     }
     if (!Number.isInteger(totalSizeBytes) || totalSizeBytes < 0 || totalSizeBytes > maxTotalBytes) {
-      return invalid(`total size ${totalSizeBytes} is not within 0 and ${maxTotalBytes}`);
+      return invalid(`total size must be an integer from 0 to ${maxTotalBytes}, got ${totalSizeBytes}`);
     }
     return undefined;
   }
@@ -53,19 +52,19 @@ export class PartialMessage {
     return this.messageIds.some((own) => own.equals(id));
   }
 
-  /** Adds the next chunk; returns what is wrong with it instead, if anything. */
+  /** Appends the next chunk, or returns an error if it is invalid. */
   append(part: ChunkPart): ProtocolError | undefined {
     if (part.numChunks !== this.#numChunks || part.totalSizeBytes !== this.#totalBytes) {
       return invalid(
-        `chunk ${part.chunkId} says ${part.numChunks} chunks and ${part.totalSizeBytes} bytes, the first one said ` +
+        `chunk ${part.chunkId} declares ${part.numChunks} chunks and ${part.totalSizeBytes} bytes, but chunk 0 declared ` +
           `${this.#numChunks} and ${this.#totalBytes}`,
       );
     }
     const filled = this.#filled + part.payload.length;
-    if (filled > this.#totalBytes) return invalid(`chunks hold more than the total of ${this.#totalBytes} bytes`);
+    if (filled > this.#totalBytes) return invalid(`chunks exceed the declared total of ${this.#totalBytes} bytes`);
     const isLast = part.chunkId === this.#numChunks - 1;
     if (isLast && filled !== this.#totalBytes) {
-      return invalid(`chunks hold ${filled} bytes instead of the total of ${this.#totalBytes}`);
+      return invalid(`chunks total ${filled} bytes, expected ${this.#totalBytes}`);
     }
     this.#reserve(filled, part.payload.length);
     this.#buffer.set(part.payload, this.#filled);

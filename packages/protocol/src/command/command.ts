@@ -1,6 +1,6 @@
 import type * as gen from "../gen/pulsar-api.js";
 
-/** The body of each command, by the name of its type in the protocol. */
+/** Maps each command type to its body. */
 export interface CommandBodies {
   CONNECT: gen.CommandConnect;
   CONNECTED: gen.CommandConnected;
@@ -65,7 +65,7 @@ export interface CommandBodies {
 /** Name of a command type, e.g. `SEND_RECEIPT`. */
 export type CommandType = keyof CommandBodies;
 
-/** A command: its type says what the body is, so a switch over `type` is complete and typed. */
+/** A protocol command, as a union discriminated by `type`. */
 export type Command = { [T in CommandType]: { readonly type: T; readonly body: CommandBodies[T] } }[CommandType];
 
 /** Type number and BaseCommand field of each command type; the field number equals the type number. */

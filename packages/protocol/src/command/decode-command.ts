@@ -12,19 +12,19 @@ const typesByNumber = new Map<number, CommandType>(
 const reader = new ProtoReader();
 
 /**
- * Decodes the BaseCommand in a range of bytes. Unknown fields of newer peers are skipped and unknown enum numbers kept.
+ * Decodes a BaseCommand from a byte range. Skips unknown fields and preserves unknown enum values from newer peers.
  * `bytes` fields are views of the buffer.
  *
- * @throws ProtocolError `UNKNOWN_COMMAND` for a type that protocol version 21 does not have, `MISSING_FIELD` for a command
- *   without its body or a required field, `INVALID_PROTOBUF` for anything malformed.
+ * @throws ProtocolError `UNKNOWN_COMMAND` for a type not in protocol version 21, `MISSING_FIELD` for a missing body or
+ * required field, `INVALID_PROTOBUF` for malformed input
  */
 export function decodeCommand(buffer: Uint8Array, start = 0, end: number = buffer.length): Command {
   return decodeHot(buffer, start, end) ?? decodeAny(buffer, start, end);
 }
 
-/** Decodes a hot command that stands alone and in the usual order; undefined for everything else. */
+/** Fast path for per-message commands in canonical form. Returns undefined for anything else. */
 function decodeHot(buffer: Uint8Array, start: number, end: number): Command | undefined {
-  // 08 <type> <field tag> <length>: as every client writes it.
+  // Every client writes: 08 <type> <field tag> <length>.
   if (end - start < 4 || buffer[start] !== 0x08) return undefined;
   const type = buffer[start + 1] as number;
   if (buffer[start + 2] !== ((type << 3) | 2)) return undefined;
@@ -49,7 +49,7 @@ function decodeAny(buffer: Uint8Array, start: number, end: number): Command {
   const base: BaseCommand = decodeGenerated(pulsar.proto.BaseCommand, buffer, start, end);
   const type = typesByNumber.get(base.type);
   if (type === undefined) {
-    throw new ProtocolError("UNKNOWN_COMMAND", `command type ${base.type} is not known`, { offset: start });
+    throw new ProtocolError("UNKNOWN_COMMAND", `unknown command type ${base.type}`, { offset: start });
   }
   const body: unknown = base[COMMANDS[type].field as keyof BaseCommand];
   if (body === undefined || body === null) {

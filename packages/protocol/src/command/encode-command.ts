@@ -17,9 +17,9 @@ const hotWriters: { readonly [T in CommandType]?: (writer: ProtoWriter, body: Co
 const scratch = new ProtoWriter(1024);
 
 /**
- * Encodes a command as a whole frame, without payload part.
+ * Encodes a command as a complete frame with no payload.
  *
- * @throws ProtocolError `INVALID_ARGUMENT` for a 64-bit field that is neither number nor bigint.
+ * @throws ProtocolError `INVALID_ARGUMENT` if a 64-bit field is not a number or bigint
  */
 export function encodeCommand<T extends CommandType>(type: T, body: CommandBodies[T]): Buffer {
   const writeHot = hotWriters[type] as ((writer: ProtoWriter, body: CommandBodies[T]) => void) | undefined;
@@ -36,14 +36,14 @@ export function encodeCommand<T extends CommandType>(type: T, body: CommandBodie
   return frame;
 }
 
-/** Encodes a BaseCommand by the generated code, without sizes. */
+/** Encodes a BaseCommand with the generated code, without the size prefixes. */
 export function encodeBaseCommand<T extends CommandType>(type: T, body: CommandBodies[T]): Uint8Array {
   const { number, field } = COMMANDS[type];
   const base = { type: number, [field]: body } as unknown as BaseCommand;
   return encodeGenerated(pulsar.proto.BaseCommand, base);
 }
 
-/** Writes type and tag of a hot command; the body follows, then `writer.end(mark)`. */
+/** Writes the type and tag of a hot command. The caller writes the body, then calls `writer.end(mark)`. */
 export function beginCommand(writer: ProtoWriter, type: CommandType): number {
   const { number } = COMMANDS[type];
   writer.uint32Field(0x08, number);

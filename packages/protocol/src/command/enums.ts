@@ -1,17 +1,17 @@
 import * as gen from "../gen/pulsar-api.js";
 
-// The numbers of the protocol's enums by name. All of them are open: a newer peer may send others.
+// All protocol enums are open: a newer peer may send unknown values.
 const proto = gen.pulsar.proto;
 
 /** Why a request failed. */
 export const ServerError: gen.ServerErrorValues = proto.ServerError;
 /** Versions of the protocol. */
 export const ProtocolVersion: gen.ProtocolVersionValues = proto.ProtocolVersion;
-/** How a producer shares its topic with others. */
+/** Whether other producers may publish to the same topic. */
 export const ProducerAccessMode: gen.ProducerAccessModeValues = proto.ProducerAccessMode;
 /** How Key_Shared ranges are assigned. */
 export const KeySharedMode: gen.KeySharedModeValues = proto.KeySharedMode;
-/** How a transaction ends. */
+/** Commit or abort. */
 export const TxnAction: gen.TxnActionValues = proto.TxnAction;
 /** Subscription types. */
 export const SubType: gen.CommandSubscribeSubTypeValues = proto.CommandSubscribe.SubType;
@@ -26,12 +26,12 @@ export const LookupType: gen.CommandLookupTopicResponseLookupTypeValues = proto.
 export const AckType: gen.CommandAckAckTypeValues = proto.CommandAck.AckType;
 /** Why a message could not be read. */
 export const ValidationError: gen.CommandAckValidationErrorValues = proto.CommandAck.ValidationError;
-/** What a migrated resource id names. */
+/** Whether a migrated resource is a producer or a consumer. */
 export const MigratedResourceType: gen.CommandTopicMigratedResourceTypeValues = proto.CommandTopicMigrated.ResourceType;
 /** Which topics of a namespace to list. */
 export const TopicsMode: gen.CommandGetTopicsOfNamespaceModeValues = proto.CommandGetTopicsOfNamespace.Mode;
 
-/** Name of a ServerError number, for messages: `ServiceNotReady`, or `UnknownServerError(99)` for a newer broker's. */
+/** Returns the name of a ServerError, e.g. `ServiceNotReady`, or `UnknownServerError(99)` for an unknown code. */
 export function serverErrorName(code: number): string {
   for (const [name, number] of Object.entries(ServerError)) if (number === code) return name;
   return `UnknownServerError(${code})`;

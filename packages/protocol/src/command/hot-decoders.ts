@@ -11,8 +11,8 @@ import type { Int64 } from "../int64/int64.ts";
 import { missingField, type ProtoReader } from "../protobuf/proto-reader.ts";
 import { readAckSet, readMessageIdData } from "./message-id-data.ts";
 
-// Hand-written decoders of the commands that occur per message or per entry. Every result has the same shape whatever
-// fields the wire held, so that the code which handles it stays monomorphic; an unset field is undefined.
+// Specialised decoders for per-message and per-entry commands. Unset fields are undefined rather than absent, so every
+// result has the same shape and callers stay monomorphic.
 
 export function readSend(reader: ProtoReader): CommandSend {
   let producerId: Int64 | undefined;

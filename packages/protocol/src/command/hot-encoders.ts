@@ -2,8 +2,8 @@ import type { CommandAck, CommandFlow, CommandMessage, CommandSend, CommandSendR
 import type { ProtoWriter } from "../protobuf/proto-writer.ts";
 import { writeMessageIdData } from "./message-id-data.ts";
 
-// Hand-written encoders of the commands that occur per message or per entry, several times cheaper than the generated
-// ones. Fields go out in ascending order, each only when set: byte for byte what the generated code writes.
+// Specialised encoders for per-message and per-entry commands, several times faster than the generated ones. They
+// produce identical bytes: set fields only, in ascending order.
 
 export function writeSend(writer: ProtoWriter, send: CommandSend): void {
   writer.int64Field(0x08, send.producerId);

@@ -19,14 +19,13 @@ export function writeMessageIdData(writer: ProtoWriter, id: MessageIdData): void
   }
 }
 
-/** First chunk ids have no first chunk of their own; more levels are an attack on the stack. */
+/** Guards against stack overflow. Valid ids nest only one level deep. */
 const MAX_DEPTH = 8;
 
-/**
- * Reads a MessageIdData up to the reader's end. A field that occurs again is merged with what it held, as protobuf demands.
- */
+/** Reads a MessageIdData up to the reader's end. Merges it into `previous`, as protobuf requires for duplicates. */
 export function readMessageIdData(reader: ProtoReader, previous?: MessageIdData, depth = 0): MessageIdData {
-  if (depth > MAX_DEPTH) throw new ProtocolError("INVALID_PROTOBUF", "ids nested too deep", { offset: reader.pos });
+  if (depth > MAX_DEPTH)
+    throw new ProtocolError("INVALID_PROTOBUF", "message ids are nested too deeply", { offset: reader.pos });
   let ledgerId: Int64 | undefined = previous?.ledgerId;
   let entryId: Int64 | undefined = previous?.entryId;
   let partition: number | undefined = previous?.partition;
@@ -72,7 +71,7 @@ export function readMessageIdData(reader: ProtoReader, previous?: MessageIdData,
   return { ledgerId, entryId, partition, batchIndex, ackSet, batchSize, firstChunkMessageId };
 }
 
-/** Adds the words of an ack set: one word, or a packed list of them. */
+/** Appends a single or packed `ack_set` value to `words`. */
 export function readAckSet(reader: ProtoReader, tag: number, words: Int64[] = []): Int64[] {
   if ((tag & 7) === 0) {
     words.push(reader.int64());

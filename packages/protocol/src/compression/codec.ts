@@ -1,57 +1,53 @@
 import { ProtocolError } from "../errors.ts";
 
-/** The wire's numbers of the compression types. */
 const WIRE_NUMBERS = { NONE: 0, LZ4: 1, ZLIB: 2, ZSTD: 3, SNAPPY: 4 } as const;
 
-/** How the payload of a message, or the container of a batch, is compressed. */
+/** The compression algorithm of a message payload or batch container. */
 export type CompressionType = keyof typeof WIRE_NUMBERS;
 
 /** All compression types in the order of their wire numbers. */
 export const COMPRESSION_TYPES: readonly CompressionType[] = ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"];
 
-/**
- * One compression format as Pulsar uses it. Both ways are synchronous and pure, work on any input, and leave it as it is.
- */
+/** A Pulsar compression codec. Both methods are synchronous, accept any input and do not modify it. */
 export interface CompressionCodec {
   readonly type: CompressionType;
   /**
-   * Compresses a whole payload into a buffer of its own.
+   * Compresses a payload into a new buffer.
    *
-   * @param level the format's own scale, where it has one; default the format's usual one
+   * @param level format-specific compression level, if supported; defaults to the format's default
    */
   compress(input: Uint8Array, level?: number): Uint8Array;
   /**
-   * Restores a payload of exactly `uncompressedSize` bytes, without ever writing more. The caller has checked the size
-   * against its maximum: see {@link decompressPayload}.
+   * Decompresses exactly `uncompressedSize` bytes and never writes more. The caller must check that size against its
+   * limit first; see {@link decompressPayload}.
    *
-   * @throws ProtocolError `DECOMPRESSION_FAILED` for damaged input, `UNCOMPRESSED_SIZE` when it holds another length.
-   * Any other error, such as a failed allocation, says nothing about the input.
+   * @throws ProtocolError `DECOMPRESSION_FAILED` for corrupt input, `UNCOMPRESSED_SIZE` for a size mismatch. Other
+   * errors, such as a failed allocation, do not mean that the input is corrupt.
    */
   decompress(input: Uint8Array, uncompressedSize: number): Uint8Array;
 }
 
-/** The wire number of a compression type. */
+/** Returns the wire value of a compression type. */
 export function compressionTypeToWire(type: CompressionType): number {
   return WIRE_NUMBERS[type];
 }
 
 /**
- * The compression type of a wire number.
+ * Returns the compression type for a wire value.
  *
- * @throws ProtocolError `UNSUPPORTED_COMPRESSION` for a number that this version does not know
+ * @throws ProtocolError `UNSUPPORTED_COMPRESSION` if the value is unknown
  */
 export function compressionTypeFromWire(number: number): CompressionType {
   const type = COMPRESSION_TYPES[number];
-  if (type === undefined) throw new ProtocolError("UNSUPPORTED_COMPRESSION", `compression type ${number} is not known`);
+  if (type === undefined) throw new ProtocolError("UNSUPPORTED_COMPRESSION", `unknown compression type ${number}`);
   return type;
 }
 
 /**
- * Decompresses a received payload. Its claimed size is compared with the maximum before anything is allocated, and with
- * the true size afterwards, also where the codec was plugged in.
+ * Decompresses a received payload. Checks the declared size against `maxUncompressedSize` before allocating and against
+ * the actual size afterwards, including for custom codecs.
  *
- * @param maxUncompressedSize the largest size that the caller accepts
- * @throws ProtocolError `UNCOMPRESSED_SIZE` for a size beyond the maximum or a false one, `DECOMPRESSION_FAILED` for damage
+ * @throws ProtocolError `UNCOMPRESSED_SIZE` if the size is too large or wrong, `DECOMPRESSION_FAILED` for corrupt input
  */
 export function decompressPayload(
   codec: CompressionCodec,
@@ -61,7 +57,7 @@ export function decompressPayload(
 ): Uint8Array {
   if (codec.type === "NONE") return input;
   if (!Number.isInteger(uncompressedSize) || uncompressedSize < 0) {
-    throw new ProtocolError("UNCOMPRESSED_SIZE", `uncompressed size ${uncompressedSize} is no size`);
+    throw new ProtocolError("UNCOMPRESSED_SIZE", `invalid uncompressed size ${uncompressedSize}`);
   }
   if (uncompressedSize > maxUncompressedSize) {
     throw new ProtocolError(
@@ -69,21 +65,19 @@ export function decompressPayload(
       `uncompressed size ${uncompressedSize} exceeds the maximum of ${maxUncompressedSize}`,
     );
   }
-  // Java's zlib leaves nothing of nothing; the other formats write at least a byte, but nobody is served by refusing.
+  // Java's zlib codec writes no bytes for an empty payload. Accepting that for the other formats too is harmless.
   if (uncompressedSize === 0 && input.length === 0) return input;
   const output = codec.decompress(input, uncompressedSize);
   if (output.length !== uncompressedSize) throw wrongSize(codec.type, uncompressedSize, output.length);
   return output;
 }
 
-/** The refusal of a payload whose true length is not the one its metadata claims. */
 export function wrongSize(type: CompressionType, claimed: number, found: number | "more" | "fewer"): ProtocolError {
-  return new ProtocolError("UNCOMPRESSED_SIZE", `${type} payload claims ${claimed} bytes but holds ${found}`);
+  return new ProtocolError("UNCOMPRESSED_SIZE", `${type} payload declares ${claimed} bytes but contains ${found}`);
 }
 
-/** The refusal of a payload that breaks its format. */
 export function damaged(type: CompressionType, reason: string, offset?: number, cause?: unknown): ProtocolError {
-  return new ProtocolError("DECOMPRESSION_FAILED", `${type} payload is damaged: ${reason}`, {
+  return new ProtocolError("DECOMPRESSION_FAILED", `${type} payload is corrupt: ${reason}`, {
     ...(offset === undefined ? {} : { offset }),
     cause,
   });

@@ -4,8 +4,8 @@ import { damaged, wrongSize } from "./codec.ts";
 const MAX_RATIO = 255;
 
 /**
- * Decompresses one raw LZ4 block of exactly `size` bytes. Reads nothing beyond the input, writes nothing beyond `size`, and
- * refuses a claimed size that the input cannot hold before it allocates.
+ * Decompresses a raw LZ4 block to exactly `size` bytes. All reads and writes are bounds-checked, and an impossible
+ * `size` is rejected before allocating.
  *
  * @throws ProtocolError `DECOMPRESSION_FAILED` or `UNCOMPRESSED_SIZE`
  */
@@ -40,7 +40,8 @@ export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array 
     if (length - at < 2) throw damaged("LZ4", "distance runs past the end", at);
     const distance = (input[at] as number) | ((input[at + 1] as number) << 8);
     at += 2;
-    if (distance === 0 || distance > out) throw damaged("LZ4", `distance ${distance} after ${out} bytes`, at - 2);
+    if (distance === 0 || distance > out)
+      throw damaged("LZ4", `invalid distance ${distance} after ${out} bytes`, at - 2);
     let matched = token & 15;
     if (matched === 15) {
       let more = 255;
@@ -57,12 +58,12 @@ export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array 
       output.copyWithin(out, from, from + matched);
       out += matched;
     } else {
-      // One by one: a distance shorter than the match repeats what has just been written.
+      // Copy byte by byte, since the match may overlap its own output.
       for (const stop = out + matched; out < stop; ) output[out++] = output[from++] as number;
     }
-    if (at === length) throw damaged("LZ4", "ends within a sequence", at);
+    if (at === length) throw damaged("LZ4", "truncated sequence", at);
   }
-  if (length === 0) throw damaged("LZ4", "no bytes", 0);
+  if (length === 0) throw damaged("LZ4", "empty input", 0);
   if (out !== size) throw wrongSize("LZ4", size, out);
   return output;
 }

@@ -2,13 +2,13 @@ import { matchShift, matchSlot, matchTable, reserveMatchPositions } from "./matc
 import { copyOut, scratchOf } from "./scratch.ts";
 
 const MIN_MATCH = 4;
-/** The format ends with at least five literals ... */
+/** A block must end with at least five literals. */
 const LAST_LITERALS = 5;
-/** ... and starts its last match at least twelve bytes before the end. */
+/** The last match must start at least twelve bytes before the end. */
 const MATCH_START_LIMIT = 12;
 const MAX_DISTANCE = 65535;
 
-/** Most bytes that a block of `size` input bytes can take. */
+/** Worst-case compressed size. */
 function compressBound(size: number): number {
   return size + Math.floor(size / 255) + 16;
 }
@@ -29,7 +29,7 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
   let anchor = 0;
   let at = 0;
   let out = 0;
-  // The longer nothing repeats, the larger the steps: data that does not compress is passed over quickly.
+  // The step grows with each miss, to skip incompressible data quickly.
   let misses = 1 << 6;
   while (at <= lastStart) {
     const sequence =
@@ -99,7 +99,7 @@ function writeLiterals(
   return out;
 }
 
-/** Writes a count beyond 15 as bytes of 255 and a last smaller one. */
+/** Writes an extended length: a run of 255s, then the remainder. */
 function writeMore(output: Uint8Array, start: number, count: number): number {
   let out = start;
   let rest = count;

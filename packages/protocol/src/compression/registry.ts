@@ -17,10 +17,7 @@ const lz4Codec: CompressionCodec = { type: "LZ4", compress: compressLz4Block, de
 
 const snappyCodec: CompressionCodec = { type: "SNAPPY", compress: compressSnappy, decompress: decompressSnappy };
 
-/**
- * The codecs in use. All but ZSTD are ready at once; ZSTD is loaded on first demand. Any of them may be replaced by a
- * faster one.
- */
+/** Holds the compression codecs. ZSTD loads lazily; the others are available immediately. Any can be replaced. */
 export class CompressionRegistry {
   readonly #ready = new Map<CompressionType, CompressionCodec>([
     ["NONE", noneCodec],
@@ -31,16 +28,15 @@ export class CompressionRegistry {
   readonly #loaders = new Map<CompressionType, () => Promise<CompressionCodec>>([["ZSTD", loadZstdCodec]]);
   readonly #loading = new Map<CompressionType, Promise<CompressionCodec>>();
 
-  /** The codec of a type if it is ready: always for all but ZSTD, for ZSTD after {@link CompressionRegistry.load}. */
+  /** Returns a codec if it is loaded. ZSTD requires {@link CompressionRegistry.load} first. */
   get(type: CompressionType): CompressionCodec | undefined {
     return this.#ready.get(type);
   }
 
   /**
-   * Makes the codec of a type ready and returns it. Calls at the same time load it once; after a failure the next call
-   * tries again.
+   * Loads and returns a codec. Concurrent calls share one load, and a failed load is retried on the next call.
    *
-   * @throws ProtocolError `UNSUPPORTED_COMPRESSION` when it cannot be loaded
+   * @throws ProtocolError `UNSUPPORTED_COMPRESSION` if the codec cannot be loaded
    */
   async load(type: CompressionType): Promise<CompressionCodec> {
     const ready = this.#ready.get(type);
@@ -56,12 +52,12 @@ export class CompressionRegistry {
     }
   }
 
-  /** Puts a codec in the place of the one for its type. */
+  /** Replaces the codec for `codec.type`. */
   register(codec: CompressionCodec): void {
     this.#ready.set(codec.type, codec);
   }
 
-  /** Puts a codec that has to be loaded in the place of the one for a type; it is loaded on first demand. */
+  /** Replaces a codec with one that is loaded on first use. */
   registerLoader(type: CompressionType, loader: () => Promise<CompressionCodec>): void {
     this.#ready.delete(type);
     this.#loading.delete(type);
@@ -72,7 +68,7 @@ export class CompressionRegistry {
     const loader = this.#loaders.get(type);
     if (loader === undefined) throw new ProtocolError("UNSUPPORTED_COMPRESSION", `no codec for ${type}`);
     const codec = await loader();
-    // What was registered while this one loaded is newer and stays.
+    // A codec registered during the load takes precedence.
     const newer = this.#ready.get(type);
     if (newer !== undefined) return newer;
     if (this.#loaders.get(type) === loader) this.#ready.set(type, codec);
@@ -80,5 +76,5 @@ export class CompressionRegistry {
   }
 }
 
-/** The registry that clients and brokers use unless they are given another. */
+/** The default registry for clients and brokers. */
 export const compressionRegistry: CompressionRegistry = new CompressionRegistry();

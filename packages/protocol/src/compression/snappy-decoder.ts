@@ -1,11 +1,11 @@
 import { damaged, wrongSize } from "./codec.ts";
 
-/** Three bytes of input yield at most 64 bytes of output; the smallest whole bound of that. */
+/** Three input bytes yield at most 64 output bytes: 64 / 3, rounded up. */
 const MAX_RATIO = 22;
 
 /**
- * Decompresses a raw Snappy block of exactly `size` bytes. Reads nothing beyond the input, writes nothing beyond `size`,
- * and compares the length that the block itself states with `size` before it allocates.
+ * Decompresses a raw Snappy block to exactly `size` bytes. All reads and writes are bounds-checked, and the block's
+ * length prefix is compared with `size` before allocating.
  *
  * @throws ProtocolError `DECOMPRESSION_FAILED` or `UNCOMPRESSED_SIZE`
  */
@@ -14,13 +14,13 @@ export function decompressSnappy(input: Uint8Array, size: number): Uint8Array {
   let at = 0;
   let stated = 0;
   for (let shift = 0, more = true; more; shift += 7) {
-    if (at >= length || shift > 28) throw damaged("SNAPPY", "length is cut short or too long", at);
+    if (at >= length || shift > 28) throw damaged("SNAPPY", "length prefix is truncated or too long", at);
     const byte = input[at++] as number;
     stated += (byte & 127) * 2 ** shift;
     more = byte > 127;
   }
   if (stated !== size) throw wrongSize("SNAPPY", size, stated);
-  if (size > length * MAX_RATIO) throw damaged("SNAPPY", `${length} bytes cannot hold ${size}`, at);
+  if (size > length * MAX_RATIO) throw damaged("SNAPPY", `${length} bytes cannot expand to ${size}`, at);
   const output = Buffer.allocUnsafe(size);
   let out = 0;
   while (at < length) {
@@ -63,10 +63,11 @@ export function decompressSnappy(input: Uint8Array, size: number): Uint8Array {
         distance += (input[at + 3] as number) * 0x1000000;
         at += 4;
     }
-    if (distance === 0 || distance > out) throw damaged("SNAPPY", `distance ${distance} after ${out} bytes`, tagAt);
+    if (distance === 0 || distance > out)
+      throw damaged("SNAPPY", `invalid distance ${distance} after ${out} bytes`, tagAt);
     if (count > size - out) throw wrongSize("SNAPPY", size, "more");
     let from = out - distance;
-    // One by one: a distance shorter than the copy repeats what has just been written.
+    // Copy byte by byte, since the match may overlap its own output.
     for (const stop = out + count; out < stop; ) output[out++] = output[from++] as number;
   }
   if (out !== size) throw wrongSize("SNAPPY", size, out);

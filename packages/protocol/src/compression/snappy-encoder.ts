@@ -6,7 +6,7 @@ const MIN_MATCH = 4;
 const MAX_DISTANCE = 65535;
 const MAX_COPY = 64;
 
-/** Most bytes that an input of `size` bytes can take. */
+/** Worst-case compressed size. */
 function compressBound(size: number): number {
   return 32 + size + Math.floor(size / 6);
 }
@@ -29,7 +29,7 @@ export function compressSnappy(input: Uint8Array): Uint8Array {
   const lastStart = length - MIN_MATCH;
   let anchor = 0;
   let at = 0;
-  // The longer nothing repeats, the larger the steps.
+  // The step grows with each miss, to skip incompressible data quickly.
   let misses = 1 << 5;
   while (at <= lastStart) {
     const sequence = fourAt(input, at);

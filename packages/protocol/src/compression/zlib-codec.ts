@@ -4,15 +4,15 @@ import { type CompressionCodec, damaged, wrongSize } from "./codec.ts";
 const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;
 
 /**
- * ZLIB by Node's own library.
+ * ZLIB codec backed by `node:zlib`.
  *
- * The Java client writes streams without an end: flushed, but without final block and checksum. Reading with a sync
- * flush at the end accepts those, and would accept a stream cut anywhere; the length tells the difference.
+ * The Java client flushes its streams but omits the final block and checksum. Z_SYNC_FLUSH accepts those, but also
+ * truncated streams, which the length check then catches.
  */
 export const zlibCodec: CompressionCodec = {
   type: "ZLIB",
   compress(input, level = constants.Z_DEFAULT_COMPRESSION) {
-    // Room for the worst case in one piece: the library otherwise joins pieces of 16 KiB.
+    // Fit the worst case in one chunk. By default zlib concatenates 16 KiB chunks.
     return deflateSync(input, { level, chunkSize: Math.max(64, input.length + (input.length >>> 10) + 64) });
   },
   decompress(input, uncompressedSize) {
@@ -21,7 +21,7 @@ export const zlibCodec: CompressionCodec = {
       output = inflateSync(input, {
         finishFlush: constants.Z_SYNC_FLUSH,
         maxOutputLength: Math.max(1, uncompressedSize),
-        // One more byte than is due, so that the end of the stream is seen without another piece.
+        // One spare byte lets zlib reach the end of the stream without allocating another chunk.
         chunkSize: Math.min(Math.max(64, uncompressedSize + 1), 1 << 20),
       });
     } catch (cause) {

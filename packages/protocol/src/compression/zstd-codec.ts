@@ -20,7 +20,7 @@ interface ZstdModule {
   readonly decompress: (buffer: Uint8Array, size: number) => Uint8Array;
 }
 
-/** Node's own functions, from 22.15 on; this package's types are those of the oldest Node. */
+/** Available since Node 22.15. Declared here because this package uses the types of the oldest supported Node. */
 interface NodeZstd {
   readonly zstdCompressSync?: (
     input: Uint8Array,
@@ -30,7 +30,7 @@ interface NodeZstd {
   readonly constants: Readonly<Record<string, number>>;
 }
 
-/** Loads the WebAssembly build; where that cannot be, e.g. left out by a bundler, Node's own functions serve. */
+/** Loads the WebAssembly build. Falls back to `node:zlib` if that fails, e.g. because a bundler omitted it. */
 export async function loadZstdCodec(): Promise<CompressionCodec> {
   try {
     const loaded: ZstdModule & { readonly default?: ZstdModule } = await import("@foxglove/wasm-zstd");
@@ -61,7 +61,7 @@ function decompressWasm(module: ZstdModule, input: Uint8Array, size: number): Ui
     return module.decompress(input, size);
   } catch (error) {
     if ((error as Error).message !== WASM_CORRUPT_DATA) throw error;
-    // A failed allocation gives the same error. Only in that case does a valid frame fail with as much memory.
+    // A failed allocation throws the same error. To tell them apart, try a valid frame with the same allocation.
     try {
       module.decompress(ONE_BYTE_FRAME, input.length + size);
     } catch (cause) {
@@ -84,7 +84,7 @@ function callWasm(bytes: number, call: () => Uint8Array): Uint8Array {
   throw new RangeError("the ZSTD codec ran out of memory; restart the process", { cause: wasmTrap });
 }
 
-/** A codec over Node's own functions, or undefined where the running Node has none. */
+/** Returns a codec backed by `node:zlib`, or undefined if this Node version lacks ZSTD. */
 export function createNodeZstdCodec(host: NodeZstd): CompressionCodec | undefined {
   const { zstdCompressSync: compress, zstdDecompressSync: decompress, constants } = host;
   const levelKey = constants["ZSTD_c_compressionLevel"];
@@ -98,8 +98,8 @@ export function createNodeZstdCodec(host: NodeZstd): CompressionCodec | undefine
 }
 
 function checked(input: Uint8Array, uncompressedSize: number, decompress: () => Uint8Array): Uint8Array {
-  // The reference library takes no bytes at all for nothing at all; a frame is never empty.
-  if (input.length === 0) throw damaged("ZSTD", "no bytes", 0);
+  // The reference library accepts empty input, but a valid frame is never empty.
+  if (input.length === 0) throw damaged("ZSTD", "empty input", 0);
   let output: Uint8Array;
   try {
     output = decompress();

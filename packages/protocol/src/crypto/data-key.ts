@@ -9,14 +9,14 @@ import {
 import { ProtocolError } from "../errors.ts";
 import { unwrapByEcies, wrapByEcies } from "./ecies.ts";
 
-/** OAEP with SHA-1 and MGF1-SHA-1, as all clients use it. */
+/** All Pulsar clients use OAEP with SHA-1 and MGF1-SHA-1. */
 const OAEP = { padding: constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha1" } as const;
 
-/** Some tools write the curve's parameters as a block of their own before the key. */
+/** Some tools write a separate curve parameters block before the key. */
 const PARAMETERS_BLOCK = /-----BEGIN EC PARAMETERS-----[^-]*-----END EC PARAMETERS-----\s*/g;
 
 /**
- * Reads a public key in PEM: SPKI, PKCS#1 or a certificate; RSA or a curve key.
+ * Parses an RSA or EC public key from PEM: SPKI, PKCS#1 or a certificate.
  *
  * @throws ProtocolError `INVALID_ENCRYPTION`
  */
@@ -25,7 +25,7 @@ export function readEncryptionPublicKey(pem: string | Uint8Array): KeyObject {
 }
 
 /**
- * Reads an unencrypted private key in PEM: PKCS#8, PKCS#1 or SEC1; RSA or a curve key.
+ * Parses an unencrypted RSA or EC private key from PEM: PKCS#8, PKCS#1 or SEC1.
  *
  * @throws ProtocolError `INVALID_ENCRYPTION`
  */
@@ -46,10 +46,10 @@ function readKey(kind: "public" | "private", pem: string | Uint8Array, create: (
 }
 
 /**
- * Encrypts a data key for the holder of a key pair: `encryption_keys[].value` in the metadata. RSA keys by OAEP, curve
- * keys by ECIES, which only the Java client reads besides this one.
+ * Encrypts a data key for one recipient, producing `encryption_keys[].value`. RSA keys use OAEP. EC keys use ECIES,
+ * which only Pulsewire and the Java client support.
  *
- * @throws ProtocolError `ENCRYPTION_FAILED`, `INVALID_ENCRYPTION` for a key of another kind
+ * @throws ProtocolError `ENCRYPTION_FAILED`, or `INVALID_ENCRYPTION` for an unsupported key type
  */
 export function wrapDataKey(publicKey: KeyObject, dataKey: Uint8Array): Uint8Array {
   const family = familyOf(publicKey);
@@ -63,7 +63,7 @@ export function wrapDataKey(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
 /**
  * Decrypts a data key with the private key.
  *
- * @throws ProtocolError `DECRYPTION_FAILED` for another key or changed bytes, `INVALID_ENCRYPTION` for what cannot be one
+ * @throws ProtocolError `DECRYPTION_FAILED` for a wrong key or corrupt data, `INVALID_ENCRYPTION` for malformed input
  */
 export function unwrapDataKey(privateKey: KeyObject, wrapped: Uint8Array): Uint8Array {
   const family = familyOf(privateKey);
@@ -72,7 +72,7 @@ export function unwrapDataKey(privateKey: KeyObject, wrapped: Uint8Array): Uint8
       ? privateDecrypt({ key: privateKey, ...OAEP }, wrapped)
       : unwrapByEcies(privateKey, wrapped);
   } catch (cause) {
-    throw typed("DECRYPTION_FAILED", "data key was encrypted for another key or has been changed", cause);
+    throw typed("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data", cause);
   }
 }
 

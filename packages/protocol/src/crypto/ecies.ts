@@ -9,27 +9,26 @@ import {
 } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
 
-/** Bytes of the key for the message authentication code. */
 const MAC_KEY_BYTES = 16;
-/** Bytes of the code: HMAC with SHA-1. */
+/** HMAC-SHA1. */
 const MAC_BYTES = 20;
-/** Length in bits of the (absent) encoding parameter, which the code covers. */
+/** The MAC covers the bit length of the encoding parameter, which is absent. */
 const NO_PARAMETER_LENGTH = Buffer.alloc(8);
 const UNCOMPRESSED_POINT = 0x04;
 
 /**
- * Wraps a data key for a curve key the way the Java client's library does under the name ECIES: an ephemeral key, Diffie-
- * Hellman, KDF2 with SHA-1, exclusive or, HMAC with SHA-1, no further parameters.
+ * Wraps a data key with ECIES as the Java client does: ephemeral ECDH, KDF2 with SHA-1, XOR and HMAC-SHA1, with no
+ * extra parameters.
  *
  * | part | size |
  * | --- | --- |
  * | ephemeral public point, uncompressed | 65 for P-256 |
- * | data key xor keystream | as the data key |
- * | code over the part before, with no parameter | 20 |
+ * | data key XOR keystream | same as the data key |
+ * | MAC of the previous part | 20 |
  */
 export function wrapByEcies(publicKey: KeyObject, dataKey: Uint8Array): Uint8Array {
   const namedCurve = publicKey.asymmetricKeyDetails?.namedCurve;
-  if (namedCurve === undefined) throw new ProtocolError("ENCRYPTION_FAILED", "curve of the public key has no name");
+  if (namedCurve === undefined) throw new ProtocolError("ENCRYPTION_FAILED", "the public key must use a named curve");
   const ephemeral = generateKeyPairSync("ec", { namedCurve });
   const point = pointOf(spkiOf(ephemeral.publicKey));
   const secret = diffieHellman({ privateKey: ephemeral.privateKey, publicKey });
@@ -38,7 +37,7 @@ export function wrapByEcies(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
   return Buffer.concat([point, masked, codeOf(macKey, masked)]);
 }
 
-/** Unwraps what {@link wrapByEcies}, or the Java client, made. Throws on any defect; the caller types the error. */
+/** Reverses {@link wrapByEcies}. The caller converts `node:crypto` errors to ProtocolError. */
 export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8Array {
   const spki = spkiOf(createPublicKey(privateKey as unknown as Parameters<typeof createPublicKey>[0]));
   const pointBytes = pointOf(spki).length;
@@ -50,7 +49,7 @@ export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8
   }
   const point = wrapped.subarray(0, pointBytes);
   const masked = wrapped.subarray(pointBytes, wrapped.length - MAC_BYTES);
-  // The own public key with its point exchanged is the sender's ephemeral key: the same curve, whatever its parameters.
+  // Build the sender's ephemeral key by replacing the point in our own SPKI, which preserves the curve parameters.
   const ephemeral = createPublicKey({
     key: Buffer.concat([spki.subarray(0, spki.length - pointBytes), point]),
     format: "der",
@@ -59,12 +58,12 @@ export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8
   const secret = diffieHellman({ privateKey, publicKey: ephemeral });
   const { macKey, stream } = deriveKeys(point, secret, masked.length);
   if (!timingSafeEqual(codeOf(macKey, masked), wrapped.subarray(wrapped.length - MAC_BYTES))) {
-    throw new ProtocolError("DECRYPTION_FAILED", "data key was wrapped for another key or has been changed");
+    throw new ProtocolError("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data");
   }
   return xor(masked, stream);
 }
 
-/** KDF2 with SHA-1 over the ephemeral point and the shared secret: first the code's key, then the keystream. */
+/** Derives the MAC key, then the keystream, with KDF2-SHA1 over the ephemeral point and shared secret. */
 function deriveKeys(
   point: Uint8Array,
   secret: Uint8Array,
@@ -102,7 +101,7 @@ function pointOf(spki: Uint8Array): Uint8Array {
   return spki.subarray(bits.start + 1, bits.end);
 }
 
-/** Where the content of the DER element at an offset starts and ends. The input comes from Node, not from outside. */
+/** Returns the content bounds of a DER element. The input comes from Node and is trusted. */
 function contentOf(der: Uint8Array, at: number): { readonly start: number; readonly end: number } {
   const first = der[at + 1] ?? 0;
   if (first < 0x80) return { start: at + 2, end: at + 2 + first };

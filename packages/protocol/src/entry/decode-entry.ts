@@ -4,13 +4,13 @@ import { decodeBrokerEntryMetadata } from "../metadata/broker-entry-metadata.ts"
 import { decodeMessageMetadata } from "../metadata/message-metadata-decoder.ts";
 import { asBuffer } from "../protobuf/proto-reader.ts";
 
-/** An entry as it travels: one message, a batch, a chunk or a marker. */
+/** A wire entry: a single message, batch, chunk or marker. */
 export interface Entry {
   readonly brokerEntryMetadata: BrokerEntryMetadata | undefined;
-  /** The stored checksum, verified; undefined where the entry has none. */
+  /** The verified checksum, if the entry has one. */
   readonly checksum: number | undefined;
   readonly metadata: MessageMetadata;
-  /** A view of the payload: still encrypted and compressed, as `metadata` says. */
+  /** A view of the raw payload. `metadata` says whether it is encrypted or compressed. */
   readonly payload: Buffer;
 }
 

@@ -3,10 +3,10 @@ import { MAGIC_BROKER_ENTRY_METADATA } from "../frame/payload-part.ts";
 import type { CommandMessage } from "../gen/pulsar-api.js";
 
 /**
- * Encodes a MESSAGE frame around an entry as it came in: checksum part, metadata and payload go out unchanged.
+ * Wraps a stored entry in a MESSAGE frame. Its checksum, metadata and payload are copied unchanged.
  *
- * @param entry the payload part of the SEND that published it
- * @param brokerEntryMetadata encoded BrokerEntryMetadata; leave it out for clients that may not see it
+ * @param entry the payload part of the original SEND frame
+ * @param brokerEntryMetadata encoded BrokerEntryMetadata; omit for clients that should not receive it
  */
 export function encodeMessageFrame(
   message: CommandMessage,

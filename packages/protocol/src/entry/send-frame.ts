@@ -11,10 +11,10 @@ import { copyBytes, writeUint32 } from "../protobuf/raw-bytes.ts";
 const scratch = new ProtoWriter(2048);
 
 /**
- * Encodes a SEND frame with its checksum. A batch is framed in place, in the memory of its container, when the head fits
- * into the container's headroom; anything else is copied into one new buffer.
+ * Encodes a SEND frame with its checksum. A batch is framed in place if the header fits in its headroom. Other payloads
+ * are copied into a new buffer.
  *
- * The frame may be sent again as it is: nothing in it depends on the connection.
+ * The frame does not depend on the connection, so it can be resent unchanged.
  */
 export function encodeSendFrame(
   send: CommandSend,
@@ -35,10 +35,7 @@ export function encodeSendFrame(
   return complete(frame, headSize, magicAt);
 }
 
-/**
- * Writes everything before the payload into the scratch, all but total size and checksum, and returns where the magic
- * number stands.
- */
+/** Writes the header to `scratch`, except the total size and checksum. Returns the offset of the magic number. */
 function writeHead(send: CommandSend, metadata: MessageMetadata): number {
   scratch.pos = 8;
   const mark = beginCommand(scratch, "SEND");
@@ -56,7 +53,7 @@ function writeHead(send: CommandSend, metadata: MessageMetadata): number {
   return magicAt;
 }
 
-/** Copies the head from the scratch before the payload and fills in total size and checksum. */
+/** Copies the header from `scratch` and fills in the total size and checksum. */
 function complete(frame: Buffer, headSize: number, magicAt: number): Buffer {
   copyBytes(scratch.buffer, 0, headSize, frame, 0);
   writeUint32(frame, 0, frame.length - 4);

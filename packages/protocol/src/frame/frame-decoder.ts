@@ -5,61 +5,59 @@ import { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./limits.t
 
 const EMPTY: Buffer = Buffer.alloc(0);
 /**
- * Memory that a frame gets at once, or four times what has come of it; more follows as more comes, or whoever announces
- * much would be given it.
+ * Initial buffer for a partial frame, or four times the bytes received if that is larger. The buffer grows as data
+ * arrives, so a peer cannot reserve memory just by declaring a large frame.
  */
 const FIRST_BYTES = 64 * 1024;
 
 /**
- * Where a frame's parts lie. One object is reused for all frames of a decoder: read it during the callback only.
+ * The offsets of a frame's parts. The decoder reuses this object, so it is valid only during the callback.
  *
- * | offset       | size        | meaning                                            |
- * | ------------ | ----------- | -------------------------------------------------- |
- * | 0            | 4           | total size: everything after these four bytes      |
- * | 4            | 4           | command size                                       |
- * | commandStart | command size| BaseCommand                                        |
- * | commandEnd   | the rest    | payload part, of SEND and MESSAGE only, up to `end`|
+ * | offset       | size         | meaning                                           |
+ * | ------------ | ------------ | ------------------------------------------------- |
+ * | 0            | 4            | total size, excluding these four bytes            |
+ * | 4            | 4            | command size                                      |
+ * | commandStart | command size | BaseCommand                                       |
+ * | commandEnd   | the rest     | payload part (SEND and MESSAGE only), up to `end` |
  */
 export interface FrameView {
   readonly buffer: Buffer;
   readonly commandStart: number;
   readonly commandEnd: number;
-  /** End of the frame; equal to `commandEnd` where the frame has no payload part. */
+  /** End of the frame. Equals `commandEnd` if there is no payload part. */
   readonly end: number;
 }
 
-/** Options of a {@link FrameDecoder}. */
+/** Options for a {@link FrameDecoder}. */
 export interface FrameDecoderOptions {
-  /**
-   * Payload limit in bytes, as the broker names it in CONNECTED. Frames may be 10 KiB larger. Default 5 MiB.
-   */
+  /** The payload limit from CONNECTED. Frames may be 10 KiB larger. Default 5 MiB. */
   readonly maxMessageSizeBytes?: number;
   /**
-   * True when the caller reuses the memory of its chunks once {@link FrameDecoder.decode} has returned. A frame with a
-   * payload part then gets memory of its own, by one copy. Default false: such frames may be views of the chunk.
+   * Set this if the caller reuses a chunk's buffer after {@link FrameDecoder.decode} returns. Frames with a payload are
+   * then copied. Default false: they may be views of the chunk.
    */
   readonly reusesChunks?: boolean;
 }
 
 /**
- * Cuts a byte stream into frames. It owns the bytes of an incomplete frame and nothing else; it knows no commands.
+ * Splits a byte stream into frames, buffering at most one partial frame. It does not parse commands.
  *
- * Sizes are checked before anything is allocated, so that its memory stays within the frame limit whatever the bytes.
- * After a ProtocolError the stream has lost its frame borders: the decoder refuses further input, and the connection is
- * to be closed.
+ * Sizes are validated before allocating, so memory use stays within the frame limit for any input. After a
+ * ProtocolError the frame boundaries are lost: the decoder rejects further input and the caller must close the
+ * connection.
  */
 export class FrameDecoder {
-  /** May be changed between chunks, e.g. when CONNECTED has come. */
+  /** May be changed between chunks, e.g. after CONNECTED. */
   maxMessageSizeBytes: number;
   readonly #reusesChunks: boolean;
   readonly #view = { buffer: EMPTY, commandStart: 0, commandEnd: 0, end: 0 };
-  /** The first bytes of a frame whose two sizes are not complete yet. */
+  /** Buffers the two size fields when they are split across chunks. */
   readonly #head = Buffer.alloc(8);
   #headBytes = 0;
-  /** A frame that continues in the next chunk, as far as there is memory for it, and how much of it is there. */
+  /** Buffers a frame that continues in the next chunk. */
   #partial: Buffer | undefined;
   #partialBytes = 0;
-  /** Its whole length. */
+  /** Full length of the partial frame. */
   #partialTotal = 0;
   #streamOffset = 0;
   #failure: ProtocolError | undefined;
@@ -69,21 +67,21 @@ export class FrameDecoder {
     this.#reusesChunks = options.reusesChunks ?? false;
   }
 
-  /** Bytes kept for a frame that is not complete. */
+  /** Bytes received of the current partial frame. */
   get bufferedBytes(): number {
     return this.#partial === undefined ? this.#headBytes : this.#partialBytes;
   }
 
-  /** Memory held for a frame that is not complete, never above the frame limit. */
+  /** Bytes allocated for the current partial frame, bounded by the frame limit. */
   get allocatedBytes(): number {
     return this.#head.length + (this.#partial?.length ?? 0);
   }
 
   /**
-   * Takes the next bytes of the stream and calls back for each frame that they complete, in order.
+   * Consumes a chunk and calls `onFrame` for each completed frame, in order.
    *
-   * @throws ProtocolError `FRAME_TOO_LARGE` or `INVALID_SIZE`, with the offset in the whole stream; and what `onFrame` throws,
-   *   after which the decoder refuses further input as well.
+   * @throws ProtocolError `FRAME_TOO_LARGE` or `INVALID_SIZE` with the stream offset, or any error from `onFrame`.
+   * Either way, the decoder rejects further input.
    */
   decode(chunk: Uint8Array, onFrame: (frame: FrameView) => void): void {
     if (this.#failure !== undefined) throw this.#failure;
@@ -92,7 +90,7 @@ export class FrameDecoder {
     } catch (error) {
       this.#failure = ProtocolError.isProtocolError(error)
         ? error
-        : new ProtocolError("INVALID_ARGUMENT", "the frame decoder stopped at an error of its caller", {
+        : new ProtocolError("INVALID_ARGUMENT", "the frame decoder is unusable because onFrame threw", {
             cause: error,
           });
       this.#partial = undefined;
@@ -112,7 +110,7 @@ export class FrameDecoder {
     this.#streamOffset += chunk.length;
   }
 
-  /** Completes the frame that earlier chunks began, as far as this chunk goes; returns the bytes taken. */
+  /** Continues a partial frame and returns the number of bytes consumed. */
   #resume(chunk: Buffer, onFrame: (frame: FrameView) => void): number {
     let pos = 0;
     if (this.#partial === undefined) {
@@ -136,7 +134,7 @@ export class FrameDecoder {
     return pos + taken;
   }
 
-  /** Keeps the bytes from `pos` on: an incomplete frame. */
+  /** Buffers the partial frame that starts at `pos`. */
   #keep(chunk: Buffer, pos: number): void {
     const rest = chunk.length - pos;
     if (rest < 8) {
@@ -149,7 +147,7 @@ export class FrameDecoder {
     this.#partialBytes = rest;
   }
 
-  /** Allocates memory for the frame whose two sizes stand at `pos`, at least for `bytes` of it, and copies these. */
+  /** Allocates room for `bytes` of the frame at `pos` and copies its two size fields. */
   #begin(source: Buffer, pos: number, chunkOffset: number, bytes: number): Buffer {
     const total = this.#checkedTotal(readUint32(source, pos), readUint32(source, pos + 4), chunkOffset);
     const frame = Buffer.allocUnsafeSlow(Math.min(total, Math.max(FIRST_BYTES, bytes)));
@@ -160,7 +158,7 @@ export class FrameDecoder {
     return frame;
   }
 
-  /** The incomplete frame, in four times the memory where this many bytes of it need more; in the end in just enough. */
+  /** Grows the buffer at least fourfold if `bytes` does not fit, up to the frame's length. */
   #withRoom(frame: Buffer, bytes: number): Buffer {
     if (bytes <= frame.length) return frame;
     const larger = Buffer.allocUnsafeSlow(Math.min(this.#partialTotal, Math.max(4 * frame.length, bytes)));
@@ -169,19 +167,21 @@ export class FrameDecoder {
     return larger;
   }
 
-  /** Checks the two sizes and returns the length of the whole frame, its first four bytes included. */
+  /** Validates both size fields and returns the frame length, including the four-byte prefix. */
   #checkedTotal(totalSize: number, commandSize: number, chunkOffset: number): number {
     const offset = this.#streamOffset + chunkOffset;
     const limit = this.maxMessageSizeBytes + FRAME_OVERHEAD_BYTES;
     if (totalSize > limit) {
-      const reason = `frame of ${totalSize} bytes is above the limit of ${limit}`;
+      const reason = `frame of ${totalSize} bytes exceeds the limit of ${limit}`;
       throw new ProtocolError("FRAME_TOO_LARGE", reason, { offset });
     }
     if (totalSize < 4) {
-      throw new ProtocolError("INVALID_SIZE", `frame of ${totalSize} bytes cannot hold a command size`, { offset });
+      throw new ProtocolError("INVALID_SIZE", `frame of ${totalSize} bytes is too short for the command size field`, {
+        offset,
+      });
     }
     if (commandSize > totalSize - 4) {
-      const reason = `command of ${commandSize} bytes does not fit into a frame of ${totalSize}`;
+      const reason = `command of ${commandSize} bytes does not fit in a frame of ${totalSize} bytes`;
       throw new ProtocolError("INVALID_SIZE", reason, { offset: offset + 4 });
     }
     return totalSize + 4;

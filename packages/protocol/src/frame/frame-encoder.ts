@@ -1,4 +1,4 @@
-/** Puts the two sizes before a command: the whole frame of a command without payload. */
+/** Frames a command that has no payload by prefixing the total size and command size. */
 export function encodeFrame(command: Uint8Array): Buffer {
   const frame = Buffer.allocUnsafe(8 + command.length);
   frame.writeUInt32BE(4 + command.length, 0);

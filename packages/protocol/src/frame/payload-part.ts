@@ -2,43 +2,41 @@ import { crc32c } from "../checksum/crc32c.ts";
 import { ProtocolError } from "../errors.ts";
 import { readUint32 } from "../protobuf/raw-bytes.ts";
 
-/** Announces broker entry metadata. */
 export const MAGIC_BROKER_ENTRY_METADATA = 0x0e02;
-/** Announces a checksum. */
 export const MAGIC_CRC32C = 0x0e01;
 
 /**
- * Where the pieces of a payload part lie, as offsets into the buffer it was read from.
+ * The offsets of a payload part's sections in its source buffer.
  *
- * | size | meaning                                                          |
- * | ---- | ---------------------------------------------------------------- |
- * | 2    | 0x0e02, only with broker entry metadata                          |
- * | 4    | its size                                                         |
- * | n    | BrokerEntryMetadata, not covered by the checksum                 |
- * | 2    | 0x0e01, only with a checksum                                     |
- * | 4    | CRC32-C over everything that follows                             |
- * | 4    | metadata size                                                    |
- * | n    | MessageMetadata                                                  |
- * | rest | payload                                                          |
+ * | size | meaning                                          |
+ * | ---- | ------------------------------------------------ |
+ * | 2    | 0x0e02, only with broker entry metadata          |
+ * | 4    | broker entry metadata size                       |
+ * | n    | BrokerEntryMetadata, not covered by the checksum |
+ * | 2    | 0x0e01, only with a checksum                     |
+ * | 4    | CRC-32C of everything that follows               |
+ * | 4    | metadata size                                    |
+ * | n    | MessageMetadata                                  |
+ * | rest | payload                                          |
  */
 export interface PayloadPart {
-  /** Start and end of the broker entry metadata, both -1 where there is none. */
+  /** Bounds of the broker entry metadata. Both are -1 if it is absent. */
   readonly brokerEntryMetadataStart: number;
   readonly brokerEntryMetadataEnd: number;
-  /** The stored checksum; undefined where the entry has none, which is allowed. */
+  /** The stored checksum, which is optional. */
   readonly checksum: number | undefined;
-  /** Where the bytes under the checksum begin: at the metadata size. */
+  /** Start of the checksummed range: the metadata size field. */
   readonly checksumStart: number;
   readonly metadataStart: number;
   readonly metadataEnd: number;
-  /** The payload goes from `metadataEnd` to here. */
+  /** End of the payload, which starts at `metadataEnd`. */
   readonly end: number;
 }
 
 /**
- * Finds the pieces of a payload part. It verifies sizes, not the checksum: see {@link verifyChecksum}.
+ * Locates the sections of a payload part. Validates sizes but not the checksum; see {@link verifyChecksum}.
  *
- * @throws ProtocolError `FRAME_TRUNCATED`, `INVALID_SIZE` or `INVALID_MAGIC`.
+ * @throws ProtocolError `FRAME_TRUNCATED`, `INVALID_SIZE` or `INVALID_MAGIC`
  */
 export function readPayloadPart(buffer: Uint8Array, start: number, end: number): PayloadPart {
   let pos = start;
@@ -57,7 +55,7 @@ export function readPayloadPart(buffer: Uint8Array, start: number, end: number):
     checksum = readUint32(buffer, pos + 2);
     pos += 6;
   } else if (magic === MAGIC_BROKER_ENTRY_METADATA) {
-    throw new ProtocolError("INVALID_MAGIC", "broker entry metadata stands twice", { offset: pos });
+    throw new ProtocolError("INVALID_MAGIC", "duplicate broker entry metadata", { offset: pos });
   }
   const metadataSize = sizeAt(buffer, pos, end, "metadata");
   const metadataStart = pos + 4;
@@ -73,15 +71,15 @@ export function readPayloadPart(buffer: Uint8Array, start: number, end: number):
 }
 
 /**
- * Compares the stored checksum with the bytes. A part without checksum passes.
+ * Verifies the checksum, if the part has one.
  *
- * @throws ProtocolError `CHECKSUM_MISMATCH`.
+ * @throws ProtocolError `CHECKSUM_MISMATCH`
  */
 export function verifyChecksum(bytes: Uint8Array, part: PayloadPart): void {
   if (part.checksum === undefined) return;
   const computed = crc32c(bytes, part.checksumStart, part.end);
   if (computed !== part.checksum) {
-    const reason = `checksum is ${hex(computed)} where the frame says ${hex(part.checksum)}`;
+    const reason = `checksum mismatch: computed ${hex(computed)}, expected ${hex(part.checksum)}`;
     throw new ProtocolError("CHECKSUM_MISMATCH", reason, { offset: part.checksumStart });
   }
 }
@@ -95,14 +93,14 @@ function sizeAt(buffer: Uint8Array, pos: number, end: number, what: string): num
   if (end - pos < 4) throw truncated(`${what} size`, pos);
   const size = readUint32(buffer, pos);
   if (size > end - pos - 4) {
-    const reason = `${what} of ${size} bytes does not fit into the ${end - pos - 4} that are left`;
+    const reason = `${what} of ${size} bytes exceeds the remaining ${end - pos - 4} bytes`;
     throw new ProtocolError("INVALID_SIZE", reason, { offset: pos });
   }
   return size;
 }
 
 function truncated(what: string, offset: number): ProtocolError {
-  return new ProtocolError("FRAME_TRUNCATED", `${what} is cut off`, { offset });
+  return new ProtocolError("FRAME_TRUNCATED", `${what} is truncated`, { offset });
 }
 
 function hex(value: number): string {

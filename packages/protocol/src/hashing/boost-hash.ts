@@ -15,7 +15,7 @@ function littleEndian(bytes: Uint8Array, at: number, count: number): bigint {
   return value;
 }
 
-/** The bytes left over after whole words, arranged as the Boost library (1.82 and newer) arranges them. */
+/** Packs the trailing bytes into a word, as Boost 1.82 and later do. */
 function tailWord(bytes: Uint8Array, at: number, count: number): bigint {
   if (count >= 4) {
     const upper = littleEndian(bytes, at + count - 4, 4) << BigInt((count - 4) * 8);
@@ -32,8 +32,8 @@ function tailWord(bytes: Uint8Array, at: number, count: number): bigint {
 }
 
 /**
- * Hash of a key's UTF-8 bytes as the C++ and Python clients compute it by default (BoostHash on a 64-bit machine), low 31
- * bits. Only for placing keys on the same partitions as those clients do: it works on bigints, some microseconds a key.
+ * Returns the low 31 bits of the 64-bit BoostHash of a key's UTF-8 bytes, the default in the C++ and Python clients.
+ * Use it only to match their partition routing: it uses bigints and takes a few microseconds per key.
  */
 export function boostHash(key: string): number {
   const bytes = Buffer.from(key, "utf8");

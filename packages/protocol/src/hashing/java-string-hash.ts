@@ -1,7 +1,6 @@
 /**
- * Hash of a key as Java's clients compute it under the name JavaStringHash: `String.hashCode()` over the UTF-16 code
- * units, made non-negative by clearing the sign bit. Go and C++ hash the UTF-8 bytes under the same name and differ for
- * some keys.
+ * Returns the Java client's JavaStringHash: `String.hashCode()` over UTF-16 code units with the sign bit cleared. The
+ * Go and C++ clients hash UTF-8 bytes instead, so they differ for some keys.
  */
 export function javaStringHash(key: string): number {
   let hash = 0;

@@ -1,12 +1,12 @@
 const C1 = 0xcc9e2d51 | 0;
 const C2 = 0x1b873593;
 
-/** Room for the UTF-8 form of a short ASCII key; used within one call only. */
+/** Avoids an allocation for short ASCII keys. */
 const scratch = new Uint8Array(256);
 
 /**
- * Murmur3 (x86, 32 bits, seed 0) of a key, made non-negative by clearing the sign bit: the clients' Murmur3_32Hash, and
- * the base of all sticky hashes. Text is hashed as UTF-8.
+ * Returns Pulsar's Murmur3_32Hash: Murmur3 (x86, 32-bit, seed 0) with the sign bit cleared. All sticky key hashes
+ * derive from it. Strings are hashed as UTF-8.
  */
 export function murmur3Hash32(key: string | Uint8Array): number {
   if (typeof key !== "string") return murmur3(key, key.length);

@@ -1,22 +1,22 @@
 import { type Int64, toBigInt } from "../int64/int64.ts";
 import { murmur3Hash32 } from "./murmur3.ts";
 
-/** Number of slots that Key_Shared subscriptions spread keys over: hashes are 0 to 65535. */
+/** Size of the Key_Shared hash range, 0 to 65535. */
 export const STICKY_HASH_RANGE_SIZE = 65536;
 
-/** The parts of a message's metadata that its place in a Key_Shared subscription depends on. */
+/** The metadata fields that determine a message's sticky key. */
 export interface StickyKeySource {
   readonly orderingKey?: Uint8Array | undefined;
   readonly partitionKey?: string | undefined;
-  /** True when `partitionKey` is base64 text standing for bytes; default false. */
+  /** Whether `partitionKey` is a base64-encoded binary key. Default false. */
   readonly partitionKeyB64Encoded?: boolean | undefined;
   readonly producerName: string;
   readonly sequenceId: Int64;
 }
 
 /**
- * The key that a Key_Shared subscription goes by: ordering key, else partition key (decoded when it stands for bytes),
- * else producer name and sequence id joined by a dash.
+ * Returns the key used for Key_Shared dispatch: the ordering key, else the partition key (decoded if base64), else
+ * `<producer name>-<sequence id>`.
  */
 export function stickyKeyOf(source: StickyKeySource): Uint8Array {
   if (source.orderingKey !== undefined) return source.orderingKey;
@@ -27,17 +27,17 @@ export function stickyKeyOf(source: StickyKeySource): Uint8Array {
   return Buffer.from(`${source.producerName}-${toBigInt(source.sequenceId)}`, "utf8");
 }
 
-/** Slot of a key under AUTO_SPLIT with consistent hashing, the broker's default: 1 to 65535. */
+/** Returns a key's hash (1 to 65535) for AUTO_SPLIT with consistent hashing, the broker's default. */
 export function stickyKeyHashConsistent(key: string | Uint8Array): number {
   return (murmur3Hash32(key) % (STICKY_HASH_RANGE_SIZE - 1)) + 1;
 }
 
-/** Slot of a key under AUTO_SPLIT where the broker splits ranges instead of hashing consistently: 1 to 65535. */
+/** Returns a key's hash (1 to 65535) for AUTO_SPLIT with range splitting. */
 export function stickyKeyHashRange(key: string | Uint8Array): number {
   return stickyKeyHashSticky(key);
 }
 
-/** Slot of a key under STICKY with ranges named by the consumers: 1 to 65535, slot 0 being counted as 1. */
+/** Returns a key's hash (1 to 65535) for STICKY mode. A hash of 0 becomes 1. */
 export function stickyKeyHashSticky(key: string | Uint8Array): number {
   return murmur3Hash32(key) % STICKY_HASH_RANGE_SIZE || 1;
 }

@@ -8,16 +8,16 @@ import { ProtocolError } from "../errors.ts";
  */
 export type Int64 = number | bigint;
 
-/** 2^63 - 1, the largest value, e.g. both ids of the position "latest". */
+/** 2^63 - 1. Also the ledger and entry id of the "latest" position. */
 export const INT64_MAX: Int64 = 9223372036854775807n;
 
 const TWO_32 = 4294967296;
 const MAX_SAFE = BigInt(Number.MAX_SAFE_INTEGER);
 
 /**
- * Canonical form of a value, wrapped to signed 64 bits as the protocol's fields are.
+ * Converts a value to canonical form, wrapping it to signed 64 bits.
  *
- * @throws ProtocolError `INVALID_ARGUMENT` for a number that is no integer or beyond 2^53 - 1, as it has lost bits already.
+ * @throws ProtocolError `INVALID_ARGUMENT` for a number that is not a safe integer, since it may have lost precision
  */
 export function toInt64(value: bigint | number): Int64 {
   if (typeof value === "number") {
@@ -30,17 +30,17 @@ export function toInt64(value: bigint | number): Int64 {
   return signed <= MAX_SAFE && signed >= -MAX_SAFE ? Number(signed) : signed;
 }
 
-/** The value as a bigint, for users' eyes. */
+/** Converts to a bigint, the form used in public APIs. */
 export function toBigInt(value: Int64): bigint {
   return typeof value === "bigint" ? value : BigInt(value);
 }
 
-/** Order of two values as signed numbers: negative, zero or positive. */
+/** Compares two signed values. Returns a negative number, zero or a positive number. */
 export function compareInt64(a: Int64, b: Int64): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Canonical value of two 32-bit halves; only the low 32 bits of each argument count. */
+/** Joins two halves into a canonical value, using only the low 32 bits of each. */
 export function int64FromParts(low: number, high: number): Int64 {
   const signedHigh = high | 0;
   if (signedHigh < 0x200000 && signedHigh >= -0x200000) {
@@ -52,7 +52,7 @@ export function int64FromParts(low: number, high: number): Int64 {
 
 /** Low 32 bits of a value, as a signed 32-bit number. */
 export function int64Low(value: Int64): number {
-  // Bitwise operators take a number modulo 2^32, also a negative or a large one.
+  // Bitwise operators reduce any number modulo 2^32, including negative and large ones.
   return typeof value === "number" ? value | 0 : Number(BigInt.asIntN(32, value));
 }
 

@@ -6,8 +6,8 @@ const TWO_35 = 0x800000000;
 const SAFE = BigInt(Number.MAX_SAFE_INTEGER);
 
 /**
- * Where the last {@link readVarint64} stopped: the offset of the byte after the value. Read it right after the call.
- * One shared object instead of a returned pair, so that reading a field allocates nothing.
+ * The offset after the value that {@link readVarint64} last read. Read it right after the call. Sharing one object
+ * avoids an allocation per field.
  */
 export const varintCursor: { pos: number } = { pos: 0 };
 
@@ -70,8 +70,8 @@ function truncated(offset: number): ProtocolError {
 }
 
 /**
- * Writes a value as a protobuf varint and returns the offset after it. Negative values take ten bytes. The caller has
- * made room: see {@link sizeofVarint64}.
+ * Writes a protobuf varint and returns the offset after it. Negative values take ten bytes. The caller must reserve
+ * space; see {@link sizeofVarint64}.
  */
 export function writeVarint64(buf: Uint8Array, pos: number, value: Int64): number {
   if (typeof value === "number" && value >= 0) {
@@ -94,7 +94,7 @@ export function writeVarint64(buf: Uint8Array, pos: number, value: Int64): numbe
     buf[at++] = rest;
     return at;
   }
-  // A small bigint is not canonical, yet it must not be written wrong.
+  // Small bigints are not canonical but must still encode correctly.
   if (typeof value === "bigint" && value >= 0n && value <= SAFE) return writeVarint64(buf, pos, Number(value));
   return writeWide(buf, pos, int64Low(value), int64High(value));
 }
@@ -106,7 +106,7 @@ function writeWide(buf: Uint8Array, pos: number, low: number, high: number): num
     buf[at++] = (rest & 0x7f) | 0x80;
     rest >>>= 7;
   }
-  // Four bits of the low half are left; the high half joins them from bit 4 on.
+  // The fifth byte holds the last four bits of the low half and the first three of the high half.
   let upper = high >>> 0;
   const fifth = rest | ((upper & 0x07) << 4);
   upper >>>= 3;
@@ -123,7 +123,7 @@ function writeWide(buf: Uint8Array, pos: number, low: number, high: number): num
   return at;
 }
 
-/** Bytes that {@link writeVarint64} takes for a value: 1 to 10. */
+/** Returns the encoded size of a value, from 1 to 10 bytes. */
 export function sizeofVarint64(value: Int64): number {
   if (typeof value === "number") {
     if (value < 0) return 10;

@@ -1,6 +1,6 @@
 import { checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "./decoded-size.ts";
 
-/** The same as in Java's JSON parser. */
+/** Matches the limit of Java's JSON parser. */
 const MAX_DEFINITION_DEPTH = 1000;
 const MAX_DEFINITION_BYTES = 64 * 1024 * 1024;
 /** V8 stores an object with more properties as a hash table. */

@@ -1,6 +1,6 @@
 /**
- * Kinds of entries that brokers write between messages, `marker_type` in the metadata: replicated subscriptions from 10
- * on, transactions from 20 on.
+ * Values of `marker_type`, for control entries that brokers write between messages. Replicated subscription markers
+ * start at 10 and transaction markers at 20.
  */
 export const MarkerType = {
   REPLICATED_SUBSCRIPTION_SNAPSHOT_REQUEST: 10,
@@ -12,18 +12,18 @@ export const MarkerType = {
   TXN_ABORT: 22,
 } as const;
 
-/** Number of a kind of marker. */
+/** A `marker_type` value. */
 export type MarkerType = (typeof MarkerType)[keyof typeof MarkerType];
 
 /**
- * True when an entry is no message but a marker, of whatever kind, also one of a newer broker. A client that meets one
- * skips and acknowledges it, and gives its permit back.
+ * Returns whether an entry is a marker, even of an unknown type. Clients skip and acknowledge markers and return their
+ * permits.
  */
 export function isMarker(metadata: { readonly markerType?: number | undefined }): boolean {
   return metadata.markerType !== undefined;
 }
 
-/** True for the markers with which a broker closes a transaction on a topic. */
+/** Returns whether an entry is a transaction commit or abort marker. */
 export function isTransactionMarker(metadata: { readonly markerType?: number | undefined }): boolean {
   const { markerType } = metadata;
   return markerType !== undefined && markerType >= MarkerType.TXN_COMMITTING && markerType <= MarkerType.TXN_ABORT;

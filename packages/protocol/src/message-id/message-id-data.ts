@@ -16,16 +16,15 @@ import { readVarint64, sizeofVarint64, varintCursor, writeVarint64 } from "../in
 export interface MessageIdData {
   readonly ledger: Int64;
   readonly entry: Int64;
-  /** -1 for none. */
+  /** -1 if not partitioned. */
   readonly partitionIndex: number;
-  /** -1 for none. */
+  /** -1 if not batched. */
   readonly batchIndex: number;
-  /** 0 for none. */
+  /** 0 if not batched or unknown. */
   readonly batchSize: number;
   readonly firstChunkMessageId: MessageIdData | undefined;
 }
 
-/** Bytes that {@link writeMessageIdData} takes. */
 export function sizeofMessageIdData(id: MessageIdData): number {
   let size = 3 + sizeofVarint64(id.ledger) + sizeofVarint64(id.entry) + sizeofVarint64(id.batchSize);
   if (id.partitionIndex >= 0) size += 1 + sizeofVarint64(id.partitionIndex);
@@ -37,7 +36,7 @@ export function sizeofMessageIdData(id: MessageIdData): number {
   return size;
 }
 
-/** Writes an id in the form of the Java client and returns the offset after it. */
+/** Writes an id in the Java client's format and returns the offset after it. */
 export function writeMessageIdData(buf: Uint8Array, start: number, id: MessageIdData): number {
   let pos = start;
   buf[pos++] = 0x08;
@@ -63,8 +62,8 @@ export function writeMessageIdData(buf: Uint8Array, start: number, id: MessageId
 }
 
 /**
- * Reads an id in any client's form: C++ leaves out what is unset, Go writes -1 for it, so values decide and not presence.
- * Ack sets, unknown fields and the chunk of a chunk are skipped.
+ * Reads an id from any client. C++ omits unset fields and Go writes -1, so both mean unset. Skips ack sets, unknown
+ * fields and first chunk ids nested more than one level deep.
  *
  * @throws ProtocolError `INVALID_MESSAGE_ID`
  */
@@ -126,7 +125,7 @@ function readFields(buf: Uint8Array, start: number, end: number, withFirstChunk:
   }
   if (ledger === undefined || entry === undefined) {
     const missing = ledger === undefined ? "ledger id" : "entry id";
-    throw new ProtocolError("INVALID_MESSAGE_ID", `message id without ${missing}`, { offset: start });
+    throw new ProtocolError("INVALID_MESSAGE_ID", `message id is missing its ${missing}`, { offset: start });
   }
   return { ledger, entry, partitionIndex, batchIndex, batchSize, firstChunkMessageId };
 }
@@ -136,7 +135,7 @@ function readInt32(buf: Uint8Array, pos: number, end: number): number {
   return typeof value === "number" ? value | 0 : Number(BigInt.asIntN(32, value));
 }
 
-/** End of a length-delimited field whose length stands at `pos`; its content starts at the cursor. */
+/** Reads the length at `pos` and returns the field's end. Leaves the cursor at the start of the content. */
 function endOfDelimited(buf: Uint8Array, pos: number, end: number): number {
   const length = readVarint64(buf, pos, end);
   const contentAt = varintCursor.pos;
@@ -163,7 +162,7 @@ function skipField(buf: Uint8Array, pos: number, end: number, tag: number, field
       next = pos + 4;
       break;
     default:
-      throw new ProtocolError("INVALID_MESSAGE_ID", `wire type ${tag % 8} is not known`, { offset: fieldAt });
+      throw new ProtocolError("INVALID_MESSAGE_ID", `unknown wire type ${tag % 8}`, { offset: fieldAt });
   }
   if (tag < 8 || next > end) {
     throw new ProtocolError("INVALID_MESSAGE_ID", `field with tag ${tag} is malformed`, { offset: fieldAt });
@@ -171,7 +170,6 @@ function skipField(buf: Uint8Array, pos: number, end: number, tag: number, field
   return next;
 }
 
-/** Checks an index or size given by a caller: a 32-bit integer from `least` on. */
 export function checkInt32(name: string, value: number, least: number): number {
   if (!Number.isInteger(value) || value < least || value > 0x7fffffff) {
     throw new ProtocolError(
@@ -182,7 +180,6 @@ export function checkInt32(name: string, value: number, least: number): number {
   return value;
 }
 
-/** Checks a ledger or entry id given by a caller. */
 export function checkInt64(name: string, value: bigint | number): Int64 {
   const inRange = typeof value === "bigint" ? BigInt.asIntN(64, value) === value : Number.isSafeInteger(value);
   if (!inRange) {

@@ -1,6 +1,5 @@
 import type { MessageIdData } from "./message-id-data.ts";
 
-/** Parts found in the text form of an id. */
 export interface MessageIdTextFields {
   readonly ledgerId: bigint;
   readonly entryId: bigint;
@@ -12,13 +11,13 @@ export interface MessageIdTextFields {
 const JAVA_FORM = /^(-?\d{1,19}):(-?\d{1,19})(?::(-?\d{1,10})(?::(-?\d{1,10}))?)?$/;
 const CPP_FORM = /^\((-?\d{1,19}),(-?\d{1,19}),(-?\d{1,10}),(-?\d{1,10})\)$/;
 
-/** Text form of the Java client. */
+/** Formats an id like the Java client. */
 export function formatMessageId(id: MessageIdData): string {
   const own = `${id.ledger}:${id.entry}:${id.partitionIndex}${id.batchIndex >= 0 ? `:${id.batchIndex}` : ""}`;
   return id.firstChunkMessageId === undefined ? own : `${formatMessageId(id.firstChunkMessageId)};${own}`;
 }
 
-/** Reads the text form of the Java or the C++ client; undefined for any other text. */
+/** Parses the Java or C++ client's string form. Returns undefined if it is invalid. */
 export function parseMessageIdText(text: string): MessageIdTextFields | undefined {
   const parts = text.split(";", 3);
   if (parts.length > 2) return undefined;

@@ -13,23 +13,23 @@ import { formatMessageId, parseMessageIdText } from "./message-id-text.ts";
 
 const BRAND = Symbol.for("pulsewire.MessageId");
 
-/** Parts of an id as callers name them, see {@link MessageId.of}. */
+/** Input for {@link MessageId.of}. */
 export interface MessageIdFields {
   readonly ledgerId: bigint | number;
   readonly entryId: bigint | number;
-  /** Partition of the topic, default -1: not partitioned. */
+  /** Default -1 (not partitioned). */
   readonly partitionIndex?: number;
-  /** Place inside a batch, default -1: no batch. */
+  /** Index in the batch. Default -1 (not batched). */
   readonly batchIndex?: number;
-  /** Messages in the batch, default 0: no batch, or unknown. */
+  /** Number of messages in the batch. Default 0 (not batched or unknown). */
   readonly batchSize?: number;
-  /** Id of the first chunk, for the id of a chunked message. */
+  /** For a chunked message, the id of its first chunk. */
   readonly firstChunkMessageId?: MessageIdFields;
-  /** Full name of the topic that the message belongs to, where it is known. */
+  /** Full topic name, if known. */
   readonly topic?: string;
 }
 
-/** Lossless JSON form of an id: 64-bit parts as decimal text. */
+/** Lossless JSON form of an id, with 64-bit fields as decimal strings. */
 export interface MessageIdJson {
   readonly ledgerId: string;
   readonly entryId: string;
@@ -41,9 +41,8 @@ export interface MessageIdJson {
 }
 
 /**
- * Where a message is in a topic. An immutable value: compare with {@link MessageId.compareTo} and
- * {@link MessageId.equals}, store with {@link MessageId.toBytes}, whose bytes are those of the Java client and readable by
- * all clients.
+ * The immutable position of a message in a topic. Compare ids with {@link MessageId.compareTo} and {@link
+ * MessageId.equals}. Store them with {@link MessageId.toBytes}, which any Pulsar client can read.
  */
 export class MessageId implements MessageIdData {
   /** Before the first message of a topic (-1:-1). */
@@ -51,22 +50,22 @@ export class MessageId implements MessageIdData {
   /** After the last message of a topic (2^63-1:2^63-1). */
   static readonly latest: MessageId = new MessageId(INT64_MAX, INT64_MAX);
 
-  /** Ledger id in the library's form; users take {@link MessageId.ledgerId}. */
+  /** Internal form of the ledger id. Prefer {@link MessageId.ledgerId}. */
   readonly ledger: Int64;
-  /** Entry id in the library's form; users take {@link MessageId.entryId}. */
+  /** Internal form of the entry id. Prefer {@link MessageId.entryId}. */
   readonly entry: Int64;
-  /** Partition of the topic, -1 where it is not partitioned or not known. */
+  /** Partition index, or -1 if not partitioned or unknown. */
   readonly partitionIndex: number;
-  /** Place inside the batch, -1 for a message outside of one. */
+  /** Index in the batch, or -1 if not batched. */
   readonly batchIndex: number;
-  /** Messages in the batch, 0 where there is no batch or the size is not known. */
+  /** Number of messages in the batch, or 0 if not batched or unknown. */
   readonly batchSize: number;
-  /** Id of the first chunk; only on the id of a chunked message, which itself names the last chunk. */
+  /** For a chunked message, the id of its first chunk. The other fields identify the last chunk. */
   readonly firstChunkMessageId: MessageId | undefined;
-  /** Topic (partition) that the message came from; not part of the bytes, the text, the order or equality. */
+  /** The source topic or partition. Ignored by `toBytes()`, `toString()` and comparisons. */
   readonly topic: string | undefined;
 
-  /** Takes its arguments as they are: for hot paths with checked values. Others use {@link MessageId.of}. */
+  /** Skips validation, for hot paths. Prefer {@link MessageId.of}. */
   constructor(
     ledger: Int64,
     entry: Int64,
@@ -86,9 +85,9 @@ export class MessageId implements MessageIdData {
   }
 
   /**
-   * Makes an id of checked parts.
+   * Validates the fields and creates an id.
    *
-   * @throws ProtocolError `INVALID_MESSAGE_ID` naming the part out of range
+   * @throws ProtocolError `INVALID_MESSAGE_ID` if a field is out of range
    */
   static of(fields: MessageIdFields): MessageId {
     const first = fields.firstChunkMessageId;
@@ -103,7 +102,7 @@ export class MessageId implements MessageIdData {
     );
   }
 
-  /** Makes an id of decoded wire data. */
+  /** Creates an id from decoded wire data. */
   static fromData(data: MessageIdData, topic?: string): MessageId {
     const first = data.firstChunkMessageId;
     return new MessageId(
@@ -118,7 +117,7 @@ export class MessageId implements MessageIdData {
   }
 
   /**
-   * Reads an id that any client has serialised.
+   * Parses an id serialised by any Pulsar client.
    *
    * @throws ProtocolError `INVALID_MESSAGE_ID`
    */
@@ -133,7 +132,8 @@ export class MessageId implements MessageIdData {
    */
   static fromBase64(text: string): MessageId {
     const bytes = fromBase64(text);
-    if (bytes === undefined) throw new ProtocolError("INVALID_MESSAGE_ID", `message id is no base64: ${shown(text)}`);
+    if (bytes === undefined)
+      throw new ProtocolError("INVALID_MESSAGE_ID", `message id is not valid base64: ${shown(text)}`);
     return MessageId.fromBytes(bytes);
   }
 
@@ -145,12 +145,12 @@ export class MessageId implements MessageIdData {
    */
   static parse(text: string): MessageId {
     const fields = parseMessageIdText(text);
-    if (fields === undefined) throw new ProtocolError("INVALID_MESSAGE_ID", `not a message id: ${shown(text)}`);
+    if (fields === undefined) throw new ProtocolError("INVALID_MESSAGE_ID", `invalid message id ${shown(text)}`);
     return MessageId.of(fields);
   }
 
   /**
-   * Reads what {@link MessageId.toJSON} gave.
+   * Parses the output of {@link MessageId.toJSON}.
    *
    * @throws ProtocolError `INVALID_MESSAGE_ID`
    */
@@ -180,7 +180,10 @@ export class MessageId implements MessageIdData {
     return toBigInt(this.entry);
   }
 
-  /** Order in the topic: ledger, entry, partition, batch index as signed numbers. Negative, zero or positive. */
+  /**
+   * Compares by ledger, entry, partition and batch index, all signed. Returns a negative number, zero or a positive
+   * number.
+   */
   compareTo(other: MessageId): number {
     return (
       compareInt64(this.ledger, other.ledger) ||
@@ -190,7 +193,7 @@ export class MessageId implements MessageIdData {
     );
   }
 
-  /** True when both name the same message: {@link MessageId.compareTo} finds no difference. */
+  /** True when {@link MessageId.compareTo} returns zero. */
   equals(other: MessageId): boolean {
     return this.compareTo(other) === 0;
   }
@@ -205,7 +208,7 @@ export class MessageId implements MessageIdData {
     return this.compareTo(other) > 0;
   }
 
-  /** The same id with a topic's name, or without one. */
+  /** Returns a copy with `topic` set or cleared. */
   withTopic(topic: string | undefined): MessageId {
     return new MessageId(
       this.ledger,
@@ -218,24 +221,24 @@ export class MessageId implements MessageIdData {
     );
   }
 
-  /** Serialised form, byte for byte that of the Java client. */
+  /** Serialises the id to the same bytes as the Java client. */
   toBytes(): Uint8Array {
     const bytes = new Uint8Array(sizeofMessageIdData(this));
     writeMessageIdData(bytes, 0, this);
     return bytes;
   }
 
-  /** Base64 of {@link MessageId.toBytes}, the form of the WebSocket API. */
+  /** Returns {@link MessageId.toBytes} as base64, as used by the WebSocket API. */
   toBase64(): string {
     return toBase64(this.toBytes());
   }
 
-  /** Text form of the Java client: `ledger:entry:partition[:batch index]`, for chunked messages `first;last`. */
+  /** Returns the Java client's format: `ledger:entry:partition[:batch index]`, or `first;last` if chunked. */
   toString(): string {
     return formatMessageId(this);
   }
 
-  /** Lossless JSON form. */
+  /** Returns a lossless JSON form. */
   toJSON(): MessageIdJson {
     return {
       ledgerId: String(this.ledger),
@@ -264,7 +267,7 @@ Object.defineProperty(MessageId.prototype, BRAND, { value: true });
 
 function jsonInt64(name: string, text: unknown): bigint {
   if (typeof text !== "string" || !/^-?\d{1,20}$/.test(text)) {
-    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be decimal text, got ${shown(text)}`);
+    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be a decimal string, got ${shown(text)}`);
   }
   return BigInt(text);
 }

@@ -2,7 +2,6 @@ import type { KeyValue } from "../gen/pulsar-api.js";
 import { missingField, type ProtoReader } from "../protobuf/proto-reader.ts";
 import type { ProtoWriter } from "../protobuf/proto-writer.ts";
 
-/** Writes a list of properties, one field each. */
 export function writeKeyValues(writer: ProtoWriter, tag: number, properties: readonly KeyValue[]): void {
   for (const { key, value } of properties) {
     const mark = writer.begin(tag);
@@ -12,7 +11,6 @@ export function writeKeyValues(writer: ProtoWriter, tag: number, properties: rea
   }
 }
 
-/** Reads one property. */
 export function readKeyValue(reader: ProtoReader): KeyValue {
   let key: string | undefined;
   let value: string | undefined;

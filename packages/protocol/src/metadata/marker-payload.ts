@@ -8,7 +8,7 @@ import {
 } from "../gen/pulsar-api.js";
 import { decodeGenerated, encodeGenerated } from "../protobuf/int64-codec.ts";
 
-/** What the payload of each kind of replication marker holds. Transaction markers (20 to 22) have an empty payload. */
+/** The payload type of each replication marker. Transaction markers (20 to 22) have an empty payload. */
 export interface MarkerPayloads {
   readonly REPLICATED_SUBSCRIPTION_SNAPSHOT_REQUEST: ReplicatedSubscriptionsSnapshotRequest;
   readonly REPLICATED_SUBSCRIPTION_SNAPSHOT_RESPONSE: ReplicatedSubscriptionsSnapshotResponse;

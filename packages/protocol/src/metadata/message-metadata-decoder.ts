@@ -9,7 +9,7 @@ const readProducerName = readRepeatedText();
 
 type Mutable<T> = { -readonly [K in keyof T]-?: T[K] };
 
-/** All fields from the start, so that every decoded metadata has one shape. */
+/** Initialises every field so that all instances share one hidden class. */
 class DecodedMetadata implements Mutable<MessageMetadata> {
   producerName = "";
   sequenceId: Int64 = 0;
@@ -50,7 +50,7 @@ class DecodedMetadata implements Mutable<MessageMetadata> {
 export function decodeMessageMetadata(buffer: Uint8Array, start = 0, end: number = buffer.length): MessageMetadata {
   reader.reset(buffer, start, end);
   const metadata = new DecodedMetadata();
-  // Bits 1 to 3: the required fields 1 to 3 were there.
+  // Bit n is set once required field n (1 to 3) has been read.
   let seen = 0;
   while (reader.pos < reader.end) {
     const tag = reader.tag();

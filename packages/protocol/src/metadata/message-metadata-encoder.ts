@@ -14,7 +14,7 @@ export function encodeMessageMetadata(metadata: MessageMetadata): Buffer {
   return encoded;
 }
 
-/** Bytes that {@link encodeMessageMetadata} gives for this metadata. */
+/** Returns the size in bytes of the output of {@link encodeMessageMetadata}. */
 export function sizeofMessageMetadata(metadata: MessageMetadata): number {
   scratch.pos = 0;
   writeMessageMetadata(scratch, metadata);

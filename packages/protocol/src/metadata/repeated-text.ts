@@ -3,8 +3,8 @@ import type { ProtoReader } from "../protobuf/proto-reader.ts";
 const MAX_KEPT_BYTES = 256;
 
 /**
- * A reader for a text field that mostly repeats its last value, such as the producer name: it compares the bytes with
- * those it saw last and gives the same string, which is far cheaper than making a new one.
+ * Creates a reader for a string field that rarely changes, such as the producer name. It reuses the previous string
+ * when the bytes match, which is much cheaper than decoding them.
  */
 export function readRepeatedText(): (reader: ProtoReader) => string {
   let lastBytes = Buffer.alloc(0);

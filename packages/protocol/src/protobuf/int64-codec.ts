@@ -5,13 +5,12 @@ import { type Int64, int64High, int64Low } from "../int64/int64.ts";
 import { readVarint64, varintCursor } from "../int64/varint.ts";
 
 /**
- * The two ends of the generated code: a protobufjs reader and writer whose 64-bit fields are {@link Int64}. This is the
- * only place where the generator's own 64-bit form appears (it would encode a bigint as 0 without a word).
+ * A protobufjs reader and writer that give the generated code {@link Int64} values. The library's Long type is confined
+ * to this file; on its own, it would silently encode a bigint as 0.
  */
 class Int64Reader extends protobuf.Reader {
   constructor(buffer: Uint8Array) {
     super(buffer);
-    // Unknown fields of newer peers are skipped, not kept.
     this.discardUnknown = true;
   }
 }
@@ -36,13 +35,12 @@ function writeInt64(this: protobuf.Writer, value: Int64): protobuf.Writer {
   return protobuf.Writer.prototype.uint64.call(this, bits as never);
 }
 
-/** The library would write an unpaired surrogate as it is, which is no UTF-8: other peers refuse such a command. */
+/** protobufjs encodes lone surrogates as invalid UTF-8, which peers reject. */
 function writeText(this: protobuf.Writer, value: string): protobuf.Writer {
   const text = /[\ud800-\udfff]/.test(value) ? Buffer.from(value, "utf8").toString("utf8") : value;
   return protobuf.Writer.prototype.string.call(this, text);
 }
 
-/** Decodes one message of the generated code from a range of bytes. */
 export function decodeGenerated<T>(codec: MessageCodec<T>, buffer: Uint8Array, start: number, end: number): T {
   const reader = new Int64Reader(buffer);
   reader.pos = start;
@@ -57,7 +55,6 @@ export function decodeGenerated<T>(codec: MessageCodec<T>, buffer: Uint8Array, s
   }
 }
 
-/** Encodes one message by the generated code. */
 export function encodeGenerated<T>(codec: MessageCodec<T>, message: T): Uint8Array {
   return codec.encode(message, new Int64Writer()).finish();
 }

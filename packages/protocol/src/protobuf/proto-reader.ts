@@ -3,10 +3,10 @@ import type { Int64 } from "../int64/int64.ts";
 import { readVarint64, varintCursor } from "../int64/varint.ts";
 
 /**
- * Reads protobuf fields from a range of a buffer: the base of the hand-written codecs.
+ * Reads protobuf fields from a buffer range for the specialised codecs.
  *
- * One reader is reused for many messages ({@link reset}); strings are made, bytes are views. Whatever the bytes, it
- * never reads past `end` and throws ProtocolError `INVALID_PROTOBUF`.
+ * Reusable through {@link reset}. Strings are copied and bytes are views. It never reads past `end`, and throws
+ * ProtocolError `INVALID_PROTOBUF` on malformed input.
  */
 export class ProtoReader {
   buffer: Buffer = Buffer.alloc(0);
@@ -20,7 +20,7 @@ export class ProtoReader {
     return this;
   }
 
-  /** A tag: (field number << 3) | wire type. It has 32 bits at the most. */
+  /** Reads a tag of up to 32 bits: (field number << 3) | wire type. */
   tag(): number {
     if (this.pos < this.end) {
       const byte = this.buffer[this.pos] as number;
@@ -32,7 +32,7 @@ export class ProtoReader {
     return this.#strictVarint(0x0f, "tag");
   }
 
-  /** An unsigned 32-bit varint; longer ones are cut to 32 bits, as other decoders do. */
+  /** Truncates longer varints to 32 bits, as other decoders do. */
   uint32(): number {
     if (this.pos < this.end) {
       const byte = this.buffer[this.pos] as number;
@@ -60,7 +60,7 @@ export class ProtoReader {
     return this.int64() !== 0;
   }
 
-  /** The offset after a length-delimited field whose length stands at the position. */
+  /** Reads a length prefix and returns the offset of the field's end. */
   fieldEnd(): number {
     const length = this.#length();
     const end = this.pos + length;
@@ -81,7 +81,7 @@ export class ProtoReader {
     return this.#strictVarint(0x07, "length");
   }
 
-  /** A varint of up to five bytes, of whose last no bit beyond `lastByteMax` may be set. */
+  /** Reads a varint of up to five bytes. The fifth must not exceed `lastByteMax`. */
   #strictVarint(lastByteMax: number, what: string): number {
     const start = this.pos;
     let value = 0;
@@ -92,7 +92,7 @@ export class ProtoReader {
       value |= (byte & 0x7f) << shift;
       if (byte < 0x80) return value >>> 0;
     }
-    throw new ProtocolError("INVALID_PROTOBUF", `a ${what} is cut off or too long`, { offset: start });
+    throw new ProtocolError("INVALID_PROTOBUF", `${what} is truncated or too long`, { offset: start });
   }
 
   /** A view of the bytes, not a copy. */
@@ -110,7 +110,7 @@ export class ProtoReader {
     return value;
   }
 
-  /** Enters a nested message; give what it returns to {@link leave}. */
+  /** Enters a nested message. Pass the result to {@link leave}. */
   enter(): number {
     const end = this.fieldEnd();
     const outer = this.end;
@@ -124,7 +124,7 @@ export class ProtoReader {
 
   /** Skips an unknown field, groups included. */
   skip(tag: number, depth = 0): void {
-    if (tag < 8) throw new ProtocolError("INVALID_PROTOBUF", "field number 0 does not exist", { offset: this.pos });
+    if (tag < 8) throw new ProtocolError("INVALID_PROTOBUF", "invalid field number 0", { offset: this.pos });
     switch (tag & 7) {
       case 0:
         this.#skipVarint();
@@ -136,12 +136,13 @@ export class ProtoReader {
         this.pos = this.fieldEnd();
         return;
       case 3:
-        if (depth > 32) throw new ProtocolError("INVALID_PROTOBUF", "groups nested too deep", { offset: this.pos });
+        if (depth > 32)
+          throw new ProtocolError("INVALID_PROTOBUF", "groups are nested too deeply", { offset: this.pos });
         for (;;) {
           const inner = this.tag();
           if ((inner & 7) === 4) {
             if (inner >>> 3 === tag >>> 3) return;
-            throw new ProtocolError("INVALID_PROTOBUF", "a group ends that never began", { offset: this.pos });
+            throw new ProtocolError("INVALID_PROTOBUF", "mismatched end-group tag", { offset: this.pos });
           }
           this.skip(inner, depth + 1);
         }
@@ -149,11 +150,11 @@ export class ProtoReader {
         this.advance(4);
         return;
       default:
-        throw new ProtocolError("INVALID_PROTOBUF", `wire type ${tag & 7} does not exist`, { offset: this.pos });
+        throw new ProtocolError("INVALID_PROTOBUF", `invalid wire type ${tag & 7}`, { offset: this.pos });
     }
   }
 
-  /** Of any length, as the generated code skips it: nobody looks at the value. */
+  /** Accepts any length, like the generated code, since the value is unused. */
   #skipVarint(): void {
     while (this.pos < this.end) if ((this.buffer[this.pos++] as number) < 0x80) return;
     throw new ProtocolError("INVALID_PROTOBUF", "a varint runs past the end", { offset: this.pos });
@@ -167,7 +168,7 @@ export class ProtoReader {
   }
 }
 
-/** Short ASCII texts are cheaper to put together here than through a call into the runtime. */
+/** Building a short ASCII string in JavaScript is cheaper than a native call. */
 function readText(buffer: Buffer, start: number, end: number): string {
   if (end - start > 12) return buffer.toString("utf8", start, end);
   let text = "";
@@ -179,12 +180,11 @@ function readText(buffer: Buffer, start: number, end: number): string {
   return text;
 }
 
-/** The same memory as a Buffer. */
+/** Returns a Buffer view without copying. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** Error for a required field that is not there. */
 export function missingField(message: string, field: string, offset: number): ProtocolError {
-  return new ProtocolError("MISSING_FIELD", `${message} lacks its required field ${field}`, { offset });
+  return new ProtocolError("MISSING_FIELD", `${message} is missing required field ${field}`, { offset });
 }

@@ -2,18 +2,17 @@ import type { Int64 } from "../int64/int64.ts";
 import { writeVarint64 } from "../int64/varint.ts";
 
 /**
- * Writes protobuf fields into one growing buffer: the base of the hand-written codecs.
+ * Writes protobuf fields to a growable buffer for the specialised codecs.
  *
- * Fields are given by their tag, (field number << 3) | wire type, and are written in the order of the calls; the codecs
- * call in ascending field order, as all clients write. Nested messages are written between {@link begin} and
- * {@link end}.
+ * Each method takes a tag, (field number << 3) | wire type. Callers write fields in ascending order, like all Pulsar
+ * clients. Wrap nested messages in {@link begin} and {@link end}.
  */
 export class ProtoWriter {
-  /** The bytes written so far are those before `pos`. */
+  /** Valid up to `pos`. */
   buffer: Buffer;
   pos = 0;
 
-  /** @param memory bytes to begin with, or how many to allocate */
+  /** @param memory the initial buffer, or its size */
   constructor(memory: number | Buffer) {
     this.buffer = typeof memory === "number" ? Buffer.allocUnsafeSlow(memory) : memory;
   }
@@ -29,7 +28,7 @@ export class ProtoWriter {
     this.buffer = larger;
   }
 
-  /** A tag or an unsigned 32-bit value, without a tag of its own. */
+  /** Writes a bare unsigned 32-bit varint. */
   uint32(value: number): void {
     this.ensure(5);
     const buffer = this.buffer;
@@ -83,7 +82,7 @@ export class ProtoWriter {
     this.uint32(tag);
     const length = value.length;
     this.ensure(length * 3 + 5);
-    // Up to 42 UTF-16 units take at most 126 bytes of UTF-8, so the length is one byte whatever the text.
+    // Up to 42 UTF-16 units take at most 126 bytes of UTF-8, so the length always fits in one byte.
     if (length <= 42) {
       const start = this.pos + 1;
       const end = writeAscii(this.buffer, start, value);
@@ -122,7 +121,7 @@ export class ProtoWriter {
   }
 }
 
-/** Writes the text while it is ASCII and returns the offset where it stopped. */
+/** Writes up to the first non-ASCII character and returns the offset reached. */
 function writeAscii(buffer: Buffer, start: number, value: string): number {
   let pos = start;
   for (let i = 0; i < value.length; i++) {

@@ -1,7 +1,7 @@
-// Plain stores and loads: the methods of Buffer check their arguments on each call, which is most of their cost here, where
-// every offset has been checked already.
+// Unchecked reads and writes. Buffer's methods spend most of their time validating arguments, and callers here have
+// already checked every offset.
 
-/** Up to this length a loop costs less than a call into the runtime. */
+/** Up to this length, a loop is faster than a native call. */
 const LOOP_UP_TO = 96;
 
 /** Writes an unsigned 32-bit number, big endian. */
@@ -12,7 +12,7 @@ export function writeUint32(buffer: Uint8Array, pos: number, value: number): voi
   buffer[pos + 3] = value;
 }
 
-/** Reads an unsigned 32-bit number, big endian. The caller has checked that its four bytes are there. */
+/** Reads an unsigned 32-bit number, big endian. */
 export function readUint32(buffer: Uint8Array, pos: number): number {
   return (
     (((buffer[pos] as number) << 24) |

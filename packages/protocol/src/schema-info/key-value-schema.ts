@@ -6,13 +6,13 @@ import { isSchemaType, type SchemaType } from "./schema-type.ts";
 /** `INLINE`: key and value in the payload. `SEPARATED`: key as the message's key, value as the payload. */
 export type KeyValueEncodingType = "INLINE" | "SEPARATED";
 
-/** Two parts, either of which may be absent (null). */
+/** An encoded key and value. Either may be null. */
 export interface KeyValueBytes {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
 }
 
-/** A key-value schema taken apart. */
+/** The components of a key-value schema. */
 export interface KeyValueSchema {
   readonly key: SchemaInfo;
   readonly value: SchemaInfo;
@@ -46,9 +46,9 @@ export function packKeyValue({ key, value }: KeyValueBytes): Uint8Array {
 }
 
 /**
- * Takes apart what {@link packKeyValue} joined. The parts are views.
+ * Reverses {@link packKeyValue}, returning views of the input.
  *
- * @throws ProtocolError `INVALID_SCHEMA` when lengths and bytes do not agree
+ * @throws ProtocolError `INVALID_SCHEMA` if the lengths do not match the data
  */
 export function unpackKeyValue(bytes: Uint8Array): KeyValueBytes {
   const key = readPart(bytes, 0);
@@ -56,22 +56,25 @@ export function unpackKeyValue(bytes: Uint8Array): KeyValueBytes {
   const value = readPart(bytes, valueAt);
   const end = valueAt + 4 + (value?.length ?? 0);
   if (end !== bytes.length) {
-    throw new ProtocolError("INVALID_SCHEMA", `${bytes.length - end} bytes behind key and value`, { offset: end });
+    throw new ProtocolError("INVALID_SCHEMA", `${bytes.length - end} trailing bytes after the key and value`, {
+      offset: end,
+    });
   }
   return { key, value };
 }
 
 function readPart(bytes: Uint8Array, at: number): Uint8Array | null {
-  if (bytes.length - at < 4) throw new ProtocolError("INVALID_SCHEMA", "no room for a length", { offset: at });
+  if (bytes.length - at < 4)
+    throw new ProtocolError("INVALID_SCHEMA", "key or value length is truncated", { offset: at });
   const length = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(at);
   if (length === ABSENT) return null;
   if (length < 0 || length > bytes.length - at - 4) {
-    throw new ProtocolError("INVALID_SCHEMA", `part of ${length} bytes runs past the end`, { offset: at });
+    throw new ProtocolError("INVALID_SCHEMA", `key or value of ${length} bytes runs past the end`, { offset: at });
   }
   return bytes.subarray(at + 4, at + 4 + length);
 }
 
-/** The schema that is declared for a pair of schemas, as the Java client declares it. */
+/** Combines a key schema and a value schema in the Java client's format. */
 export function packKeyValueSchema({ key, value, encodingType }: KeyValueSchema): SchemaInfo {
   return {
     name: "KeyValue",
@@ -90,7 +93,7 @@ export function packKeyValueSchema({ key, value, encodingType }: KeyValueSchema)
 }
 
 /**
- * Takes a declared key-value schema apart. Without a stated encoding type it is INLINE.
+ * Splits a key-value schema into its components. The encoding type defaults to INLINE.
  *
  * @throws ProtocolError `INVALID_SCHEMA`
  */
@@ -101,7 +104,8 @@ export function unpackKeyValueSchema(info: SchemaInfo): KeyValueSchema {
 function unpackAtDepth(info: SchemaInfo, depth: number): KeyValueSchema {
   if (depth > MAX_DEPTH)
     throw new ProtocolError("INVALID_SCHEMA", `key-value schema is nested more than ${MAX_DEPTH} levels deep`);
-  if (info.type !== "KEY_VALUE") throw new ProtocolError("INVALID_SCHEMA", `${info.type} is no key-value schema`);
+  if (info.type !== "KEY_VALUE")
+    throw new ProtocolError("INVALID_SCHEMA", `expected a KEY_VALUE schema, got ${info.type}`);
   const { key, value } = unpackKeyValue(info.schemaData);
   const encodingType = info.properties[ENCODING_TYPE] ?? "INLINE";
   if (encodingType !== "INLINE" && encodingType !== "SEPARATED") {
@@ -122,7 +126,7 @@ function partOf(info: SchemaInfo, part: "key" | "value", schemaData: Uint8Array 
   };
 }
 
-/** The Java client has another name for plain bytes, and knows no pair of `NONE`. */
+/** The Java client calls raw bytes `BYTES` and does not support `NONE` in a key-value schema. */
 function nameOf(type: SchemaType): string {
   return type === "NONE" ? "BYTES" : type;
 }
@@ -130,15 +134,15 @@ function nameOf(type: SchemaType): string {
 function readType(part: string, text = "NONE"): SchemaType {
   if (text === "BYTES") return "NONE";
   if (isSchemaType(text)) return text;
-  throw new ProtocolError("INVALID_SCHEMA", `${part}.schema.type ${JSON.stringify(text)} is not known`);
+  throw new ProtocolError("INVALID_SCHEMA", `unknown ${part}.schema.type ${JSON.stringify(text)}`);
 }
 
 function readProperties(part: string, text: string): Record<string, string> {
   try {
     const parsed = parseDefinitionJson(text);
-    if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) throw new TypeError("no object");
+    if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) throw new TypeError("not an object");
     return Object.fromEntries(Object.entries(parsed).map(([name, value]) => [name, String(value)]));
   } catch (cause) {
-    throw new ProtocolError("INVALID_SCHEMA", `${part}.schema.properties are no JSON object`, { cause });
+    throw new ProtocolError("INVALID_SCHEMA", `${part}.schema.properties must be a JSON object`, { cause });
   }
 }

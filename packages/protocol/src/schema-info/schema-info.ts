@@ -1,8 +1,8 @@
 import type { SchemaType } from "./schema-type.ts";
 
-/** A schema as it is declared to the broker. */
+/** A schema declaration, as sent to the broker. */
 export interface SchemaInfo {
-  /** Any text; the broker answers with `tenant/namespace/topic`. */
+  /** Any string. The broker reports it as `tenant/namespace/topic`. */
   readonly name: string;
   readonly type: SchemaType;
   /**

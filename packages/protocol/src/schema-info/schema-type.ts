@@ -1,6 +1,6 @@
 import { ProtocolError } from "../errors.ts";
 
-/** The wire's numbers of the schema types under the names of the Java client and the admin REST API. */
+/** The names match the Java client and the admin REST API. */
 const WIRE_NUMBERS = {
   NONE: 0,
   STRING: 1,
@@ -26,7 +26,7 @@ const WIRE_NUMBERS = {
   AUTO_CONSUME: 21,
 } as const;
 
-/** Type of a schema. `NONE` stands for plain bytes. */
+/** A schema type. `NONE` means raw bytes. */
 export type SchemaType = keyof typeof WIRE_NUMBERS;
 
 const NAMES: ReadonlyMap<number, SchemaType> = new Map(
@@ -36,23 +36,23 @@ const NAMES: ReadonlyMap<number, SchemaType> = new Map(
 /** All schema types, by ascending wire number. */
 export const SCHEMA_TYPES: readonly SchemaType[] = [...NAMES.values()];
 
-/** The wire number of a schema type. */
+/** Returns the wire value of a schema type. */
 export function schemaTypeToWire(type: SchemaType): number {
   return WIRE_NUMBERS[type];
 }
 
 /**
- * The schema type of a wire number.
+ * Returns the schema type for a wire value.
  *
- * @throws ProtocolError `INVALID_SCHEMA` for a number that this version does not know
+ * @throws ProtocolError `INVALID_SCHEMA` if the value is unknown
  */
 export function schemaTypeFromWire(number: number): SchemaType {
   const type = NAMES.get(number);
-  if (type === undefined) throw new ProtocolError("INVALID_SCHEMA", `schema type ${number} is not known`);
+  if (type === undefined) throw new ProtocolError("INVALID_SCHEMA", `unknown schema type ${number}`);
   return type;
 }
 
-/** True when a text is the name of a schema type. */
+/** Returns whether a string names a schema type. */
 export function isSchemaType(text: string): text is SchemaType {
   return Object.hasOwn(WIRE_NUMBERS, text);
 }

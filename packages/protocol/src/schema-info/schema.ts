@@ -1,48 +1,48 @@
 import type { KeyValueBytes } from "./key-value-schema.ts";
 import type { SchemaInfo } from "./schema-info.ts";
 
-/** Turns payloads into values. */
+/** Decodes payloads into values. */
 export interface SchemaDecoder<T> {
   /**
-   * @param data payload; a view, to be copied if it is kept
-   * @throws anything; the caller gets SchemaSerializationError with it as cause
+   * @param data a view of the payload; copy it to retain it
+   * @throws any error, which becomes the `cause` of a SchemaSerializationError
    */
   decode(data: Uint8Array): T;
   /**
-   * Present where a value is made of a message's key and payload: called instead of {@link SchemaDecoder.decode}, also for
-   * a message without one of them, or without both.
+   * Builds a value from a message's key and payload. If defined, it is called instead of {@link SchemaDecoder.decode},
+   * even when either or both are missing.
    */
   join?(parts: KeyValueBytes): T;
 }
 
 /**
- * How values become payloads and payloads become values, and what the broker is told about it. The type parameter goes
- * from the producer's `send` to the consumer's `message.value`.
+ * Encodes and decodes message values and describes them to the broker. `T` is the type of the producer's `send` value
+ * and the consumer's `message.value`.
  *
- * A schema needs `info`, `encode` and `decode`; the other members are for those that depend on a library, on the topic, or
- * on what a message was written with.
+ * Only `info`, `encode` and `decode` are required. The other members support schemas that depend on a library, the
+ * topic or the writer's schema.
  */
 export interface Schema<T> extends SchemaDecoder<T> {
-  /** What the broker is told; undefined for raw bytes, of which it is told nothing. */
+  /** The declaration sent to the broker. Undefined for raw bytes. */
   readonly info: SchemaInfo | undefined;
-  /** @throws anything; the caller gets SchemaSerializationError with it as cause */
+  /** @throws any error, which becomes the `cause` of a SchemaSerializationError */
   encode(value: T): Uint8Array;
-  /** Present with {@link SchemaDecoder.join}: called instead of {@link Schema.encode}. */
+  /** The inverse of {@link SchemaDecoder.join}. If defined, it is called instead of {@link Schema.encode}. */
   split?(value: T): KeyValueBytes;
-  /** Loads what encoding and decoding need. Where it is present, it has to resolve before any other member is used. */
+  /** Loads the schema's dependencies. If defined, it must resolve before any other member is used. */
   load?(): Promise<unknown>;
   /**
-   * The schema that a producer uses instead of this one, chosen by what its topic has when the producer is made.
+   * Returns the schema that a new producer should use, based on the topic's current schema.
    *
-   * @param current the topic's newest schema; undefined where it has none
-   * @throws anything; making the producer fails with it
+   * @param current the topic's latest schema, if it has one
+   * @throws any error, which fails producer creation
    */
   forTopic?(current: SchemaInfo | undefined): Schema<T> | Promise<Schema<T>>;
   /**
-   * The decoder of messages that were written with another version of the schema. Asked for once for each version, and only
-   * where present: then the version is looked up at the broker.
+   * Returns a decoder for messages written with another schema version. If defined, the client fetches each version
+   * from the broker and calls this once for it.
    *
-   * @throws anything; it reaches the caller through the messages of that version, as SchemaSerializationError
+   * @throws any error, which surfaces as a SchemaSerializationError on messages of that version
    */
   forWriter?(writer: SchemaInfo): SchemaDecoder<T> | Promise<SchemaDecoder<T>>;
 }

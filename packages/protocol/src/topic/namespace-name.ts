@@ -1,16 +1,14 @@
 import { ProtocolError } from "../errors.ts";
 
-/** What Pulsar takes as the name of a tenant, a cluster or a namespace. */
+/** Pulsar's rule for tenant, cluster and namespace names. */
 const ENTITY = /^[-=:.\w]+$/;
 
-/**
- * Name of a namespace: `tenant/namespace`, or in the old form `tenant/cluster/namespace`. Immutable.
- */
+/** An immutable namespace name: `tenant/namespace`, or the legacy `tenant/cluster/namespace`. */
 export class NamespaceName {
   readonly tenant: string;
-  /** Cluster of an old name; undefined in the present form. */
+  /** Set only for legacy (v1) names. */
   readonly cluster: string | undefined;
-  /** Name within the tenant (and the cluster). */
+  /** The name without the tenant and cluster. */
   readonly localName: string;
 
   private constructor(tenant: string, cluster: string | undefined, localName: string) {
@@ -19,7 +17,7 @@ export class NamespaceName {
     this.localName = localName;
   }
 
-  /** @throws ProtocolError `INVALID_TOPIC_NAME` naming the part that is wrong */
+  /** @throws ProtocolError `INVALID_TOPIC_NAME` if a part is invalid */
   static of(tenant: string, localName: string, cluster?: string): NamespaceName {
     checkEntity("tenant", tenant);
     if (cluster !== undefined) checkEntity("cluster", cluster);
@@ -33,14 +31,14 @@ export class NamespaceName {
     const [first = "", second = "", third] = parts;
     if (parts.length === 2) return NamespaceName.of(first, second);
     if (parts.length === 3 && third !== undefined) return NamespaceName.of(first, third, second);
-    throw new ProtocolError("INVALID_TOPIC_NAME", `not a namespace (tenant/namespace): ${JSON.stringify(text)}`);
+    throw new ProtocolError("INVALID_TOPIC_NAME", `namespace must be tenant/namespace, got ${JSON.stringify(text)}`);
   }
 
   equals(other: NamespaceName): boolean {
     return this.toString() === other.toString();
   }
 
-  /** Text form, as {@link NamespaceName.parse} takes it. */
+  /** Returns the form accepted by {@link NamespaceName.parse}. */
   toString(): string {
     return [this.tenant, this.cluster, this.localName].filter((part) => part !== undefined).join("/");
   }
@@ -50,7 +48,7 @@ function checkEntity(what: string, name: string): void {
   if (!ENTITY.test(name)) {
     throw new ProtocolError(
       "INVALID_TOPIC_NAME",
-      `${what} must be letters, digits and any of - = : . _, got ${JSON.stringify(name)}`,
+      `${what} must consist of letters, digits and - = : . _, got ${JSON.stringify(name)}`,
     );
   }
 }

@@ -1,8 +1,8 @@
 import { crc32c } from "../checksum/crc32c.ts";
 
 /**
- * Hash of a list of topics as GET_TOPICS_OF_NAMESPACE and WATCH_TOPIC_LIST compare it (PIP-145): CRC-32C over the sorted
- * names joined by commas, in hexadecimal with the least significant byte first. The order of the argument has no effect.
+ * Hashes a topic list for GET_TOPICS_OF_NAMESPACE and WATCH_TOPIC_LIST (PIP-145). Returns the CRC-32C of the sorted,
+ * comma-joined names as little-endian hex.
  */
 export function topicListHash(topics: Iterable<string>): string {
   const sum = Buffer.alloc(4);

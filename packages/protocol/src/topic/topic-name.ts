@@ -5,26 +5,26 @@ import { NamespaceName } from "./namespace-name.ts";
 export type TopicDomain = "persistent" | "non-persistent";
 
 const PARTITION_SUFFIX = "-partition-";
-/** An index in its only form: no sign, no leading zero; the range of a 32-bit integer is checked apart. */
+/** Matches a canonical index, with no sign or leading zero. The 32-bit range is checked separately. */
 const PARTITION = /.-partition-(0|[1-9]\d{0,9})$/s;
 const MAX_INDEX = 0x7fffffff;
 
 /**
- * Name of a topic or of one of its partitions. Immutable.
+ * An immutable topic or partition name.
  *
- * | text | means |
+ * | input | full name |
  * | --- | --- |
  * | `t` | `persistent://public/default/t` |
  * | `a/b/c` | `persistent://a/b/c` |
- * | `domain://tenant/namespace/topic` | itself |
- * | `domain://tenant/cluster/namespace/topic` | itself, the old form; here the topic may contain slashes |
+ * | `domain://tenant/namespace/topic` | unchanged |
+ * | `domain://tenant/cluster/namespace/topic` | unchanged; in this legacy form the topic may contain slashes |
  */
 export class TopicName {
   readonly domain: TopicDomain;
   readonly namespace: NamespaceName;
-  /** Name within the namespace, with the suffix of a partition if it is one. */
+  /** The name within the namespace, including any partition suffix. */
   readonly localName: string;
-  /** Index of the partition that this name stands for, -1 when it stands for a whole topic. */
+  /** The partition index, or -1 if this is not a partition. */
   readonly partitionIndex: number;
   readonly #text: string;
 
@@ -38,14 +38,14 @@ export class TopicName {
 
   /** @throws ProtocolError `INVALID_TOPIC_NAME` */
   static of(domain: TopicDomain, namespace: NamespaceName, localName: string): TopicName {
-    if (localName === "") throw new ProtocolError("INVALID_TOPIC_NAME", "the name of a topic must not be empty");
+    if (localName === "") throw new ProtocolError("INVALID_TOPIC_NAME", "topic name must not be empty");
     return new TopicName(domain, namespace, localName);
   }
 
   /**
-   * Reads a short or a full name.
+   * Parses a short or full topic name.
    *
-   * @throws ProtocolError `INVALID_TOPIC_NAME` with the text and what is wrong
+   * @throws ProtocolError `INVALID_TOPIC_NAME`
    */
   static parse(text: string): TopicName {
     const schemeEnd = text.indexOf("://");
@@ -61,7 +61,7 @@ export class TopicName {
     return this.namespace.tenant;
   }
 
-  /** Cluster of an old name; undefined in the present form. */
+  /** Set only for legacy (v1) names. */
   get cluster(): string | undefined {
     return this.namespace.cluster;
   }
@@ -76,37 +76,38 @@ export class TopicName {
   }
 
   /**
-   * Name of a partition of this topic. Of a partition's own name, only that partition exists.
+   * Returns the name of a partition. If this is already a partition, `index` must match it.
    *
-   * @throws ProtocolError `INVALID_TOPIC_NAME` for an index that is none, or another partition of a partition
+   * @throws ProtocolError `INVALID_TOPIC_NAME` if the index is invalid or does not match
    */
   partition(index: number): TopicName {
     if (!Number.isInteger(index) || index < 0 || index > MAX_INDEX) {
       throw invalid(this.#text, `partition index must be an integer from 0 to ${MAX_INDEX}, got ${index}`);
     }
     if (this.partitionIndex === index) return this;
-    if (this.isPartition) throw invalid(this.#text, `a partition has no partition ${index}`);
+    if (this.isPartition)
+      throw invalid(this.#text, `cannot get partition ${index} of a topic that is already a partition`);
     return new TopicName(this.domain, this.namespace, `${this.localName}${PARTITION_SUFFIX}${index}`);
   }
 
-  /** Name of the topic that this is a partition of; itself when it is none. */
+  /** The parent topic of a partition, or this name if it is not a partition. */
   get partitionedTopic(): TopicName {
     if (!this.isPartition) return this;
     const localName = this.localName.slice(0, this.localName.lastIndexOf(PARTITION_SUFFIX));
     return TopicName.of(this.domain, this.namespace, localName);
   }
 
-  /** `domain/tenant/namespace/topic` with the topic percent-encoded, as paths of the admin REST API contain it. */
+  /** `domain/tenant/namespace/topic` with the topic percent-encoded, for admin REST paths. */
   get restPath(): string {
     return `${this.domain}/${this.namespace.toString()}/${encodeURIComponent(this.localName)}`;
   }
 
-  /** Path of the HTTP lookup, without a slash in front. */
+  /** The HTTP lookup path, without a leading slash. */
   get lookupPath(): string {
     return `lookup/v2/${this.cluster === undefined ? "topic" : "destination"}/${this.restPath}`;
   }
 
-  /** Path of the topic in the admin REST API, without a slash in front. */
+  /** The topic's admin REST path, without a leading slash. */
   get adminPath(): string {
     return `admin/${this.cluster === undefined ? "v2/" : ""}${this.restPath}`;
   }
@@ -115,7 +116,7 @@ export class TopicName {
     return this.toString() === other.toString();
   }
 
-  /** Full name. */
+  /** Returns the full name. */
   toString(): string {
     return this.#text;
   }
@@ -125,11 +126,11 @@ function parseShort(text: string): [NamespaceName, string] {
   const parts = text.split("/");
   const [tenant = "", namespace = "", localName = ""] = parts;
   if (parts.length === 1) {
-    if (text === "") throw invalid(text, "the name of a topic must not be empty");
+    if (text === "") throw invalid(text, "topic name must not be empty");
     return [NamespaceName.of("public", "default"), text];
   }
   if (parts.length === 3) return [NamespaceName.of(tenant, namespace), localName];
-  throw invalid(text, "a name without domain is either topic or tenant/namespace/topic");
+  throw invalid(text, "a short name must be topic or tenant/namespace/topic");
 }
 
 function parseFull(text: string, rest: string): [NamespaceName, string] {
@@ -137,7 +138,7 @@ function parseFull(text: string, rest: string): [NamespaceName, string] {
   const [first = "", second = "", third = ""] = parts;
   if (parts.length === 3) return [NamespaceName.of(first, second), third];
   if (parts.length > 3) return [NamespaceName.of(first, third, second), parts.slice(3).join("/")];
-  throw invalid(text, "a name with domain is domain://tenant/namespace/topic");
+  throw invalid(text, "a full name must be domain://tenant/namespace/topic");
 }
 
 function partitionIndexOf(localName: string): number {

@@ -11,13 +11,13 @@ export interface EncryptionContextJson {
   readonly param: string;
   readonly compressionType?: string | undefined;
   readonly uncompressedMessageSize?: number | undefined;
-  /** Messages in the payload when it is a batch, else null. */
+  /** Number of messages in the batch, or null if not batched. */
   readonly batchSize?: number | null | undefined;
 }
 
-/** A message as it is sent to consumers and readers. */
+/** A message delivered to a consumer or reader. */
 export interface DeliveryJson {
-  /** Base64, opaque: sent back as it is. */
+  /** Opaque base64. Send it back unchanged. */
   readonly messageId: string;
   /** Base64. */
   readonly payload: string;
@@ -31,12 +31,12 @@ export interface DeliveryJson {
   readonly key?: string | undefined;
 }
 
-/** What a consumer or reader session receives. */
+/** A message or reply received by a consumer or reader. */
 export type SessionMessage =
   | { readonly kind: "message"; readonly message: DeliveryJson }
   | { readonly kind: "end-of-topic"; readonly endOfTopic: boolean };
 
-/** What a consumer or reader session sends. */
+/** A command sent by a consumer or reader. */
 export type ConsumerCommand =
   | { readonly kind: "acknowledge"; readonly messageId: string }
   | { readonly kind: "negative-acknowledge"; readonly messageId: string }
@@ -44,17 +44,17 @@ export type ConsumerCommand =
   | { readonly kind: "is-end-of-topic" }
   | { readonly kind: "unsubscribe" };
 
-/** What a reader session sends: whatever does not ask for the end of the topic confirms one message. */
+/** A command sent by a reader. Anything except `isEndOfTopic` confirms one message. */
 export type ReaderCommand = { readonly kind: "confirm" } | { readonly kind: "is-end-of-topic" };
 
-/** A text on which the service ends the session: dropping the connection (1006) or with close code 1011. */
+/** An invalid command. The service drops the connection (1006) or closes it with 1011. */
 export interface CommandRefusal {
   readonly kind: "refused";
   readonly closeCode: 1006 | 1011;
   readonly reason: string;
 }
 
-/** Text of a command. */
+/** Serialises a consumer command. */
 export function formatConsumerCommand(command: ConsumerCommand): string {
   switch (command.kind) {
     case "acknowledge":
@@ -70,7 +70,7 @@ export function formatConsumerCommand(command: ConsumerCommand): string {
   }
 }
 
-/** Reads the text of a command as the service does: what has no known `type` is an acknowledgement. */
+/** Parses a command like Pulsar's WebSocket service: a missing or unknown `type` means an acknowledgement. */
 export function parseConsumerCommand(text: string): ConsumerCommand | CommandRefusal {
   const json = parseJsonObject(text);
   if (json === undefined) return noObject(text);
@@ -88,7 +88,7 @@ export function parseConsumerCommand(text: string): ConsumerCommand | CommandRef
   }
 }
 
-/** Reads what a reader session sends: every object will do, whatever it names. */
+/** Parses a reader command. Its `messageId` is ignored. */
 export function parseReaderCommand(text: string): ReaderCommand | CommandRefusal {
   const json = parseJsonObject(text);
   if (json === undefined) return noObject(text);
@@ -106,7 +106,7 @@ function noObject(text: string): CommandRefusal {
 
 function permitOf(value: unknown): ConsumerCommand | CommandRefusal {
   const count = typeof value === "number" ? value : Number(scalarText(value) ?? Number.NaN);
-  if (!Number.isFinite(count)) return { kind: "refused", closeCode: 1006, reason: "permit without a number" };
+  if (!Number.isFinite(count)) return { kind: "refused", closeCode: 1006, reason: "permitMessages must be a number" };
   return { kind: "permit", permitMessages: Math.trunc(count) };
 }
 
@@ -114,32 +114,32 @@ function idCommand(kind: "acknowledge" | "negative-acknowledge", json: JsonObjec
   const value = json["messageId"] ?? undefined;
   if (value === undefined) return { kind: "refused", closeCode: 1011, reason: "messageId is missing" };
   const messageId = scalarText(value);
-  if (messageId === undefined) return { kind: "refused", closeCode: 1006, reason: "messageId must be a text" };
+  if (messageId === undefined) return { kind: "refused", closeCode: 1006, reason: "messageId must be a string" };
   if (fromBase64(messageId) === undefined)
-    return { kind: "refused", closeCode: 1011, reason: "messageId is no base64" };
+    return { kind: "refused", closeCode: 1011, reason: "messageId is not valid base64" };
   return { kind, messageId };
 }
 
-/** Text of a message to a consumer or reader; members that are undefined are left out. */
+/** Serialises a message for a consumer or reader, omitting undefined fields. */
 export function formatDelivery(message: DeliveryJson): string {
   return JSON.stringify(message);
 }
 
-/** Answer to isEndOfTopic. */
+/** Serialises the reply to `isEndOfTopic`. */
 export function formatEndOfTopic(endOfTopic: boolean): string {
   return JSON.stringify({ endOfTopic });
 }
 
 /**
- * Reads what a service sends to a consumer or reader.
+ * Parses a message or reply sent to a consumer or reader.
  *
- * @throws ProtocolError `INVALID_WEBSOCKET_MESSAGE` for a text that is neither a message nor an answer
+ * @throws ProtocolError `INVALID_WEBSOCKET_MESSAGE` if it is neither
  */
 export function parseSessionMessage(text: string): SessionMessage {
   const json = parseJsonObject(text);
   if (json === undefined) throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "not a JSON object");
   const { endOfTopic } = json as { readonly endOfTopic?: unknown };
-  // The documents show texts where the service sends booleans.
+  // Pulsar's documentation shows a string, but the service sends a boolean.
   if (endOfTopic !== undefined)
     return { kind: "end-of-topic", endOfTopic: endOfTopic === true || endOfTopic === "true" };
   return { kind: "message", message: deliveryOf(json) };
@@ -182,5 +182,5 @@ function encryptionContextOf(value: unknown): EncryptionContextJson {
 }
 
 function missing(name: string): ProtocolError {
-  return new ProtocolError("INVALID_WEBSOCKET_MESSAGE", `message without ${name}`);
+  return new ProtocolError("INVALID_WEBSOCKET_MESSAGE", `message is missing ${name}`);
 }

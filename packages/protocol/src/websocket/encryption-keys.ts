@@ -9,15 +9,15 @@ export interface WrappedKeyJson {
   readonly metadata?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Who encrypts the messages of a producer session: the service, for keys that it knows by name, or the client itself. */
+/** A producer's encryption keys: names for server-side encryption, or wrapped keys for client-side encryption. */
 export type EncryptionKeys =
   | { readonly kind: "names"; readonly names: readonly string[] }
   | { readonly kind: "wrapped"; readonly keys: Readonly<Record<string, WrappedKeyJson>> };
 
 /**
- * Reads the parameter `encryptionKeys`: names with commas, or base64 of a JSON object of wrapped keys.
+ * Parses the `encryptionKeys` parameter: comma-separated names, or a base64-encoded JSON object of wrapped keys.
  *
- * @throws ProtocolError `INVALID_WEBSOCKET_URL` for a wrapped key without a name or a value
+ * @throws ProtocolError `INVALID_WEBSOCKET_URL` if a wrapped key has no name or value
  */
 export function parseEncryptionKeys(text: string): EncryptionKeys {
   const keys = Object.entries(wrappedKeys(text) ?? {});
@@ -33,9 +33,9 @@ function wrappedKeys(text: string): Readonly<Record<string, unknown>> | undefine
 
 function readKey(name: string, key: unknown): WrappedKeyJson {
   const keyValue = isJsonObject(key) ? scalarText(key["keyValue"]) : undefined;
-  if (name.trim() === "") throw refused("a key without a name");
+  if (name.trim() === "") throw refused("key names must not be blank");
   if (keyValue === undefined || fromBase64(keyValue) === undefined)
-    throw refused(`key ${name} without a value in base64`);
+    throw refused(`key ${name} must have a base64 keyValue`);
   return { keyValue, metadata: textMap(isJsonObject(key) ? key["metadata"] : undefined) };
 }
 

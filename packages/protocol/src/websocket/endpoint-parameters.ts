@@ -2,12 +2,13 @@ import { ProtocolError } from "../errors.ts";
 import { parseEncryptionKeys } from "./encryption-keys.ts";
 import { type ParameterValues, parseParameters } from "./query-parameters.ts";
 
-/** Largest receiver queue of a session; larger values are cut to it. */
+/** Larger `receiverQueueSize` values are clamped to this. */
 export const MAX_RECEIVER_QUEUE_SIZE = 1000;
 
 /**
- * Parameters of the producer endpoint. `sendTimeoutMillis` 0 means none. `batchingMaxMessages`, `batchingMaxPublishDelay`
- * and `maxPendingMessages` count only with batching; without it the number of pending messages has no limit.
+ * Query parameters of the producer endpoint. A `sendTimeoutMillis` of 0 disables the timeout. `batchingMaxMessages`,
+ * `batchingMaxPublishDelay` and `maxPendingMessages` apply only with batching; otherwise pending messages are
+ * unlimited.
  */
 export const PRODUCER_PARAMETERS = {
   sendTimeoutMillis: { kind: "integer", min: 0, default: 30_000 },
@@ -22,7 +23,7 @@ export const PRODUCER_PARAMETERS = {
   },
   compressionType: { kind: "choice", values: ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"], default: "NONE" },
   producerName: { kind: "text", allowsBlank: false },
-  /** The first message gets the next number. */
+  /** The first message uses this id plus one. */
   initialSequenceId: { kind: "long" },
   hashingScheme: { kind: "choice", values: ["JavaStringHash", "Murmur3_32Hash"], default: "JavaStringHash" },
   encryptionKeys: { kind: "text", allowsBlank: true },
@@ -77,7 +78,7 @@ export type ReaderParameters = ParameterValues<typeof READER_PARAMETERS>;
 /** @throws ProtocolError `INVALID_WEBSOCKET_URL` naming the parameter: HTTP status 400 */
 export function parseProducerParameters(query: URLSearchParams): ProducerParameters {
   const batching = query.get("batchingEnabled")?.toLowerCase() === "true";
-  // Not even looked at without batching, whatever their values.
+  // Without batching, these are not even validated.
   const { batchingMaxMessages: _a, batchingMaxPublishDelay: _b, maxPendingMessages: _c, ...rest } = PRODUCER_PARAMETERS;
   const values = parseParameters(batching ? PRODUCER_PARAMETERS : rest, query);
   if (values.encryptionKeys !== undefined) parseEncryptionKeys(values.encryptionKeys);
@@ -96,7 +97,7 @@ export function parseConsumerParameters(query: URLSearchParams): ConsumerParamet
   }
   for (const name of ["deadLetterTopic", "initialSubscriptionName"] as const) {
     if (values[name] !== undefined && maxRedeliverCount === undefined) {
-      throw new ProtocolError("INVALID_WEBSOCKET_URL", `${name} needs maxRedeliverCount`);
+      throw new ProtocolError("INVALID_WEBSOCKET_URL", `${name} requires maxRedeliverCount`);
     }
   }
   return values;
@@ -107,7 +108,7 @@ export function parseReaderParameters(query: URLSearchParams): ReaderParameters 
   return parseParameters(READER_PARAMETERS, cryptoFailureActionOr(query));
 }
 
-/** A crypto failure action that does not exist is passed over by the service, which only logs it. */
+/** Drops an unknown `cryptoFailureAction`. Pulsar's WebSocket service only logs it. */
 function cryptoFailureActionOr(query: URLSearchParams): URLSearchParams {
   const given = query.get("cryptoFailureAction");
   if (given === null || (CONSUMER_PARAMETERS.cryptoFailureAction.values as readonly string[]).includes(given))

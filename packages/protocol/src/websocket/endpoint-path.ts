@@ -1,7 +1,7 @@
-/** Domain of a topic as it stands in a path. */
+/** The topic domain in an endpoint path. */
 export type EndpointDomain = "persistent" | "non-persistent";
 
-/** A topic addressed by a path; `cluster` only in paths of the old form. Topic decoded, the rest as it stands. */
+/** The topic in an endpoint path. Only `topic` is URL-decoded. `cluster` is set only for legacy (v1) paths. */
 export interface EndpointTopic {
   readonly domain: EndpointDomain;
   readonly tenant: string;
@@ -10,26 +10,26 @@ export interface EndpointTopic {
   readonly topic: string;
 }
 
-/** An address of the WebSocket API without its parameters. */
+/** A WebSocket API endpoint, without query parameters. */
 export type WebSocketEndpoint =
   | ({ readonly kind: "producer" } & EndpointTopic)
   | ({ readonly kind: "consumer"; readonly subscription: string } & EndpointTopic)
   | ({ readonly kind: "reader" } & EndpointTopic)
   | { readonly kind: "multi-topic-consumer"; readonly subscription: string };
 
-/** What a service answers to the upgrade of a path that is no endpoint. */
+/** The HTTP response to an upgrade request with an invalid path. */
 export interface EndpointRefusal {
   readonly kind: "refused";
   readonly status: 302 | 400 | 404 | 500;
   readonly reason: string;
 }
 
-/** Full name of an endpoint's topic. */
+/** Returns the full name of an endpoint's topic. */
 export function endpointTopicName({ domain, tenant, cluster, namespace, topic }: EndpointTopic): string {
   return `${domain}://${[tenant, cluster, namespace, topic].filter((part) => part !== undefined).join("/")}`;
 }
 
-/** Path of an endpoint, topic and subscription percent-encoded. */
+/** Returns an endpoint's path, with the topic and subscription percent-encoded. */
 export function formatEndpointPath(endpoint: WebSocketEndpoint): string {
   if (endpoint.kind === "multi-topic-consumer") return `/ws/v3/consumer/${encodeURIComponent(endpoint.subscription)}`;
   const { kind, domain, tenant, cluster, namespace, topic } = endpoint;
@@ -40,16 +40,16 @@ export function formatEndpointPath(endpoint: WebSocketEndpoint): string {
 }
 
 /**
- * Reads the path of an upgrade request as the service does: topic and subscription are form-decoded (`+` is a space),
- * tenant and namespace are not; the topic of producers and readers may hold slashes, that of consumers only as `%2F`.
+ * Parses an upgrade path like Pulsar's WebSocket service. Topic and subscription are form-decoded (`+` is a space);
+ * tenant and namespace are not. Producer and reader topics may contain slashes, but consumer topics must use `%2F`.
  */
 export function parseEndpointPath(path: string): WebSocketEndpoint | EndpointRefusal {
   const [root, second = "", ...rest] = path.replace(/^\//, "").split("/");
-  if (root !== "ws") return refused(404, "no endpoint");
+  if (root !== "ws") return refused(404, "unknown endpoint");
   if (second === "v3") return parseMultiTopic(rest);
   const isOld = second !== "v2";
   const [kind, ...parts] = isOld ? [second, ...rest] : rest;
-  if (kind !== "producer" && kind !== "consumer" && kind !== "reader") return refused(404, "no endpoint");
+  if (kind !== "producer" && kind !== "consumer" && kind !== "reader") return refused(404, "unknown endpoint");
   if (parts.length === 0) return refused(302, `${path}/`);
   const scope = isOld ? 4 : 3;
   if (kind === "consumer" && parts.length !== scope + 2) return refused(400, "Invalid topic name format");
@@ -63,8 +63,8 @@ export function parseEndpointPath(path: string): WebSocketEndpoint | EndpointRef
 }
 
 /**
- * Reads which topics a multi-topic consumer asks for: `topics`, a list with commas, or `topicsPattern`, never both.
- * Undefined when the query breaks that rule or the list has a gap.
+ * Parses a multi-topic consumer's `topics` (comma-separated) or `topicsPattern`. Returns undefined if both or neither
+ * are set, or if a name or the pattern is empty.
  */
 export function parseTopicSelection(
   query: URLSearchParams,
@@ -81,7 +81,7 @@ export function parseTopicSelection(
 }
 
 function parseMultiTopic([kind, subscription]: readonly string[]): WebSocketEndpoint | EndpointRefusal {
-  if (kind !== "consumer") return refused(404, "no endpoint");
+  if (kind !== "consumer") return refused(404, "unknown endpoint");
   const decoded = formDecode(subscription ?? "");
   if (decoded === undefined || decoded === "") return refused(400, "Empty subscription name");
   return { kind: "multi-topic-consumer", subscription: decoded };

@@ -1,6 +1,6 @@
 /**
- * Error codes of the WebSocket API and their texts. A real service only ever sends 3, 7 and 8, in the `result` of a
- * publish; failures of the other kinds are HTTP answers to the upgrade.
+ * WebSocket API error codes and messages. Apache Pulsar only sends 3, 7 and 8, in the `result` of a publish reply. It
+ * reports the other failures as HTTP responses to the upgrade.
  */
 export const WEBSOCKET_ERRORS = {
   1: "Failed to create producer",
@@ -13,15 +13,15 @@ export const WEBSOCKET_ERRORS = {
   8: "Unknown error",
 } as const;
 
-/** Number of an error of the WebSocket API. */
+/** A WebSocket API error code. */
 export type WebSocketErrorCode = keyof typeof WEBSOCKET_ERRORS;
 
-/** The `result` of a reply: `ok`, or `send-error:` with the code. */
+/** Formats a reply's `result`: `ok` or `send-error:<code>`. */
 export function formatSendResult(code?: WebSocketErrorCode): string {
   return code === undefined ? "ok" : `send-error:${code}`;
 }
 
-/** Reads the `result` of a reply: undefined for `ok`, else the code, 8 for one that is not known. */
+/** Returns the error code in a reply's `result`, or undefined for `ok`. Unknown results map to 8. */
 export function readSendResult(result: string): WebSocketErrorCode | undefined {
   if (result === "ok") return undefined;
   const number = Number(/^send-error:([1-8])$/.exec(result)?.[1] ?? 8);

@@ -1,4 +1,4 @@
-// The WebSocket API's grammar for its clients and servers. Runs in browsers: no module of Node, no codec.
+// The WebSocket API's wire format, for clients and servers. Browser-safe: imports no Node modules or codecs.
 
 export { fromBase64, toBase64 } from "../base64/base64.ts";
 export type { ProtocolErrorCode, ProtocolErrorOptions } from "../errors.ts";

@@ -1,11 +1,10 @@
 import { parseBoundedJson } from "../limits/bounded-json.ts";
 
-/** A JSON object as parsed, nothing known about its members. */
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /**
- * The object that a text begins with, or undefined when it begins with no JSON or something else. What follows the object is
- * passed over, as the service does.
+ * Parses the JSON object at the start of a string, or returns undefined. Ignores trailing content, like Pulsar's
+ * WebSocket service.
  */
 export function parseJsonObject(text: string): JsonObject | undefined {
   try {
@@ -17,7 +16,7 @@ export function parseJsonObject(text: string): JsonObject | undefined {
   }
 }
 
-/** Where the brace stands that closes the first one, plus one; the length of the text when there is none. */
+/** Returns the index after the first object's closing brace, or the string's length if there is none. */
 function endOfObject(text: string): number {
   let depth = 0;
   let isInString = false;
@@ -36,16 +35,16 @@ export function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Text of a scalar, as the service takes numbers and booleans for texts; undefined for anything else. */
+/** Coerces numbers and booleans to strings, like Pulsar's WebSocket service. Returns undefined for non-scalars. */
 export function scalarText(value: unknown): string | undefined {
   if (typeof value === "string") return value;
   return typeof value === "number" || typeof value === "boolean" ? String(value) : undefined;
 }
 
-/** The members of an object as texts, or undefined when one is no scalar. */
+/** Coerces an object's values to strings. Returns undefined if any is not a scalar. */
 export function textMap(value: unknown): Readonly<Record<string, string>> | undefined {
   if (!isJsonObject(value)) return undefined;
-  // As they nearly always are: then nothing needs to be made.
+  // Avoid a copy in the common case.
   if (Object.values(value).every((member) => typeof member === "string"))
     return value as Readonly<Record<string, string>>;
   const entries: [string, string][] = [];

@@ -8,9 +8,9 @@ const TEXTS = ["payload", "context", "key", "eventTime", "encryptionParam", "com
 const NUMBERS = ["deliverAfterMs", "deliverAt", "uncompressedMessageSize"] as const;
 const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
 
-/** What a client sends to publish one message. */
+/** A publish request. */
 export interface PublishJson {
-  /** Base64; an empty text is an empty payload. */
+  /** Base64. May be empty. */
   readonly payload: string;
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /** Echoed in the reply, except for code 3. */
@@ -19,28 +19,28 @@ export interface PublishJson {
   readonly replicationClusters?: readonly string[] | undefined;
   /** ISO date-time with offset or Z. */
   readonly eventTime?: string | undefined;
-  /** In ms, 0 or less is none. */
+  /** Delivery delay. Ignored unless positive. */
   readonly deliverAfterMs?: number | undefined;
-  /** In ms since 1970, 0 or less is none. */
+  /** Delivery time in epoch milliseconds. Ignored unless positive. */
   readonly deliverAt?: number | undefined;
   /** Base64 of the initialisation vector, on a session with client-side encryption. */
   readonly encryptionParam?: string | undefined;
-  /** With `uncompressedMessageSize` or not at all. */
+  /** Must be set together with `uncompressedMessageSize`. */
   readonly compressionType?: string | undefined;
   readonly uncompressedMessageSize?: number | undefined;
 }
 
-/** A publish as the service understands it. */
+/** A parsed publish request. */
 export interface Publish extends Omit<PublishJson, "payload" | "eventTime" | "properties" | "encryptionParam"> {
   readonly kind: "publish";
   readonly payload: Uint8Array;
   readonly properties: Readonly<Record<string, string>>;
-  /** In ms since 1970. */
+  /** Epoch milliseconds. */
   readonly eventTimeMs?: number | undefined;
   readonly encryptionParam?: Uint8Array | undefined;
 }
 
-/** A publish that cannot be understood: the reply's code, and the context where it may be echoed. */
+/** An invalid publish request, with the error code and any context to echo in the reply. */
 export interface PublishRefusal {
   readonly kind: "refused";
   readonly code: 3 | 7;
@@ -48,13 +48,13 @@ export interface PublishRefusal {
   readonly context?: string | undefined;
 }
 
-/** A publish on which the service ends the session with close code 1011. */
+/** An invalid publish request that closes the session with 1011. */
 export interface PublishFatal {
   readonly kind: "fatal";
   readonly reason: string;
 }
 
-/** The reply to a publish. `errorCode` and `schemaVersion` are always 0 and mean nothing. */
+/** The reply to a publish. `errorCode` and `schemaVersion` are unused and always 0. */
 export interface ReceiptJson {
   readonly result: string;
   readonly messageId?: string | undefined;
@@ -64,7 +64,7 @@ export interface ReceiptJson {
   readonly schemaVersion: 0;
 }
 
-/** The reply to a publish, read. */
+/** A parsed publish reply. */
 export type Receipt =
   | { readonly kind: "ok"; readonly messageId: string; readonly context?: string | undefined }
   | {
@@ -74,14 +74,14 @@ export type Receipt =
       readonly context?: string | undefined;
     };
 
-/** Text of a publish; members that are undefined are left out. */
+/** Serialises a publish request, omitting undefined fields. */
 export function formatPublish(publish: PublishJson): string {
   return JSON.stringify(publish);
 }
 
-/** Reads the text of a publish as the service does. */
+/** Parses a publish request like Pulsar's WebSocket service. */
 export function parsePublish(text: string): Publish | PublishRefusal | PublishFatal {
-  // The service takes null for a publish without any member.
+  // Pulsar treats `null` as an empty object.
   const json = text.trim() === "null" ? {} : parseJsonObject(text);
   if (json === undefined) return malformed("not a JSON object");
   const defect = findDefect(json);
@@ -89,18 +89,19 @@ export function parsePublish(text: string): Publish | PublishRefusal | PublishFa
   const context = scalarText(json["context"]);
   const echo = context === undefined ? {} : { context };
   const payload = fromBase64(scalarText(json["payload"]) ?? "?");
-  if (payload === undefined) return invalid("payload is missing or no base64", echo);
+  if (payload === undefined) return invalid("payload is missing or not valid base64", echo);
   const eventTimeText = json["eventTime"] ?? undefined;
   const eventTimeMs = typeof eventTimeText === "string" ? parseTimestamp(eventTimeText) : undefined;
   if (eventTimeText !== undefined && eventTimeMs === undefined) {
-    return invalid("eventTime is no ISO date-time with offset", echo);
+    return invalid("eventTime must be an ISO date-time with an offset", echo);
   }
   const ivText = json["encryptionParam"] ?? undefined;
   const encryptionParam = typeof ivText === "string" ? fromBase64(ivText) : undefined;
-  if (ivText !== undefined && encryptionParam === undefined) return invalid("encryptionParam is no base64", echo);
+  if (ivText !== undefined && encryptionParam === undefined)
+    return invalid("encryptionParam is not valid base64", echo);
   const compressionType = scalarText(json["compressionType"]);
   const uncompressedMessageSize = numberOf(json["uncompressedMessageSize"]);
-  // All members by name: this is done for every message.
+  // Hot path: list the fields instead of spreading.
   return {
     kind: "publish",
     payload,
@@ -117,13 +118,13 @@ export function parsePublish(text: string): Publish | PublishRefusal | PublishFa
   };
 }
 
-/** The reply to a stored message. */
+/** Serialises the reply to a successful publish. */
 export function formatReceipt(messageId: string, context: string | undefined): string {
   const receipt: ReceiptJson = { result: formatSendResult(), messageId, context, errorCode: 0, schemaVersion: 0 };
   return JSON.stringify(receipt);
 }
 
-/** The reply to a publish that failed. */
+/** Serialises the reply to a failed publish. */
 export function formatSendError(code: WebSocketErrorCode, message: string, context: string | undefined): string {
   const receipt: ReceiptJson = {
     result: formatSendResult(code),
@@ -136,15 +137,15 @@ export function formatSendError(code: WebSocketErrorCode, message: string, conte
 }
 
 /**
- * Reads the reply to a publish.
+ * Parses the reply to a publish.
  *
- * @throws ProtocolError `INVALID_WEBSOCKET_MESSAGE` for a text that is no reply
+ * @throws ProtocolError `INVALID_WEBSOCKET_MESSAGE` if it is malformed
  */
 export function parseReceipt(text: string): Receipt {
   const json = parseJsonObject(text);
   const result = json?.["result"];
   if (json === undefined || typeof result !== "string") {
-    throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "not a reply to a publish");
+    throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "invalid publish reply");
   }
   const echo = given("context", scalarText(json["context"]));
   const code = readSendResult(result);
@@ -153,29 +154,29 @@ export function parseReceipt(text: string): Receipt {
   }
   const messageId = json["messageId"];
   if (typeof messageId !== "string") {
-    throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "reply without messageId");
+    throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "publish reply is missing messageId");
   }
   return { kind: "ok", messageId, ...echo };
 }
 
-/** The first member whose type makes the whole text unusable. */
+/** Returns an error for the first field with an invalid type. */
 function findDefect(json: JsonObject): PublishRefusal | PublishFatal | undefined {
   const properties = json["properties"] ?? undefined;
   if (properties !== undefined) {
     if (!isJsonObject(properties)) return malformed("properties must be an object");
     if (Object.values(properties).includes(null)) return { kind: "fatal", reason: "null value in properties" };
-    if (textMap(properties) === undefined) return malformed("properties must have texts as values");
+    if (textMap(properties) === undefined) return malformed("property values must be strings");
   }
   const clusters = json["replicationClusters"] ?? undefined;
   if (clusters !== undefined) {
-    if (!Array.isArray(clusters)) return malformed("replicationClusters must be a list");
+    if (!Array.isArray(clusters)) return malformed("replicationClusters must be an array");
     if (clusters.includes(null)) return { kind: "fatal", reason: "null value in replicationClusters" };
     if (!clusters.every((cluster) => typeof cluster === "string"))
-      return malformed("replicationClusters must be texts");
+      return malformed("replicationClusters must contain only strings");
   }
   for (const name of TEXTS) {
     const value = json[name] ?? undefined;
-    if (value !== undefined && scalarText(value) === undefined) return malformed(`${name} must be a text`);
+    if (value !== undefined && scalarText(value) === undefined) return malformed(`${name} must be a string`);
   }
   for (const name of NUMBERS) {
     const value = json[name] ?? undefined;

@@ -1,6 +1,6 @@
 import { ProtocolError } from "../errors.ts";
 
-/** How the values of a parameter are written and which ones are taken. */
+/** The type, constraints and default of a query parameter. */
 export type ParameterDefinition =
   | { readonly kind: "boolean"; readonly default: boolean }
   | { readonly kind: "integer"; readonly min: number; readonly default?: number }
@@ -21,17 +21,17 @@ type ValueOf<D extends ParameterDefinition> = D extends { readonly kind: "boolea
         ? V
         : string;
 
-/** Values for the parameters of a table; what is absent has its default. */
+/** Values for a parameter table. Omitted parameters use their defaults. */
 export type ParameterValues<T extends ParameterTable> = { readonly [K in keyof T]?: ValueOf<T[K]> | undefined };
 
-/** Largest value of the API's numbers, which are 32-bit integers even where the documents say long. */
+/** The API parses numbers as 32-bit integers, even where Pulsar's documentation says long. */
 const MAX_INTEGER = 0x7fffffff;
 
 const LONG_LIMIT = 2n ** 63n;
 
 /**
- * Reads the parameters of a table as the service does: the first of repeated ones counts, unknown ones are ignored, names
- * and choices are case-sensitive, a boolean is true for "true" in any case and false for anything else.
+ * Parses query parameters like Pulsar's WebSocket service. The first duplicate wins and unknown parameters are ignored.
+ * Names and choices are case-sensitive. A boolean is true only for "true", ignoring case.
  *
  * @throws ProtocolError `INVALID_WEBSOCKET_URL` naming the parameter and the value
  */
@@ -45,9 +45,9 @@ export function parseParameters<T extends ParameterTable>(table: T, query: URLSe
 }
 
 /**
- * Writes values as a query, without the question mark, in the order of the table.
+ * Formats a query string in table order, without the leading `?`.
  *
- * @throws ProtocolError `INVALID_WEBSOCKET_URL` for a value that the service would refuse
+ * @throws ProtocolError `INVALID_WEBSOCKET_URL` for a value that the service would reject
  */
 export function formatParameters<T extends ParameterTable>(table: T, values: ParameterValues<T>): string {
   const parts: string[] = [];
@@ -80,7 +80,7 @@ function parseValue(name: string, definition: ParameterDefinition, text: string)
       throw refused(name, text, `one of ${definition.values.join(", ")}`);
     case "text":
       if (definition.allowsBlank || text.trim() !== "") return text;
-      throw refused(name, text, "a text that is not blank");
+      throw refused(name, text, "a non-blank string");
   }
 }
 

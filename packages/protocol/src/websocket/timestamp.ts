@@ -1,18 +1,20 @@
 const ISO_WITH_OFFSET = /^([+-]?\d{4,9})(-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?(?:Z|[+-]\d\d:\d\d))$/;
 
-/** After 400 years the calendar begins anew. So does every time that a producer may write, though a Date ends in 275760. */
+/** The calendar repeats every 400 years. Shifting by whole cycles supports times beyond Date's last year, 275760. */
 const CYCLE_YEARS = 400;
 const CYCLE_MS = 146_097 * 86_400_000;
 const YEAR_0_MS = -62_167_219_200_000;
 const YEAR_10000_MS = 253_402_300_800_000;
 
-/** Time as the service writes it, in UTC: ISO date-time, trailing zeros of the fraction cut (`05.22Z`, `38Z`). */
+/**
+ * Formats a UTC ISO date-time like Pulsar's WebSocket service, trimming trailing fractional zeros (`05.22Z`, `38Z`).
+ */
 export function formatTimestamp(ms: number): string {
   const text = ms >= YEAR_0_MS && ms < YEAR_10000_MS ? new Date(ms).toISOString() : formatFar(ms);
   return text.replace(/\.?0*Z$/, "Z");
 }
 
-/** Reads an ISO date-time with offset or Z, in ms; undefined for any other text. Finer digits than ms are dropped. */
+/** Parses an ISO date-time with an offset or Z, truncated to epoch milliseconds. Returns undefined if it is invalid. */
 export function parseTimestamp(text: string): number | undefined {
   const [, year = "", rest = ""] = ISO_WITH_OFFSET.exec(text) ?? [];
   if (rest === "") return undefined;
@@ -22,7 +24,7 @@ export function parseTimestamp(text: string): number | undefined {
   return Number.isNaN(ms) ? undefined : ms;
 }
 
-/** Years of more than four digits have a sign, and no zeros in front. */
+/** Years with more than four digits have a sign and no leading zeros. */
 function formatFar(ms: number): string {
   const cycles = Math.floor(ms / CYCLE_MS);
   const near = new Date(ms - cycles * CYCLE_MS);

@@ -8,14 +8,14 @@ describe("AckSet", () => {
     ["index 0 of 10", 10, [0], 1022],
     ["indexes 0, 3 and 9 of 10", 10, [0, 3, 9], 502],
     ["index 1 of 10", 10, [1], 1021],
-  ])("marks %s as clients do on the wire", (_, size, indexes, word) => {
+  ])("encodes an acknowledgement of %s like other clients", (_, size, indexes, word) => {
     const set = AckSet.ofSize(size);
     for (const index of indexes) expect(set.ack(index)).toBe(true);
     expect(set.toWords()).toEqual([word]);
     expect(set.remaining).toBe(size - indexes.length);
   });
 
-  it("marks all up to an index at once", () => {
+  it("acknowledges cumulatively", () => {
     const set = AckSet.ofSize(10);
     expect(set.ackCumulative(5)).toBe(6);
     expect(set.toWords()).toEqual([960]);
@@ -25,7 +25,7 @@ describe("AckSet", () => {
     expect(set.ackCumulative(-1)).toBe(0);
   });
 
-  it("has negative words and drops trailing zero words", () => {
+  it("encodes signed words and drops trailing zero words", () => {
     const set = AckSet.ofSize(130);
     expect(set.toWords()).toEqual([-1, -1, 3]);
     set.ack(128);
@@ -37,7 +37,7 @@ describe("AckSet", () => {
     expect(set.toWords()).toEqual([]);
   });
 
-  it("acknowledges an index once", () => {
+  it("acknowledges each index only once", () => {
     const set = AckSet.ofSize(3);
     expect(set.ack(1)).toBe(true);
     expect(set.ack(1)).toBe(false);
@@ -46,7 +46,7 @@ describe("AckSet", () => {
     expect([0, 1, 2, 3].map((index) => set.isUnacknowledged(index))).toEqual([true, false, true, false]);
   });
 
-  it("joins words of another set as the broker does", () => {
+  it("merges another set's words like the broker", () => {
     const set = AckSet.fromWords([1022], 10);
     expect(set.ackWords([1021])).toBe(1);
     expect(set.toWords()).toEqual([1020]);
@@ -54,7 +54,7 @@ describe("AckSet", () => {
     expect(set.isEmpty).toBe(true);
   });
 
-  it("tells whether anything is left of what the words show", () => {
+  it("detects overlap with another set's words", () => {
     const set = AckSet.ofSize(70);
     expect([set.overlaps([1]), set.overlaps([0, 32]), set.overlaps([0, 64]), set.overlaps([])]).toEqual([
       true,
@@ -72,7 +72,7 @@ describe("AckSet", () => {
     expect(AckSet.fromWords([-1]).size).toBe(64);
   });
 
-  it("copies independently", () => {
+  it("clones without sharing state", () => {
     const set = AckSet.ofSize(4);
     const copy = set.clone();
     copy.ack(0);
@@ -80,11 +80,11 @@ describe("AckSet", () => {
     expect(copy.remaining).toBe(3);
   });
 
-  it.each([-1, 1.5, Number.NaN, 2 ** 24 + 1])("refuses a batch size of %s", (size) => {
+  it.each([-1, 1.5, Number.NaN, 2 ** 24 + 1])("rejects a batch size of %s", (size) => {
     expect(() => AckSet.ofSize(size)).toThrow(expect.objectContaining({ code: "INVALID_ARGUMENT" }));
   });
 
-  it("agrees with a plain set of indexes, also through the wire", () => {
+  it("matches a plain Set of indexes across wire round trips", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), fc.array(fc.tuple(fc.boolean(), fc.nat(310))), (size, acks) => {
         let set = AckSet.ofSize(size);

@@ -21,7 +21,7 @@ function pack(batch: readonly [SingleMessageFields, Uint8Array][]): BatchWriter 
   return writer;
 }
 
-it("packs any messages as the generated code does and unpacks them again", () => {
+it("round-trips any batch and matches the generated encoder", () => {
   fc.assert(
     fc.property(messages, (batch) => {
       const container = pack(batch).bytes();
@@ -53,7 +53,7 @@ it("packs any messages as the generated code does and unpacks them again", () =>
   );
 });
 
-it("reads single-message metadata as the generated code does: any order, repeated, unknown fields", () => {
+it("decodes reordered, duplicate and unknown metadata fields like the generated code", () => {
   const wires = fc
     .tuple(
       randomMessage("SingleMessageMetadata"),
@@ -82,7 +82,7 @@ it("reads single-message metadata as the generated code does: any order, repeate
   );
 });
 
-it("gives messages inside the container or a typed error for mutated and for random bytes", () => {
+it("stays in bounds or throws a ProtocolError on mutated and random bytes", () => {
   const mutated = fc
     .tuple(messages, fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }))
     .map(([batch, changes]) => {

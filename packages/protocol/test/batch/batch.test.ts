@@ -11,7 +11,6 @@ function pack(count: number): Buffer {
   return Buffer.from(writer.bytes());
 }
 
-/** Reads all messages of a batch. */
 function unpack(container: Uint8Array, numMessages: number): number[] {
   const reader = new BatchReader(container, numMessages);
   const sizes: number[] = [];
@@ -24,7 +23,7 @@ function bytes(hex: string): Buffer {
 }
 
 describe("a batch", () => {
-  it("tells its count and size while it grows", () => {
+  it("reports its count and size as it grows", () => {
     const writer = new BatchWriter();
     expect([writer.count, writer.sizeBytes]).toEqual([0, 0]);
     writer.add({}, Buffer.alloc(10));
@@ -33,15 +32,15 @@ describe("a batch", () => {
     expect([writer.count, writer.sizeBytes]).toEqual([2, 16 + 4 + 4 + 100_000]);
   });
 
-  it("of no messages is empty", () => {
+  it("may be empty", () => {
     expect(unpack(new BatchWriter().bytes(), 0)).toEqual([]);
   });
 
-  it("may hold messages without payload", () => {
+  it("may contain empty payloads", () => {
     expect(unpack(bytes("00000002 1800 00000002 1800"), 2)).toEqual([0, 0]);
   });
 
-  it("counts messages from 0 as they are read", () => {
+  it("indexes messages from 0", () => {
     const reader = new BatchReader(pack(2), 2);
     const indexes = [reader.index];
     while (reader.next() !== undefined) indexes.push(reader.index);
@@ -50,45 +49,45 @@ describe("a batch", () => {
 });
 
 describe("a malformed batch", () => {
-  it("is refused when it is cut off at any byte", () => {
+  it("is rejected when truncated at any byte", () => {
     const container = pack(5);
     expect(unpack(container, 5)).toEqual([0, 1, 2, 3, 4]);
     for (let length = 0; length < container.length; length++) {
-      // A copy: a read past the end must not find the bytes that were cut off.
+      // Copy, so that an out-of-bounds read cannot see the removed bytes.
       const cut = Buffer.from(Uint8Array.prototype.slice.call(container, 0, length));
       expect(refusalOf(() => unpack(cut, 5)).code).toBe("INVALID_BATCH");
     }
   });
 
   it.each([
-    ["more messages than it holds", 6],
-    ["an absurd count", 2 ** 31 - 1],
+    ["a count higher than its contents", 6],
+    ["a huge count", 2 ** 31 - 1],
     ["a negative count", -1],
-    ["a fraction", 1.5],
-    ["no number", Number.NaN],
+    ["a fractional count", 1.5],
+    ["a count of NaN", Number.NaN],
     ["an infinite count", Number.POSITIVE_INFINITY],
-  ])("is refused with %s", (_, count) => {
+  ])("is rejected with %s", (_, count) => {
     expect(refusalOf(() => unpack(pack(5), count)).code).toBe("INVALID_BATCH");
   });
 
   it.each([
-    ["a metadata size above the rest", "00000003 1800"],
+    ["a metadata size past the end", "00000003 1800"],
     ["a negative metadata size", "ffffffff 1800"],
-    ["a payload size above the rest", "00000002 1805 01020304"],
+    ["a payload size past the end", "00000002 1805 01020304"],
     ["a negative payload size", "0000000b 18ffffffffffffffffff01"],
     ["a payload size beyond 32 bits whose low bits are negative", "00000006 18ffffffff0f 00"],
-    ["metadata without payload size", "00000002 4001"],
-    ["metadata of no bytes", "00000000 0000"],
-    ["metadata whose last field leaves it", "00000002 1880 00000000"],
-    ["a property that leaves its metadata", "00000006 0a0f 0a01 1800"],
-    ["a property without value", "00000007 0a03 0a0161 1800"],
-  ])("is refused with %s", (_, hex) => {
+    ["no payload size", "00000002 4001"],
+    ["empty metadata", "00000000 0000"],
+    ["a last field that overruns the metadata", "00000002 1880 00000000"],
+    ["a property that overruns the metadata", "00000006 0a0f 0a01 1800"],
+    ["a property without a value", "00000007 0a03 0a0161 1800"],
+  ])("is rejected with %s", (_, hex) => {
     const refusal = refusalOf(() => unpack(bytes(hex), 1));
     expect(refusal.code).toBe("INVALID_BATCH");
     expect(refusal.offset).toBeGreaterThanOrEqual(0);
   });
 
-  it("gives the messages before the malformation", () => {
+  it("yields the messages before the corrupt one", () => {
     const container = pack(3);
     const reader = new BatchReader(container.subarray(0, container.length - 1), 3);
     expect(reader.next()).toBeDefined();

@@ -8,9 +8,9 @@ import { knownAnswers } from "../vectors/known-answers.ts";
 import { assembleCrc32c } from "./assemble.ts";
 
 const wasm = createCrc32cWasm();
-if (wasm === undefined) throw new Error("this host has no WebAssembly");
+if (wasm === undefined) throw new Error("WebAssembly is unavailable");
 
-const implementations = { crc32c, "by tables": crc32cByTables, "by WebAssembly": wasm } as const;
+const implementations = { crc32c, "with tables": crc32cByTables, "with WebAssembly": wasm } as const;
 
 function inputOf(answer: (typeof knownAnswers.crc32c)[number]): Uint8Array {
   if (answer.hex !== undefined) return Buffer.from(answer.hex, "hex");
@@ -19,12 +19,12 @@ function inputOf(answer: (typeof knownAnswers.crc32c)[number]): Uint8Array {
 }
 
 describe.each(Object.entries(implementations))("CRC-32C %s", (_, implementation) => {
-  it.each(knownAnswers.crc32c)("gives the known answer for $what", (answer) => {
+  it.each(knownAnswers.crc32c)("matches the known answer for $what", (answer) => {
     const input = inputOf(answer);
     expect(implementation(input, 0, input.length, 0)).toBe(answer.crc32c_unsigned);
   });
 
-  it("gives the same for every length around the step sizes and at odd offsets", () => {
+  it("matches a bitwise reference around step boundaries and at odd offsets", () => {
     const buf = Uint8Array.from({ length: 900 }, (_, i) => (i * 31 + (i >> 3)) & 255);
     for (let length = 0; length < 880; length += length < 70 ? 1 : 13) {
       for (const start of [0, 1, 3]) {
@@ -38,13 +38,13 @@ describe.each(Object.entries(implementations))("CRC-32C %s", (_, implementation)
     }
   });
 
-  it("reads a view into a larger buffer, not the buffer", () => {
+  it("reads only the bytes of a subarray", () => {
     const whole = Uint8Array.from({ length: 3000 }, (_, i) => i & 255);
     const view = whole.subarray(101, 2101);
     expect(implementation(view, 0, view.length, 0)).toBe(implementation(whole, 101, 2101, 0));
   });
 
-  it("goes on from the checksum of the bytes before", () => {
+  it("continues from a previous checksum", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2000 }), fc.nat(2000), (bytes, cut) => {
         const at = Math.min(cut, bytes.length);
@@ -58,18 +58,18 @@ describe.each(Object.entries(implementations))("CRC-32C %s", (_, implementation)
 });
 
 describe("the WebAssembly module", () => {
-  it("is what its text assembles to", async () => {
+  it("matches crc32c.wat", async () => {
     expect(await assembleCrc32c()).toBe(CRC32C_MODULE_BASE64);
   });
 
-  it("takes input larger than its memory piece by piece", () => {
+  it("handles input larger than its memory", () => {
     const input = Uint8Array.from({ length: 300_001 }, (_, i) => (i * 7) & 255);
     expect(wasm(input, 0, input.length, 5)).toBe(crc32cByTables(input, 0, input.length, 5));
   });
 
-  it("is done without where the host has no WebAssembly", () => {
+  it("is skipped when WebAssembly is missing or blocked", () => {
     const kept = Object.getOwnPropertyDescriptor(globalThis, "WebAssembly");
-    if (kept === undefined) throw new Error("this host has no WebAssembly");
+    if (kept === undefined) throw new Error("WebAssembly is unavailable");
     try {
       Object.defineProperty(globalThis, "WebAssembly", { value: undefined, configurable: true });
       expect(createCrc32cWasm()).toBeUndefined();
@@ -91,7 +91,7 @@ describe("the WebAssembly module", () => {
 describe("setCrc32c", () => {
   afterEach(() => setCrc32c(undefined));
 
-  it("puts another implementation in place and brings the built-in one back", () => {
+  it("replaces and restores the built-in implementation", () => {
     const bytes = Buffer.from("123456789");
     setCrc32c((buf, start, end, previous) => buf.length + start + end + previous);
     expect(crc32c(bytes, 1, 5, 7)).toBe(9 + 1 + 5 + 7);

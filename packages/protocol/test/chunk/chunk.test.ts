@@ -12,7 +12,7 @@ import { fuzzBudget } from "../fuzz-budget.ts";
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 const idOf = (entry: number): MessageId => new MessageId(7, entry, 1, -1, 0, undefined, "t-partition-1");
 
-/** Chunks of one letter each of "abcd", from an entry on. */
+/** A one-letter chunk of the message "abcd". */
 function part(chunkId: number, entry: number, changes: Partial<ChunkPart> = {}): ChunkPart {
   return {
     uuid: "p-0",
@@ -34,7 +34,7 @@ function addAll(assembler: ChunkedMessageAssembler, parts: readonly ChunkPart[])
 }
 
 describe("planChunks", () => {
-  it("cuts into full chunks and a rest", () => {
+  it("splits a payload into full chunks and a remainder", () => {
     expect(planChunks(10, 4)).toEqual([
       { chunkId: 0, start: 0, end: 4 },
       { chunkId: 1, start: 4, end: 8 },
@@ -51,17 +51,17 @@ describe("planChunks", () => {
     [4, 0],
     [4, -10],
     [4, Number.NaN],
-  ])("refuses a payload of %s bytes in chunks of %s", (size, max) => {
+  ])("rejects a payload size of %s with a chunk size of %s", (size, max) => {
     expect(() => planChunks(size, max)).toThrow(expect.objectContaining({ code: "INVALID_CHUNK" }));
   });
 
-  it("names messages by producer and sequence id", () => {
+  it("builds the uuid from the producer name and sequence id", () => {
     expect(chunkUuid("standalone-0-7", 12)).toBe("standalone-0-7-12");
   });
 });
 
 describe("ChunkedMessageAssembler", () => {
-  it("puts a message together and names it by its last and first chunk", () => {
+  it("assembles a message and identifies it by its first and last chunks", () => {
     const assembler = new ChunkedMessageAssembler();
     const outcome = addAll(assembler, [part(0, 10), part(1, 11), part(2, 12), part(3, 13)]);
     if (outcome.kind !== "complete") throw new Error(outcome.kind);
@@ -72,13 +72,13 @@ describe("ChunkedMessageAssembler", () => {
     expect(assembler.pendingMessages).toBe(0);
   });
 
-  it("takes a message of a single chunk, also an empty one", () => {
+  it("accepts a message with a single empty chunk", () => {
     const assembler = new ChunkedMessageAssembler();
     const single = { numChunks: 1, totalSizeBytes: 0, payload: new Uint8Array(0) };
     expect(assembler.add(part(0, 1, single), 0)).toMatchObject({ kind: "complete", payload: new Uint8Array(0) });
   });
 
-  it("copies payloads, so that the buffer of a chunk may be used again", () => {
+  it("copies payloads so that the caller can reuse its buffer", () => {
     const assembler = new ChunkedMessageAssembler();
     const shared = Buffer.from("a");
     const two = { numChunks: 2, totalSizeBytes: 2, payload: shared };
@@ -89,7 +89,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(outcome.kind === "complete" && text(outcome.payload)).toBe("ab");
   });
 
-  it("keeps interleaved messages of different producers apart", () => {
+  it("separates interleaved messages from different producers", () => {
     const assembler = new ChunkedMessageAssembler();
     const other = { uuid: "q-0", payload: Buffer.from("z") };
     for (let i = 0; i < 3; i++) {
@@ -102,7 +102,7 @@ describe("ChunkedMessageAssembler", () => {
     expect([first, second].map((one) => one.kind === "complete" && text(one.payload))).toEqual(["abcd", "zzzz"]);
   });
 
-  it("knows a chunk that came before, and whether this copy is another entry", () => {
+  it("detects duplicate chunks and acknowledges only those with a new id", () => {
     const assembler = new ChunkedMessageAssembler();
     addAll(assembler, [part(0, 10), part(1, 11)]);
     expect(assembler.add(part(0, 10), 0)).toEqual({ kind: "duplicate", acknowledge: false, discarded: [] });
@@ -111,7 +111,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(addAll(assembler, [part(2, 12), part(3, 13)]).kind).toBe("complete");
   });
 
-  it("starts anew when the first chunk comes as another entry", () => {
+  it("restarts when the first chunk arrives with a new id", () => {
     const assembler = new ChunkedMessageAssembler();
     addAll(assembler, [part(0, 10), part(1, 11)]);
     const outcome = assembler.add(part(0, 20), 0);
@@ -122,7 +122,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(whole.kind === "complete" && whole.messageId.toString()).toBe("7:20:1;7:23:1");
   });
 
-  it("gives a message up at a gap, and drops what comes after", () => {
+  it("discards a message at a gap and drops its later chunks", () => {
     const assembler = new ChunkedMessageAssembler();
     addAll(assembler, [part(0, 10)]);
     const gap = assembler.add(part(2, 12), 0);
@@ -132,7 +132,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(assembler.pendingMessages).toBe(0);
   });
 
-  it("gives up the oldest of too many unfinished messages", () => {
+  it("evicts the oldest message when maxPendingMessages is exceeded", () => {
     const assembler = new ChunkedMessageAssembler({ maxPendingMessages: 2 });
     assembler.add(part(0, 1, { uuid: "a" }), 0);
     assembler.add(part(0, 2, { uuid: "b" }), 0);
@@ -141,7 +141,7 @@ describe("ChunkedMessageAssembler", () => {
     for (let i = 0; i < 50; i++) expect(unlimited.add(part(0, i, { uuid: `u-${i}` }), 0).discarded).toEqual([]);
   });
 
-  it("gives up the oldest when unfinished ones hold too much, but never the newest", () => {
+  it("evicts the oldest messages, but never the newest, when maxPendingBytes is exceeded", () => {
     const assembler = new ChunkedMessageAssembler({ maxPendingBytes: 11 });
     const add = (uuid: string, size: number): readonly string[] =>
       assembler
@@ -164,7 +164,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(assembler.pendingMessages).toBe(1);
   });
 
-  it("gives up unfinished messages by the caller's time", () => {
+  it("expires incomplete messages using the caller's clock", () => {
     const assembler = new ChunkedMessageAssembler({ expireAfterMs: 100 });
     assembler.add(part(0, 1, { uuid: "a" }), 1000);
     assembler.add(part(0, 2, { uuid: "b" }), 1050);
@@ -176,7 +176,7 @@ describe("ChunkedMessageAssembler", () => {
     expect(patient.expire(1e12)).toEqual([]);
   });
 
-  it("forgets everything on request", () => {
+  it("drops all incomplete messages on clear", () => {
     const assembler = new ChunkedMessageAssembler();
     addAll(assembler, [part(0, 10), part(1, 11)]);
     assembler.clear();
@@ -184,13 +184,13 @@ describe("ChunkedMessageAssembler", () => {
   });
 
   it.each([
-    ["no chunks", { numChunks: 0 }],
-    ["a chunk that does not exist", { chunkId: 4 }],
+    ["a chunk count of zero", { numChunks: 0 }],
+    ["an out-of-range chunk id", { chunkId: 4 }],
     ["a negative chunk id", { chunkId: -1 }],
     ["a negative total", { totalSizeBytes: -1 }],
     ["a total beyond the maximum", { totalSizeBytes: 2_000_000_000 }],
     ["more bytes than the total", { payload: Buffer.from("abcdef") }],
-  ])("refuses a first chunk with %s", (_, changes) => {
+  ])("rejects a first chunk with %s", (_, changes) => {
     const assembler = new ChunkedMessageAssembler({ maxTotalSizeBytes: 1_000_000_000 });
     const outcome = assembler.add(part(0, 1, changes), 0);
     expect(outcome).toMatchObject({
@@ -201,11 +201,11 @@ describe("ChunkedMessageAssembler", () => {
   });
 
   it.each([
-    ["another number of chunks", 1, { numChunks: 5 }],
-    ["another total", 1, { totalSizeBytes: 5 }],
+    ["a different chunk count", 1, { numChunks: 5 }],
+    ["a different total size", 1, { totalSizeBytes: 5 }],
     ["more bytes than the total", 1, { payload: Buffer.from("bcde") }],
     ["fewer bytes than the total at the end", 3, { payload: new Uint8Array(0) }],
-  ])("refuses a later chunk with %s", (_, chunkId, changes) => {
+  ])("rejects a later chunk with %s", (_, chunkId, changes) => {
     const assembler = new ChunkedMessageAssembler();
     for (let i = 0; i < chunkId; i++) assembler.add(part(i, i), 0);
     const outcome = assembler.add(part(chunkId, 50, changes), 0);
@@ -216,20 +216,17 @@ describe("ChunkedMessageAssembler", () => {
     expect(outcome.discarded[0]?.messageIds).toHaveLength(chunkId + 1);
   });
 
-  it("holds memory by what has come, not by what is claimed", () => {
+  it("allocates for the bytes received, not the declared total", () => {
     const assembler = new ChunkedMessageAssembler();
     assembler.add(part(0, 1, { numChunks: 1_000_000, totalSizeBytes: 2_000_000_000 }), 0);
     expect(assembler.pendingBytes).toBeLessThan(100);
   });
 
-  it.each(["maxPendingMessages", "expireAfterMs", "maxTotalSizeBytes"])(
-    "refuses a negative %s and names it",
-    (option) => {
-      expect(() => new ChunkedMessageAssembler({ [option]: -1 })).toThrow(option);
-    },
-  );
+  it.each(["maxPendingMessages", "expireAfterMs", "maxTotalSizeBytes"])("rejects a negative %s", (option) => {
+    expect(() => new ChunkedMessageAssembler({ [option]: -1 })).toThrow(option);
+  });
 
-  it("restores any payload that was cut by plan, chunks of several messages mixed", () => {
+  it("reassembles any interleaving of planChunks output", () => {
     const message = fc.tuple(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 50 }));
     fc.assert(
       fc.property(

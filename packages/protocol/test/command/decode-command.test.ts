@@ -6,8 +6,8 @@ import { refusalOf } from "../refusal.ts";
 
 it.each([
   ["nothing", "", "MISSING_FIELD"],
-  ["a type without body", "0806", "MISSING_FIELD"],
-  ["a type that protocol version 21 does not have", "0863", "UNKNOWN_COMMAND"],
+  ["a command without a body", "0806", "MISSING_FIELD"],
+  ["a type that is not in protocol version 21", "0863", "UNKNOWN_COMMAND"],
   ["the body of another type", "08065a020801", "MISSING_FIELD"],
   ["a body that runs past the end", "0807 3a 7f 0801", "INVALID_PROTOBUF"],
   ["a varint that runs past the end", "0807 3a 02 08ff", "INVALID_PROTOBUF"],
@@ -15,14 +15,14 @@ it.each([
   ["a nested id that runs past its command", "0809 4a 04 0801 127f", "INVALID_PROTOBUF"],
   ["wire type 6", "0807 3a 02 3e00", "INVALID_PROTOBUF"],
   ["field number 0", "0807 3a 02 0000", "INVALID_PROTOBUF"],
-  ["a group that never ends", "0807 3a 02 2b08", "INVALID_PROTOBUF"],
-  ["a group that ends as another", "0807 3a 06 0801 1001 2b 34", "INVALID_PROTOBUF"],
+  ["an unterminated group", "0807 3a 02 2b08", "INVALID_PROTOBUF"],
+  ["a mismatched end-group tag", "0807 3a 06 0801 1001 2b 34", "INVALID_PROTOBUF"],
   ["a fixed field that runs past the end", "0807 3a 02 2900", "INVALID_PROTOBUF"],
-])("refuses %s", (_, hex, code) => {
+])("rejects %s", (_, hex, code) => {
   expect(refusalOf(() => decodeCommand(Buffer.from(hex.replaceAll(" ", ""), "hex"))).code).toBe(code);
 });
 
-it("refuses ids that are nested without end", () => {
+it("rejects deeply nested ids", () => {
   const plain = Buffer.from("08011001", "hex");
   let id = plain;
   for (let level = 0; level < 20; level++) id = Buffer.concat([plain, Buffer.from([0x3a]), varint(id.length), id]);
@@ -31,12 +31,12 @@ it("refuses ids that are nested without end", () => {
   expect(refusalOf(() => decodeCommand(command)).code).toBe("INVALID_PROTOBUF");
 });
 
-it("names the offset of a malformation", () => {
+it("reports the offset of malformed data", () => {
   const command = Buffer.from("0807 3a 02 08ff".replaceAll(" ", ""), "hex");
   expect(refusalOf(() => decodeCommand(command)).offset).toBe(5);
 });
 
-it("decodes a hot command whose fields come in another order by the generated code", () => {
+it("falls back to the generated decoder when a hot command's fields are reordered", () => {
   const frame = encodeCommand("FLOW", { consumerId: 3, messagePermits: 500 });
   const [type, body] = [frame.subarray(8, 10), frame.subarray(10)];
   expect(decodeCommand(Buffer.concat([body, type]))).toMatchObject({
@@ -45,7 +45,7 @@ it("decodes a hot command whose fields come in another order by the generated co
   });
 });
 
-it("keeps enum numbers that it does not know", () => {
+it("preserves unknown enum values", () => {
   const frame = encodeCommand("ERROR", { requestId: 1, error: 99, message: "new" });
   const command = decodeCommand(frame, 8);
   expect(command.type === "ERROR" && command.body.error).toBe(99);
@@ -53,7 +53,7 @@ it("keeps enum numbers that it does not know", () => {
   expect(serverErrorName(6)).toBe("ServiceNotReady");
 });
 
-it("refuses to encode a 64-bit field that is neither number nor bigint", () => {
+it("rejects a 64-bit field that is not a number or bigint", () => {
   const requestId = "1" as unknown as number;
   expect(refusalOf(() => encodeCommand("SUCCESS", { requestId })).code).toBe("INVALID_ARGUMENT");
 });

@@ -18,7 +18,7 @@ function messageOf(type: CommandType): string {
   return definition.message;
 }
 
-/** A BaseCommand around a body as it may stand on the wire. */
+/** Wraps an encoded body in a BaseCommand. */
 function wrap(type: CommandType, body: Uint8Array): Buffer {
   const writer = new ProtoWriter(64);
   const { number } = COMMANDS[type];
@@ -32,10 +32,10 @@ function decodedByGenerated(type: CommandType, bytes: Buffer): object {
   return toVectorForm(messageOf(type), (base as Record<string, object>)[COMMANDS[type].field] ?? {});
 }
 
-describe.each(hotTypes)("the hand-written codec of %s", (type) => {
+describe.each(hotTypes)("the specialised %s codec", (type) => {
   const bodies = randomMessage(messageOf(type)) as fc.Arbitrary<CommandBodies[CommandType]>;
 
-  it("writes the bytes of the generated code for any value", () => {
+  it("encodes any value like the generated code", () => {
     fc.assert(
       fc.property(bodies, (body) => {
         const frame = encodeCommand(type, body);
@@ -47,7 +47,7 @@ describe.each(hotTypes)("the hand-written codec of %s", (type) => {
     );
   });
 
-  it("reads what the generated code reads: fields in any order, repeated, among unknown ones", () => {
+  it("decodes reordered, duplicate and unknown fields like the generated code", () => {
     const wires = fc
       .tuple(bodies, bodies, fc.subarray([...unknownFields]))
       .chain(([body, again, unknown]) => {
@@ -73,7 +73,7 @@ describe.each(hotTypes)("the hand-written codec of %s", (type) => {
     );
   });
 
-  it("refuses a body without a required field by name", () => {
+  it("rejects a body that is missing a required field", () => {
     const required = definitions.messages[messageOf(type)]?.filter(({ label }) => label === "required") ?? [];
     for (let missing = 0; missing < required.length; missing++) {
       fc.assert(

@@ -7,7 +7,6 @@ import { fuzzBudget } from "../fuzz-budget.ts";
 const registry = new CompressionRegistry();
 await registry.load("ZSTD");
 
-/** Bytes with repetitions: pieces from a small set, repeated. */
 const compressible = fc
   .array(fc.tuple(fc.uint8Array({ minLength: 1, maxLength: 30 }), fc.integer({ min: 1, max: 40 })), { maxLength: 20 })
   .map((pieces) => Buffer.concat(pieces.flatMap(([piece, times]) => Array<Uint8Array>(times).fill(piece))));
@@ -16,7 +15,7 @@ describe.each(COMPRESSION_TYPES)("%s", (type) => {
   const codec = registry.get(type);
   if (codec === undefined) throw new Error(`no codec ${type}`);
 
-  it("restores what it compressed", () => {
+  it("round-trips any input", () => {
     fc.assert(
       fc.property(compressible, (input) => {
         expect(Buffer.compare(codec.decompress(codec.compress(input), input.length), input)).toBe(0);
@@ -25,7 +24,7 @@ describe.each(COMPRESSION_TYPES)("%s", (type) => {
     );
   });
 
-  it("gives bytes of the claimed size or a typed error for any input", () => {
+  it("returns the declared size or throws a ProtocolError for any input", () => {
     if (type === "NONE") return;
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(400), (input, size) => {

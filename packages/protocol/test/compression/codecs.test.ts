@@ -23,8 +23,8 @@ function codecOf(type: string): CompressionCodec {
 
 const vectors = payloadVectors("java-compress.json", "go-compress.json", "cpp-compress.json", "handmade-codec.json");
 
-describe("payloads of other clients", () => {
-  it.each(vectors.map((vector) => [vector.name, vector] as const))("%s is read", (_, vector) => {
+describe("payloads from other clients", () => {
+  it.each(vectors.map((vector) => [vector.name, vector] as const))("decompresses %s", (_, vector) => {
     const { compression = "NONE", uncompressed_size: size = 0 } = vector.decoded.metadata ?? {};
     const output = decompressPayload(codecOf(compression), payloadBytes(vector), size, 5 * 1024 * 1024);
     expect(Buffer.from(output).toString("hex")).toBe(Buffer.from(plainBytes(vector) ?? []).toString("hex"));
@@ -41,16 +41,16 @@ describe("payloads of other clients", () => {
 });
 
 describe.each([...codecs])("%s", (type, codec) => {
-  it.each([...samples()])("restores %s", (_, input) => {
+  it.each([...samples()])("round-trips %s", (_, input) => {
     const before = Uint8Array.from(input);
     const compressed = Uint8Array.from(codec.compress(input));
-    // Something of another size in between: shared working memory must not leak from call to call.
+    // Compress something else in between, to check that no shared state leaks across calls.
     codec.compress(noise(100));
     expect(Buffer.compare(codec.decompress(compressed, input.length), before)).toBe(0);
     expect(Buffer.compare(input, before)).toBe(0);
   });
 
-  it("takes views into larger buffers", () => {
+  it("accepts subarrays", () => {
     const whole = Buffer.from("xxxx repeat repeat repeat repeat repeat yyyy");
     const view = whole.subarray(4, 40);
     const compressed = Buffer.concat([Buffer.from("zz"), codec.compress(view), Buffer.from("zz")]);
@@ -58,7 +58,7 @@ describe.each([...codecs])("%s", (type, codec) => {
     expect(Buffer.from(output).toString()).toBe(view.toString());
   });
 
-  it("refuses a size beyond the maximum before it does anything", () => {
+  it("rejects an invalid or excessive size before decompressing", () => {
     const spy: CompressionCodec = {
       type: codec.type,
       compress: (input) => input,
@@ -75,7 +75,7 @@ describe.each([...codecs])("%s", (type, codec) => {
   });
 });
 
-describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("damaged %s", (type: CompressionType) => {
+describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("corrupt %s", (type: CompressionType) => {
   const codec = codecOf(type);
   const input = Buffer.from("a lie of a size is a lie of a size is a lie of a size, as ever".repeat(3));
   const compressed = Uint8Array.from(codec.compress(input));
@@ -85,13 +85,13 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("damaged %s", (type: C
   });
 
   it.each([0, 1, 10, input.length - 1, input.length + 1, input.length + 1000, 5_000_000])(
-    "payload is refused when it claims %i bytes",
+    "rejects a wrong declared size of %i bytes",
     (size) => {
       expect(() => codec.decompress(compressed, size)).toThrow(refusal);
     },
   );
 
-  it("payload is refused wherever it is cut", () => {
+  it("rejects a payload truncated at any byte", () => {
     // The last bytes of a zlib stream are its end and checksum, which Java's streams lack.
     const spare = type === "ZLIB" ? 6 : 0;
     for (let end = 0; end < compressed.length - spare; end++) {
@@ -99,7 +99,7 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("damaged %s", (type: C
     }
   });
 
-  it("payload with any one byte changed gives a value of the right size or a typed error", () => {
+  it("returns the right size or throws a ProtocolError when any byte is changed", () => {
     for (let at = 0; at < compressed.length; at++) {
       for (const flip of [1, 0x80, 0xff]) {
         const changed = Uint8Array.from(compressed);
@@ -113,7 +113,7 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("damaged %s", (type: C
     }
   });
 
-  it("bomb is refused at its claimed size, not at its true one", () => {
+  it("stops a decompression bomb at its declared size", () => {
     const bomb = Uint8Array.from(codec.compress(new Uint8Array(3_000_000)));
     expect(() => codec.decompress(bomb, 1000)).toThrow(refusal);
     expect(() => decompressPayload(codec, bomb, 3_000_000, 1_000_000)).toThrow(refusal);
@@ -121,13 +121,13 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("damaged %s", (type: C
 });
 
 describe("compression types", () => {
-  it("have the wire's numbers", () => {
+  it("map to and from their wire values", () => {
     expect(COMPRESSION_TYPES.map(compressionTypeToWire)).toEqual([0, 1, 2, 3, 4]);
     expect([0, 1, 2, 3, 4].map(compressionTypeFromWire)).toEqual([...COMPRESSION_TYPES]);
     expect(() => compressionTypeFromWire(5)).toThrow(expect.objectContaining({ code: "UNSUPPORTED_COMPRESSION" }));
   });
 
-  it("let nothing at all stand for an empty payload", () => {
+  it("accept empty input as an empty payload", () => {
     for (const codec of codecs.values()) expect(decompressPayload(codec, new Uint8Array(0), 0, 10)).toHaveLength(0);
   });
 });

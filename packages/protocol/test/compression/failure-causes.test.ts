@@ -17,7 +17,7 @@ it.each(TYPES)("%s does not report a failed allocation as corrupt data", async (
   expect(() => codec.decompress(compressed, 1000)).toThrow(failure);
 });
 
-it.each(TYPES)("%s restores a large payload at its highest ratio", async (type) => {
+it.each(TYPES)("%s round-trips a large payload at its highest ratio", async (type) => {
   const codec = await compressionRegistry.load(type);
   const input = Buffer.alloc(10 * 1024 * 1024);
   expect(input.equals(codec.decompress(codec.compress(input), input.length))).toBe(true);
@@ -36,10 +36,10 @@ it("ZSTD does not report exhausted WebAssembly memory as corrupt data", { timeou
 });
 
 it.each([
-  ["states no size", "28b52ffd0058" + "09000061"],
-  ["states the same size", "28b52ffda000000010" + "09000061"],
+  ["declares no size", "28b52ffd0058" + "09000061"],
+  ["declares the same size", "28b52ffda000000010" + "09000061"],
 ])("rejects a size that the blocks cannot produce when the ZSTD frame %s", (_, hex) => {
-  expect(() => checkZstdFrames(Buffer.from(hex, "hex"), 2 ** 28)).toThrow("holds fewer");
+  expect(() => checkZstdFrames(Buffer.from(hex, "hex"), 2 ** 28)).toThrow("contains fewer");
 });
 
 it("reads concatenated, skippable and streamed ZSTD frames", async () => {

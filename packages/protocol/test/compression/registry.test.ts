@@ -6,7 +6,7 @@ import { createNodeZstdCodec } from "../../src/compression/zstd-codec.ts";
 const fakeCodec = (): CompressionCodec => ({ type: "ZSTD", compress: (input) => input, decompress: (input) => input });
 
 describe("CompressionRegistry", () => {
-  it("has all but ZSTD at once and ZSTD after loading", async () => {
+  it("loads only ZSTD lazily", async () => {
     const registry = new CompressionRegistry();
     expect((["NONE", "LZ4", "ZLIB", "SNAPPY"] as const).map((type) => registry.get(type)?.type)).toEqual([
       "NONE",
@@ -20,7 +20,7 @@ describe("CompressionRegistry", () => {
     expect(await registry.load("ZSTD")).toBe(codec);
   });
 
-  it("loads once for calls at the same time", async () => {
+  it("shares one load between concurrent calls", async () => {
     const registry = new CompressionRegistry();
     let loads = 0;
     registry.registerLoader("ZSTD", async () => {
@@ -32,7 +32,7 @@ describe("CompressionRegistry", () => {
     expect(loads).toBe(1);
   });
 
-  it("tries again after a failure", async () => {
+  it("retries after a failed load", async () => {
     const registry = new CompressionRegistry();
     const codec = fakeCodec();
     const outcomes = [Promise.reject(new Error("no file")), Promise.resolve(codec)];
@@ -42,7 +42,7 @@ describe("CompressionRegistry", () => {
     await expect(registry.load("ZSTD")).resolves.toBe(codec);
   });
 
-  it("keeps a codec that was registered while another one loaded", async () => {
+  it("keeps a codec that was registered during a load", async () => {
     const registry = new CompressionRegistry();
     const newer = fakeCodec();
     let finish: (codec: CompressionCodec) => void = () => undefined;
@@ -54,7 +54,7 @@ describe("CompressionRegistry", () => {
     expect(registry.get("ZSTD")).toBe(newer);
   });
 
-  it("uses a plugged codec at once", () => {
+  it("uses a registered codec immediately", () => {
     const registry = new CompressionRegistry();
     const plugged: CompressionCodec = { ...fakeCodec(), type: "LZ4" };
     registry.register(plugged);
@@ -62,12 +62,12 @@ describe("CompressionRegistry", () => {
   });
 });
 
-describe("ZSTD by Node itself", () => {
-  it("is absent on a Node without it", () => {
+describe("the node:zlib ZSTD codec", () => {
+  it("is undefined when Node lacks ZSTD", () => {
     expect(createNodeZstdCodec({ constants: {} })).toBeUndefined();
   });
 
-  it("passes level and size limit on and turns failures into typed errors", () => {
+  it("forwards the level and size limit and converts failures to ProtocolError", () => {
     const codec = createNodeZstdCodec({
       constants: { ZSTD_c_compressionLevel: 100 },
       zstdCompressSync: (input, options) => Uint8Array.of(...input, options.params[100] ?? 0),

@@ -1,4 +1,4 @@
-/** Payloads that bring out the formats' corners: empty, tiny, repeating at short and long distances, incompressible. */
+/** Edge-case payloads: empty, tiny, repeating at short and long distances, and incompressible. */
 export function samples(): ReadonlyMap<string, Uint8Array> {
   const records = Array.from(
     { length: 120 },
@@ -14,12 +14,12 @@ export function samples(): ReadonlyMap<string, Uint8Array> {
     ["a repetition beyond 64 KiB", Buffer.concat([noise(70_000), noise(70_000)])],
     ["a repetition within 64 KiB", Buffer.concat([noise(40_000), noise(40_000)])],
     ["noise", noise(20_000)],
-    ["much noise", noise(2_000_000)],
+    ["2 MB of noise", noise(2_000_000)],
     ["long literals between matches", Buffer.concat([noise(300), Buffer.alloc(600, 5), noise(300), noise(300)])],
   ]);
 }
 
-/** Bytes that do not compress, the same on each run. */
+/** Deterministic, incompressible bytes. */
 export function noise(length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   let state = 0x2545f491;

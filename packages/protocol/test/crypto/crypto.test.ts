@@ -30,8 +30,8 @@ const recorded = payloadVectors("java-encrypt.json", "go-encrypt.json", "cpp-enc
   (vector) => vector.decrypt !== undefined,
 );
 
-describe("encrypted messages of other clients", () => {
-  it.each(recorded.map((vector) => [vector.name, vector] as const))("%s is decrypted", (_, vector) => {
+describe("encrypted messages from other clients", () => {
+  it.each(recorded.map((vector) => [vector.name, vector] as const))("decrypts %s", (_, vector) => {
     const { encryption_keys: keys = [], encryption_param: iv = "", compression } = vector.decoded.metadata ?? {};
     const mine = keys.find(({ key }) => key === "rsa-a");
     expect(mine).toBeDefined();
@@ -51,7 +51,7 @@ describe("encrypted messages of other clients", () => {
   });
 
   it.each(java.messages.map((message, i) => [`${message.curve} no. ${i}`, message] as const))(
-    "a message of the Java client for a curve key, %s, is decrypted",
+    "decrypts the Java client's ECIES message %s",
     (_, message) => {
       const dataKey = unwrapDataKey(readEncryptionPrivateKey(message.private_pem), bytes(message.wrapped_hex));
       const plain = decryptPayload(dataKey, bytes(message.iv_hex), bytes(message.payload_hex));
@@ -86,11 +86,11 @@ describe("data keys", () => {
     }
   });
 
-  it("are read from a private key behind a block of curve parameters", () => {
+  it("can use a private key preceded by an EC PARAMETERS block", () => {
     expect(readEncryptionPrivateKey(java.private_pem_after_parameters).asymmetricKeyType).toBe("ec");
   });
 
-  it("need a readable RSA or curve key", () => {
+  it("require a valid RSA or EC key", () => {
     const refusal = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
     expect(() => readEncryptionPublicKey("no key")).toThrow(refusal);
     expect(() => readEncryptionPrivateKey(pem("rsa-a-public.pem"))).toThrow(refusal);
@@ -105,7 +105,7 @@ describe("encrypted payloads", () => {
   const iv = createEncryptionIv();
   const payload = encryptPayload(dataKey, iv, Buffer.from("a payload"));
 
-  it("are as long as the payload and its tag, and come back", () => {
+  it("round-trip and grow only by the tag size", () => {
     expect(payload).toHaveLength(9 + 16);
     expect(Buffer.from(decryptPayload(dataKey, iv, payload)).toString()).toBe("a payload");
     expect(Buffer.from(decryptPayload(createSecretKey(dataKey), iv, payload)).toString()).toBe("a payload");
@@ -114,13 +114,13 @@ describe("encrypted payloads", () => {
     );
   });
 
-  it("have a vector each that no other has", () => {
+  it("use unique IVs", () => {
     const vectors = Array.from({ length: 2000 }, () => createEncryptionIv());
     expect(new Set(vectors.map((vector) => Buffer.from(vector).toString("hex"))).size).toBe(2000);
     expect(vectors.every((vector) => vector.length === 12)).toBe(true);
   });
 
-  it("are refused when a bit has changed, or with another key or vector", () => {
+  it("are rejected with a flipped bit, wrong key or wrong IV", () => {
     const refusal = expect.objectContaining({ code: "DECRYPTION_FAILED" });
     for (let at = 0; at < payload.length; at++) {
       const changed = Uint8Array.from(payload);
@@ -131,7 +131,7 @@ describe("encrypted payloads", () => {
     expect(() => decryptPayload(dataKey, createEncryptionIv(), payload)).toThrow(refusal);
   });
 
-  it("are refused with sizes that cannot be", () => {
+  it("are rejected with an invalid payload, key or IV size", () => {
     const refusal = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
     expect(() => decryptPayload(dataKey, iv, payload.subarray(0, 15))).toThrow(refusal);
     expect(() => decryptPayload(dataKey, iv.subarray(1), payload)).toThrow(refusal);

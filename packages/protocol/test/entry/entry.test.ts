@@ -16,7 +16,7 @@ function entryOf(frame: Buffer): Buffer {
 }
 
 describe("a SEND frame", () => {
-  it("carries a payload of any size, none included", () => {
+  it("carries a payload of any size, including zero", () => {
     for (const size of [0, 1, 95, 96, 97, 5000]) {
       const frame = encodeSendFrame(send, metadata, Buffer.alloc(size, 7));
       expect(frame.readUInt32BE(0)).toBe(frame.length - 4);
@@ -25,7 +25,7 @@ describe("a SEND frame", () => {
     }
   });
 
-  it("is made anew when its metadata does not fit into the batch's headroom", () => {
+  it("uses a new buffer when the metadata exceeds the batch's headroom", () => {
     const batch = new BatchWriter();
     batch.add({}, Buffer.from("abc"));
     const payload = batch.payload();
@@ -46,18 +46,18 @@ describe("a SEND frame", () => {
 });
 
 describe("an entry", () => {
-  it("is refused when any one bit under its checksum changes", () => {
+  it("is rejected when any bit is flipped", () => {
     const entry = entryOf(encodeSendFrame(send, metadata, Buffer.from("payload")));
     for (let bit = 0; bit < entry.length * 8; bit++) {
       const broken = Buffer.from(entry);
       broken[bit >> 3] = (broken[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      // Another magic number means that there is no checksum: then the size of the metadata is absurd.
+      // A corrupt magic number reads as "no checksum", which makes the metadata size invalid.
       const code = bit < 16 ? /INVALID_SIZE|INVALID_MAGIC/ : /CHECKSUM_MISMATCH|INVALID_SIZE/;
       expect(refusalOf(() => decodeEntry(broken)).code).toMatch(code);
     }
   });
 
-  it("is refused when it is cut off at any byte", () => {
+  it("is rejected when truncated at any byte", () => {
     const entry = entryOf(encodeSendFrame(send, metadata, Buffer.from("payload")));
     for (let length = 0; length < entry.length; length++) {
       expect(refusalOf(() => decodeEntry(Uint8Array.from(entry.subarray(0, length)))).code).toMatch(
@@ -66,7 +66,7 @@ describe("an entry", () => {
     }
   });
 
-  it("passes a broker unchanged, with and without what the broker adds", () => {
+  it("is unchanged in a MESSAGE frame, with or without broker entry metadata", () => {
     const entry = entryOf(encodeSendFrame(send, metadata, Buffer.from("payload")));
     const message = { consumerId: 4, messageId: { ledgerId: 5, entryId: 6 } };
     const added = { brokerTimestamp: 7, index: 8 };

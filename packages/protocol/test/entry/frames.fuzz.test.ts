@@ -13,7 +13,7 @@ const frames = [...vectorsByCapture.values()]
   .map(({ hex }) => Buffer.from(hex, "hex"))
   .filter(({ length }) => length < 5000);
 
-/** Everything that a connection does with bytes from a peer. Each layer refuses for itself. */
+/** Runs bytes through every decoding layer, as a connection does. Each layer may reject them independently. */
 function receive(bytes: Uint8Array): void {
   accepts(() =>
     new FrameDecoder({ reusesChunks: true }).decode(bytes, ({ buffer, commandStart, commandEnd, end }) => {
@@ -28,7 +28,7 @@ function receive(bytes: Uint8Array): void {
   );
 }
 
-it("gives values or typed errors for captured frames with bytes changed, cut out and put in", () => {
+it("throws only ProtocolError for captured frames with changed, removed or inserted bytes", () => {
   const change = fc.record({ at: fc.nat(), remove: fc.nat(3), insert: fc.uint8Array({ maxLength: 3 }) });
   const mutated = fc
     .tuple(fc.constantFrom(...frames), fc.array(change, { minLength: 1, maxLength: 4 }), fc.boolean())
@@ -39,19 +39,19 @@ it("gives values or typed errors for captured frames with bytes changed, cut out
         bytes = Buffer.concat([bytes.subarray(0, pos), insert, bytes.subarray(pos + remove)]);
         if (bytes.length === 0) return bytes;
       }
-      // With the total size put right the inner layers are reached.
+      // Fix the total size so that the input reaches the inner layers.
       if (repairsSizes && bytes.length >= 8) bytes.writeUInt32BE(bytes.length - 4, 0);
       return bytes;
     });
   fc.assert(fc.property(mutated, receive), fuzzBudget(4));
 });
 
-it("gives values or typed errors for changed commands and entries of captured frames", () => {
+it("throws only ProtocolError for mutated commands and entries", () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 });
   fc.assert(
     fc.property(fc.constantFrom(...frames), changes, (frame, changed) => {
       const bytes = Buffer.from(frame);
-      // Behind the sizes and, in an entry, with the checksum's magic number gone: the decoders see the changed bytes.
+      // Leave the sizes intact and skip the checksum, so that the mutations reach the decoders.
       for (const [at, byte] of changed) bytes[8 + (at % (bytes.length - 8))] = byte;
       const commandEnd = 8 + frame.readUInt32BE(4);
       accepts(() => decodeCommand(bytes, 8, commandEnd));
@@ -61,7 +61,7 @@ it("gives values or typed errors for changed commands and entries of captured fr
   );
 });
 
-it("gives values or typed errors for random bytes", () => {
+it("throws only ProtocolError for random bytes", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       receive(bytes);

@@ -15,7 +15,7 @@ function sizes(total: number, command: number): Buffer {
 
 const ignore = (): void => undefined;
 
-describe("sizes of a frame", () => {
+describe("frame size validation", () => {
   it.each([
     ["total size 0", 0, 0, "INVALID_SIZE", 0],
     ["a total size without room for the command size", 3, 0, "INVALID_SIZE", 0],
@@ -24,7 +24,7 @@ describe("sizes of a frame", () => {
     ["a total size with the sign bit", 0x80000004, 0, "FRAME_TOO_LARGE", 0],
     ["the largest total size", 0xffffffff, 0xffffffff, "FRAME_TOO_LARGE", 0],
     ["one byte above the limit", DEFAULT_MAX_MESSAGE_SIZE_BYTES + FRAME_OVERHEAD_BYTES + 1, 10, "FRAME_TOO_LARGE", 0],
-  ])("refuse %s before memory is allocated", (_, total, command, code, offset) => {
+  ])("rejects %s before allocating", (_, total, command, code, offset) => {
     for (const splitAt of [0, 1, 4, 7]) {
       const decoder = new FrameDecoder();
       const before = decoder.allocatedBytes;
@@ -38,7 +38,7 @@ describe("sizes of a frame", () => {
     }
   });
 
-  it("accept a frame at the limit", () => {
+  it("accepts a frame at the limit", () => {
     const decoder = new FrameDecoder({ maxMessageSizeBytes: 100 });
     const frames: number[] = [];
     const frame = encodeFrame(Buffer.alloc(100 + FRAME_OVERHEAD_BYTES - 4));
@@ -49,7 +49,7 @@ describe("sizes of a frame", () => {
     ).toBe("FRAME_TOO_LARGE");
   });
 
-  it("follow a limit that changes between chunks", () => {
+  it("applies a limit that changes between chunks", () => {
     const decoder = new FrameDecoder({ maxMessageSizeBytes: 10 });
     decoder.maxMessageSizeBytes = 1_000_000;
     let end = 0;
@@ -59,7 +59,7 @@ describe("sizes of a frame", () => {
     expect(end).toBe(500_008);
   });
 
-  it("accept a command of no bytes", () => {
+  it("accepts an empty command", () => {
     let seen = 0;
     new FrameDecoder().decode(sizes(4, 0), ({ commandStart, commandEnd, end }) => {
       expect([commandStart, commandEnd, end]).toEqual([8, 8, 8]);
@@ -68,7 +68,7 @@ describe("sizes of a frame", () => {
     expect(seen).toBe(1);
   });
 
-  it("name the offset in the whole stream", () => {
+  it("reports the offset from the start of the stream", () => {
     const decoder = new FrameDecoder();
     decoder.decode(encodeFrame(Buffer.alloc(20)), ignore);
     expect(
@@ -77,14 +77,14 @@ describe("sizes of a frame", () => {
   });
 });
 
-describe("a decoder that has failed", () => {
-  it("refuses further input with the same error", () => {
+describe("a failed decoder", () => {
+  it("rejects further input with the same error", () => {
     const decoder = new FrameDecoder();
     const refusal = refusalOf(() => decoder.decode(sizes(1, 0), ignore));
     expect(refusalOf(() => decoder.decode(encodeFrame(Buffer.alloc(3)), ignore))).toBe(refusal);
   });
 
-  it("refuses further input after its caller threw", () => {
+  it("rejects further input after onFrame throws", () => {
     const decoder = new FrameDecoder();
     const failure = new Error("caller");
     const frame = encodeFrame(Buffer.alloc(3));
@@ -97,7 +97,7 @@ describe("a decoder that has failed", () => {
   });
 });
 
-it("gives a frame with payload memory of its own when chunks are reused", () => {
+it("copies frames with a payload when chunks are reused", () => {
   const frame = Buffer.concat([sizes(12, 2), Buffer.from("abPAYLOAD").subarray(0, 8)]);
   const decoder = new FrameDecoder({ reusesChunks: true });
   let kept: Buffer = Buffer.alloc(0);
@@ -108,9 +108,9 @@ it("gives a frame with payload memory of its own when chunks are reused", () => 
   expect(kept.toString()).toBe("PAYLOA");
 });
 
-it("keeps its memory within the frame limit and gives frames or a typed error whatever the bytes", () => {
+it("stays within the frame limit and throws only ProtocolError for any input", () => {
   const limit = 2000 + FRAME_OVERHEAD_BYTES;
-  // Sizes around the limits are likelier than chance would have them.
+  // Bias the input towards sizes near the limit.
   const head = fc.tuple(fc.nat(limit + 20), fc.nat(limit + 20)).map(([total, command]) => sizes(total, command));
   const chunk = fc.oneof(fc.uint8Array({ maxLength: 200 }), head, fc.constant(encodeFrame(Buffer.alloc(30))));
   fc.assert(
@@ -133,7 +133,7 @@ it("keeps its memory within the frame limit and gives frames or a typed error wh
   );
 });
 
-it("sets aside no more than a few times what has come of a frame, and no more than the frame in the end", () => {
+it("grows its buffer with the bytes received, up to the frame size", () => {
   const decoder = new FrameDecoder();
   const frame = Buffer.alloc(5 * 1024 * 1024, 7);
   frame.writeUInt32BE(frame.length - 4, 0);

@@ -36,26 +36,26 @@ describe("a payload part", () => {
     });
   });
 
-  it("may have metadata and payload of no bytes", () => {
+  it("may have empty metadata and an empty payload", () => {
     expect(read("00000000")).toMatchObject({ metadataStart: 4, metadataEnd: 4, end: 4 });
   });
 
   it.each([
     ["nothing", "", "FRAME_TRUNCATED"],
     ["half a magic number", "0e", "FRAME_TRUNCATED"],
-    ["a checksum that is cut off", "0e01 112233", "FRAME_TRUNCATED"],
+    ["a truncated checksum", "0e01 112233", "FRAME_TRUNCATED"],
     ["nothing after the checksum", "0e01 11223344", "FRAME_TRUNCATED"],
     ["half a metadata size", "000000", "FRAME_TRUNCATED"],
     ["metadata that runs past the end", "00000003 aabb", "INVALID_SIZE"],
     ["a negative metadata size", "ffffffff aabb", "INVALID_SIZE"],
     ["broker entry metadata that runs past the end", "0e02 00000009 aabb", "INVALID_SIZE"],
     ["nothing after the broker entry metadata", "0e02 00000001 aa", "FRAME_TRUNCATED"],
-    ["broker entry metadata twice", "0e02 00000001 aa 0e02 00000001 aa 00000000", "INVALID_MAGIC"],
-  ])("is refused with %s", (_, hex, code) => {
+    ["duplicate broker entry metadata", "0e02 00000001 aa 0e02 00000001 aa 00000000", "INVALID_MAGIC"],
+  ])("is rejected with %s", (_, hex, code) => {
     expect(refusalOf(() => read(hex)).code).toBe(code);
   });
 
-  it("is refused when one bit of it changes under the checksum", () => {
+  it("is rejected when the checksummed bytes change", () => {
     // CRC32-C of 00000000 is 48674bc7.
     const buffer = bytes("0e01 48674bc7 00000000");
     verifyChecksum(buffer, readPayloadPart(buffer, 0, buffer.length));

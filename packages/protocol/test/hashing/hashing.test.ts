@@ -16,7 +16,7 @@ const answers = knownAnswers.hashes.map((answer) => {
   return { answer, routed, sticky };
 });
 
-describe("hashes of keys", () => {
+describe("key hashes", () => {
   it.each(answers)("route $routed as the Java client does", ({ answer, routed }) => {
     expect(javaStringHash(routed)).toBe(answer.javastringhash_java);
     expect(murmur3Hash32(routed)).toBe(answer.murmur3_32);
@@ -29,7 +29,7 @@ describe("hashes of keys", () => {
     }
   });
 
-  it.each(answers)("place $routed in the broker's Key_Shared slot", ({ answer, sticky }) => {
+  it.each(answers)("match the broker's Key_Shared hash for $routed", ({ answer, sticky }) => {
     expect(stickyKeyHashConsistent(sticky)).toBe(answer.sticky_hash_auto_split_default);
     expect(stickyKeyHashRange(sticky)).toBe(answer.sticky_hash_auto_split_hashrange);
     expect(stickyKeyHashSticky(sticky)).toBe(answer.sticky_hash_sticky_mode);
@@ -42,7 +42,7 @@ describe("hashes of keys", () => {
     },
   );
 
-  it("hash long keys beyond the scratch room as short ones", () => {
+  it("handle long and non-ASCII keys that bypass the scratch buffer", () => {
     const key = "k".repeat(1000);
     expect(murmur3Hash32(key)).toBe(murmur3Hash32(Buffer.from(key)));
     expect(murmur3Hash32(`${"k".repeat(100)}é`)).toBe(murmur3Hash32(Buffer.from(`${"k".repeat(100)}é`)));
@@ -57,7 +57,7 @@ describe("stickyKeyOf", () => {
     expect(text(stickyKeyOf({ ...source, orderingKey: Buffer.from("o"), partitionKey: "k" }))).toBe("o");
   });
 
-  it("takes the partition key, decoded when it stands for bytes", () => {
+  it("uses the partition key, decoding it if it is base64", () => {
     expect(text(stickyKeyOf({ ...source, partitionKey: "a2V5" }))).toBe("a2V5");
     expect(text(stickyKeyOf({ ...source, partitionKey: "a2V5", partitionKeyB64Encoded: true }))).toBe("key");
     expect(text(stickyKeyOf({ ...source, partitionKey: "" }))).toBe("");

@@ -46,7 +46,7 @@ const edges: readonly bigint[] = [
   -(2n ** 63n),
 ];
 
-/** Varint by definition: seven bits a byte of the value as unsigned 64 bits. */
+/** Reference encoder: the unsigned 64-bit value, seven bits per byte. */
 function referenceVarint(value: bigint): number[] {
   let rest = BigInt.asUintN(64, value);
   const bytes: number[] = [];
@@ -59,7 +59,7 @@ function referenceVarint(value: bigint): number[] {
 }
 
 describe("Int64", () => {
-  it.each(edges)("keeps %s exactly and in its one canonical form", (value) => {
+  it.each(edges)("represents %s exactly in canonical form", (value) => {
     const canonical = toInt64(value);
     expect(toBigInt(canonical)).toBe(value);
     expect(typeof canonical).toBe(value <= 2n ** 53n - 1n && value >= -(2n ** 53n) + 1n ? "number" : "bigint");
@@ -79,14 +79,11 @@ describe("Int64", () => {
     expect(compareInt64(toInt64(5n), 5)).toBe(0);
   });
 
-  it.each([1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53])(
-    "refuses the number %s, which has lost bits",
-    (value) => {
-      expect(() => toInt64(value)).toThrow(ProtocolError);
-    },
-  );
+  it.each([1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53])("rejects %s, which is not a safe integer", (value) => {
+    expect(() => toInt64(value)).toThrow(ProtocolError);
+  });
 
-  it("has no negative zero", () => {
+  it("normalises negative zero", () => {
     expect(Object.is(toInt64(-0), 0)).toBe(true);
   });
 });
@@ -103,7 +100,7 @@ describe("varint64", () => {
     expect(varintCursor.pos).toBe(1 + bytes.length);
   });
 
-  it.each(edges)("refuses %s cut short anywhere, without reading past the end", (value) => {
+  it.each(edges)("rejects %s truncated at any byte without reading past the end", (value) => {
     const bytes = Uint8Array.from(referenceVarint(value));
     for (let end = 0; end < bytes.length; end++) {
       expect(() => readVarint64(bytes, 0, end)).toThrow(
@@ -112,13 +109,13 @@ describe("varint64", () => {
     }
   });
 
-  it("refuses an eleventh byte", () => {
+  it("rejects an eleventh byte", () => {
     const bytes = new Uint8Array(11).fill(0x80);
     bytes[10] = 1;
     expect(() => readVarint64(bytes, 0, 11)).toThrow("longer than ten bytes");
   });
 
-  it("reads a value padded with empty groups", () => {
+  it("reads a zero-padded value", () => {
     expect(readVarint64(Uint8Array.from([0x85, 0x80, 0x80, 0x80, 0x80, 0x00]), 0, 6)).toBe(5);
     expect(varintCursor.pos).toBe(6);
   });

@@ -4,7 +4,7 @@ import { toInt64 } from "../../src/int64/int64.ts";
 import { readVarint64, sizeofVarint64, varintCursor, writeVarint64 } from "../../src/int64/varint.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
 
-it("reads back every 64-bit value that it wrote, at any offset", () => {
+it("round-trips any 64-bit value at any offset", () => {
   const buf = new Uint8Array(32);
   fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), fc.nat(63), fc.nat(20), (value, shift, pos) => {
@@ -18,7 +18,7 @@ it("reads back every 64-bit value that it wrote, at any offset", () => {
   );
 });
 
-it("gives a value or a typed error for any bytes", () => {
+it("returns a value or throws a ProtocolError for any input", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 14 }), (bytes) => {
       try {

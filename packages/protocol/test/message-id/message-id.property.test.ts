@@ -13,7 +13,7 @@ const plain = fc.record({
   batchSize: fc.nat(2 ** 31 - 1),
 });
 
-it("survives bytes, base64 and JSON, and keeps its place through text", () => {
+it("round-trips through bytes, base64 and JSON, and keeps its position as a string", () => {
   fc.assert(
     fc.property(plain, fc.option(plain), (fields, first) => {
       const id = MessageId.of(first === null ? fields : { ...fields, firstChunkMessageId: first });
@@ -26,7 +26,7 @@ it("survives bytes, base64 and JSON, and keeps its place through text", () => {
   );
 });
 
-it("gives an id or a typed error for any bytes", () => {
+it("returns an id or throws a ProtocolError for any input", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), fc.boolean(), (bytes, prefixed) => {
       const input = prefixed ? Uint8Array.from([8, 10, 16, 5, ...bytes]) : bytes;

@@ -27,13 +27,13 @@ const bytesOf = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "h
 describe.each(knownAnswers.message_ids)("the id $what", (answer) => {
   const id = MessageId.of(fieldsOf(answer));
 
-  it("has the bytes, the base64 and the text of the Java client", () => {
+  it("matches the Java client's bytes, base64 and string", () => {
     expect(Buffer.from(id.toBytes()).toString("hex")).toBe(answer.java_bytes_hex);
     expect(id.toBase64()).toBe(answer.java_base64);
     expect(id.toString()).toBe(answer.java_toString);
   });
 
-  it("is read back from them", () => {
+  it("parses from the Java client's bytes, base64 and string", () => {
     expect(MessageId.fromBytes(bytesOf(answer.java_bytes_hex))).toEqual(id);
     expect(MessageId.fromBase64(answer.java_base64)).toEqual(id);
     const parsed = MessageId.parse(answer.java_toString);
@@ -41,12 +41,12 @@ describe.each(knownAnswers.message_ids)("the id $what", (answer) => {
     expect(parsed.toString()).toBe(answer.java_toString);
   });
 
-  it("shows 64-bit parts as bigints", () => {
+  it("exposes 64-bit fields as bigints", () => {
     expect(id.ledgerId).toBe(BigInt(answer.ledgerId));
     expect(id.entryId).toBe(BigInt(answer.entryId));
   });
 
-  it("is read from the bytes of the Go and the C++ client", () => {
+  it("parses from the Go and C++ clients' bytes", () => {
     for (const hex of [answer.go_bytes_hex, answer.cpp_bytes_hex]) {
       if (hex === undefined) continue;
       const read = MessageId.fromBytes(bytesOf(hex));
@@ -55,7 +55,7 @@ describe.each(knownAnswers.message_ids)("the id $what", (answer) => {
     }
   });
 
-  it("survives JSON", () => {
+  it("round-trips through JSON", () => {
     expect(MessageId.fromJSON(JSON.parse(JSON.stringify(id)))).toEqual(id);
     const named = id.withTopic("persistent://public/default/t-partition-0");
     expect(MessageId.fromJSON(JSON.parse(JSON.stringify(named)))).toEqual(named);
@@ -63,7 +63,7 @@ describe.each(knownAnswers.message_ids)("the id $what", (answer) => {
 });
 
 describe("MessageId", () => {
-  it("reads the ids of the WebSocket API, with and without padding, also the older form", () => {
+  it("parses padded, unpadded and legacy WebSocket API ids", () => {
     for (const { base64, hex } of knownAnswers.websocket_message_ids) {
       expect(MessageId.fromBase64(base64)).toEqual(MessageId.fromBytes(bytesOf(hex)));
       expect(MessageId.fromBase64(base64.replace(/=+$/, ""))).toEqual(MessageId.fromBytes(bytesOf(hex)));
@@ -71,7 +71,7 @@ describe("MessageId", () => {
     expect(MessageId.fromBase64("CAAQAw==").toString()).toBe("0:3:-1");
   });
 
-  it("reads the text of the C++ client", () => {
+  it("parses the C++ client's string form", () => {
     expect(MessageId.parse("(10,2,-1,4)").toString()).toBe("10:2:-1:4");
     expect(MessageId.parse("10:2").toString()).toBe("10:2:-1");
   });
@@ -90,7 +90,7 @@ describe("MessageId", () => {
     expect(ids[0]?.equals(MessageId.earliest)).toBe(true);
   });
 
-  it("leaves the topic's name out of bytes, text and equality", () => {
+  it("excludes the topic from bytes, strings and equality", () => {
     const named = MessageId.parse("1:2:3").withTopic("t");
     expect(named.topic).toBe("t");
     expect(named.equals(MessageId.parse("1:2:3"))).toBe(true);
@@ -99,14 +99,14 @@ describe("MessageId", () => {
     expect(named.withTopic(undefined).topic).toBeUndefined();
   });
 
-  it("skips ack sets, packed or not, and fields of newer brokers", () => {
+  it("skips packed and unpacked ack sets and unknown fields", () => {
     const expected = MessageId.parse("10:5:-1").toBytes();
     for (const hex of ["080a10052a02fe0728fe07", "080a100578019501010203048101010203040506070842020a0b"]) {
       expect(MessageId.fromBytes(bytesOf(hex)).toBytes()).toEqual(expected);
     }
   });
 
-  it("does not follow a chunk of a chunk", () => {
+  it("ignores a first chunk id nested inside another", () => {
     const hex = "080a10073a0c080a10033a06080a10013000";
     expect(MessageId.fromBytes(bytesOf(hex)).toString()).toBe("10:3:-1;10:7:-1");
   });
@@ -115,14 +115,14 @@ describe("MessageId", () => {
     ["nothing", ""],
     ["no entry id", "080a"],
     ["no ledger id", "1005"],
-    ["a cut varint", "080a1085"],
+    ["a truncated varint", "080a1085"],
     ["a first chunk past the end", "080a10053a05080a"],
     ["a huge length", "080a10053affffffffffffffffff01"],
     ["a group", "080a10051b"],
     ["field number zero", "080a100500"],
     ["a fixed field past the end", "080a1005810101"],
     ["an eleven-byte varint", "08ffffffffffffffffffff01"],
-  ])("refuses bytes with %s", (_, hex) => {
+  ])("rejects bytes with %s", (_, hex) => {
     expect(() => MessageId.fromBytes(bytesOf(hex))).toThrow(
       expect.objectContaining({ name: "ProtocolError", code: "INVALID_MESSAGE_ID" }),
     );
@@ -140,7 +140,7 @@ describe("MessageId", () => {
     " 1:2",
     "99999999999999999999:1",
     "1:2:9999999999",
-  ])("refuses the text %j", (text) => {
+  ])("rejects the string %j", (text) => {
     expect(() => MessageId.parse(text)).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE_ID" }));
   });
 
@@ -150,11 +150,11 @@ describe("MessageId", () => {
     ["partitionIndex", { ledgerId: 0, entryId: 0, partitionIndex: -2 }],
     ["batchIndex", { ledgerId: 0, entryId: 0, batchIndex: 2 ** 31 }],
     ["batchSize", { ledgerId: 0, entryId: 0, batchSize: -1 }],
-  ])("refuses a %s out of range and names it", (name, fields) => {
+  ])("rejects an out-of-range %s", (name, fields) => {
     expect(() => MessageId.of(fields)).toThrow(name);
   });
 
-  it("refuses text that is no base64", () => {
+  it("rejects invalid base64", () => {
     expect(() => MessageId.fromBase64("CAA*")).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE_ID" }));
   });
 

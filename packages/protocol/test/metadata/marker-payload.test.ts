@@ -3,7 +3,7 @@ import { decodeMarkerPayload, encodeMarkerPayload } from "../../src/metadata/mar
 
 const position = { ledgerId: 9007199254740993n, entryId: -1 };
 
-it("keeps a snapshot with its clusters and 64-bit positions", () => {
+it("round-trips a snapshot with clusters and 64-bit positions", () => {
   const snapshot = {
     snapshotId: "s-1",
     localMessageId: position,
@@ -13,7 +13,7 @@ it("keeps a snapshot with its clusters and 64-bit positions", () => {
   expect(decodeMarkerPayload("REPLICATED_SUBSCRIPTION_SNAPSHOT", bytes)).toEqual(snapshot);
 });
 
-it("writes a snapshot request field by field", () => {
+it("encodes a snapshot request to the expected bytes", () => {
   const bytes = encodeMarkerPayload("REPLICATED_SUBSCRIPTION_SNAPSHOT_REQUEST", {
     snapshotId: "ab",
     sourceCluster: "c",
@@ -21,7 +21,7 @@ it("writes a snapshot request field by field", () => {
   expect(Buffer.from(bytes).toString("hex")).toBe("0a0261621201" + "63");
 });
 
-it("refuses an update without its subscription", () => {
+it("rejects an update without a subscription name", () => {
   expect(() => decodeMarkerPayload("REPLICATED_SUBSCRIPTION_UPDATE", new Uint8Array())).toThrowError(
     expect.objectContaining({ code: "MISSING_FIELD" }),
   );

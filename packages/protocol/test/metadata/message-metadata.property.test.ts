@@ -11,8 +11,8 @@ import { definitions, toVectorForm } from "../vectors/definitions.ts";
 
 const values = randomMessage("MessageMetadata") as fc.Arbitrary<MessageMetadata>;
 
-describe("the hand-written codec of MessageMetadata", () => {
-  it("writes the bytes of the generated code for any value", () => {
+describe("the specialised MessageMetadata codec", () => {
+  it("encodes any value like the generated code", () => {
     fc.assert(
       fc.property(values, (metadata) => {
         const encoded = encodeMessageMetadata(metadata);
@@ -25,7 +25,7 @@ describe("the hand-written codec of MessageMetadata", () => {
     );
   });
 
-  it("reads what the generated code reads: fields in any order, repeated, among unknown ones", () => {
+  it("decodes reordered, duplicate and unknown fields like the generated code", () => {
     const wires = fc.tuple(values, values, fc.subarray([...unknownFields])).chain(([first, second, unknown]) => {
       const fields = [...fieldsOfWire(encodeMessageMetadata(first)), ...unknown];
       return fc.tuple(
@@ -45,7 +45,7 @@ describe("the hand-written codec of MessageMetadata", () => {
     );
   });
 
-  it("accepts and refuses the same mutated bytes as the generated code", () => {
+  it("accepts and rejects the same mutated bytes as the generated code", () => {
     const mutated = fc
       .tuple(values, fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 3 }), fc.nat(4))
       .map(([metadata, changes, cut]) => {
@@ -62,7 +62,7 @@ describe("the hand-written codec of MessageMetadata", () => {
     );
   });
 
-  it("refuses metadata without a required field by name", () => {
+  it("rejects metadata that is missing a required field", () => {
     const encoded = encodeMessageMetadata({ producerName: "p", sequenceId: 1, publishTime: 2 });
     const required = definitions.messages["MessageMetadata"]?.filter(({ label }) => label === "required") ?? [];
     expect(required).toHaveLength(3);
@@ -73,14 +73,14 @@ describe("the hand-written codec of MessageMetadata", () => {
   });
 });
 
-it("gives the right producer name when names of equal length alternate", () => {
+it("returns the right producer name when names of equal length alternate", () => {
   for (const producerName of ["one", "two", "one", "", "six", "six", "a".repeat(300), "b".repeat(300), "two"]) {
     const encoded = encodeMessageMetadata({ producerName, sequenceId: 1, publishTime: 2 });
     expect(decodeMessageMetadata(encoded).producerName).toBe(producerName);
   }
 });
 
-it("keeps a producer name though the buffer it came in is overwritten", () => {
+it("keeps the cached producer name after its source buffer is overwritten", () => {
   const encoded = encodeMessageMetadata({ producerName: "producer-1", sequenceId: 1, publishTime: 2 });
   const copy = Buffer.from(encoded);
   expect(decodeMessageMetadata(encoded).producerName).toBe("producer-1");

@@ -15,7 +15,7 @@ const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "hex
 const refusal = expect.objectContaining({ name: "ProtocolError", code: "INVALID_SCHEMA" });
 
 describe("schema types", () => {
-  it("have the numbers of the protocol definition", () => {
+  it("match the values in the protocol definition", () => {
     const { enums } = JSON.parse(readFileSync(new URL("../vectors/data/pulsar-api.json", import.meta.url), "utf8")) as {
       readonly enums: { readonly "Schema.Type": Readonly<Record<string, number>> };
     };
@@ -29,7 +29,7 @@ describe("schema types", () => {
 });
 
 describe("schemas in commands", () => {
-  it("come back as they were", () => {
+  it("round-trip through the wire format", () => {
     const info: SchemaInfo = {
       name: "n",
       type: "AVRO",
@@ -48,7 +48,7 @@ describe("schemas in commands", () => {
     expect(schemaInfoFromWire(wire)).toEqual(info);
   });
 
-  it("say nothing of properties where there are none, and keep no view of the answer", () => {
+  it("omit empty properties and copy the schema data", () => {
     const schemaData = bytes("7b7d");
     const wire = schemaInfoToWire({ name: "", type: "INT64", schemaData, properties: {} });
     expect(wire.properties).toBeUndefined();
@@ -67,7 +67,7 @@ describe("schema versions", () => {
     expect(schemaVersionFromBytes(bytes("ff0000000000000001ff").subarray(1, 9))).toBe(1n);
   });
 
-  it("are absent when there are no bytes, and nothing else", () => {
+  it("are undefined when empty and rejected with a wrong length", () => {
     expect(schemaVersionFromBytes(new Uint8Array(0))).toBeUndefined();
     expect(() => schemaVersionFromBytes(bytes("0001"))).toThrow(refusal);
   });
@@ -80,7 +80,7 @@ describe("key-value bytes", () => {
     [null, "76", "ffffffff0000000176"],
     ["6b", null, "000000016bffffffff"],
     [null, null, "ffffffffffffffff"],
-  ])("join %s and %s", (key, value, joined) => {
+  ])("round-trip %s and %s", (key, value, joined) => {
     const parts = { key: key === null ? null : bytes(key), value: value === null ? null : bytes(value) };
     expect(packKeyValue(parts)).toEqual(bytes(joined));
     expect(unpackKeyValue(bytes(joined))).toEqual(parts);
@@ -96,7 +96,7 @@ describe("key-value bytes", () => {
     "000000016b00000001",
     "fffffffe00000000",
     "000000000000000000",
-  ])("refuse %j", (hex) => {
+  ])("are rejected when malformed: %j", (hex) => {
     expect(() => unpackKeyValue(bytes(hex))).toThrow(refusal);
   });
 });
@@ -105,7 +105,7 @@ describe("key-value schemas", () => {
   const key: SchemaInfo = { name: "String", type: "STRING", schemaData: new Uint8Array(0), properties: {} };
   const value: SchemaInfo = { name: "v", type: "AVRO", schemaData: bytes("7b7d"), properties: { a: "b" } };
 
-  it("survive packing", () => {
+  it("round-trip through packing", () => {
     const packed = packKeyValueSchema({ key, value, encodingType: "SEPARATED" });
     expect(packed.properties).toMatchObject({
       "kv.encoding.type": "SEPARATED",
@@ -114,7 +114,7 @@ describe("key-value schemas", () => {
     expect(unpackKeyValueSchema(packed)).toEqual({ key, value, encodingType: "SEPARATED" });
   });
 
-  it("are inline and of bytes where nothing else is said", () => {
+  it("default to INLINE encoding and raw bytes", () => {
     const bare: SchemaInfo = {
       name: "",
       type: "KEY_VALUE",
@@ -131,12 +131,12 @@ describe("key-value schemas", () => {
   });
 
   it.each([
-    ["another type", { type: "AVRO" as const }],
+    ["a type other than KEY_VALUE", { type: "AVRO" as const }],
     ["an unknown part type", { properties: { "key.schema.type": "COBOL" } }],
     ["an unknown encoding", { properties: { "kv.encoding.type": "BOTH" } }],
-    ["properties that are no object", { properties: { "value.schema.properties": "[1]" } }],
-    ["properties that are no JSON", { properties: { "value.schema.properties": "{" } }],
-  ])("refuse %s", (_, changes) => {
+    ["properties that are not an object", { properties: { "value.schema.properties": "[1]" } }],
+    ["properties that are not valid JSON", { properties: { "value.schema.properties": "{" } }],
+  ])("are rejected with %s", (_, changes) => {
     const info = { ...packKeyValueSchema({ key, value, encodingType: "INLINE" }), ...changes };
     expect(() => unpackKeyValueSchema(info)).toThrow(refusal);
   });

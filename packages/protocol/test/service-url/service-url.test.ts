@@ -11,14 +11,14 @@ describe("parseServiceUrl", () => {
     ["pulsar://h1:1,h2,h3:65535", "pulsar://h1:1,h2:6650,h3:65535", false],
     ["pulsar://h1; h2:2", "pulsar://h1:6650,h2:2", false],
     ["pulsar://[::1]:7,[fe80::1%eth0],127.0.0.1", "pulsar://[::1]:7,[fe80::1%eth0]:6650,127.0.0.1:6650", false],
-  ])("reads %s as %s", (text, full, usesTls) => {
+  ])("parses %s as %s", (text, full, usesTls) => {
     const url = parseServiceUrl(text);
     expect(formatServiceUrl(url)).toBe(full);
     expect(url.usesTls).toBe(usesTls);
     expect(parseServiceUrl(full)).toEqual(url);
   });
 
-  it("gives hosts without brackets", () => {
+  it("strips the brackets from IPv6 hosts", () => {
     expect(parseServiceUrl("pulsar://[::1]").hosts).toEqual([{ host: "::1", port: 6650 }]);
   });
 
@@ -45,13 +45,13 @@ describe("parseServiceUrl", () => {
     "ws://h",
     "toString://h",
     "pulsar://h1,pulsar://h2",
-  ])("refuses %j", (text) => {
+  ])("rejects %j", (text) => {
     expect(() => parseServiceUrl(text)).toThrow(
       expect.objectContaining({ name: "ProtocolError", code: "INVALID_SERVICE_URL" }),
     );
   });
 
-  it("does not repeat a password in its refusal", () => {
+  it("redacts passwords in errors", () => {
     expect(() => parseServiceUrl("pulsar://user:secret@host:6650")).toThrow(
       expect.objectContaining({ message: expect.not.stringContaining("secret") }),
     );

@@ -13,13 +13,13 @@ describe("TopicName", () => {
     ["a b", "persistent://public/default/a b"],
     ["persistent://a/cluster/b/c", "persistent://a/cluster/b/c"],
     ["persistent://a/cluster/b/c/d", "persistent://a/cluster/b/c/d"],
-  ])("reads %s as %s", (text, full) => {
+  ])("parses %s as %s", (text, full) => {
     const topic = TopicName.parse(text);
     expect(topic.toString()).toBe(full);
     expect(TopicName.parse(full).equals(topic)).toBe(true);
   });
 
-  it("has the parts of the name", () => {
+  it("exposes the parts of the name", () => {
     const topic = TopicName.parse("non-persistent://a/b/c-partition-12");
     expect(topic).toMatchObject({
       domain: "non-persistent",
@@ -47,11 +47,11 @@ describe("TopicName", () => {
     ["t-partition-x", -1],
     ["t-partition-1-partition-2", 2],
     ["t-partition-1-RETRY", -1],
-  ])("knows the partition of %s to be %i", (text, index) => {
+  ])("parses the partition index of %s as %i", (text, index) => {
     expect(TopicName.parse(text).partitionIndex).toBe(index);
   });
 
-  it("names its partitions", () => {
+  it("builds partition names", () => {
     const topic = TopicName.parse("t");
     const partition = topic.partition(3);
     expect(partition.toString()).toBe("persistent://public/default/t-partition-3");
@@ -62,7 +62,7 @@ describe("TopicName", () => {
     for (const index of [-1, 1.5, 2 ** 31]) expect(() => topic.partition(index)).toThrow(refusal);
   });
 
-  it("encodes its paths", () => {
+  it("percent-encodes REST paths", () => {
     const topic = TopicName.parse("persistent://a/b/ä b+c");
     expect(topic.restPath).toBe("persistent/a/b/%C3%A4%20b%2Bc");
     expect(topic.lookupPath).toBe("lookup/v2/topic/persistent/a/b/%C3%A4%20b%2Bc");
@@ -92,26 +92,26 @@ describe("TopicName", () => {
     "persistent://a/b%/c",
     "persistent://a//b/c",
     "persistent://a/b/c/",
-  ])("refuses %j", (text) => {
+  ])("rejects %j", (text) => {
     expect(() => TopicName.parse(text)).toThrow(expect.objectContaining({ code: "INVALID_TOPIC_NAME" }));
   });
 });
 
 describe("NamespaceName", () => {
-  it("reads the present and the old form", () => {
+  it("parses current and legacy names", () => {
     expect(NamespaceName.parse("a/b")).toMatchObject({ tenant: "a", cluster: undefined, localName: "b" });
     expect(NamespaceName.parse("a/cl/b")).toMatchObject({ tenant: "a", cluster: "cl", localName: "b" });
     expect(NamespaceName.parse("a/cl/b").toString()).toBe("a/cl/b");
     expect(NamespaceName.parse("a/b").equals(NamespaceName.of("a", "b"))).toBe(true);
   });
 
-  it.each(["", "a", "a/", "/b", "a/b/c/d", "a b/c", "a/b?"])("refuses %j", (text) => {
+  it.each(["", "a", "a/", "/b", "a/b/c/d", "a b/c", "a/b?"])("rejects %j", (text) => {
     expect(() => NamespaceName.parse(text)).toThrow(expect.objectContaining({ code: "INVALID_TOPIC_NAME" }));
   });
 });
 
 describe("topicListHash", () => {
-  it.each(knownAnswers.topic_list_hashes)("gives the broker's answer $topics_hash", ({ topics, topics_hash: hash }) => {
+  it.each(knownAnswers.topic_list_hashes)("matches the broker's hash $topics_hash", ({ topics, topics_hash: hash }) => {
     expect(topicListHash(topics)).toBe(hash);
     expect(topicListHash([...topics].reverse())).toBe(hash);
   });

@@ -5,7 +5,7 @@ import { encodeBaseCommand, encodeCommand } from "../../src/command/encode-comma
 import { definitions, fromVectorForm, type JsonObject, toVectorForm } from "./definitions.ts";
 import { knownVectors, type Vector, vectorsByCapture } from "./vectors.ts";
 
-/** Holds a field that the definitions do not have, on purpose. */
+/** Deliberately contains an unknown field. */
 const WITH_UNKNOWN_FIELD = "handmade/unknown-field/003-PING";
 
 function commandBytes(vector: Vector): Buffer {
@@ -24,10 +24,10 @@ function bodyOf(command: JsonObject): {
   return { type, message: definition.message, body: command[definition.field] as JsonObject };
 }
 
-describe.each([...vectorsByCapture.keys()])("commands of %s", (capture) => {
+describe.each([...vectorsByCapture.keys()])("commands in %s", (capture) => {
   const vectors = knownVectors.filter((vector) => vectorsByCapture.get(capture)?.includes(vector));
 
-  it("decode to their decoded form", () => {
+  it("decode to the expected values", () => {
     for (const vector of vectors) {
       const { type, message, body } = bodyOf(vector.decoded.command);
       const command = decodeCommand(commandBytes(vector));
@@ -36,7 +36,7 @@ describe.each([...vectorsByCapture.keys()])("commands of %s", (capture) => {
     }
   });
 
-  it("encode back to their bytes by the hand-written and by the generated code", () => {
+  it("encode to the captured bytes with both the specialised and generated encoders", () => {
     for (const vector of vectors) {
       if (vector.name === WITH_UNKNOWN_FIELD) continue;
       const { type, message, body } = bodyOf(vector.decoded.command);
@@ -47,7 +47,7 @@ describe.each([...vectorsByCapture.keys()])("commands of %s", (capture) => {
     }
   });
 
-  it("survive decoding and encoding", () => {
+  it("round-trip byte for byte", () => {
     for (const vector of vectors) {
       if (vector.name === WITH_UNKNOWN_FIELD) continue;
       const { type, body } = decodeCommand(commandBytes(vector));
@@ -58,18 +58,18 @@ describe.each([...vectorsByCapture.keys()])("commands of %s", (capture) => {
   });
 });
 
-it("skips a field that the definitions do not have", () => {
+it("skips an unknown field", () => {
   const vector = knownVectors.find(({ name }) => name === WITH_UNKNOWN_FIELD);
   expect(vector).not.toBeUndefined();
   if (vector !== undefined) expect(decodeCommand(commandBytes(vector)).type).toBe("PING");
 });
 
-it("refuses the command type that nobody knows", () => {
+it("rejects an unknown command type", () => {
   const unknown = [...vectorsByCapture.values()].flat().filter((vector) => vector.decoded === null);
   expect(unknown.map(({ name }) => name)).toEqual(["handmade/unknown-command/003-UNDECODABLE"]);
   for (const vector of unknown) {
     expect(() => decodeCommand(commandBytes(vector))).toThrowError(
-      expect.objectContaining({ code: "UNKNOWN_COMMAND", reason: "command type 200 is not known" }),
+      expect.objectContaining({ code: "UNKNOWN_COMMAND", reason: "unknown command type 200" }),
     );
   }
 });

@@ -39,12 +39,12 @@ function describeField(field: protobuf.Field): FieldDefinition {
   };
 }
 
-/** What the comparison leaves out: `packed: false` is the rule of the definitions, not a property of a field. */
+/** Ignores `packed`, which is false throughout the protocol. */
 function comparable(fields: readonly FieldDefinition[]): readonly object[] {
   return fields.map(({ packed: _packed, ...field }) => field);
 }
 
-it("defines every enum with every number", () => {
+it("defines every enum value", () => {
   expect(enums).toEqual(definitions.enums);
 });
 
@@ -56,14 +56,14 @@ it.each(Object.keys(definitions.messages))("defines every field of %s", (name) =
   expect(comparable(messages[name] ?? [])).toEqual(comparable(definitions.messages[name] ?? []));
 });
 
-it("packs no repeated field", () => {
+it("has no packed repeated fields", () => {
   const packed = Object.values(definitions.messages)
     .flat()
     .filter((field) => field.packed === true);
   expect(packed).toEqual([]);
 });
 
-it("knows every command with its number and its field", () => {
+it("maps every command to its type number and field", () => {
   const expected = Object.fromEntries(
     Object.entries(definitions.commands).map(([name, { type, field }]) => [
       name,

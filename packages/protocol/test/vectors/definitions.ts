@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 
-/** One field of a message, as the facts about the protocol describe it. */
 export interface FieldDefinition {
   readonly name: string;
   readonly number: number;
@@ -12,7 +11,7 @@ export interface FieldDefinition {
   readonly deprecated?: boolean;
 }
 
-/** The protocol's definitions as data: compared with the classes that the Java 4.0.7 release generates. */
+/** The protocol definition as data, checked against the generated classes of the Java 4.0.7 release. */
 export interface Definitions {
   readonly commands: Readonly<
     Record<string, { readonly type: number; readonly field: string; readonly message: string }>
@@ -28,12 +27,12 @@ export const definitions: Definitions = JSON.parse(
 export type JsonObject = { readonly [key: string]: JsonValue };
 export type JsonValue = string | number | boolean | JsonObject | readonly JsonValue[];
 
-/** The codec's name of a field: camelCase, e.g. `batch_index` is batchIndex. */
+/** Converts a field name to the codec's camelCase, e.g. `batch_index` to `batchIndex`. */
 export function codecName(name: string): string {
   return name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** A decoded message in the form of the vectors: names of the definitions, 64-bit values as text, bytes as hex. */
+/** Converts a decoded message to vector form: .proto field names, 64-bit values as strings and bytes as hex. */
 export function toVectorForm(message: string, value: object): JsonObject {
   const result: Record<string, JsonValue> = {};
   for (const field of fieldsOf(message)) {
@@ -47,7 +46,7 @@ export function toVectorForm(message: string, value: object): JsonObject {
   return result;
 }
 
-/** The other way: what the encoders take. */
+/** The inverse of {@link toVectorForm}. */
 export function fromVectorForm(message: string, json: JsonObject): object {
   const result: Record<string, unknown> = {};
   for (const field of fieldsOf(message)) {

@@ -23,8 +23,8 @@ function payloadPart(vector: Vector): Buffer {
   return frame.subarray(8 + frame.readUInt32BE(4));
 }
 
-describe("entries of the vectors", () => {
-  it("are there in numbers", () => {
+describe("captured entries", () => {
+  it("include both intact and corrupt samples", () => {
     expect(intact.length).toBeGreaterThan(500);
     expect(corrupt.length).toBeGreaterThan(0);
   });
@@ -43,7 +43,7 @@ describe("entries of the vectors", () => {
     }
   });
 
-  it("are refused when the checksum does not fit", () => {
+  it("are rejected on a checksum mismatch", () => {
     for (const vector of corrupt) {
       expect(() => decodeEntry(payloadPart(vector)), vector.name).toThrowError(
         expect.objectContaining({ code: "CHECKSUM_MISMATCH" }),
@@ -51,7 +51,7 @@ describe("entries of the vectors", () => {
     }
   });
 
-  it("have metadata that encodes back to its bytes by the hand-written and by the generated code", () => {
+  it("have metadata that both the specialised and generated encoders reproduce", () => {
     for (const vector of withPayload) {
       const bytes = payloadPart(vector);
       const part = readPayloadPart(bytes, 0, bytes.length);
@@ -103,7 +103,7 @@ describe("entries of the vectors", () => {
   });
 });
 
-describe("batches of the vectors", () => {
+describe("captured batches", () => {
   const batches = intact.filter((vector) => vector.batch !== undefined);
 
   function container(vector: Vector): Buffer {

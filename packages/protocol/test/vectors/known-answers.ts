@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-/** A key and what the Java classes, and the Go and C++ clients live, made of it. */
+/** A key's hashes, computed by the Java classes or observed from running Go and C++ clients. */
 export interface HashAnswer {
   readonly key?: string;
   readonly key_bytes_hex?: string;
@@ -45,7 +45,7 @@ export interface KnownAnswers {
   readonly websocket_message_ids: readonly { readonly what: string; readonly base64: string; readonly hex: string }[];
 }
 
-/** Answers computed by other clients' own classes, or seen live. */
+/** Expected values computed by other clients' code or observed at run time. */
 export const knownAnswers: KnownAnswers = JSON.parse(
   readFileSync(new URL("./data/known-answers.json", import.meta.url), "utf8"),
 ) as KnownAnswers;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-/** The parts of a recorded payload frame that tests of payload formats look at. */
+/** The fields of a captured frame that payload tests use. */
 export interface PayloadVector {
   readonly name: string;
   readonly hex: string;
@@ -19,14 +19,14 @@ export interface PayloadVector {
   readonly decrypt?: { readonly data_key_hex: string };
 }
 
-/** The payload frames of some files of vectors. */
+/** Loads the frames that have a payload from the given vector files. */
 export function payloadVectors(...files: readonly string[]): PayloadVector[] {
   return files
     .flatMap((file) => JSON.parse(readFileSync(new URL(`./data/${file}`, import.meta.url), "utf8")) as PayloadVector[])
     .filter((vector) => vector.decoded?.metadata !== undefined);
 }
 
-/** The bytes behind the metadata of a payload frame. */
+/** Returns the bytes after a frame's metadata. */
 export function payloadBytes(vector: PayloadVector): Uint8Array {
   const frame = Buffer.from(vector.hex, "hex");
   let at = 8 + frame.readUInt32BE(4);
@@ -35,7 +35,7 @@ export function payloadBytes(vector: PayloadVector): Uint8Array {
   return Uint8Array.from(frame.subarray(at + 4 + frame.readUInt32BE(at)));
 }
 
-/** The payload or batch container that the other client started from, where it was recorded. */
+/** Returns the original payload or batch container, if it was recorded. */
 export function plainBytes(vector: PayloadVector): Uint8Array | undefined {
   if (vector.plain_hex !== undefined) return Uint8Array.from(Buffer.from(vector.plain_hex, "hex"));
   if (vector.payload_hex !== undefined) return Uint8Array.from(Buffer.from(vector.payload_hex, "hex"));

@@ -48,7 +48,7 @@ function decompress({ metadata }: Entry, payload: Uint8Array): Uint8Array {
   return decompressPayload(codec, payload, metadata.uncompressedSize ?? 0, MAX);
 }
 
-it("decrypts and decompresses every payload of every client to what the application sent", () => {
+it("recovers the original payloads of every client", () => {
   let checked = 0;
   for (const { vector, entry } of entries) {
     const expected = vector.plain_hex === undefined ? payloadOf(vector) : Buffer.from(vector.plain_hex, "hex");
@@ -81,7 +81,7 @@ it("encrypts to the same bytes under the same key and initialisation vector", ()
   }
 });
 
-it("puts the chunks of each message together again", () => {
+it("reassembles chunked messages", () => {
   let messages = 0;
   const assembler = new ChunkedMessageAssembler({ maxTotalSizeBytes: 10 * MAX, maxPendingMessages: 100 });
   for (const { vector, entry } of entries) {

@@ -25,15 +25,15 @@ describe.each([...vectorsByCapture])("the stream of %s", (_, vectors) => {
   const frames = vectors.map(({ hex }) => hex);
   const stream = Buffer.from(frames.join(""), "hex");
 
-  it.each([false, true])("is cut into its frames when it comes whole (reused chunks: %s)", (reusesChunks) => {
+  it.each([false, true])("splits into frames when received whole (reused chunks: %s)", (reusesChunks) => {
     expect(framesOf([Buffer.from(stream)], reusesChunks)).toEqual(frames);
   });
 
-  it.each([false, true])("is cut into its frames when it comes byte by byte (reused chunks: %s)", (reusesChunks) => {
+  it.each([false, true])("splits into frames when received byte by byte (reused chunks: %s)", (reusesChunks) => {
     expect(framesOf(bytewise(stream), reusesChunks)).toEqual(frames);
   });
 
-  it("is cut into its frames when it comes in chunks of any size up to 64 bytes", () => {
+  it("splits into frames for every chunk size up to 64 bytes", () => {
     for (let size = 2; size <= 64; size++) {
       const chunks = Array.from({ length: Math.ceil(stream.length / size) }, (_, i) =>
         Buffer.from(stream.subarray(i * size, (i + 1) * size)),
@@ -43,13 +43,13 @@ describe.each([...vectorsByCapture])("the stream of %s", (_, vectors) => {
   });
 });
 
-it("cuts every frame out whatever the one boundary it is split at", () => {
+it("decodes every frame when split at any byte", () => {
   for (const { name, hex } of [...vectorsByCapture.values()].flat()) {
     const frame = Buffer.from(hex, "hex");
     for (let at = 1; at < frame.length; at++) {
       const decoder = new FrameDecoder();
       let seen = 0;
-      decoder.decode(frame.subarray(0, at), () => expect.fail(`${name} came out too early`));
+      decoder.decode(frame.subarray(0, at), () => expect.fail(`${name} was emitted too early`));
       decoder.decode(frame.subarray(at), ({ buffer, commandStart, end }) => {
         seen += buffer.subarray(commandStart - 8, end).equals(frame) ? 1 : 100;
       });

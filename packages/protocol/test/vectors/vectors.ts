@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import type { JsonObject } from "./definitions.ts";
 
-/** A frame that a real client and a real broker exchanged; README of the vectors' folder explains the fields. */
+/** A frame captured between a real client and broker. The vectors' README explains the fields. */
 export interface Vector {
   readonly name: string;
   readonly client: string;
@@ -39,14 +39,14 @@ export const vectorsByCapture: ReadonlyMap<string, readonly Vector[]> = new Map(
   ]),
 );
 
-/** Vectors that hold a command of the definition. */
+/** Vectors with a known command type. */
 export const knownVectors: readonly (Vector & { readonly decoded: NonNullable<Vector["decoded"]> })[] = [
   ...vectorsByCapture.values(),
 ]
   .flat()
   .filter((vector): vector is Vector & { decoded: NonNullable<Vector["decoded"]> } => vector.decoded !== null);
 
-/** The application payload that a vector names; undefined where it names none. */
+/** Returns a vector's application payload, if it was recorded. */
 export function payloadOf(vector: {
   readonly payload_text?: string;
   readonly payload_hex?: string;

@@ -26,7 +26,7 @@ const transcripts = readdirSync(folder).map((file) => {
   return [file.replace(".json", ""), steps] as const;
 });
 
-/** What this package says to an upgrade: 101 or the status of the refusal. */
+/** Returns the HTTP status for an upgrade request, 101 on success. */
 function answerTo(connect: string): number {
   const [path = "", search = ""] = connect.replaceAll("{run}", "r").split("?", 2);
   const endpoint = parseEndpointPath(path);
@@ -52,7 +52,7 @@ function answerTo(connect: string): number {
   }
 }
 
-it.each(transcripts)("the sessions of %s open, and bad parameters are refused", (_, steps) => {
+it.each(transcripts)("%s: accepts valid upgrades and rejects invalid parameters", (_, steps) => {
   for (const { connect, upgrade, message = "" } of steps) {
     if (connect === undefined) continue;
     if (upgrade === 101) expect([connect, answerTo(connect)]).toEqual([connect, 101]);
@@ -62,37 +62,40 @@ it.each(transcripts)("the sessions of %s open, and bad parameters are refused", 
   }
 });
 
-it.each(transcripts.filter(([name]) => name.startsWith("producer-")))("%s: publishes get their reply", (_, steps) => {
-  const pending = new Map<string, [text: string, outcome: ReturnType<typeof parsePublish>][]>();
-  for (const { on = "", connect, send, sendText, recv, close } of steps) {
-    if (connect?.includes("/producer/") === true) pending.set(on, []);
-    const queue = pending.get(on);
-    const text = (sendText ?? (send === undefined ? undefined : JSON.stringify(send)))?.replace(
-      /<A\*(\d+)>/,
-      (_all, count) => "A".repeat(Number(count)),
-    );
-    if (text !== undefined) queue?.push([text, parsePublish(text)]);
-    if (close?.by === "server" && close.code === 1011 && queue?.length === 1)
-      expect(queue).toEqual([[expect.anything(), expect.objectContaining({ kind: "fatal" })]]);
-    if (recv === undefined || queue === undefined) continue;
-    // A failure found at once overtakes what is pending: the context tells which one it answers.
-    const at = queue.findIndex(
-      ([, outcome]) => recv["context"] !== undefined && "context" in outcome && outcome.context === recv["context"],
-    );
-    const [answered] = queue.splice(Math.max(at, 0), 1);
-    const receipt = parseReceipt(JSON.stringify(recv));
-    const refused = receipt.kind === "error" && receipt.code !== 8;
-    const expected = refused ? { kind: "refused", code: receipt.code } : { kind: "publish" };
-    expect(answered).toEqual([expect.anything(), expect.objectContaining({ ...expected, ...echoOf(receipt) })]);
-  }
-});
+it.each(transcripts.filter(([name]) => name.startsWith("producer-")))(
+  "%s: parses publishes consistently with the captured replies",
+  (_, steps) => {
+    const pending = new Map<string, [text: string, outcome: ReturnType<typeof parsePublish>][]>();
+    for (const { on = "", connect, send, sendText, recv, close } of steps) {
+      if (connect?.includes("/producer/") === true) pending.set(on, []);
+      const queue = pending.get(on);
+      const text = (sendText ?? (send === undefined ? undefined : JSON.stringify(send)))?.replace(
+        /<A\*(\d+)>/,
+        (_all, count) => "A".repeat(Number(count)),
+      );
+      if (text !== undefined) queue?.push([text, parsePublish(text)]);
+      if (close?.by === "server" && close.code === 1011 && queue?.length === 1)
+        expect(queue).toEqual([[expect.anything(), expect.objectContaining({ kind: "fatal" })]]);
+      if (recv === undefined || queue === undefined) continue;
+      // Immediate failures overtake pending publishes, so match replies by context.
+      const at = queue.findIndex(
+        ([, outcome]) => recv["context"] !== undefined && "context" in outcome && outcome.context === recv["context"],
+      );
+      const [answered] = queue.splice(Math.max(at, 0), 1);
+      const receipt = parseReceipt(JSON.stringify(recv));
+      const refused = receipt.kind === "error" && receipt.code !== 8;
+      const expected = refused ? { kind: "refused", code: receipt.code } : { kind: "publish" };
+      expect(answered).toEqual([expect.anything(), expect.objectContaining({ ...expected, ...echoOf(receipt) })]);
+    }
+  },
+);
 
 function echoOf({ context }: { readonly context?: string | undefined }): object {
   return context === undefined || context.startsWith("<any") ? {} : { context };
 }
 
 it.each(transcripts.filter(([name]) => !name.startsWith("producer-")))(
-  "what the sessions of %s exchange is read",
+  "%s: parses the captured messages and commands",
   (_, steps) => {
     const others = new Set(
       steps.filter(({ connect }) => connect !== undefined && !connect.includes("/producer/")).map(({ on }) => on),

@@ -40,11 +40,11 @@ describe("paths", () => {
     { kind: "multi-topic-consumer", subscription: "s/1" },
   ];
 
-  it.each(endpoints)("survive formatting: $kind", (endpoint) => {
+  it.each(endpoints)("round-trip: $kind", (endpoint) => {
     expect(parseEndpointPath(formatEndpointPath(endpoint))).toEqual(endpoint);
   });
 
-  it("may hold plain slashes in the topic of a producer or reader, and ignore what follows a v3 subscription", () => {
+  it("allow unescaped slashes in a producer's topic and ignore segments after a v3 subscription", () => {
     expect(parseEndpointPath("/ws/v2/producer/persistent/t/n/a/b")).toMatchObject({ kind: "producer", topic: "a/b" });
     expect(parseEndpointPath("/ws/v3/consumer/s/more")).toMatchObject({
       kind: "multi-topic-consumer",
@@ -52,7 +52,7 @@ describe("paths", () => {
     });
   });
 
-  it("name the topic", () => {
+  it("map to a full topic name", () => {
     expect(endpointTopicName(topic)).toBe("persistent://t/n/a/b +ü");
     expect(endpointTopicName({ ...topic, cluster: "c" })).toBe("persistent://t/c/n/a/b +ü");
   });
@@ -70,11 +70,11 @@ describe("paths", () => {
     ["/ws/v2/producer/persistent/t/n", 500],
     ["/ws/v2/reader/remembered/t/n/x", 500],
     ["/ws/v2/producer/persistent/t/n/%zz", 500],
-  ])("of no endpoint are refused: %s with %i", (path, status) => {
+  ])("are rejected when invalid: %s with %i", (path, status) => {
     expect(parseEndpointPath(path)).toMatchObject({ kind: "refused", status });
   });
 
-  it("of several topics need a list or a pattern, not both", () => {
+  it("require exactly one of topics and topicsPattern for multi-topic consumers", () => {
     expect(parseTopicSelection(query("topics=a, b"))).toEqual({ kind: "topics", topics: ["a", "b"] });
     expect(parseTopicSelection(query("topicsPattern=a.*"))).toEqual({ kind: "pattern", pattern: "a.*" });
     for (const text of ["", "topics=a&topicsPattern=b", "topics=a,,b", "topics=", "topicsPattern="]) {
@@ -84,7 +84,7 @@ describe("paths", () => {
 });
 
 describe("parameters", () => {
-  it("survive formatting", () => {
+  it("round-trip through a query string", () => {
     const values = {
       producerName: "p 1+2",
       initialSequenceId: 2n ** 62n,
@@ -94,7 +94,7 @@ describe("parameters", () => {
     expect(parseProducerParameters(query(formatParameters(PRODUCER_PARAMETERS, values)))).toEqual(values);
   });
 
-  it("are read leniently: first of repeated, unknown ignored, booleans by the word true", () => {
+  it("are parsed leniently: first duplicate wins, unknown names are ignored, other booleans are false", () => {
     expect(parseConsumerParameters(query("pullMode=TRUE&x=1&receiverQueueSize=5&receiverQueueSize=x"))).toEqual({
       pullMode: true,
       receiverQueueSize: 5,
@@ -113,7 +113,7 @@ describe("parameters", () => {
     "maxRedeliverCount=0",
     "deadLetterTopic=d",
     "ackTimeoutMillis=999",
-  ])("of a consumer are refused: %s", (text) => {
+  ])("are rejected for a consumer: %s", (text) => {
     expect(() => parseConsumerParameters(query(text))).toThrow(badUrl);
   });
 
@@ -122,17 +122,17 @@ describe("parameters", () => {
     "batchingEnabled=true&batchingMaxPublishDelay=0",
     "initialSequenceId=9223372036854775808",
     "compressionType=lz4",
-  ])("of a producer are refused: %s", (text) => {
+  ])("are rejected for a producer: %s", (text) => {
     expect(() => parseProducerParameters(query(text))).toThrow(badUrl);
   });
 
-  it("are checked before they are written", () => {
+  it("are validated when formatted", () => {
     expect(() => formatParameters(CONSUMER_PARAMETERS, { priorityLevel: 1.5 })).toThrow("priorityLevel");
   });
 });
 
 describe("publishes and receipts", () => {
-  it("survive formatting", () => {
+  it("round-trip through JSON", () => {
     const text = formatPublish({
       payload: "aGk=",
       properties: { a: "b" },
@@ -160,7 +160,7 @@ describe("publishes and receipts", () => {
     expect(parseReceipt(formatSendError(3, "bad", "7"))).toEqual({ kind: "error", code: 3, message: "bad" });
   });
 
-  it("have results that are ok or a code", () => {
+  it("map results to error codes", () => {
     expect(["ok", "send-error:1", "send-error:8", "send-error:99", "?"].map(readSendResult)).toEqual([
       undefined,
       1,
@@ -170,19 +170,19 @@ describe("publishes and receipts", () => {
     ]);
   });
 
-  it.each(["", "[]", "{}", '{"result":1}', '{"result":"ok"}'])("are refused as a receipt: %s", (text) => {
+  it.each(["", "[]", "{}", '{"result":1}', '{"result":"ok"}'])("reject a malformed receipt: %s", (text) => {
     expect(() => parseReceipt(text)).toThrow(expect.objectContaining({ code: "INVALID_WEBSOCKET_MESSAGE" }));
   });
 });
 
-describe("messages and commands of consumers", () => {
+describe("consumer messages and commands", () => {
   it.each([
     [{ kind: "acknowledge", messageId: "CAAQAw==" }, '{"messageId":"CAAQAw=="}'],
     [{ kind: "negative-acknowledge", messageId: "CAAQAw==" }, '{"type":"negativeAcknowledge","messageId":"CAAQAw=="}'],
     [{ kind: "permit", permitMessages: 100 }, '{"type":"permit","permitMessages":100}'],
     [{ kind: "is-end-of-topic" }, '{"type":"isEndOfTopic"}'],
     [{ kind: "unsubscribe" }, '{"type":"unsubscribe"}'],
-  ] as const)("survive formatting: %j", (command, text) => {
+  ] as const)("round-trip: %j", (command, text) => {
     expect(formatConsumerCommand(command)).toBe(text);
     expect(parseConsumerCommand(text)).toEqual(command);
   });
@@ -196,7 +196,7 @@ describe("messages and commands of consumers", () => {
     ["null", 1011],
     ['{"type":"Permit","permitMessages":1}', 1011],
     ['{"messageId":"*"}', 1011],
-  ])("end the session: %s with %i", (text, closeCode) => {
+  ])("close the session when invalid: %s with %i", (text, closeCode) => {
     expect(parseConsumerCommand(text)).toMatchObject({ kind: "refused", closeCode });
   });
 
@@ -208,16 +208,16 @@ describe("messages and commands of consumers", () => {
     ['{"type":"permit","permitMessages":"x"}', "refused"],
     ["nonsense", "refused"],
     ["null", "refused"],
-  ])("of a reader are read: %s", (text, kind) => {
+  ])("are parsed for a reader: %s", (text, kind) => {
     expect(parseReaderCommand(text)).toMatchObject({ kind });
   });
 
-  it("may have more behind their object", () => {
+  it("may have trailing content", () => {
     expect(parseConsumerCommand('{"messageId":"AA==","x":{"y":"\\"}"}} more }')).toMatchObject({ messageId: "AA==" });
     expect(parseConsumerCommand('{"type":"unsubscribe"')).toMatchObject({ kind: "refused" });
   });
 
-  it("are delivered with all members", () => {
+  it("round-trip a delivery with every field", () => {
     const message = {
       messageId: "CAMQADAA",
       payload: "aGk=",
@@ -245,30 +245,30 @@ describe("messages and commands of consumers", () => {
     "{}",
     '{"messageId":"a","payload":"b"}',
     '{"messageId":"a","payload":"b","publishTime":"c","encryptionContext":{}}',
-  ])("are refused as a delivery: %s", (text) => {
+  ])("reject a malformed delivery: %s", (text) => {
     expect(() => parseSessionMessage(text)).toThrow(expect.objectContaining({ code: "INVALID_WEBSOCKET_MESSAGE" }));
   });
 });
 
 describe("timestamps", () => {
-  it("are written without trailing zeros of the fraction", () => {
+  it("omit trailing fractional zeros", () => {
     const base = Date.UTC(2021, 9, 29, 16, 1, 30);
     expect([0, 220, 967].map((ms) => formatTimestamp(base + ms).slice(17))).toEqual(["30Z", "30.22Z", "30.967Z"]);
   });
 
-  // As Pulsar's service writes them. A producer may give any number, and the message must come through.
+  // Matches Pulsar's WebSocket service. A producer may set any time, and the message must still be delivered.
   it.each([
     [3e14, "+11476-08-15T05:20:00Z"],
     [Number.MAX_SAFE_INTEGER, "+287396-10-12T08:59:00.991Z"],
     [2 ** 63, "+292278994-08-17T07:12:55.808Z"],
     [253_402_300_799_999, "9999-12-31T23:59:59.999Z"],
     [-62_167_219_200_001, "-0001-12-31T23:59:59.999Z"],
-  ])("of %d ms are %s", (ms, text) => {
+  ])("round-trip %d ms as %s", (ms, text) => {
     expect(formatTimestamp(ms)).toBe(text);
     expect(parseTimestamp(text)).toBe(ms);
   });
 
-  it("are read with an offset only", () => {
+  it("require an offset", () => {
     expect(parseTimestamp("2021-10-29T16:01:38.9679-07:00")).toBe(1635548498967);
     expect(parseTimestamp("2021-10-29T16:01Z")).toBe(Date.UTC(2021, 9, 29, 16, 1));
     for (const text of ["", "2021-10-29", "2021-10-29T16:01:38", "1635548498967", "2021-13-29T16:01:38Z"]) {
@@ -277,7 +277,7 @@ describe("timestamps", () => {
   });
 });
 
-it("imports nothing that a browser lacks", () => {
+it("has no Node dependencies", () => {
   const folder = new URL("../../src/websocket/", import.meta.url);
   for (const file of readdirSync(folder)) {
     const source = readFileSync(new URL(file, folder), "utf8");
