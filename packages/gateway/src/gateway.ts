@@ -21,15 +21,15 @@ import { splitTarget } from "./upgrade/split-target.ts";
 import { unlessAborted } from "./upgrade/unless-aborted.ts";
 import { watchSocket } from "./upgrade/watch-socket.ts";
 
-/** How a gateway is closed. */
+/** Options for {@link WebSocketGateway.close}. */
 export interface CloseGatewayOptions {
-  /** Milliseconds for clients to get their replies and to answer the close; then they are cut off. Default 5000. */
+  /** Time for clients to receive pending replies and finish the close handshake before being dropped. Default 5000. */
   readonly timeoutMs?: number | undefined;
 }
 
 /**
- * The service of Pulsar's WebSocket API: turns each session into a producer, consumer or reader of a client. It listens
- * nowhere itself; hand it the upgrade requests of any HTTP server.
+ * Serves Pulsar's WebSocket API by backing each session with a producer, consumer or reader. It does not listen on a
+ * port: pass it upgrade requests from any HTTP server.
  */
 export class WebSocketGateway implements AsyncDisposable {
   readonly #options: ResolvedGatewayOptions;
@@ -38,21 +38,20 @@ export class WebSocketGateway implements AsyncDisposable {
   readonly #server: WebSocketServer;
   readonly #sessions: Set<WebSocketSession> = new Set();
   readonly #topics: TopicSessions = new TopicSessions();
-  /** Undefined where they are not served. */
   readonly #statistics: StatisticsRequests | undefined;
   readonly #opening: Set<Promise<void>> = new Set();
-  /** Aborted when the gateway is closed: whatever is being opened is given up. */
+  /** Aborted on close to cancel pending upgrades. */
   readonly #ending: AbortController = new AbortController();
-  /** Aborted when its close must not wait for anything any more. */
+  /** Aborted when the close timeout expires. */
   readonly #hurry: AbortController = new AbortController();
   #closing: Promise<void> | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: GatewayOptions) {
     this.#options = resolveGatewayOptions(options);
     const { client, logger, maxTextFrameSizeBytes, servesStatistics, authorize } = this.#options;
     if (servesStatistics) this.#statistics = new StatisticsRequests(this.#topics, authorize);
-    // Each session that is being opened listens.
+    // Each pending upgrade adds a listener.
     setMaxListeners(0, this.#ending.signal);
     this.#logger = logger;
     this.#clients = typeof client === "function" ? new CredentialClients(client) : poolOfOne(client);
@@ -61,21 +60,21 @@ export class WebSocketGateway implements AsyncDisposable {
       clientTracking: false,
       maxPayload: maxTextFrameSizeBytes,
       perMessageDeflate: true,
-      // Pulsar's service selects none.
+      // Pulsar's WebSocket service never selects a subprotocol.
       handleProtocols: () => false,
     });
   }
 
-  /** Sessions that are open. */
+  /** Number of open sessions. */
   get sessions(): number {
     return this.#sessions.size;
   }
 
   /**
-   * Answers an upgrade request, whatever its path: with a session, or with an HTTP status and a page that says why not. For
-   * the event `upgrade` of an HTTP server; the socket belongs to the gateway from then on. Never throws.
+   * Handles an HTTP server's `upgrade` event for any path: opens a session or responds with an error page. Takes
+   * ownership of the socket. Never throws.
    *
-   * @param head what came behind the request already
+   * @param head bytes already received after the request headers
    */
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on("error", () => socket.destroy());
@@ -84,7 +83,9 @@ export class WebSocketGateway implements AsyncDisposable {
     void opening.then(() => this.#opening.delete(opening));
   }
 
-  /** Answers a request that is no upgrade: statistics, where they are served; else 405 on an endpoint, 404 elsewhere. */
+  /**
+   * Handles a plain HTTP request. Serves statistics if enabled; otherwise responds 405 on endpoints and 404 elsewhere.
+   */
   handleRequest(request: IncomingMessage, response: ServerResponse): void {
     if (this.#statistics?.handle(request, response) === true) return;
     const { kind } = parseEndpointPath(splitTarget(request.url)[0]);
@@ -95,8 +96,8 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   /**
-   * Takes no more sessions and ends those that are open with 1001, after the replies to what was published. Resolves when all
-   * consumers, producers and readers are closed, and the clients that the gateway has made. May be called again.
+   * Stops accepting sessions, sends pending publish replies and closes open sessions with code 1001. Resolves once all
+   * producers, consumers, readers and gateway-created clients are closed. Idempotent.
    */
   close({ timeoutMs = 5000 }: CloseGatewayOptions = {}): Promise<void> {
     this.#closing ??= this.#close(timeoutMs);
@@ -124,7 +125,7 @@ export class WebSocketGateway implements AsyncDisposable {
     }
   }
 
-  /** Opens what a session needs; rejects where it is refused, and has closed everything then. */
+  /** Authorises the request and opens its handler. Releases everything on failure. */
   async #admit({ request, endpoint, query, signal }: Admission): Promise<OpenedHandler> {
     const { authorize, maxSessions, maxBufferedBytes: maxPendingBytes, cryptoKeyReader } = this.#options;
     if (this.#closing !== undefined) throw refused(503, "the service is shutting down");
@@ -156,12 +157,12 @@ export class WebSocketGateway implements AsyncDisposable {
       session = new WebSocketSession(webSocket, socket as Socket, handler, this.#options);
       this.#sessions.add(session);
       this.#topics.add(handler, `/${remoteAddress}:${remotePort}`);
-      const onExpired = (): void => session?.end(1008, "the credentials are not valid any more");
+      const onExpired = (): void => session?.end(1008, "the credentials are no longer valid");
       expired.addEventListener("abort", onExpired);
-      // While it was being opened.
+      // The credentials may have expired during the upgrade.
       if (expired.aborted) onExpired();
     });
-    // Without a session the client has gone in the last moment.
+    // There is no session if the client disconnected just before the handshake.
     const closed = session?.closed ?? handler.close();
     void closed.then(() => {
       if (session !== undefined) this.#sessions.delete(session);
@@ -183,7 +184,6 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 }
 
-/** A session being opened. */
 interface Admission {
   readonly request: IncomingMessage;
   readonly endpoint: ReturnType<typeof parseEndpointPath>;
@@ -194,7 +194,7 @@ interface Admission {
 interface OpenedHandler {
   readonly handler: SessionHandler;
   readonly release: ClientLease["release"];
-  /** Aborted when the broker takes the credentials of the session no longer. */
+  /** Aborted when the broker rejects the session's credentials. */
   readonly expired: AbortSignal;
 }
 

@@ -12,7 +12,6 @@ import type { GatewayClient } from "../src/clients/gateway-client.ts";
 
 type StateChange = (change: { readonly state: string; readonly error?: PulsarError }) => void;
 
-/** Messages on their way to whoever receives them. */
 class Inbox {
   readonly #messages: Message<Uint8Array>[] = [];
   readonly #waiting: ((message: Message<Uint8Array>) => void)[] = [];
@@ -52,18 +51,18 @@ class Inbox {
   }
 }
 
-/** A client without a broker: what it makes does what a test tells it to. */
+/** A client whose producers, consumers and readers are controlled by the test. */
 export class FakeClient {
   readonly inbox: Inbox = new Inbox();
   readonly sent: ProducerMessage<Uint8Array>[] = [];
   readonly acknowledged: string[] = [];
-  /** Producers, consumers and readers that are open. */
+  /** Number of open producers, consumers and readers. */
   open = 0;
-  /** How each send ends. */
+  /** Supplies the result of each send. */
   onSend: () => Promise<MessageId> = async () => new MessageId(1, this.sent.length - 1);
-  /** What is waited for before something is open. */
+  /** Awaited before a producer, consumer or reader opens. */
   ready: (signal: AbortSignal) => Promise<unknown> = async () => {};
-  /** Tells the session that its producer has changed its state. */
+  /** Emits the producer's `stateChange` event. */
   changeState: StateChange = () => {};
 
   readonly #make = async <T>(made: object, { signal }: { readonly signal?: AbortSignal } = {}): Promise<T> => {

@@ -9,7 +9,7 @@ import { allClosed, ended, nextJson, PATHS, PATIENCE, serveGateway } from "./ser
 
 const publish = JSON.stringify({ payload: "aGk=", context: 1 });
 
-it("opens nothing before the producer is there, and gives it up when the client leaves", async () => {
+it("delays the upgrade until the producer is ready, and cancels if the client disconnects", async () => {
   const served = await serveGateway();
   let isAsked = false;
   let hasGivenUp = false;
@@ -30,7 +30,7 @@ it("opens nothing before the producer is there, and gives it up when the client 
   expect(opened).not.toHaveBeenCalled();
 });
 
-it("refuses more sessions than allowed, those being opened included", async () => {
+it("rejects sessions beyond maxSessions", async () => {
   const served = await serveGateway({ maxSessions: 1 });
   const first = await served.connect(PATHS.producer);
   await expect(served.connect(PATHS.consumer)).rejects.toMatchObject({ status: 503 });
@@ -39,7 +39,7 @@ it("refuses more sessions than allowed, those being opened included", async () =
   await served.connect(PATHS.consumer);
 });
 
-it("opens many sessions at a time without a warning", async () => {
+it("opens many sessions concurrently without a listener warning", async () => {
   const warned = vi.fn();
   process.on("warning", warned);
   const served = await serveGateway();
@@ -53,7 +53,7 @@ it("opens many sessions at a time without a warning", async () => {
   expect(warned).not.toHaveBeenCalled();
 });
 
-it("asks before it opens anything, also for paths that are none", async () => {
+it("calls authorize before opening anything, even for invalid paths", async () => {
   const asked: (string | undefined)[] = [];
   const served = await serveGateway({
     authorize: ({ endpoint, credentials }) => {
@@ -68,7 +68,7 @@ it("asks before it opens anything, also for paths that are none", async () => {
   expect(served.fake.open).toBe(1);
 });
 
-it("answers a publish with its own context, whatever order they end in", async () => {
+it("echoes the context when a publish fails", async () => {
   const { connect, fake } = await serveGateway();
   const webSocket = await connect(PATHS.producer);
   fake.onSend = async () => {
@@ -82,7 +82,7 @@ it("answers a publish with its own context, whatever order they end in", async (
   });
 });
 
-it("ends the session of a producer that has failed for good, but not for a terminated topic", async () => {
+it("closes the session when its producer fails, unless the topic was terminated", async () => {
   const { connect, fake } = await serveGateway();
   const webSocket = await connect(PATHS.producer);
   fake.changeState({ state: "failed", error: new TopicTerminatedError("over") });
@@ -92,7 +92,7 @@ it("ends the session of a producer that has failed for good, but not for a termi
   expect(await ended(webSocket)).toMatchObject({ code: 1011, reason: expect.stringContaining("gone") });
 });
 
-it("ends the sessions whose credentials the broker takes no longer, whatever is still to be stored", async () => {
+it("closes sessions when the broker rejects their credentials, even with pending messages", async () => {
   const fake = new FakeClient();
   let refuse = (): void => {};
   const served = await serveGateway({
@@ -111,7 +111,7 @@ it("ends the sessions whose credentials the broker takes no longer, whatever is 
   await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, PATIENCE);
 });
 
-it("ends a session whose credentials the broker takes no longer by the time it is open", async () => {
+it("closes a session whose credentials were rejected during the upgrade", async () => {
   const fake = new FakeClient();
   const served = await serveGateway({
     client: (_, { onRefused }) => {
@@ -124,7 +124,7 @@ it("ends a session whose credentials the broker takes no longer by the time it i
   await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, PATIENCE);
 });
 
-it("asks nobody about a client that was gone before its request came", async () => {
+it("does not call authorize for an already closed socket", async () => {
   const authorize = vi.fn();
   const { gateway } = await serveGateway({ authorize });
   const socket = new Socket().destroy();
@@ -136,7 +136,7 @@ it("asks nobody about a client that was gone before its request came", async () 
   expect(authorize).not.toHaveBeenCalled();
 });
 
-it("lets clients have their replies before it ends their sessions", async () => {
+it("sends pending replies before closing sessions", async () => {
   const served = await serveGateway();
   const webSocket = await served.connect(PATHS.producer);
   let store = (): void => {};
@@ -159,7 +159,7 @@ it("lets clients have their replies before it ends their sessions", async () => 
   expect(served.fake.open).toBe(0);
 });
 
-it("closes although authorize never answers", async () => {
+it("closes even if authorize never settles", async () => {
   const authorize = vi.fn(() => new Promise<undefined>(() => {}));
   const served = await serveGateway({ authorize });
   const refused = expect(served.connect(PATHS.consumer)).rejects.toMatchObject({ status: 503 });
@@ -168,7 +168,7 @@ it("closes although authorize never answers", async () => {
   await refused;
 });
 
-it("closes although a client is never made, and closes one that comes too late", async () => {
+it("closes without waiting for the client factory, and closes the late client", async () => {
   const late = new FakeClient();
   const close = vi.spyOn(late.client, "close");
   let come = (): void => {};

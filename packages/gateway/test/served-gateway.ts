@@ -7,22 +7,21 @@ import { WebSocketGateway } from "../src/gateway.ts";
 import type { GatewayOptions } from "../src/options/gateway-options.ts";
 import { FakeClient } from "./fake-client.ts";
 
-/** What a busy computer may take for what a test waits for. */
+/** Generous, to allow for a busy machine. */
 export const PATIENCE = { timeout: 30_000, interval: 10 };
 
-/** Path of a producer, a consumer and a reader. */
 export const PATHS = {
   producer: "/ws/v2/producer/persistent/public/default/t",
   consumer: "/ws/v2/consumer/persistent/public/default/t/s",
   reader: "/ws/v2/reader/persistent/public/default/t",
 } as const;
 
-/** A gateway that listens, with a client of a test's making. */
+/** A listening gateway backed by a fake client. */
 export interface ServedGateway {
   readonly gateway: WebSocketGateway;
   readonly fake: FakeClient;
   readonly port: number;
-  /** Opens a session; rejects with the answer where it is refused. */
+  /** Opens a session. A rejected upgrade throws an error with its `status`. */
   readonly connect: (path: string, options?: ClientOptions) => Promise<WebSocket>;
 }
 
@@ -31,7 +30,7 @@ afterEach(async () => {
   for (const end of ending.splice(0).reverse()) await end();
 });
 
-/** Starts one; everything is closed after the test. */
+/** Starts a gateway that is closed after the test. */
 export async function serveGateway(options: Partial<GatewayOptions> = {}): Promise<ServedGateway> {
   const fake = new FakeClient();
   const gateway = new WebSocketGateway({ client: fake.client, ...options });
@@ -59,19 +58,18 @@ export async function serveGateway(options: Partial<GatewayOptions> = {}): Promi
   return { gateway, fake, port, connect };
 }
 
-/** The next text that a session is sent, read. */
 export async function nextJson(webSocket: WebSocket): Promise<unknown> {
   const [data] = (await once(webSocket, "message")) as [Buffer];
   return JSON.parse(data.toString());
 }
 
-/** How a session ends. */
+/** Resolves with the close code and reason. */
 export async function ended(webSocket: WebSocket): Promise<{ readonly code: number; readonly reason: string }> {
   const [code, reason] = (await once(webSocket, "close")) as [number, Buffer];
   return { code, reason: reason.toString() };
 }
 
-/** Waits until everything that sessions have opened is closed. */
+/** Waits until all sessions and their producers, consumers and readers are closed. */
 export async function allClosed({ fake, gateway }: ServedGateway): Promise<void> {
   await vi.waitUntil(() => fake.open === 0 && gateway.sessions === 0, PATIENCE);
 }

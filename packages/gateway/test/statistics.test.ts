@@ -12,13 +12,13 @@ async function ask(
   return [response.status, response.headers.get("content-type") === "application/json" ? await response.json() : ""];
 }
 
-it("tells nobody who is connected unless it is told to", async () => {
+it("does not serve statistics by default", async () => {
   const { port, connect } = await serveGateway();
   await connect(PATHS.producer);
   expect(await ask(port, STATS)).toEqual([404, ""]);
 });
 
-it("tells whom it may who is connected, and what they have done", async () => {
+it("serves statistics only to authorised callers", async () => {
   const served = await serveGateway({
     servesStatistics: true,
     authorize: ({ credentials, endpoint }) =>

@@ -22,25 +22,24 @@ const FLAGS = {
   version: { type: "boolean", short: "v" },
 } as const;
 
-/** What was given, by flag. */
 export type FlagValues = { readonly [K in keyof typeof FLAGS]?: FlagValue<(typeof FLAGS)[K]> | undefined };
 
 type FlagValue<F> = F extends { type: "boolean" } ? boolean : F extends { multiple: true } ? string[] : string;
 
 type TextFlag = Exclude<keyof typeof FLAGS, "help" | "version" | "statistics" | `crypto-${string}`>;
 
-/** Reads a command line. @throws UsageError for an unknown flag or a missing value */
+/** @throws UsageError for an unknown flag or a missing value */
 export function readFlags(args: readonly string[]): FlagValues {
   try {
     return parseArgs({ args: [...args], options: FLAGS, strict: true, allowPositionals: false }).values;
   } catch (cause) {
     const message = cause instanceof Error ? cause.message : String(cause);
-    // Node says in further sentences what is of no use here.
+    // Only the first sentence of Node's message applies here.
     throw new UsageError(message.split(/\. |\n/, 1)[0] ?? message, { cause });
   }
 }
 
-/** The number of a flag; undefined where it was not given. @throws UsageError */
+/** @throws UsageError if the value is not an integer in range */
 export function integerFlag(flags: FlagValues, name: TextFlag, min: number, max: number): number | undefined {
   const text = flags[name];
   if (text === undefined) return undefined;
@@ -49,7 +48,7 @@ export function integerFlag(flags: FlagValues, name: TextFlag, min: number, max:
   throw new UsageError(`--${name} must be an integer from ${min} to ${max}, got ${JSON.stringify(text)}`);
 }
 
-/** The content of the file that a flag names; undefined where it was not given. @throws UsageError */
+/** Reads the file named by a flag, if set. @throws UsageError */
 export function fileFlag(flags: FlagValues, name: TextFlag): string | undefined {
   const path = flags[name];
   if (path === undefined) return undefined;

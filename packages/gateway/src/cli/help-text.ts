@@ -1,32 +1,31 @@
-/** Shown for `--help`. */
-export const HELP_TEXT: string = `Apache Pulsar's WebSocket API in front of any Pulsar cluster.
+export const HELP_TEXT: string = `Serves Apache Pulsar's WebSocket API for any Pulsar cluster.
 
-  pulsewire-gateway --service-url pulsar://localhost:6650 [flags]
+Usage: pulsewire-gateway --service-url pulsar://localhost:6650 [flags]
 
-Where Pulsar is
-  --service-url URL        pulsar:// or pulsar+ssl://, several hosts with commas; required
-  --tls-trust-certs FILE   certificates by which the brokers are checked, PEM (Node's own)
-  --token TOKEN            what sessions without credentials of their own log in with: a token, or file:PATH
+Pulsar connection
+  --service-url URL        pulsar:// or pulsar+ssl:// URL with comma-separated hosts (required)
+  --tls-trust-certs FILE   PEM certificates for verifying brokers (default: Node's root certificates)
+  --token TOKEN            token, or file:PATH, for sessions that send no credentials
 
-Where it listens
-  --port N                 0 for any free port (8080)
-  --host ADDRESS           0.0.0.0 for all addresses (127.0.0.1)
-  --tls-cert FILE          certificate chain for wss://, PEM
-  --tls-key FILE           its private key, PEM
+Listener
+  --port N                 port to listen on; 0 picks a free one (default: 8080)
+  --host ADDRESS           address to bind; 0.0.0.0 for all interfaces (default: 127.0.0.1)
+  --tls-cert FILE          PEM certificate chain for wss://
+  --tls-key FILE           PEM private key for wss://
 
-Encryption on behalf of WebSocket clients (PEM; may be repeated; a file without NAME= serves all other names)
-  --crypto-public-key [NAME=]FILE    encrypts for producers that set encryptionKeys=NAME
-  --crypto-private-key [NAME=]FILE   decrypts for all consumers and readers
+Server-side encryption (PEM; repeatable; a file without NAME= is the default key)
+  --crypto-public-key [NAME=]FILE    encrypt for producers that set encryptionKeys=NAME
+  --crypto-private-key [NAME=]FILE   decrypt for all consumers and readers
 
-What it allows
-  --max-sessions N         sessions at a time (10000)
-  --max-text-frame SIZE    bytes of a client's message (1048576)
-  --idle-timeout MS        milliseconds until an idle session ends (300000)
-  --ping-interval MS       milliseconds between pings, 0 for none (0)
-  --statistics             tell everybody at /admin/v2/proxy-stats/stats who is connected, as Pulsar's separate service does
-  --log-level LEVEL        debug, info, warn, error or silent (info)
+Limits and monitoring
+  --max-sessions N         maximum concurrent sessions (default: 10000)
+  --max-text-frame SIZE    maximum size of an incoming message in bytes (default: 1048576)
+  --idle-timeout MS        close idle sessions after this time (default: 300000)
+  --ping-interval MS       time between pings; 0 disables them (default: 0)
+  --statistics             list connected clients at /admin/v2/proxy-stats/stats, without authentication
+  --log-level LEVEL        debug, info, warn, error or silent (default: info)
 
   --help, --version
 
-Ctrl-C ends it in an orderly way, a second one at once.
+Press Ctrl-C to shut down gracefully, and again to force quit.
 `;

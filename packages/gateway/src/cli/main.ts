@@ -10,11 +10,7 @@ import { UsageError } from "./usage-error.ts";
 
 const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 
-/**
- * Runs the command line until a signal ends it; returns the exit code of the process.
- *
- * @param version that of the package, to be shown
- */
+/** Runs the CLI until it receives a signal, and returns the exit code. */
 export async function main(args: readonly string[], version: string): Promise<number> {
   try {
     const flags = readFlags(args);
@@ -39,16 +35,16 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   WebSocket API         ${settings.listen.tls === undefined ? "ws" : "wss"}://${host}:${port}/ws/v2
   Pulsar                ${flags["service-url"]}
 
-Ctrl-C ends it.
+Press Ctrl-C to stop.
 `);
   await signalled();
-  process.stdout.write("Stopping. Once more to end at once.\n");
+  process.stdout.write("Stopping. Press Ctrl-C again to force quit.\n");
   server.close();
   await gateway.close();
   server.closeAllConnections();
 }
 
-/** Resolves at the first signal; the second ends the process. */
+/** Resolves on the first signal. A second signal exits immediately. */
 function signalled(): Promise<void> {
   return new Promise((resolve) => {
     let isStopping = false;
@@ -62,7 +58,7 @@ function signalled(): Promise<void> {
   });
 }
 
-/** One sentence for what a user can put right, everything for what is a bug. */
+/** Prints the message for user errors and the stack for bugs. Returns the exit code. */
 function explain(error: unknown): number {
   const write = (text: string): boolean => process.stderr.write(`pulsewire-gateway: ${text}\n`);
   if (error instanceof UsageError) {

@@ -8,7 +8,6 @@ import { UsageError } from "./usage-error.ts";
 
 const LARGEST = 2 ** 31 - 1;
 
-/** What the flags ask for. */
 export interface Settings {
   readonly gateway: GatewayOptions;
   readonly listen: ListenOptions;
@@ -51,7 +50,7 @@ function clientOptions(flags: FlagValues, logger: Logger): PassCredentialsOption
   const { "service-url": serviceUrl, token } = flags;
   if (serviceUrl === undefined) throw new UsageError("--service-url is required, e.g. pulsar://localhost:6650");
   const ca = fileFlag(flags, "tls-trust-certs");
-  // A file is read for each connection: the token in it may have been renewed.
+  // Read the file on each connect, since the token may have been rotated.
   const source = token?.startsWith("file:") === true ? () => fileFlag(flags, "token")?.trim() ?? "" : token;
   return {
     serviceUrl,

@@ -2,45 +2,43 @@ import { unlessAborted } from "../upgrade/unless-aborted.ts";
 import type { Credentials } from "./credentials.ts";
 import type { ClientFactory, GatewayClient } from "./gateway-client.ts";
 
-/** A client in use by a session, until it is given back. */
+/** A client borrowed by a session. */
 export interface ClientLease {
   readonly client: GatewayClient;
-  /** To be called once. @param how `linger`: somebody may come back for it, so it is not closed at once */
+  /** Call once. With `linger`, an unused client stays open briefly for reuse. */
   readonly release: (how: { readonly linger: boolean }) => void;
 }
 
-/** Where sessions get their clients. */
 export interface ClientPool {
   /**
-   * Rejects with what the factory rejects with, or with the reason of the signal.
+   * Rejects with the factory's error or the signal's reason.
    *
-   * @param onRefused called when the broker takes the credentials no longer, until the client is given back
-   * @param signal aborted when nobody waits for the client any more
+   * @param onRefused called if the broker rejects the credentials while the lease is held
    */
   lease(credentials: Credentials, onRefused: () => void, signal: AbortSignal): Promise<ClientLease>;
-  /** Closes the clients that it has made, one that is still being made as soon as it comes; never rejects. */
+  /** Closes the clients that the pool created, pending ones as soon as they resolve. Never rejects. */
   close(): Promise<void>;
 }
 
 interface Shared {
   readonly client: Promise<GatewayClient>;
-  /** False while the factory takes its time, perhaps for ever. */
+  /** False while the factory is pending. It may never settle. */
   isMade: boolean;
-  /** What each session that has it is told a refusal by. */
+  /** The `onRefused` callback of each session that uses the client. */
   readonly users: Set<() => void>;
   timer: NodeJS.Timeout | undefined;
 }
 
-/** How long a client that nobody uses is kept: a WebSocket client that reconnects finds it. */
+/** Keeps an unused client open so that a reconnecting WebSocket client can reuse it. */
 const LINGER_MS = 10_000;
 
-/** A pool of the one client that the application has, and closes. */
+/** Wraps a single client that the application owns and closes. */
 export function poolOfOne(client: GatewayClient): ClientPool {
   const lease = { client, release: () => {} };
   return { lease: () => Promise.resolve(lease), close: () => Promise.resolve() };
 }
 
-/** Makes a client for each credential and shares it among the sessions that come with the same. */
+/** Shares one client among all sessions with the same credentials. */
 export class CredentialClients implements ClientPool {
   readonly #create: ClientFactory;
   readonly #shared: Map<string | undefined, Shared> = new Map();
@@ -85,7 +83,7 @@ export class CredentialClients implements ClientPool {
       () => {
         shared.isMade = true;
       },
-      // The next session asks again.
+      // Let the next session retry.
       () => this.#forget(credentials.authorization, shared),
     );
     return shared;
@@ -106,7 +104,7 @@ export class CredentialClients implements ClientPool {
     clearTimeout(shared.timer);
     this.#forget(authorization, shared);
     const closed = shared.client.then((client) => client.close()).catch(() => {});
-    // It is closed when it comes; nobody waits for that.
+    // Don't wait for a pending factory. Its client is closed when it resolves.
     if (!shared.isMade) return;
     this.#closing.add(closed);
     void closed.then(() => this.#closing.delete(closed));

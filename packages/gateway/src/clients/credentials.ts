@@ -1,16 +1,16 @@
 import type { IncomingHttpHeaders } from "node:http";
 
-/** What a WebSocket client says of who it is. */
+/** The credentials presented by a WebSocket client. */
 export interface Credentials {
-  /** As in an `Authorization` header, e.g. `Bearer` and a token. Undefined for none. */
+  /** An `Authorization` header value, e.g. `Bearer <token>`. Undefined for anonymous clients. */
   readonly authorization: string | undefined;
 }
 
 const BEARER = "Bearer ";
 
 /**
- * Reads the credentials of a request as Pulsar's service does: the header counts, also an empty one; without it the
- * parameter `token`, which browsers use, with or without `Bearer ` in front.
+ * Reads credentials as Pulsar's WebSocket service does. The header takes precedence, even if empty. Browsers use the
+ * `token` query parameter instead, with an optional `Bearer ` prefix.
  */
 export function readCredentials(headers: IncomingHttpHeaders, query: URLSearchParams): Credentials {
   const { authorization } = headers;

@@ -1,17 +1,17 @@
 import type { PulsarClient } from "@pulsewire/client";
 import type { Credentials } from "./credentials.ts";
 
-/** What a gateway does with a client: a {@link PulsarClient} of either copy of its package. */
+/** The {@link PulsarClient} methods that the gateway uses. Accepts a client from the ESM or CommonJS build. */
 export type GatewayClient = Pick<PulsarClient, "close" | "createProducer" | "createReader" | "subscribe">;
 
-/** What the maker of a client tells the gateway of. */
+/** Callbacks that the gateway passes to a {@link ClientFactory}. */
 export interface ClientEvents {
   /**
-   * The broker takes these credentials no longer, and nobody here has newer ones: open sessions that came with them end with
-   * 1008. May be called at any time, also again.
+   * Call when the broker rejects the credentials and they cannot be refreshed. Closes the sessions that use them with
+   * code 1008. Safe to call at any time and more than once.
    */
   readonly onRefused: () => void;
 }
 
-/** Makes the client for the sessions that come with these credentials. What it rejects with refuses the session. */
+/** Creates the client for a set of credentials. If it rejects, the upgrade is rejected. */
 export type ClientFactory = (credentials: Credentials, events: ClientEvents) => GatewayClient | Promise<GatewayClient>;

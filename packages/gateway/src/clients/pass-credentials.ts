@@ -8,24 +8,24 @@ import {
 import type { Credentials } from "./credentials.ts";
 import type { ClientFactory } from "./gateway-client.ts";
 
-/** Options of the clients that {@link passCredentials} makes. */
+/** Options for the clients created by {@link passCredentials}. */
 export type PassCredentialsOptions = ClientSettings & {
-  /** As that of a `PulsarClient`. */
+  /** The Pulsar service URL, as for `PulsarClient`. */
   readonly serviceUrl: string;
 };
 
 /**
- * Has each session talk to the broker with the credentials that its client came with, `Bearer` tokens or `Basic` user and
- * password; without any, with the `authentication` of the options, if there is one. Sessions whose credentials the broker takes
- * no longer, such as an expired token, end: only their clients can have newer ones.
+ * Returns a factory that forwards each session's `Bearer` or `Basic` credentials to the broker. Anonymous sessions use
+ * `options.authentication`, if set. A session closes when the broker rejects its credentials (an expired token, for
+ * example), because only the WebSocket client can refresh them.
  *
- * @throws InvalidConfigurationError that lists every option that cannot be used
+ * @throws InvalidConfigurationError listing every invalid option
  */
 export function passCredentials(options: PassCredentialsOptions): ClientFactory {
-  // Connects to nothing, but tells what is wrong before the first session does.
+  // Validates the options up front, without connecting.
   void new PulsarClient(options).close();
   return (credentials, { onRefused }) => {
-    // Whoever comes with credentials that cannot be read must not get those of the service.
+    // Malformed credentials must not fall back to the gateway's own.
     const isStranger = credentials.authorization === undefined;
     const authentication = isStranger ? options.authentication : toAuthentication(credentials, onRefused);
     return new PulsarClient({ ...options, authentication });

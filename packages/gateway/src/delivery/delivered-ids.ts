@@ -1,11 +1,11 @@
 import { MessageId } from "@pulsewire/client";
 
-/** As many as a broker lets a consumer have without acknowledgement. The oldest beyond are forgotten: they come again. */
+/** Matches the broker's limit on unacknowledged messages per consumer. Older ids are evicted and redelivered. */
 const MAX_IDS = 50_000;
 
-/** Finds the id that a client sends back. Its text does not say of which topic it is, so that is kept for several topics. */
+/** Resolves ids sent by the client. A serialised id has no topic, so multi-topic sessions track the original ids. */
 export class DeliveredIds {
-  /** Absent for a single topic. */
+  /** Undefined for single-topic sessions. */
   readonly #ids: Map<string, MessageId> | undefined;
 
   constructor(isOfSeveralTopics: boolean) {

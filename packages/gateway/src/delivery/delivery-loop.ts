@@ -3,19 +3,17 @@ import { type EncryptionContextJson, formatDelivery, formatTimestamp } from "@pu
 import type { Peer } from "../peer/peer.ts";
 import type { DeliveryWindow } from "./delivery-window.ts";
 
-/** What a {@link DeliveryLoop} works with. */
 export interface DeliveryLoopOptions {
   readonly peer: Peer;
   readonly window: DeliveryWindow;
-  /** The next message. */
   readonly receive: () => Promise<Message<Uint8Array>>;
   /** Called with each message before it is sent. */
   readonly onMessage?: ((message: Message<Uint8Array>, id: string) => void) | undefined;
-  /** There is nothing more to receive, for this reason. */
+  /** Called when receiving fails permanently. */
   readonly onFailed: (error: PulsarError) => void;
 }
 
-/** Sends messages to a client while its window is open and it keeps up. */
+/** Sends messages to a client, respecting its delivery window and socket backpressure. */
 export class DeliveryLoop {
   readonly #options: DeliveryLoopOptions;
   #isRunning = false;
@@ -25,16 +23,16 @@ export class DeliveryLoop {
     this.#options = options;
   }
 
-  /** Messages that were sent, also again. */
+  /** Number of messages sent, including redeliveries. */
   get delivered(): number {
     return this.#delivered;
   }
 
-  /** Goes on if the window is open. To be called when it may have opened. */
+  /** Resumes delivery. Call whenever the window may have opened. */
   run(): void {
     if (this.#isRunning || !this.#options.window.isOpen) return;
     this.#isRunning = true;
-    // After an error it stays so: there is nothing to go on with.
+    // `#isRunning` stays true after an error, so a failed loop never restarts.
     this.#deliver().catch((error: unknown) => this.#onError(error));
   }
 
@@ -68,7 +66,7 @@ function toText(message: Message<Uint8Array>, messageId: string): string {
     publishTime: formatTimestamp(publishTime),
     redeliveryCount,
     eventTime: eventTime === undefined ? undefined : formatTimestamp(eventTime),
-    // What the service has decrypted is like any other message to its client.
+    // Omitted when the gateway has decrypted the message.
     encryptionContext: encryptionContext?.isDecryptionFailed === true ? toContextJson(encryptionContext) : undefined,
     key,
   });

@@ -1,7 +1,7 @@
-/** How many messages a client may be sent at the moment. */
+/** Flow control for messages sent to a client. */
 export interface DeliveryWindow {
   /** Whether another message may be sent. */
   readonly isOpen: boolean;
-  /** A message was sent. @param id undefined where the messages of the topic have no id of their own */
+  /** @param id undefined on non-persistent topics, where ids are not unique */
   onDelivered(id: string | undefined): void;
 }

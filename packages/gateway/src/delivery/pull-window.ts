@@ -1,6 +1,6 @@
 import type { DeliveryWindow } from "./delivery-window.ts";
 
-/** Pull mode: as many messages as the client has asked for. */
+/** Pull mode: delivers one message per permit granted by the client. */
 export class PullWindow implements DeliveryWindow {
   #permits = 0;
 
@@ -8,7 +8,6 @@ export class PullWindow implements DeliveryWindow {
     return this.#permits > 0;
   }
 
-  /** Adds to what was asked for before; 0 and less change nothing. */
   permit(messages: number): void {
     if (messages > 0) this.#permits += messages;
   }

@@ -1,27 +1,27 @@
 import type { DeliveryWindow } from "./delivery-window.ts";
 
-/** Ids whose time was up and that have not come again: more are forgotten. */
+/** Limit on tracked ids that have timed out and await redelivery. */
 const MAX_EXPIRED = 10_000;
 
 /**
- * Push mode: at most so many messages are without acknowledgement. A message has one place however often it is delivered, and
- * gives it back when its ack timeout is over, so that redeliveries never fill the window for good.
+ * Push mode: limits the number of unacknowledged messages. A message takes one slot however often it is delivered, and
+ * frees it on ack timeout, so redeliveries cannot block the window permanently.
  *
- * As with Pulsar's service the id of an acknowledgement is not checked: one of a message that has no place frees the oldest.
+ * As in Pulsar's WebSocket service, ids are not validated: acknowledging an unknown id frees the oldest slot.
  */
 export class PushWindow implements DeliveryWindow {
   readonly #size: number;
   readonly #ackTimeoutMs: number;
   readonly #onOpened: () => void;
-  /** When each message that has a place was sent, the oldest first. Messages without an id have a number. */
+  /** Send time by message id, oldest first. Messages without an id are keyed by a counter. */
   readonly #places: Map<string | number, number> = new Map();
   readonly #expired: Set<string | number> = new Set();
   #timer: NodeJS.Timeout | undefined;
   #anonymous = 0;
 
   /**
-   * @param ackTimeoutMs 0 for none
-   * @param onOpened called when places became free by themselves
+   * @param ackTimeoutMs 0 disables the timeout
+   * @param onOpened called when a timeout reopens the window
    */
   constructor(size: number, ackTimeoutMs: number, onOpened: () => void) {
     this.#size = size;
@@ -40,13 +40,13 @@ export class PushWindow implements DeliveryWindow {
       return;
     }
     this.#expired.delete(place);
-    // Behind the others: its time begins anew.
+    // Reinsert to keep the map ordered by send time.
     this.#places.delete(place);
     this.#places.set(place, performance.now());
     this.#arm(this.#ackTimeoutMs);
   }
 
-  /** The client has acknowledged a message, positively or negatively. */
+  /** Handles both positive and negative acknowledgements. */
   onAcknowledged(id: string): void {
     if (this.#places.delete(id) || this.#expired.delete(id)) return;
     this.#freeOldest();

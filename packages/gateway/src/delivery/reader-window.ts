@@ -1,6 +1,6 @@
 import type { DeliveryWindow } from "./delivery-window.ts";
 
-/** At most so many messages are ahead of what a reader's client has confirmed, whatever it confirms them with. */
+/** Limits a reader's unconfirmed messages. Confirmations are counted, not matched by id. */
 export class ReaderWindow implements DeliveryWindow {
   readonly #size: number;
   #unconfirmed = 0;

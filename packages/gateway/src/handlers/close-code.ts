@@ -2,8 +2,8 @@ import type { CommandRefusal } from "@pulsewire/protocol/websocket";
 import type { CloseCode } from "../peer/peer.ts";
 
 /**
- * The close code for a text that is no command. Where Pulsar's service drops the connection without a word, which clients see
- * as 1006, the code and the reason are told.
+ * Returns the close code for an invalid command. Where Pulsar's WebSocket service drops the connection (1006), the
+ * gateway sends 1007 with a reason.
  */
 export function closeCodeOf({ closeCode }: CommandRefusal): CloseCode {
   return closeCode === 1006 ? 1007 : closeCode;

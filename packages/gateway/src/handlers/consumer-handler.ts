@@ -15,29 +15,30 @@ import { closeCodeOf } from "./close-code.ts";
 import { javaExceptionText } from "./java-exception.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
-/** Messages that a batch may have by its id alone: a consumer keeps a bit for each of them, whether there is such a batch or not. */
+/**
+ * Limits the batch size a client-supplied id may claim: the consumer allocates a bit per message, even for a fake id.
+ */
 const LARGEST_UNSEEN_BATCH = 10_000;
 
 /**
- * Negative acknowledgements beyond the messages that were delivered, e.g. of those that an earlier session got. Each is remembered for
- * as long as the client has asked for, so there must be an end to those of messages that it has made up.
+ * Negative acknowledgements allowed beyond the number of deliveries, e.g. for messages from an earlier session. Each is
+ * held for a client-chosen delay, so fake ids must not accumulate without limit.
  */
 const MAX_UNDELIVERED = 10_000;
 
-/** How a client of a consumer is served. */
 export interface ConsumerHandlerOptions {
   readonly consumer: Consumer<Uint8Array>;
   readonly subscriptionType: SubscriptionType;
   readonly subscriptionMode: SubscriptionMode;
-  /** Messages only when the client asks for them. The consumer must have been made paused. */
+  /** Delivers messages only on request. The consumer must start paused. */
   readonly pullMode: boolean;
-  /** Messages that may be without acknowledgement in push mode. */
+  /** Maximum number of unacknowledged messages in push mode. */
   readonly receiverQueueSize: number;
   readonly ackTimeoutMs: number;
   readonly isOfSeveralTopics: boolean;
 }
 
-/** Delivers the messages of a subscription and does what the client says about them. */
+/** Delivers a subscription's messages and handles the client's commands. */
 export class ConsumerHandler implements SessionHandler {
   readonly #options: ConsumerHandlerOptions;
   readonly #consumer: Consumer<Uint8Array>;
@@ -48,7 +49,7 @@ export class ConsumerHandler implements SessionHandler {
   #unsubscribing: Promise<void> | undefined;
   #isUnsubscribed = false;
   #negativelyAcknowledged = 0;
-  /** Or of the largest batch that was delivered here. */
+  /** Raised when a larger batch is delivered. */
   #largestBatch = LARGEST_UNSEEN_BATCH;
 
   constructor(options: ConsumerHandlerOptions) {
@@ -81,7 +82,7 @@ export class ConsumerHandler implements SessionHandler {
 
   onText(text: string): void {
     const command = parseConsumerCommand(text);
-    // Pulsar's service does one thing after the other: an answer to what follows shows that the subscription is gone.
+    // Pulsar's WebSocket service runs commands in order, so a later reply implies that the unsubscribe finished.
     if (this.#unsubscribing === undefined) this.#do(command);
     else void this.#unsubscribing.then(() => this.#do(command));
   }
@@ -102,7 +103,7 @@ export class ConsumerHandler implements SessionHandler {
 
   async close(): Promise<void> {
     if (this.#window instanceof PushWindow) this.#window.close();
-    // Sends the acknowledgements that are still collected.
+    // Flushes grouped acknowledgements.
     await this.#consumer.close().catch(() => {});
   }
 
@@ -133,7 +134,7 @@ export class ConsumerHandler implements SessionHandler {
     const id = this.#find(text);
     if (id === undefined) return;
     this.#ids.delete(text);
-    // An id that is of no topic here is passed over, as by Pulsar's service.
+    // Like Pulsar's WebSocket service, ignore ids that belong to none of the consumer's topics.
     if (id.batchSize <= this.#largestBatch) this.#consumer.acknowledge(id).catch(() => {});
     this.#free(text);
   }
@@ -142,7 +143,7 @@ export class ConsumerHandler implements SessionHandler {
     const id = this.#find(text);
     if (id === undefined) return;
     if (this.#negativelyAcknowledged >= (this.#loop?.delivered ?? 0) + MAX_UNDELIVERED) {
-      // Whatever it still has comes again.
+      // The session's unacknowledged messages are redelivered.
       this.#peer?.end(1011, "more negative acknowledgements than messages");
       return;
     }
@@ -156,12 +157,12 @@ export class ConsumerHandler implements SessionHandler {
     this.#free(text);
   }
 
-  /** Ends the session for what is no id. */
+  /** Closes the session if the id is invalid. */
   #find(text: string): MessageId | undefined {
     try {
       return this.#ids.find(text);
     } catch {
-      this.#peer?.end(1007, "messageId cannot be read");
+      this.#peer?.end(1007, "invalid messageId");
       return undefined;
     }
   }
@@ -178,7 +179,7 @@ export class ConsumerHandler implements SessionHandler {
     this.#loop?.run();
   }
 
-  /** The session stays open afterwards, and gets nothing more. */
+  /** The session stays open but receives no more messages. */
   async #unsubscribe(): Promise<void> {
     try {
       await this.#consumer.unsubscribe();

@@ -2,7 +2,7 @@ import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
 
 const PREFIX = "org.apache.pulsar.client.api.PulsarClientException";
 
-/** Exceptions of the Java client; what is not here has the name of their base class. */
+/** Java client exception names. Other codes use the base class. */
 const NAMES: Readonly<Partial<Record<PulsarErrorCode, string>>> = {
   ALREADY_CLOSED: "AlreadyClosedException",
   AUTHENTICATION: "AuthenticationException",
@@ -30,7 +30,7 @@ const NAMES: Readonly<Partial<Record<PulsarErrorCode, string>>> = {
   TOPIC_TERMINATED: "TopicTerminatedException",
 };
 
-/** The text of a failure as Pulsar's service words it: clients look for the name of the Java exception at its beginning. */
+/** Formats an error like Pulsar's WebSocket service. Clients match on the leading Java exception name. */
 export function javaExceptionText(error: unknown): string {
   if (!PulsarError.isPulsarError(error)) return `${PREFIX}: ${error instanceof Error ? error.message : String(error)}`;
   const name = NAMES[error.code];

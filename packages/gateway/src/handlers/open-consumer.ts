@@ -17,7 +17,7 @@ interface OfSubscription {
   readonly subscription: string;
 }
 
-/** Makes the consumer of a session, with the parameters and defaults of Pulsar's service. */
+/** Creates a session's consumer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openConsumer(
   endpoint: EndpointTopic & OfSubscription,
   { client, query, cryptoKeyReader, signal }: OpenHandlerOptions,
@@ -31,7 +31,7 @@ export async function openConsumer(
   return new ConsumerHandler({ ...toDelivery(parameters), consumer, isOfSeveralTopics: false });
 }
 
-/** Likewise for a list of topics, or all that match a pattern. */
+/** Like {@link openConsumer}, for a topic list or pattern. */
 export async function openMultiTopicConsumer(
   endpoint: OfSubscription,
   { client, query, cryptoKeyReader, signal }: OpenHandlerOptions,
@@ -42,7 +42,7 @@ export async function openMultiTopicConsumer(
     throw new RefusedError({ status: 500, reason: "either topics or topicsPattern is required" });
   }
   const selection = parseTopicSelection(query);
-  if (selection === undefined) throw new ProtocolError("INVALID_WEBSOCKET_URL", "a topic without a name");
+  if (selection === undefined) throw new ProtocolError("INVALID_WEBSOCKET_URL", "topic names must not be empty");
   const selected = selection.kind === "topics" ? { topics: selection.topics } : { topicsPattern: selection.pattern };
   const consumer = await client.subscribe(
     { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, ...selected },
@@ -64,7 +64,7 @@ function toSettings(given: ConsumerParameters, { subscription }: OfSubscription)
     negativeAckRedeliveryDelayMs: given.negativeAckRedeliveryDelay,
     deadLetterPolicy: toDeadLetterPolicy(given),
     cryptoFailureAction: given.cryptoFailureAction,
-    // A client that has asked for nothing takes no messages away from others.
+    // Don't prefetch messages away from other consumers before the first permit.
     startPaused: given.pullMode,
   };
 }

@@ -6,21 +6,20 @@ import { openProducer } from "./open-producer.ts";
 import { openReader } from "./open-reader.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
-/** What a session is made with. */
 export interface OpenHandlerOptions {
   readonly client: GatewayClient;
   readonly query: URLSearchParams;
-  /** Bytes of publishes that may wait for their reply. */
+  /** Maximum total size of publishes awaiting a reply. */
   readonly maxPendingBytes: number;
-  /** Encrypts and decrypts in the clients' place. */
+  /** Encrypts and decrypts on behalf of WebSocket clients. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
-  /** Aborted when the WebSocket client is gone: what was being opened is given up. */
+  /** Aborted when the WebSocket client disconnects, to cancel opening. */
   readonly signal: AbortSignal;
-  /** Aborted when a close must not wait for what is pending. */
+  /** Aborted to close without waiting for pending messages. */
   readonly hurry: AbortSignal;
 }
 
-/** Makes the producer, consumer or reader of a session. Rejects with a ProtocolError, RefusedError or the client's error. */
+/** Creates a session's producer, consumer or reader. Rejects with a ProtocolError, RefusedError or PulsarError. */
 export function openHandler(endpoint: WebSocketEndpoint, options: OpenHandlerOptions): Promise<SessionHandler> {
   switch (endpoint.kind) {
     case "producer":

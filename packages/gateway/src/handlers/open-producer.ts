@@ -9,10 +9,9 @@ import { toDataKeys } from "./client-encryption.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ProducerHandler } from "./producer-handler.ts";
 
-/** Batches of any number of messages. */
 const NO_LIMIT = 2 ** 31 - 1;
 
-/** Makes the producer of a session, with the parameters and defaults of Pulsar's service. */
+/** Creates a session's producer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openProducer(
   endpoint: EndpointTopic,
   { client, query, maxPendingBytes, cryptoKeyReader, signal, hurry }: OpenHandlerOptions,
@@ -24,7 +23,7 @@ export async function openProducer(
   }
   const isEncrypted = encryption?.kind === "wrapped";
   const { messageRoutingMode, initialSequenceId } = given;
-  // What a client has encrypted can be neither compressed nor put together.
+  // Payloads encrypted by the client cannot be compressed or batched.
   const batchingEnabled = given.batchingEnabled === true && !isEncrypted;
   const batching = {
     batchingMaxMessages: given.batchingMaxMessages === 0 ? NO_LIMIT : given.batchingMaxMessages,
@@ -37,12 +36,12 @@ export async function openProducer(
     sendTimeoutMs: given.sendTimeoutMillis,
     compressionType: isEncrypted ? undefined : given.compressionType,
     hashingScheme: given.hashingScheme ?? ("JavaStringHash" as const),
-    // One that the service would need code for is taken for the default.
+    // CustomPartition needs a router function, so it falls back to the default.
     messageRoutingMode:
       messageRoutingMode === "RoundRobinPartition" ? messageRoutingMode : ("SinglePartition" as const),
     initialSequenceId: initialSequenceId !== undefined && initialSequenceId < -1n ? -1n : initialSequenceId,
     batchingEnabled,
-    // Without batches the number of messages has no limit: what finds no room waits.
+    // Without batching there is no message limit: sends wait when the queue is full.
     ...(batchingEnabled ? batching : { blockIfQueueFull: true }),
     ...(encryption?.kind === "names" ? { encryptionKeys: encryption.names, cryptoKeyReader } : {}),
   };

@@ -10,7 +10,7 @@ import { MAX_DECOMPRESSED_BYTES } from "../delivery/message-limits.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 import { ReaderHandler } from "./reader-handler.ts";
 
-/** Makes the reader of a session, with the parameters and defaults of Pulsar's service. */
+/** Creates a session's reader with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openReader(
   endpoint: EndpointTopic,
   { client, query, cryptoKeyReader, signal }: OpenHandlerOptions,
@@ -22,7 +22,7 @@ export async function openReader(
     cryptoFailureAction,
   } = parseReaderParameters(query);
   const size = Math.min(Math.max(receiverQueueSize, 1), MAX_RECEIVER_QUEUE_SIZE);
-  // As the client would name it, but known here.
+  // Same format as the client's default name, but generated here because statistics report it.
   const subscriptionName = `reader-${randomBytes(5).toString("hex")}`;
   const options = {
     maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES,

@@ -6,20 +6,19 @@ import { readEncryption, type WrappedKeys } from "./client-encryption.ts";
 import { javaExceptionText } from "./java-exception.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
-/** What a {@link ProducerHandler} works with. */
 export interface ProducerHandlerOptions {
   readonly producer: Producer<Uint8Array>;
-  /** Of text without a reply, beyond which the client has to wait. */
+  /** Reading pauses when publishes awaiting a reply exceed this size. */
   readonly maxPendingBytes: number;
-  /** Present where the client encrypts: what it publishes is passed on as it is. */
+  /** Set for client-side encryption. Payloads are then forwarded unchanged. */
   readonly wrappedKeys: WrappedKeys | undefined;
-  /** Aborted when the close must not wait for what is pending. */
+  /** Aborted to close without waiting for pending messages. */
   readonly hurry: AbortSignal;
 }
 
 /**
- * Publishes what a client sends and answers each text with one reply. Replies come in the order of the publishes; those to
- * what fails at once come first.
+ * Publishes the client's messages and replies once to each. Replies are in publish order, except that immediate
+ * failures are reported right away.
  */
 export class ProducerHandler implements SessionHandler {
   readonly #producer: Producer<Uint8Array>;
@@ -47,14 +46,14 @@ export class ProducerHandler implements SessionHandler {
   open(peer: Peer): void {
     this.#peer = peer;
     this.#producer.on("stateChange", ({ state, error }) => {
-      // A terminated topic is told with each publish, as by Pulsar's service.
+      // Like Pulsar's WebSocket service, report a terminated topic on each publish instead of closing.
       if (state === "failed" && error?.code !== "TOPIC_TERMINATED") peer.end(1011, javaExceptionText(error));
     });
   }
 
   onText(text: string): void {
     const peer = this.#peer;
-    // Without a reply the client could not know whether it was published.
+    // Don't publish once we can no longer send the client a receipt.
     if (peer === undefined || !peer.isOpen) return;
     const publish = parsePublish(text);
     switch (publish.kind) {
@@ -82,7 +81,7 @@ export class ProducerHandler implements SessionHandler {
   }
 
   async close(): Promise<void> {
-    // What was taken in is still published.
+    // Flushes pending messages.
     await this.#producer.close({ signal: this.#hurry }).catch(() => {});
   }
 

@@ -8,7 +8,7 @@ import { closeCodeOf } from "./close-code.ts";
 import { javaExceptionText } from "./java-exception.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
-/** Delivers what a reader reads. Whatever the client sends, unless it asks for the end of the topic, confirms one message. */
+/** Delivers a reader's messages. Every client command except `isEndOfTopic` confirms one message. */
 export class ReaderHandler implements SessionHandler {
   readonly #reader: Reader<Uint8Array>;
   readonly #subscription: string;
@@ -16,7 +16,7 @@ export class ReaderHandler implements SessionHandler {
   #peer: Peer | undefined;
   #loop: DeliveryLoop | undefined;
 
-  /** @param receiverQueueSize messages that may be unconfirmed */
+  /** @param receiverQueueSize maximum number of unconfirmed messages */
   constructor(reader: Reader<Uint8Array>, subscription: string, receiverQueueSize: number) {
     this.#reader = reader;
     this.#subscription = subscription;

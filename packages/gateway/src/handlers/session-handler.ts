@@ -1,18 +1,17 @@
 import type { Peer } from "../peer/peer.ts";
 import type { SessionStatistics } from "../statistics/session-statistics.ts";
 
-/** One producer, consumer or reader and the rules by which a WebSocket client uses it. */
+/** Exposes one producer, consumer or reader to a WebSocket client. */
 export interface SessionHandler {
-  /** Full name of the topic; with several topics a name for all of them. */
+  /** The full topic name, or a synthetic name for multi-topic consumers. */
   readonly topic: string;
-  /** The session is open: called once, before anything else but {@link close}. */
+  /** Called once when the session opens. Only {@link close} may be called earlier. */
   open(peer: Peer): void;
-  /** A text of the client; also after the service has begun to close, until the client answers. Must not throw. */
+  /** Handles a text message, including during the close handshake. Must not throw. */
   onText(text: string): void;
-  /** Resolves when the client has its reply to everything it has sent. */
+  /** Resolves once all pending replies have been sent. */
   settled(): Promise<void>;
-  /** What the session has done so far. */
   statistics(): SessionStatistics;
-  /** The client is gone, or never came: closes what was opened for it. May be called again; never rejects. */
+  /** Releases resources after a disconnect or failed upgrade. Idempotent; never rejects. */
   close(): Promise<void>;
 }

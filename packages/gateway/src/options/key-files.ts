@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { type CryptoKeyReader, FileCryptoKeyReader } from "@pulsewire/client";
 import { readEncryptionPrivateKey, readEncryptionPublicKey } from "@pulsewire/protocol";
 
-/** PEM files as given on a command line: `NAME=FILE`, or `FILE` for every key name that has no file of its own. */
+/** PEM files in command line syntax: `NAME=FILE`, or just `FILE` for the default key. */
 export interface KeyFiles {
   readonly publicKeys?: readonly string[] | undefined;
   readonly privateKeys?: readonly string[] | undefined;

@@ -1,14 +1,13 @@
 import { InvalidConfigurationError, type Logger, type OptionProblem } from "@pulsewire/client";
 import type { GatewayOptions } from "./gateway-options.ts";
 
-/** The options with every default filled in. */
 export type ResolvedGatewayOptions = {
   readonly [K in keyof GatewayOptions]-?: K extends "authorize" | "cryptoKeyReader"
     ? GatewayOptions[K]
     : Exclude<GatewayOptions[K], undefined>;
 };
 
-/** What is limited, with default and least value. */
+/** Numeric options as [default, minimum]. */
 const NUMBERS = {
   maxSessions: [10_000, 1],
   maxTextFrameSizeBytes: [1_048_576, 1],
@@ -17,12 +16,12 @@ const NUMBERS = {
   pingIntervalMs: [0, 0],
 } as const;
 
-/** The longest delay that a timer takes, and more bytes than a text can have. */
+/** The maximum timer delay. It also exceeds the maximum string length. */
 const LARGEST = 2 ** 31 - 1;
 
 const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-/** Fills in defaults. @throws InvalidConfigurationError that lists every option that cannot be used */
+/** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayOptions {
   const { client, authorize, cryptoKeyReader, servesStatistics = false, logger = silent } = options;
   const problems: OptionProblem[] = [];
@@ -36,7 +35,7 @@ export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayO
     return value;
   };
   const isClient = typeof client === "function" || (typeof client === "object" && client !== null);
-  check(isClient, "client", "a PulsarClient, or a function that makes one");
+  check(isClient, "client", "a PulsarClient or a function that returns one");
   check(authorize === undefined || typeof authorize === "function", "authorize", "a function");
   check(
     cryptoKeyReader === undefined || typeof cryptoKeyReader?.getPublicKey === "function",
@@ -58,9 +57,9 @@ export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayO
     pingIntervalMs: number("pingIntervalMs"),
   };
   for (const option of Object.keys(options)) {
-    // A misspelt `authorize` would let everybody in.
+    // A misspelt `authorize` would disable authorisation.
     if (!Object.hasOwn(resolved, option))
-      problems.push({ option, given: "a value", expected: "left out: there is no such option" });
+      problems.push({ option, given: "a value", expected: "omitted (unknown option)" });
   }
   if (problems.length > 0) throw new InvalidConfigurationError("gateway options", problems);
   return Object.freeze(resolved);

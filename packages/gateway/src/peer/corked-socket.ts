@@ -1,9 +1,9 @@
 import type { Socket } from "node:net";
 
-// Taken when the package is loaded: a test that fakes timers later means those of its own code.
+// Captured at load time so that fake timers in users' tests don't affect it.
 const nextTick = process.nextTick.bind(process);
 
-/** Has everything that is written to a socket within a turn of the event loop leave in one write. */
+/** Coalesces all socket writes in one tick into a single write. */
 export class CorkedSocket {
   readonly #socket: Socket;
   #isCorked = false;
@@ -12,7 +12,7 @@ export class CorkedSocket {
     this.#socket = socket;
   }
 
-  /** To be called before each write. */
+  /** Call before each write. */
   cork(): void {
     if (this.#isCorked) return;
     this.#isCorked = true;

@@ -1,19 +1,16 @@
 import type { Socket } from "node:net";
 
-/** Looks during the time that a socket may be idle. More of them make the end more exact. */
+/** More checks make the timeout more precise. */
 const LOOKS = 8;
 
-/**
- * Calls back when a socket has moved no byte in either direction for a while. It compares the socket's own counters now and
- * then, so that a message costs nothing.
- */
+/** Detects a socket with no traffic in either direction. Polls its byte counters to avoid per-message overhead. */
 export class IdleWatch {
   readonly #socket: Socket;
   readonly #timer: NodeJS.Timeout;
   #moved = 0;
   #quietLooks = 0;
 
-  /** @param timeoutMs after which it calls back, or up to an eighth later */
+  /** @param timeoutMs the idle timeout; `onIdle` may fire up to an eighth of it late */
   constructor(socket: Socket, timeoutMs: number, onIdle: () => void) {
     this.#socket = socket;
     this.#moved = this.#count();
@@ -32,7 +29,7 @@ export class IdleWatch {
     clearInterval(this.#timer);
   }
 
-  /** Bytes received and sent; those that still wait to be sent have not moved. */
+  /** Bytes received and sent, excluding buffered writes. */
   #count(): number {
     const { bytesRead, bytesWritten, writableLength } = this.#socket;
     return bytesRead + bytesWritten - writableLength;

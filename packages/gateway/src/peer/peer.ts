@@ -1,28 +1,27 @@
-/** The WebSocket client at the other end of a session, as the handlers see it. */
+/** A handler's view of the remote WebSocket client. */
 export interface Peer {
   /** False once either side has begun to close. */
   readonly isOpen: boolean;
-  /** Sends a text; nothing once it is not open. */
+  /** Sends a text message. No-op unless open. */
   send(text: string): void;
   /**
-   * Undefined while the client keeps up with what it is sent. Else resolves when it has caught up, or is gone: what can wait
-   * is to be sent after that.
+   * Signals backpressure: returns a promise that resolves when the send buffer drains or the client disconnects, or
+   * undefined if there is no need to wait.
    */
   caughtUp(): Promise<void> | undefined;
-  /** Reads nothing more from the client until {@link resume}: its network connection fills up, and it has to wait. */
+  /** Stops reading until {@link resume}, which applies TCP backpressure to the client. */
   pause(): void;
   resume(): void;
   /** Ends the session with a close frame. */
   end(code: CloseCode, reason: string): void;
 }
 
-/** Close codes that the service uses. */
 export type CloseCode =
-  /** Idle for too long, or the service shuts down. */
+  /** Idle timeout or shutdown. */
   | 1001
-  /** A text that is no command. */
+  /** Invalid command. */
   | 1007
-  /** The credentials do not hold any more. */
+  /** The credentials are no longer valid. */
   | 1008
-  /** A value is missing where one is needed, or something failed for good. */
+  /** A missing required value or a permanent failure. */
   | 1011;

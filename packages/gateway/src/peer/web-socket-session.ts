@@ -5,31 +5,27 @@ import { CorkedSocket } from "./corked-socket.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import type { CloseCode, Peer } from "./peer.ts";
 
-/** Bounds and times of a session. */
 export interface SessionSettings {
-  /** Bytes that wait to be sent to a client before nothing more is read from it. */
+  /** Reading pauses when the send buffer exceeds this size. */
   readonly maxBufferedBytes: number;
   readonly sessionIdleTimeoutMs: number;
-  /** 0 for no pings. */
+  /** 0 disables pings. */
   readonly pingIntervalMs: number;
 }
 
-/** Bytes on their way to a client beyond which messages wait: more would only take memory. */
+/** Delivery pauses above this send buffer size. A larger buffer would only waste memory. */
 const DELIVERY_BUFFER_BYTES = 1024 * 1024;
-/** Shorter texts are not worth compressing, on sessions that can. */
+/** Shorter messages are not worth compressing. */
 const MIN_COMPRESSED_LENGTH = 1024;
 /** How long a client may take to answer a close frame. */
 const CLOSE_TIMEOUT_MS = 5000;
-/** A close frame has room for 123 bytes of reason. */
+/** A close frame's reason is limited to 123 bytes. */
 const MAX_REASON_LENGTH = 120;
 
 const PLAIN = { compress: false };
 const COMPRESSED = { compress: true };
 
-/**
- * A session from the upgrade to the end of its connection: joins a WebSocket with its {@link SessionHandler}. It bounds what
- * waits for a slow client, and notices one that has vanished.
- */
+/** Connects a WebSocket to its {@link SessionHandler}. Limits buffering for slow clients and detects dead ones. */
 export class WebSocketSession implements Peer {
   /** Resolves when the connection has ended and the handler is closed. */
   readonly closed: Promise<void>;
@@ -41,11 +37,11 @@ export class WebSocketSession implements Peer {
   #pingTimer: NodeJS.Timeout | undefined;
   #closeTimer: NodeJS.Timeout | undefined;
   #caughtUp: Promise<void> | undefined;
-  /** Paused since more than the allowed bytes wait for the client. */
+  /** True while paused because the send buffer exceeds `maxBufferedBytes`. */
   #isBehind = false;
-  /** Reasons for which nothing is read now. */
+  /** Number of outstanding `pause()` calls. */
   #pauses = 0;
-  /** Whether the last ping was, or its answer may only not have been read. */
+  /** Whether the last ping was answered. Also set on resume, since the pong may still be unread. */
   #isAnswered = true;
 
   constructor(webSocket: WebSocket, socket: Socket, handler: SessionHandler, settings: SessionSettings) {
@@ -62,9 +58,9 @@ export class WebSocketSession implements Peer {
         void handler.close().then(resolve);
       });
     });
-    // The close that follows says all that matters.
+    // Handled by the `close` event that follows.
     webSocket.on("error", () => {});
-    // Binary frames are dropped, as Pulsar's service does. One text arrives as one Buffer.
+    // Like Pulsar's WebSocket service, ignore binary frames. Each text message arrives as one Buffer.
     webSocket.on("message", (data, isBinary) => {
       if (!isBinary) handler.onText((data as Buffer).toString("utf8"));
     });
@@ -86,7 +82,7 @@ export class WebSocketSession implements Peer {
     if (bufferedAmount < Math.min(DELIVERY_BUFFER_BYTES, maxBufferedBytes) || this.#caughtUp !== undefined) {
       webSocket.send(text, options);
     } else {
-      // Also called when the connection ends before.
+      // The callback also fires if the connection closes first.
       this.#caughtUp = new Promise<void>((resolve) => webSocket.send(text, options, () => resolve())).then(() => {
         this.#caughtUp = undefined;
       });
@@ -114,11 +110,11 @@ export class WebSocketSession implements Peer {
     if (!this.isOpen) return;
     this.#webSocket.close(code, Buffer.from(reason).subarray(0, MAX_REASON_LENGTH));
     this.#closeTimer = setTimeout(() => this.#webSocket.terminate(), CLOSE_TIMEOUT_MS).unref();
-    // Its answer must be read.
+    // Resume to read the client's close frame.
     this.#webSocket.resume();
   }
 
-  /** Lets the client have its replies, then ends the session. */
+  /** Sends pending replies, then closes the session. */
   async drain(reason: string): Promise<void> {
     this.pause();
     await this.#handler.settled();
@@ -126,12 +122,12 @@ export class WebSocketSession implements Peer {
     await this.closed;
   }
 
-  /** Cuts the connection. */
+  /** Drops the connection without a close handshake. */
   terminate(): void {
     this.#webSocket.terminate();
   }
 
-  /** Whoever does not read what it is sent is not heard either. */
+  /** Stops reading from a client that is not reading its replies. */
   #pauseUntilCaughtUp(): void {
     if (this.#isBehind) return;
     this.#isBehind = true;

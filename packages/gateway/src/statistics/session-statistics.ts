@@ -1,14 +1,14 @@
 import type { SubscriptionMode, SubscriptionType } from "@pulsewire/client";
 
-/** What a producer's session has done, named as by Pulsar's service. */
+/** Statistics for a producer session. Field names match Pulsar's WebSocket service. */
 export interface ProducerStatistics {
   /** Address and port of the WebSocket client: `/127.0.0.1:40000`. */
   readonly remoteConnection: string;
-  /** Messages that were stored. */
+  /** Number of messages stored by the broker. */
   readonly numberOfMsgPublished: number;
 }
 
-/** What a consumer's or reader's session has done. */
+/** Statistics for a consumer or reader session. */
 export interface ConsumerStatistics {
   /** Address and port of the WebSocket client. */
   readonly remoteConnection: string;
@@ -16,18 +16,18 @@ export interface ConsumerStatistics {
   readonly subscriptionType: SubscriptionType;
   /** Undefined for a reader. */
   readonly subscriptionMode?: SubscriptionMode | undefined;
-  /** Messages that were sent to the client, also again. */
+  /** Number of messages sent to the client, including redeliveries. */
   readonly numberOfMsgDelivered: number;
 }
 
-/** The open sessions of one topic. */
+/** Statistics for a topic's open sessions. */
 export interface TopicStatistics {
   readonly producerStats: readonly ProducerStatistics[];
-  /** Readers too. */
+  /** Includes readers. */
   readonly consumerStats: readonly ConsumerStatistics[];
 }
 
-/** What a session tells of itself; only its gateway knows who is at the other end. */
+/** Statistics reported by a handler. The gateway adds the remote address. */
 export type SessionStatistics =
   | Omit<ProducerStatistics, "remoteConnection">
   | Omit<ConsumerStatistics, "remoteConnection">;

@@ -5,21 +5,21 @@ import type { Refusal } from "../upgrade/refusal.ts";
 import { splitTarget } from "../upgrade/split-target.ts";
 import type { TopicSessions } from "./topic-sessions.ts";
 
-/** Where Pulsar's separate service has them: of all topics, or of one. */
+/** Matches the routes for all topics and for a single topic. */
 const PATH = /^\/admin\/(?:v2\/)?proxy-stats\/(?:(persistent|non-persistent)\/([^/]+)\/([^/]+)\/([^/]+)\/)?stats$/;
 
-/** Answers what Pulsar's separate service tells of its sessions. */
+/** Serves the `proxy-stats` routes of Pulsar's standalone WebSocket service. */
 export class StatisticsRequests {
   readonly #sessions: TopicSessions;
   readonly #authorize: Authorize | undefined;
 
-  /** @param authorize asked each time, as for a path that names nothing */
+  /** @param authorize called for each request, with `endpoint` undefined */
   constructor(sessions: TopicSessions, authorize: Authorize | undefined) {
     this.#sessions = sessions;
     this.#authorize = authorize;
   }
 
-  /** Answers a request for statistics; false, and nothing has happened, for any other. */
+  /** Returns false, without responding, if this is not a statistics request. */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const [path, query] = splitTarget(request.url);
     const [isOne, domain, tenant, namespace, topic = ""] = PATH.exec(path) ?? [];

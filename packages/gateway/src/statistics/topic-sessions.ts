@@ -1,12 +1,12 @@
 import type { SessionHandler } from "../handlers/session-handler.ts";
 import type { ConsumerStatistics, ProducerStatistics, TopicStatistics } from "./session-statistics.ts";
 
-/** Topics that may be remembered without a session: beyond them all such are forgotten. */
+/** When more topics than this have no open session, all of them are evicted. */
 const MAX_QUIET_TOPICS = 10_000;
 
-/** The open sessions of each topic that has had any. */
+/** Tracks open sessions by topic. A topic stays listed after its last session closes. */
 export class TopicSessions {
-  /** With the address of each session's client. */
+  /** Topic name to handler to remote address. */
   readonly #topics: Map<string, Map<SessionHandler, string>> = new Map();
   #quiet = 0;
 

@@ -3,7 +3,7 @@ import type { Refusal } from "./refusal.ts";
 
 const KEY = /^[+/0-9A-Za-z]{22}==$/;
 
-/** Looks at what a WebSocket handshake needs before anything is opened for it. Undefined when all is well. */
+/** Validates the WebSocket handshake before any resources are opened. Returns undefined if it is valid. */
 export function checkHandshake({ method, headers }: IncomingMessage): Refusal | undefined {
   if (method !== "GET") return { status: 405, reason: "Method Not Allowed" };
   if (headers.upgrade?.toLowerCase() !== "websocket") return { status: 400, reason: "Upgrade must be websocket" };

@@ -2,7 +2,7 @@ import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
 import { ProtocolError } from "@pulsewire/protocol/websocket";
 import { type Refusal, RefusedError } from "./refusal.ts";
 
-/** What is not here is 500. */
+/** Other codes map to 500. */
 const STATUSES: Readonly<Partial<Record<PulsarErrorCode, number>>> = {
   INVALID_CONFIGURATION: 400,
   AUTHENTICATION: 401,
@@ -18,7 +18,7 @@ const STATUSES: Readonly<Partial<Record<PulsarErrorCode, number>>> = {
   TIMEOUT: 504,
 };
 
-/** The answer to an upgrade that failed with this error. A reader's failures are all 500, but those of its credentials. */
+/** Maps an upgrade error to an HTTP response. For readers, every Pulsar error except 401 and 403 becomes 500. */
 export function refusalOf(error: unknown, isReader: boolean): Refusal {
   if (error instanceof RefusedError) return error.refusal;
   if (ProtocolError.isProtocolError(error) && error.code === "INVALID_WEBSOCKET_URL") {

@@ -1,17 +1,17 @@
 import { STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 
-/** Why a session is not opened: an HTTP answer to the upgrade request. */
+/** The HTTP response to a rejected upgrade request. */
 export interface Refusal {
   /** 400 to 599, or 302. */
   readonly status: number;
-  /** Shown in the page that is answered. Must not contain secrets. */
+  /** Shown in the error page. Must not contain secrets. */
   readonly reason: string;
-  /** For 302. */
+  /** Redirect target for status 302. */
   readonly location?: string | undefined;
 }
 
-/** Carries a refusal through what opens a session. */
+/** Thrown to reject an upgrade with a specific response. */
 export class RefusedError extends Error {
   readonly refusal: Refusal;
 
@@ -21,7 +21,7 @@ export class RefusedError extends Error {
   }
 }
 
-/** Headers and page of a refusal. The reason is where Pulsar's service has it, in the row MESSAGE. */
+/** Builds the error page. As in Pulsar's WebSocket service, the reason goes in the MESSAGE row. */
 export function refusalPage({ status, reason, location }: Refusal): {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
@@ -41,7 +41,7 @@ export function refusalPage({ status, reason, location }: Refusal): {
   return { headers, body };
 }
 
-/** Answers an upgrade request and ends its socket. */
+/** Sends the error page and closes the socket. */
 export function refuseUpgrade(socket: Duplex, refusal: Refusal): void {
   if (!socket.writable) {
     socket.destroy();

@@ -1,6 +1,6 @@
-/** What somebody else gives, who may take for ever; rejects with the reason of the signal when that is aborted first. */
+/** Runs user code that may never settle. Rejects with the signal's reason if it aborts first. */
 export async function unlessAborted<T>(run: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  // A signal tells of its abort only once.
+  // An already aborted signal emits no event.
   signal.throwIfAborted();
   let onAbort = (): void => {};
   const aborted = new Promise<never>((_, reject) => {

@@ -1,26 +1,26 @@
 import type { Duplex } from "node:stream";
 
-/** Tells while a session is being opened that its client has gone. */
+/** Detects a client that disconnects during the upgrade. */
 export interface SocketWatch {
   /** Aborted when the socket ends. */
   readonly signal: AbortSignal;
-  /** Hands the socket on: from then on nobody listens. */
+  /** Removes the listeners before the socket is handed over. */
   readonly stop: () => void;
 }
 
 /**
- * A client sends nothing before its upgrade is answered, so the end of its stream is seen although nobody reads.
+ * A client sends nothing until the upgrade response, so `end` fires even though the socket is not being read.
  *
- * @param ending aborts the signal too, with its own reason
+ * @param ending also aborts the returned signal, with its own reason
  */
 export function watchSocket(socket: Duplex, ending: AbortSignal): SocketWatch {
   const controller = new AbortController();
-  const onEnd = (): void => controller.abort(new Error("the WebSocket client has gone"));
+  const onEnd = (): void => controller.abort(new Error("the WebSocket client disconnected"));
   const onEnding = (): void => controller.abort(ending.reason);
   socket.on("end", onEnd);
   socket.on("close", onEnd);
   ending.addEventListener("abort", onEnding);
-  // Before it came here: a socket tells of its end only once.
+  // An already destroyed socket may emit no further events.
   if (socket.destroyed) onEnd();
   return {
     signal: controller.signal,

@@ -36,9 +36,9 @@ function run(...args: readonly string[]): Run {
   return { child, printed, ended: closed.then(() => ({ code: child.exitCode, output })) };
 }
 
-it("listens without waiting for Pulsar, and ends in an orderly way at Ctrl-C", async () => {
+it("listens without waiting for Pulsar and shuts down gracefully on Ctrl-C", async () => {
   const { child, printed, ended } = run("--service-url", "pulsar://127.0.0.1:1", "--port", "0");
-  const port = /ws:\/\/127\.0\.0\.1:(\d+)\/ws\/v2/.exec(await printed("Ctrl-C ends it"))?.[1];
+  const port = /ws:\/\/127\.0\.0\.1:(\d+)\/ws\/v2/.exec(await printed("Press Ctrl-C to stop"))?.[1];
   const answer = await fetch(`http://127.0.0.1:${port}/ws/v2/producer/persistent/public/default/t`);
   expect(answer.status).toBe(405);
   child.kill("SIGINT");
@@ -51,14 +51,14 @@ it.each([
   [["--service-url", "pulsar://a", "--port", "x"], "--port must be an integer from 0 to 65535"],
   [["--service-url", "pulsar://a", "--tls-cert", "x"], "TLS needs both --tls-cert and --tls-key"],
   [["--nonsense"], "Unknown option '--nonsense'"],
-])("says in one sentence what is wrong with %j", async (args, reason) => {
+])("prints a usage error without a stack trace for %j", async (args, reason) => {
   const { code, output } = await run(...args).ended;
   expect(output).toContain(reason);
   expect(output).not.toContain("    at ");
   expect(code).toBe(2);
 });
 
-it("states its version and shows its flags", async () => {
+it("prints its version and help", async () => {
   expect(await run("--version").ended).toEqual({ code: 0, output: `${manifest.version}\n` });
   expect((await run("--help").ended).output).toContain("--service-url URL");
 });

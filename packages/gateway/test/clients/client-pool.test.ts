@@ -17,7 +17,7 @@ const bob = { authorization: "Bearer bob" };
 function clientsWith(): {
   readonly clients: CredentialClients;
   readonly made: GatewayClient[];
-  /** Tells of each client that its credentials are refused. */
+  /** The `onRefused` callback of each client. */
   readonly refusals: (() => void)[];
 } {
   const made: GatewayClient[] = [];
@@ -31,7 +31,7 @@ function clientsWith(): {
   return { clients, made, refusals };
 }
 
-it("shares a client among the sessions of one credential, and with nobody else", async () => {
+it("shares a client only among sessions with the same credentials", async () => {
   const { clients } = clientsWith();
   const [first, second, other] = await Promise.all([
     clients.lease(alice, ignore, signal),
@@ -42,7 +42,7 @@ it("shares a client among the sessions of one credential, and with nobody else",
   expect(other.client).not.toBe(first.client);
 });
 
-it("closes a client some time after its last session, unless another one comes", async () => {
+it("closes an unused client after a delay unless it is leased again", async () => {
   const { clients, made } = clientsWith();
   const first = await clients.lease(alice, ignore, signal);
   first.release({ linger: true });
@@ -56,7 +56,7 @@ it("closes a client some time after its last session, unless another one comes",
   expect(made[0]?.close).toHaveBeenCalledOnce();
 });
 
-it("closes the client of a session that was refused at once", async () => {
+it("immediately closes the client of a rejected session", async () => {
   const { clients, made } = clientsWith();
   (await clients.lease(alice, ignore, signal)).release({ linger: false });
   await vi.advanceTimersByTimeAsync(0);
@@ -65,7 +65,7 @@ it("closes the client of a session that was refused at once", async () => {
   expect(made).toHaveLength(2);
 });
 
-it("tells all who have a client, and nobody else, that its credentials are refused", async () => {
+it("notifies only current leaseholders when credentials are rejected", async () => {
   const { clients, refusals } = clientsWith();
   const told: string[] = [];
   await clients.lease(alice, () => told.push("first"), signal);
@@ -79,7 +79,7 @@ it("tells all who have a client, and nobody else, that its credentials are refus
   expect(told).toEqual(["first", "first", "later"]);
 });
 
-it("asks again for a client that could not be made", async () => {
+it("calls the factory again after it fails", async () => {
   const create = vi.fn<() => GatewayClient>().mockImplementationOnce(() => {
     throw new Error("not now");
   });
@@ -89,7 +89,7 @@ it("asks again for a client that could not be made", async () => {
   await expect(clients.lease(alice, ignore, signal)).resolves.toBeDefined();
 });
 
-it("closes all clients at the end, also those that linger", async () => {
+it("closes active and lingering clients on close", async () => {
   const { clients, made } = clientsWith();
   await clients.lease(alice, ignore, signal);
   (await clients.lease(bob, ignore, signal)).release({ linger: true });
@@ -98,7 +98,7 @@ it("closes all clients at the end, also those that linger", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it("lets go of a client that never comes, and closes one that comes late", async () => {
+it("does not wait for a pending factory, and closes its client when it resolves", async () => {
   const late = { close: vi.fn(async () => {}) } as unknown as GatewayClient;
   let come: (client: GatewayClient) => void = () => {};
   const create = vi.fn(
@@ -120,7 +120,7 @@ it("lets go of a client that never comes, and closes one that comes late", async
   expect(late.close).toHaveBeenCalledOnce();
 });
 
-it("gives nobody a client who has gone before it was asked for", async () => {
+it("rejects the lease and closes the client if the signal is already aborted", async () => {
   const { clients, made } = clientsWith();
   await expect(clients.lease(alice, ignore, AbortSignal.abort(new Error("gone")))).rejects.toThrow("gone");
   await vi.advanceTimersByTimeAsync(0);

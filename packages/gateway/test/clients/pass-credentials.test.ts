@@ -7,7 +7,7 @@ const server = createServer();
 
 afterEach(() => server.close());
 
-it("lends the service's own credentials to nobody who comes with others, also with some that cannot be read", async () => {
+it("never uses the gateway's credentials for a client that sends its own, even malformed ones", async () => {
   await once(server.listen(0, "127.0.0.1"), "listening");
   let lent = 0;
   const authentication = {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { PullWindow } from "../../src/delivery/pull-window.ts";
 
-it("is open for as many messages as were asked for, all requests added up", () => {
+it("accumulates permits and uses one per message", () => {
   const window = new PullWindow();
   expect(window.isOpen).toBe(false);
   window.permit(1);
@@ -12,7 +12,7 @@ it("is open for as many messages as were asked for, all requests added up", () =
   }
 });
 
-it("takes no notice of requests for nothing or less", () => {
+it("ignores zero and negative permits", () => {
   const window = new PullWindow();
   window.permit(0);
   window.permit(-5);

@@ -10,7 +10,7 @@ afterEach(() => {
 
 const ignore = (): void => {};
 
-it("is open while fewer messages than its size are unacknowledged", () => {
+it("stays open until the unacknowledged message limit is reached", () => {
   const window = new PushWindow(2, 0, ignore);
   window.onDelivered("a");
   expect(window.isOpen).toBe(true);
@@ -20,20 +20,20 @@ it("is open while fewer messages than its size are unacknowledged", () => {
   expect(window.isOpen).toBe(true);
 });
 
-it("gives a message that is delivered again no second place", () => {
+it("counts a redelivered message only once", () => {
   const window = new PushWindow(2, 0, ignore);
   for (let time = 0; time < 5; time++) window.onDelivered("a");
   expect(window.isOpen).toBe(true);
 });
 
-it("lets an acknowledgement of any id free a place, as Pulsar's service does", () => {
+it("frees a slot when an unknown id is acknowledged, like Apache Pulsar", () => {
   const window = new PushWindow(1, 0, ignore);
   window.onDelivered("a");
   window.onAcknowledged("of another session");
   expect(window.isOpen).toBe(true);
 });
 
-it("counts messages that have no id of their own", () => {
+it("counts messages without an id", () => {
   const window = new PushWindow(2, 0, ignore);
   window.onDelivered(undefined);
   window.onDelivered(undefined);
@@ -42,7 +42,7 @@ it("counts messages that have no id of their own", () => {
   expect(window.isOpen).toBe(true);
 });
 
-it("frees the places of messages whose ack timeout is over, and tells so", () => {
+it("frees slots on ack timeout and calls onOpened", () => {
   const onOpened = vi.fn();
   const window = new PushWindow(2, 1000, onOpened);
   window.onDelivered("a");
@@ -57,7 +57,7 @@ it("frees the places of messages whose ack timeout is over, and tells so", () =>
   expect(onOpened).toHaveBeenCalledTimes(2);
 });
 
-it("does not let a late acknowledgement free the place of another message", () => {
+it("does not free another message's slot on a late acknowledgement", () => {
   const window = new PushWindow(1, 1000, ignore);
   window.onDelivered("a");
   vi.advanceTimersByTime(1000);
@@ -66,7 +66,7 @@ it("does not let a late acknowledgement free the place of another message", () =
   expect(window.isOpen).toBe(false);
 });
 
-it("leaves no timer behind", () => {
+it("clears its timer on close", () => {
   const window = new PushWindow(1, 1000, ignore);
   window.onDelivered("a");
   window.close();

@@ -6,7 +6,7 @@ import { allClosed, ended, nextJson, PATHS, PATIENCE, serveGateway } from "../se
 
 const MIB = 1024 * 1024;
 
-/** A client that speaks HTTP by hand and reads nothing by itself. */
+/** Sends an upgrade request on a raw socket that does not read until resumed. */
 async function rawSession(port: number, path: string): Promise<Socket> {
   const socket = connectSocket(port, "127.0.0.1");
   await once(socket, "connect");
@@ -17,7 +17,7 @@ async function rawSession(port: number, path: string): Promise<Socket> {
   return socket;
 }
 
-it("ends the session of whoever sends too much with 1009, without taking it in", async () => {
+it("closes with 1009 on an oversized message without publishing it", async () => {
   const served = await serveGateway();
   const webSocket = await served.connect(PATHS.producer);
   webSocket.send("x".repeat(10 * MIB));
@@ -26,7 +26,7 @@ it("ends the session of whoever sends too much with 1009, without taking it in",
   expect(served.fake.sent).toEqual([]);
 });
 
-it("counts what a compressed message becomes", async () => {
+it("applies the size limit after decompression", async () => {
   const served = await serveGateway();
   const webSocket = await served.connect(PATHS.producer, { perMessageDeflate: true });
   expect(webSocket.extensions).toBe("permessage-deflate");
@@ -36,7 +36,7 @@ it("counts what a compressed message becomes", async () => {
 });
 
 it.each(["nonsense", "[]", '{"messageId":{}}', '{"type":"permit"}', '{"messageId":"AAAA"}'])(
-  "tells why it ends the session of a consumer that says %s",
+  "closes with 1007 and a reason when a consumer sends %s",
   async (text) => {
     const served = await serveGateway();
     const webSocket = await served.connect(PATHS.consumer);
@@ -46,7 +46,7 @@ it.each(["nonsense", "[]", '{"messageId":{}}', '{"type":"permit"}', '{"messageId
   },
 );
 
-it("keeps no books on batches that a client has made up", async () => {
+it("ignores acknowledgements that claim an implausible batch size", async () => {
   const { connect, fake } = await serveGateway();
   const webSocket = await connect(PATHS.consumer);
   const idOf = (batchSize: number): string =>
@@ -60,7 +60,7 @@ it("keeps no books on batches that a client has made up", async () => {
   expect(fake.acknowledged).toEqual([idOf(1000), idOf(20_000)]);
 });
 
-it("ends the session of whoever gives back far more messages than there were", async () => {
+it("closes a session whose negative acknowledgements far exceed its deliveries", async () => {
   const served = await serveGateway();
   const webSocket = await served.connect(PATHS.consumer);
   const end = ended(webSocket);
@@ -72,7 +72,7 @@ it("ends the session of whoever gives back far more messages than there were", a
   await allClosed(served);
 });
 
-it("answers what is no publish and goes on", async () => {
+it("replies to invalid publishes and keeps the session open", async () => {
   const { connect } = await serveGateway();
   const webSocket = await connect(PATHS.producer);
   webSocket.send("{'payload':");
@@ -83,13 +83,13 @@ it("answers what is no publish and goes on", async () => {
   expect(await nextJson(webSocket)).toMatchObject({ result: "ok" });
 });
 
-it("keeps little for a consumer that does not read, and closes it when it is gone", async () => {
+it("limits buffering for a consumer that does not read, and closes it on disconnect", async () => {
   const served = await serveGateway();
   const socket = await rawSession(served.port, PATHS.consumer);
   await vi.waitUntil(() => served.gateway.sessions === 1, PATIENCE);
   const payload = Buffer.alloc(MIB);
   for (let index = 0; index < 200; index++) served.fake.inbox.push(payload);
-  // Until the buffers of the operating system are full.
+  // Wait for the OS socket buffers to fill.
   let before = -1;
   await vi.waitUntil(
     () => {
@@ -105,7 +105,7 @@ it("keeps little for a consumer that does not read, and closes it when it is gon
   await allClosed(served);
 });
 
-it("reads no more from a producer that does not read its replies", async () => {
+it("stops reading from a producer that does not read its replies", async () => {
   const served = await serveGateway({ maxBufferedBytes: MIB });
   const webSocket = await served.connect(PATHS.producer, { perMessageDeflate: false });
   webSocket.pause();
@@ -125,7 +125,7 @@ it("reads no more from a producer that does not read its replies", async () => {
   await vi.waitUntil(() => served.fake.sent.length === 100, PATIENCE);
 });
 
-it("reads no more from a producer whose messages are not stored", async () => {
+it("stops reading from a producer with too many pending bytes", async () => {
   const served = await serveGateway({ maxBufferedBytes: MIB });
   const webSocket = await served.connect(PATHS.producer);
   let store = (): void => {};
@@ -143,7 +143,7 @@ it("reads no more from a producer whose messages are not stored", async () => {
   await vi.waitUntil(() => served.fake.sent.length === 40, PATIENCE);
 });
 
-it("ends an idle session with 1001, and cuts off a client that does not answer even that", async () => {
+it("closes an idle session with 1001 and drops a client that ignores the close frame", async () => {
   const served = await serveGateway({ sessionIdleTimeoutMs: 200 });
   const webSocket = await served.connect(PATHS.consumer);
   expect(await ended(webSocket)).toMatchObject({ code: 1001, reason: expect.stringContaining("Idle timeout expired") });
@@ -153,7 +153,7 @@ it("ends an idle session with 1001, and cuts off a client that does not answer e
   await allClosed(served);
 });
 
-it("cuts off a client that does not answer pings", async () => {
+it("drops a client that does not answer pings", async () => {
   const served = await serveGateway({ pingIntervalMs: 100 });
   const alive = await served.connect(PATHS.consumer);
   const silent = await rawSession(served.port, PATHS.consumer);
@@ -163,7 +163,7 @@ it("cuts off a client that does not answer pings", async () => {
   await vi.waitUntil(() => served.fake.open === 1, PATIENCE);
 });
 
-it("cuts off nobody to whom it does not listen itself", async () => {
+it("does not drop a client for missed pongs while reading is paused", async () => {
   const { fake, connect } = await serveGateway({ pingIntervalMs: 50, maxBufferedBytes: 10 });
   const webSocket = await connect(PATHS.producer);
   let store = (): void => {};
@@ -183,7 +183,7 @@ it("cuts off nobody to whom it does not listen itself", async () => {
   expect(await reply).toMatchObject({ result: "ok" });
 });
 
-it("listens to a consumer again that has caught up, however little may wait for it", async () => {
+it("resumes reading from a consumer that catches up, even with a tiny buffer limit", async () => {
   const { fake, connect } = await serveGateway({ maxBufferedBytes: 1000 });
   const webSocket = await connect(PATHS.consumer);
   let received = 0;
@@ -196,7 +196,7 @@ it("listens to a consumer again that has caught up, however little may wait for 
   await vi.waitUntil(() => fake.acknowledged.length === 1, PATIENCE);
 });
 
-it("refuses handshakes that are none before it opens anything", async () => {
+it("rejects an invalid handshake before opening a producer", async () => {
   const { port, fake } = await serveGateway();
   fake.ready = async () => expect.unreachable();
   for (const header of ["Sec-WebSocket-Version: 12", "Sec-WebSocket-Key: short"]) {

@@ -20,7 +20,7 @@ const { privateKey, publicKey } = newPair();
 const pem = privateKey.export(pkcs8).toString();
 const path = write("key.pem", pem);
 
-it("finds a key by its name and falls back to the file without a name", async () => {
+it("finds a key by name and falls back to the default key", async () => {
   const other = newPair().privateKey.export(pkcs8);
   const reader = keyReaderFromFiles({ privateKeys: [`orders=file://${write("a=b.pem", other)}`, path] });
   expect(String((await reader.getPrivateKey("orders", {}))?.key)).toBe(other);

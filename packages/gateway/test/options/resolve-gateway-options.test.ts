@@ -5,7 +5,7 @@ import { resolveGatewayOptions } from "../../src/options/resolve-gateway-options
 
 const client = {} as GatewayClient;
 
-it("has the limits of Pulsar's service by default", () => {
+it("defaults to the limits of Pulsar's WebSocket service", () => {
   expect(resolveGatewayOptions({ client })).toMatchObject({
     maxTextFrameSizeBytes: 1_048_576,
     sessionIdleTimeoutMs: 300_000,
@@ -14,7 +14,7 @@ it("has the limits of Pulsar's service by default", () => {
   });
 });
 
-it("lists every option that cannot be used, misspelt ones too", () => {
+it("lists every invalid or unknown option", () => {
   const given = { client: 5, maxSessions: 0, pingIntervalMs: 1.5, authorize: "me", authorise: () => {} };
   const wrong = given as unknown as GatewayOptions;
   expect(() => resolveGatewayOptions(wrong)).toThrow(
