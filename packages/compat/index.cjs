@@ -1,6 +1,6 @@
-// What require() gives: a plain object, as with the official package, so that tests can put stand-ins into it.
+// Export a plain object, like the official package, so that users' tests can mock its members.
 module.exports = { ...require("./dist/cjs/surface.js") };
 
-// For `import Pulsar from` in code that was compiled to CommonJS. Hidden, since officially there is no such thing.
+// Supports `import Pulsar from` compiled to CommonJS. Non-enumerable, since the official package has no default.
 module.exports.default = module.exports;
 Object.defineProperties(module.exports, { __esModule: { value: true }, default: { enumerable: false } });

@@ -8,7 +8,7 @@ import { number, text } from "./config-values.ts";
 import { type CredentialOptions, toCredentials } from "./credentials.ts";
 import { refusedConfiguration } from "./result-error.ts";
 
-/** A cluster: its service URL, with credentials where they are not those of the client. */
+/** A cluster's service URL, optionally with credentials that override the client's. */
 export type ServiceInfo =
   | string
   | {
@@ -17,27 +17,27 @@ export type ServiceInfo =
       tlsTrustCertsFilePath?: string | undefined;
     };
 
-/** Leads the client to another cluster when its own cannot be reached, and back when it can again. */
+/** Fails over to a secondary cluster when the primary is unreachable, and switches back when it recovers. */
 export interface AutoClusterFailoverConfig {
-  /** The cluster to use while it is there. */
+  /** The preferred cluster. */
   primary: ServiceInfo;
-  /** The clusters to use in its place, the best first. At least one. */
+  /** Fallback clusters in order of preference. At least one is required. */
   secondary: ServiceInfo[];
-  /** Between two checks. Default 5000. */
+  /** Interval between health checks. Default 5000. */
   checkIntervalMs?: number | undefined;
-  /** Checks in a row that have to fail before another cluster is used. Default 1. */
+  /** Consecutive failed checks before failing over. Default 1. */
   failoverThreshold?: number | undefined;
-  /** Checks in a row that have to find the primary before it is used again. Default 1. */
+  /** Consecutive successful checks of the primary before switching back. Default 1. */
   switchBackThreshold?: number | undefined;
 }
 
 const PROVIDER = "serviceUrlProvider";
 
 /**
- * The provider in the form of @pulsewire/client.
+ * Converts the failover config to a @pulsewire/client provider.
  *
- * @param options of the client, for clusters that have none of their own
- * @throws ResultError with the official client's words
+ * @param options the client's credentials, used for clusters that specify none
+ * @throws ResultError with the official client's message
  */
 export function toServiceUrlProvider(config: unknown, options: CredentialOptions): ServiceUrlProvider {
   if (typeof config !== "object" || config === null) throw refusedConfiguration(`${PROVIDER} must be an object`);
@@ -47,7 +47,7 @@ export function toServiceUrlProvider(config: unknown, options: CredentialOptions
   if (!Array.isArray(secondary)) throw refusedConfiguration(`${PROVIDER}.secondary is required and must be an array`);
   if (secondary.length === 0) throw refusedConfiguration(`${PROVIDER}.secondary must contain at least one service`);
   const checkIntervalMs = positive("checkIntervalMs", rest.checkIntervalMs, 5000);
-  // Delays are counted from the first of the checks in a row: half an interval of room lets the last one be early.
+  // Delays run from the first check of a streak. Half an interval of slack lets the last check fire early.
   const delayMs = (checks: number): number => Math.max(0, Math.floor((checks - 1.5) * checkIntervalMs));
   return new AutoClusterFailover({
     primary: first,

@@ -7,54 +7,54 @@ import { LogLevel } from "./log-level.ts";
 import { refusedConfiguration } from "./result-error.ts";
 import { checkServiceUrl } from "./service-url.ts";
 
-/** What a client is made of: these, and either a service URL or a provider of it. */
+/** Client options. Set either `serviceUrl` or `serviceUrlProvider`. */
 export type ClientConfig = ClientConfigBase &
   (
     | { serviceUrl: string; serviceUrlProvider?: never }
     | { serviceUrl?: never; serviceUrlProvider: AutoClusterFailoverConfig }
   );
 
-/** What a client is made of wherever it goes. Numbers that are not above 0 count as not given, unless said otherwise. */
+/** Client options other than the service URL. Zero and negative numbers are ignored unless noted. */
 export interface ClientConfigBase {
-  /** One of the `Authentication...` classes, or any other of @pulsewire/client. */
+  /** One of the `Authentication...` classes, or any @pulsewire/client authentication. */
   authentication?: Authentication | undefined;
-  /** For requests such as creating a producer or subscribing. Default 30. */
+  /** Timeout for requests such as creating a producer or subscribing. Default 30. */
   operationTimeoutSeconds?: number | undefined;
-  /** Without effect: there are no threads. */
+  /** Ignored: the client uses no threads. */
   ioThreads?: number | undefined;
-  /** Without effect: the listeners of different consumers never wait for one another. */
+  /** Ignored: listeners of different consumers never block each other. */
   messageListenerThreads?: number | undefined;
-  /** Lookups that may be under way or in line. Default 50 000. */
+  /** Maximum number of in-flight and queued lookups. Default 50,000. */
   concurrentLookupRequest?: number | undefined;
-  /** File of the authorities that are trusted, in PEM. Default those of Node. */
+  /** PEM file of trusted CA certificates. Defaults to Node's root certificates. */
   tlsTrustCertsFilePath?: string | undefined;
-  /** File of the client's own certificate, in PEM, where it is not for authentication. */
+  /** PEM file of the client certificate, when it is not used for authentication. */
   tlsCertificateFilePath?: string | undefined;
-  /** File of its private key. */
+  /** PEM file of the client certificate's private key. */
   tlsPrivateKeyFilePath?: string | undefined;
-  /** Whether the broker's certificate must name the host that is connected to. Default false, so turn it on. */
+  /** Verifies that the broker's certificate matches its hostname. Default false; enabling it is recommended. */
   tlsValidateHostname?: boolean | undefined;
   /** Accepts any certificate. Default false. */
   tlsAllowInsecureConnection?: boolean | undefined;
-  /** Between log lines with statistics of each producer and consumer. Default 600; 0 for none. */
+  /** Interval for logging producer and consumer statistics. Default 600; 0 disables it. */
   statsIntervalInSeconds?: number | undefined;
-  /** Advertised listener of the brokers to connect to. */
+  /** Name of the advertised broker listener to connect to. */
   listenerName?: string | undefined;
-  /** @deprecated It counts for the whole process: use `Client.setLogHandler()`. */
+  /** @deprecated Applies to the whole process. Use `Client.setLogHandler()`. */
   log?: LogHandler | undefined;
-  /** The least important lines that are logged. Default INFO. */
+  /** Minimum level to log. Default INFO. */
   logLevel?: LogLevel | undefined;
-  /** For opening a connection. Default 10 000. */
+  /** Timeout for opening a connection. Default 10,000. */
   connectionTimeoutMs?: number | undefined;
 }
 
-/** More of them wait in line. */
+/** Further lookups are queued. */
 const MOST_LOOKUPS_AT_A_TIME = 5000;
 
 /**
- * The configuration in the form of @pulsewire/client, with the official client's defaults.
+ * Converts the config to @pulsewire/client options, applying the official client's defaults.
  *
- * @throws Error with the official client's words for a service that is none
+ * @throws Error with the official client's message if the service URL or provider is invalid
  */
 export function toClientOptions(config: ClientConfig): ClientOptions & { readonly logger: Logger } {
   const lookups = number(config.concurrentLookupRequest, 1) ?? 50_000;
@@ -67,12 +67,11 @@ export function toClientOptions(config: ClientConfig): ClientOptions & { readonl
     statsIntervalMs: inMs(number(config.statsIntervalInSeconds, 0) ?? 600),
     listenerName: text(config.listenerName),
     logger: createLogger(number(config.logLevel, 0) ?? LogLevel.INFO),
-    // The producers' queues are bounded by their own options alone.
+    // Only the producer options limit a producer's queue.
     memoryLimitBytes: 0,
   };
 }
 
-/** Where the client goes, with its credentials for there. */
 function toService(config: ClientConfig): ClientServiceOptions & Credentials {
   const given: unknown = config.serviceUrl ?? undefined;
   const provider: unknown = config.serviceUrlProvider ?? undefined;

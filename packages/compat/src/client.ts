@@ -24,21 +24,21 @@ interface Connected {
 
 const handles: Handles<Client, Connected> = new Handles("Client");
 
-/** A client of one Pulsar cluster: makes producers, consumers and readers. Close it at the end. */
+/** A Pulsar client. Creates producers, consumers and readers. Call `close()` when done. */
 export class Client {
-  /** Gets the log lines of all clients of the process; null for nobody, which is the default. */
+  /** Sets the log handler for all clients in the process. `null`, the default, disables logging. */
   static setLogHandler(logHandler: LogHandler | null): void {
     setLogHandler(logHandler);
   }
 
-  /** @throws Error for a configuration that cannot be used, at once */
+  /** @throws Error if the configuration is invalid */
   constructor(config: ClientConfig) {
     const options = toClientOptions(config);
     if (typeof config.log === "function") setLogHandler(config.log);
     handles.attach(this, { client: new PulsarClient(options), logger: options.logger });
   }
 
-  /** Resolves when a broker has taken the producer in. */
+  /** Creates a producer. Resolves once the broker has registered it. */
   async createProducer(config: ProducerConfig): Promise<Producer> {
     const { client } = handles.of(this);
     try {
@@ -48,11 +48,11 @@ export class Client {
     }
   }
 
-  /** Makes a consumer, and its subscription if that does not exist; resolves when the brokers have taken it in. */
+  /** Creates a consumer, and its subscription if needed. Resolves once the broker has registered it. */
   async subscribe(config: ConsumerConfig): Promise<Consumer> {
     const { client, logger } = handles.of(this);
     const { listener } = config;
-    // A message may be there before the consumer is.
+    // The listener may be called before `subscribe()` resolves.
     let consumer: Consumer | undefined;
     const own = (native: NativeConsumer<Uint8Array>): Consumer => (consumer ??= toConsumer(native));
     try {
@@ -60,7 +60,7 @@ export class Client {
       const messageListener = typeof listener === "function" ? toNativeListener(listener, own, logger) : undefined;
       return own(await client.subscribe({ ...options, messageListener }));
     } catch (error) {
-      // What the official client finds out by itself, and a broker here.
+      // The official client validates `readCompacted` locally; here the broker rejects it.
       const refused = config.readCompacted === true ? ({ NOT_ALLOWED: "InvalidConfiguration" } as const) : {};
       throw toResultError("create consumer", error, {
         ...UNREACHABLE,
@@ -70,7 +70,7 @@ export class Client {
     }
   }
 
-  /** Resolves when the brokers have taken the reader in. */
+  /** Creates a reader. Resolves once the broker has registered it. */
   async createReader(config: ReaderConfig): Promise<Reader> {
     const { client, logger } = handles.of(this);
     const { listener } = config;
@@ -87,13 +87,13 @@ export class Client {
     }
   }
 
-  /** Full names of the topics that hold a topic's messages: its partitions, or the topic itself when it has none. */
+  /** Returns the full names of a topic's partitions, or of the topic itself if it is not partitioned. */
   getPartitionsForTopic(topic: string): Promise<string[]> {
     return handles.of(this).client.getPartitionsForTopic(topic).catch(failedTo("GetPartitionsForTopic", UNREACHABLE));
   }
 
   /**
-   * Closes all that it has made, after what they hold was sent, and then the connections. A second call rejects with
+   * Flushes and closes all producers, consumers and readers, then closes the connections. A second call rejects with
    * AlreadyClosed.
    */
   async close(): Promise<null> {

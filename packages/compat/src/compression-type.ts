@@ -1,7 +1,7 @@
-/** How payloads are compressed. */
+/** Payload compression algorithm. */
 export type CompressionType = "None" | "Zlib" | "LZ4" | "ZSTD" | "SNAPPY";
 
-/** The same in the words of @pulsewire/client. */
+/** Maps the official client's names to those of @pulsewire/client. */
 export const COMPRESSION_TYPES: Readonly<Record<CompressionType, "NONE" | "ZLIB" | "LZ4" | "ZSTD" | "SNAPPY">> = {
   None: "NONE",
   Zlib: "ZLIB",
@@ -10,7 +10,7 @@ export const COMPRESSION_TYPES: Readonly<Record<CompressionType, "NONE" | "ZLIB"
   SNAPPY: "SNAPPY",
 };
 
-/** The official client's word; None for a way that is not known. */
+/** Returns the official client's name for a compression type, or None if it is unknown. */
 export function compressionNameOf(type: string | undefined): CompressionType {
   const names = Object.keys(COMPRESSION_TYPES) as CompressionType[];
   return names.find((name) => COMPRESSION_TYPES[name] === type) ?? "None";

@@ -1,34 +1,33 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
 
-// The official client takes no notice of a value of another type, nor of an option that it does not know: programs have both.
+// The official client ignores unknown options and values of the wrong type, and programs rely on that. These functions
+// return undefined for a value that should be ignored.
 
-/** A text of at least one character; undefined for anything else. */
 export function text(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
-/** True or false; undefined for anything else. */
 export function flag(value: unknown): boolean | undefined {
   return typeof value === "boolean" ? value : undefined;
 }
 
-/** A number without its fraction, if it is not below the least; undefined for anything else. */
+/** Truncates to an integer and ignores values below `min`. */
 export function number(value: unknown, least: number): number | undefined {
   if (typeof value !== "number") return undefined;
   const whole = Math.trunc(value);
   return whole >= least ? whole : undefined;
 }
 
-/** An object's own values as texts; undefined for anything else. */
+/** Converts an object's own values to strings. */
 export function properties(value: unknown): Readonly<Record<string, string>> | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, String(part)]));
 }
 
 /**
- * What a word of a closed list stands for; undefined for what is no text.
+ * Maps an enum option to its @pulsewire/client value.
  *
- * @throws InvalidConfigurationError for another word: the official client goes on with the default then, without telling
+ * @throws InvalidConfigurationError for an unknown name (the official client silently uses the default)
  */
 export function word<K extends string, T>(
   option: string,

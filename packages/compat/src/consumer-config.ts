@@ -16,40 +16,42 @@ import { type SchemaInfo, toSchema } from "./schema/schema-info.ts";
 
 /** How the consumers of a subscription share its messages. */
 export type SubscriptionType = "Exclusive" | "Shared" | "KeyShared" | "Failover";
-/** Where a subscription that does not exist yet starts. */
+/** Where a new subscription starts. */
 export type InitialPosition = "Latest" | "Earliest";
-/** What becomes of a message that cannot be decrypted: it stays on the subscription, is dropped, or is handed out as it is. */
+/** What to do with a message that cannot be decrypted: leave it in the backlog, drop it, or deliver it encrypted. */
 export type ConsumerCryptoFailureAction = "FAIL" | "DISCARD" | "CONSUME";
-/** Which of the topics that match a pattern are consumed. */
+/** Which kinds of topics a pattern subscription matches. */
 export type RegexSubscriptionMode = "PersistentOnly" | "NonPersistentOnly" | "AllTopics";
-/** What a consumer is made of: a subscription, and one of `topicsPattern`, `topics` and `topic`; the first of them counts. */
+/**
+ * Consumer options. Requires `subscription` and one of `topicsPattern`, `topics` or `topic`, in order of precedence.
+ */
 export interface ConsumerConfig {
   topic?: string | undefined;
   topics?: string[] | undefined;
-  /** A regular expression for the whole name, e.g. `persistent://public/default/orders-.*`. */
+  /** Regular expression that must match the full topic name, e.g. `persistent://public/default/orders-.*`. */
   topicsPattern?: string | undefined;
   subscription: string;
   /** Default Exclusive. */
   subscriptionType?: SubscriptionType | undefined;
   /** Default Latest. */
   subscriptionInitialPosition?: InitialPosition | undefined;
-  /** After that a message that was not acknowledged comes again. Default 0: never; else at least 10 000. */
+  /** Unacknowledged messages are redelivered after this time. Default 0 (disabled); otherwise at least 10,000. */
   ackTimeoutMs?: number | undefined;
-  /** After that a negatively acknowledged message comes again. Default 60 000, at least 0. */
+  /** Delay before a negatively acknowledged message is redelivered. Default 60,000, minimum 0. */
   nAckRedeliverTimeoutMs?: number | undefined;
-  /** Messages fetched ahead. Default 1000; 0 for none, not with partitions. */
+  /** Number of messages to prefetch. Default 1000; 0 disables prefetching (non-partitioned topics only). */
   receiverQueueSize?: number | undefined;
-  /** The same for all partitions together. Default 50 000. */
+  /** Prefetch limit across all partitions. Default 50,000. */
   receiverQueueSizeAcrossPartitions?: number | undefined;
-  /** Default random. */
+  /** Defaults to a random name. */
   consumerName?: string | undefined;
   /** Shown in the broker's statistics. */
   properties?: { [key: string]: string } | undefined;
-  /** Gets every message in place of `receive()`, the next one when the promise that it may return has settled. */
+  /** Called for each message, instead of `receive()`. If it returns a promise, the next call waits for it to settle. */
   listener?: ((message: Message, consumer: Consumer) => unknown) | undefined;
   /** Default false. */
   readCompacted?: boolean | undefined;
-  /** File of the private key in PEM. */
+  /** PEM file of the private key. */
   privateKeyPath?: string | undefined;
   cryptoKeyReader?: CryptoKeyReader<EncryptionKeyAnswer> | undefined;
   /** Default FAIL. */
@@ -57,19 +59,19 @@ export interface ConsumerConfig {
   /** Maximum number of incomplete chunked messages. Default 1000, or 10 with `autoAckOldestChunkedMessageOnQueueFull`. */
   maxPendingChunkedMessage?: number | undefined;
   /**
-   * Whether the oldest of them is acknowledged, and so lost, when there is no room for another one. Default false. The official
-   * declarations ask for a number, which has no effect.
+   * Acknowledges, and so loses, the oldest incomplete chunked message when the limit is reached. Default false. The
+   * official typings declare a number, which is ignored.
    */
   autoAckOldestChunkedMessageOnQueueFull?: boolean | number | undefined;
-  /** What the broker is told of the payloads. */
+  /** Schema to declare to the broker. */
   schema?: SchemaInfo | undefined;
-  /** Default false: acknowledged messages of a batch may come again with the others. */
+  /** Default false: acknowledged messages may be redelivered with the rest of their batch. */
   batchIndexAckEnabled?: boolean | undefined;
   /** Default PersistentOnly. */
   regexSubscriptionMode?: RegexSubscriptionMode | undefined;
   deadLetterPolicy?: DeadLetterPolicy | undefined;
   batchReceivePolicy?: ConsumerBatchReceivePolicy | undefined;
-  /** With the `subscriptionType` KeyShared. */
+  /** Applies to KeyShared subscriptions only. */
   keySharedPolicy?: KeySharedPolicy | undefined;
   /** Default false. */
   replicateSubscriptionState?: boolean | undefined;
@@ -87,15 +89,14 @@ const REGEX_MODES = {
   NonPersistentOnly: "NonPersistentOnly",
   AllTopics: "AllTopics",
 } as const;
-/** What becomes of messages that cannot be decrypted. */
 export const CONSUMER_FAILURE_ACTIONS = { FAIL: "FAIL", DISCARD: "DISCARD", CONSUME: "CONSUME" } as const;
 
 const LEAST_ACK_TIMEOUT_MS = 10_000;
 
 /**
- * The configuration in the form of @pulsewire/client, with the official client's defaults; the listener left out.
+ * Converts the config, except `listener`, to @pulsewire/client options, applying the official client's defaults.
  *
- * @throws ResultError with the official client's words, InvalidConfigurationError, TypeError for an unknown type of schema
+ * @throws ResultError or InvalidConfigurationError for an invalid option, TypeError for an unknown schema type
  */
 export function toConsumerOptions(config: ConsumerConfig): ConsumerOptions {
   const topics = topicsOf(config);
@@ -140,7 +141,7 @@ function topicsOf({ topic, topics, topicsPattern, regexSubscriptionMode: mode }:
     return { topicsPattern: text(topicsPattern) ?? "", regexSubscriptionMode };
   }
   const names = Array.isArray(topics) ? topics.filter((name) => text(name) !== undefined) : [];
-  // Twice the same topic would be two consumers on it.
+  // A duplicate would create two consumers on one topic.
   if (names.length > 0) return { topics: [...new Set(names)] };
   const name = text(topic);
   if (name !== undefined) return { topic: name };

@@ -6,20 +6,20 @@ import type {
 import { flag, number, text, word } from "./config-values.ts";
 import { refusedConfiguration } from "./result-error.ts";
 
-/** Who divides the keys of a KeyShared subscription: the broker, or its consumers. */
+/** Whether the broker (AutoSplit) or the consumers (Sticky) assign hash ranges on a KeyShared subscription. */
 export type ConsumerKeyShareMode = "AutoSplit" | "Sticky";
 
-/** What becomes of messages that were delivered too often. */
+/** Moves messages that are redelivered too often to a dead letter topic. */
 export interface DeadLetterPolicy {
-  /** Without one, which the official declarations do not allow: `<topic>-<subscription>-DLQ`. */
+  /** Required by the official typings. Defaults to `<topic>-<subscription>-DLQ` if omitted. */
   deadLetterTopic: string;
-  /** How often a message is delivered again before. Default without end. */
+  /** Maximum number of redeliveries. Unlimited by default. */
   maxRedeliverCount?: number | undefined;
-  /** A subscription that is made together with the dead letter topic, so that it misses nothing. */
+  /** Subscription to create with the dead letter topic, so that it misses no messages. */
   initialSubscriptionName?: string | undefined;
 }
 
-/** When `batchReceive()` has enough: as soon as one of the limits is reached. What is not above 0 is no limit. */
+/** `batchReceive()` resolves when any of these limits is reached. Zero or a negative value disables a limit. */
 export interface ConsumerBatchReceivePolicy {
   /** Default -1. */
   maxNumMessages?: number | undefined;
@@ -29,20 +29,20 @@ export interface ConsumerBatchReceivePolicy {
   timeoutMs?: number | undefined;
 }
 
-/** A range of key hashes with both ends included, within 0 and 65 535. */
+/** An inclusive range of key hashes between 0 and 65,535. */
 export interface ConsumerKeyShareStickyRange {
   start: number;
   end: number;
 }
 export type ConsumerKeyShareStickyRanges = ConsumerKeyShareStickyRange[];
 
-/** How a KeyShared subscription spreads its keys over its consumers; all of them must agree. */
+/** How a KeyShared subscription distributes keys. All of its consumers must agree on the policy. */
 export interface KeySharedPolicy {
   /** Default AutoSplit. */
   keyShareMode?: ConsumerKeyShareMode | undefined;
   /** Default false. */
   allowOutOfOrderDelivery?: boolean | undefined;
-  /** With Sticky. */
+  /** Applies to Sticky mode only. */
   stickyRanges?: ConsumerKeyShareStickyRanges | undefined;
 }
 
@@ -50,7 +50,6 @@ const KEY_SHARE_MODES = { AutoSplit: "AutoSplit", Sticky: "Sticky" } as const;
 
 const WITHOUT_END = 2 ** 31 - 1;
 
-/** The policy in the form of @pulsewire/client; undefined where none is given. */
 export function toDeadLetterPolicy(policy: DeadLetterPolicy | undefined): NativeDeadLetterPolicy | undefined {
   if (!isObject(policy)) return undefined;
   return {
@@ -60,7 +59,7 @@ export function toDeadLetterPolicy(policy: DeadLetterPolicy | undefined): Native
   };
 }
 
-/** Likewise. @throws ResultError for one without any limit */
+/** @throws ResultError if all limits are disabled */
 export function toBatchReceivePolicy(
   policy: ConsumerBatchReceivePolicy | undefined,
 ): NativeBatchReceivePolicy | undefined {
@@ -74,7 +73,7 @@ export function toBatchReceivePolicy(
   throw refusedConfiguration("At least one of maxNumMessages, maxNumBytes and timeoutMs must be specified.");
 }
 
-/** Likewise. @throws ResultError for a range that is none, InvalidConfigurationError for a mode that there is not */
+/** @throws ResultError for an invalid range, InvalidConfigurationError for an unknown mode */
 export function toKeySharedPolicy(policy: KeySharedPolicy | undefined): NativeKeySharedPolicy | undefined {
   if (!isObject(policy)) return undefined;
   const allowOutOfOrderDelivery = flag(policy.allowOutOfOrderDelivery);

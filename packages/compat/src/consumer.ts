@@ -18,8 +18,8 @@ const notCumulativelyId = failedTo("acknowledge cumulatively by id", OF_ORDER);
 const ignore = (): void => {};
 
 /**
- * Rejects for those that wait for it only. Programs that end often do not, and a closed consumer refuses what they still
- * acknowledge: an unhandled rejection would end them with an error. The message comes again.
+ * Avoids an unhandled rejection when an acknowledgement is not awaited. Programs often acknowledge on a closed consumer
+ * during shutdown, which must not crash them. The message is redelivered.
  */
 function acknowledged(done: Promise<void>, notDone: (error: unknown) => never): Promise<null> {
   const answer = done.then(nothing, notDone);
@@ -27,18 +27,18 @@ function acknowledged(done: Promise<void>, notDone: (error: unknown) => never): 
   return answer;
 }
 
-/** Receives the messages of one subscription. Made by `client.subscribe()`. */
+/** Receives messages from a subscription. Created by `client.subscribe()`. */
 export class Consumer {
   /**
-   * The next message. Rejects with `Failed to receive message: TimeOut` when none came in time.
+   * Receives the next message. Rejects with `Failed to receive message: TimeOut` on timeout.
    *
-   * @param timeout milliseconds; without it, or with one that is not above 0, it waits for as long as it takes
+   * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   receive(timeout?: number): Promise<Message> {
     return handles.of(this).receive(receiveOptions(timeout)).then(toMessage, notReceived);
   }
 
-  /** Several messages: as many as come until the `batchReceivePolicy` is met. */
+  /** Receives messages until a limit in `batchReceivePolicy` is reached. */
   batchReceive(): Promise<Message[]> {
     return handles
       .of(this)
@@ -49,7 +49,7 @@ export class Consumer {
       );
   }
 
-  /** Once the consumer is closed it rejects with AlreadyClosed, and the message comes again. */
+  /** Acknowledges a message. On a closed consumer, rejects with AlreadyClosed and the message is redelivered. */
   acknowledge(message: Message): Promise<null> {
     return acknowledged(handles.of(this).acknowledge(toAcknowledgeable(message)), notAcknowledged);
   }
@@ -58,7 +58,7 @@ export class Consumer {
     return acknowledged(handles.of(this).acknowledge(toNativeId(messageId)), notAcknowledgedId);
   }
 
-  /** Asks for a message to be delivered again after `nAckRedeliverTimeoutMs`. */
+  /** Requests redelivery of a message after `nAckRedeliverTimeoutMs`. */
   negativeAcknowledge(message: Message): void {
     handles.of(this).negativeAcknowledge(toAcknowledgeable(message));
   }
@@ -67,7 +67,7 @@ export class Consumer {
     handles.of(this).negativeAcknowledge(toNativeId(messageId));
   }
 
-  /** Acknowledges a message and everything before it. Not on Shared and KeyShared. */
+  /** Acknowledges a message and all earlier ones. Not supported on Shared and KeyShared subscriptions. */
   acknowledgeCumulative(message: Message): Promise<null> {
     return acknowledged(handles.of(this).acknowledgeCumulative(toAcknowledgeable(message)), notCumulatively);
   }
@@ -76,12 +76,12 @@ export class Consumer {
     return acknowledged(handles.of(this).acknowledgeCumulative(toNativeId(messageId)), notCumulativelyId);
   }
 
-  /** Moves the subscription: the message behind this one comes next. */
+  /** Resets the subscription to the message after `messageId`. */
   seek(messageId: MessageId): Promise<null> {
     return handles.of(this).seek(toNativeId(messageId)).then(nothing, failedTo("seek message by id"));
   }
 
-  /** Moves the subscription: the first message published at or after this time, in milliseconds since 1970, comes next. */
+  /** Resets the subscription to the first message published at or after `timestamp` (epoch milliseconds). */
   seekTimestamp(timestamp: number): Promise<null> {
     return handles.of(this).seek({ timestamp }).then(nothing, failedTo("seek message by timestamp"));
   }
@@ -90,18 +90,17 @@ export class Consumer {
     return handles.of(this).state === "ready";
   }
 
-  /** Sends the acknowledgements that it holds, and closes. What was not acknowledged stays on the subscription. */
+  /** Flushes pending acknowledgements and closes the consumer. Unacknowledged messages stay in the backlog. */
   close(): Promise<null> {
     return handles.of(this).close().then(nothing, failedTo("close consumer"));
   }
 
-  /** Deletes the subscription with its backlog, and closes. */
+  /** Deletes the subscription and its backlog, then closes the consumer. */
   unsubscribe(): Promise<null> {
     return handles.of(this).unsubscribe().then(nothing, failedTo("unsubscribe consumer"));
   }
 }
 
-/** The consumer as the application gets it. */
 export function toConsumer(consumer: NativeConsumer<Uint8Array>): Consumer {
   return handles.attach(new Consumer(), consumer);
 }

@@ -3,7 +3,6 @@ import { AuthenticationOauth2, trusting } from "./auth/authentication-oauth2.ts"
 import { flag, text } from "./config-values.ts";
 import { refusedConfiguration } from "./result-error.ts";
 
-/** Options that say who the client is and whom it trusts. */
 export interface CredentialOptions {
   readonly authentication?: Authentication | undefined;
   readonly tlsTrustCertsFilePath?: string | undefined;
@@ -13,17 +12,15 @@ export interface CredentialOptions {
   readonly tlsAllowInsecureConnection?: boolean | undefined;
 }
 
-/** Credentials in the form of @pulsewire/client. */
 export interface Credentials {
   readonly authentication?: Authentication | undefined;
   readonly tls?: TlsOptions;
 }
 
 /**
- * Takes the credentials for a service URL out of a configuration. What is for TLS alone has no effect without it, as with the
- * official client.
+ * Extracts the credentials for a service URL. Like the official client, ignores TLS options for plaintext URLs.
  *
- * @throws Error for an authentication that is none
+ * @throws Error if `authentication` is invalid
  */
 export function toCredentials(serviceUrl: string, options: CredentialOptions): Credentials {
   const ca = text(options.tlsTrustCertsFilePath);

@@ -1,49 +1,48 @@
 import { FileCryptoKeyReader, type CryptoKeyReader as NativeCryptoKeyReader } from "@pulsewire/client";
 import { text } from "./config-values.ts";
 
-/** A key in PEM form. */
+/** A PEM-encoded key. */
 export interface EncryptionKeyInfo {
   key: Buffer;
-  /** Goes with each message, and comes back to `getPrivateKey`. */
+  /** Sent with each message and passed to `getPrivateKey`. */
   metadata: { [key: string]: string };
 }
 
-/** What a {@link CryptoKeyReader} answers. Unlike the official client's it may answer later. */
+/** The result of a {@link CryptoKeyReader} method. Unlike in the official client, it may be a promise. */
 export type EncryptionKeyAnswer = EncryptionKeyInfo | Promise<EncryptionKeyInfo>;
 
 /**
- * Where keys are: extend it with the methods that you need. To throw or to reject means that there is no such key.
+ * Supplies encryption keys. Extend it and override the methods you need. Throw or reject if a key is not found.
  *
- * @typeParam A what the methods give: `Promise<EncryptionKeyInfo>` where they are asynchronous
+ * @typeParam A the methods' return type; use `Promise<EncryptionKeyInfo>` for async methods
  */
 export class CryptoKeyReader<A extends EncryptionKeyAnswer = EncryptionKeyInfo> {
   /**
-   * The public key of a recipient.
+   * Returns a recipient's public key.
    *
    * @param keyName one of the producer's `encryptionKeys`
    */
   getPublicKey(keyName: string, metadata: { [key: string]: string }): A {
-    throw new Error(`this key reader has no public keys, not ${keyName} either${described(metadata)}`);
+    throw new Error(`cannot read public key ${keyName}${described(metadata)}: override getPublicKey()`);
   }
 
   /**
-   * The private key to a public key that a message was encrypted for.
+   * Returns the private key needed to decrypt a message.
    *
-   * @param metadata what the producer's reader gave with the public key
+   * @param metadata the metadata that the producer's key reader returned with the public key
    */
   getPrivateKey(keyName: string, metadata: { [key: string]: string }): A {
-    throw new Error(`this key reader has no private keys, not ${keyName} either${described(metadata)}`);
+    throw new Error(`cannot read private key ${keyName}${described(metadata)}: override getPrivateKey()`);
   }
 }
 
-/** Options that say where keys are. */
 interface KeyOptions {
   readonly publicKeyPath?: string | undefined;
   readonly privateKeyPath?: string | undefined;
   readonly cryptoKeyReader?: CryptoKeyReader<EncryptionKeyAnswer> | undefined;
 }
 
-/** The reader of these options: the application's own, or else one of the files. Undefined where there is neither. */
+/** Returns the custom key reader if set, otherwise a file-based one if a key path is set. */
 export function toKeyReader(options: KeyOptions): NativeCryptoKeyReader | undefined {
   const { cryptoKeyReader: own } = options;
   if (typeof own === "object" && own !== null) return own;

@@ -1,31 +1,30 @@
 import type { EncryptionContext as NativeEncryptionContext } from "@pulsewire/client";
 import { type CompressionType, compressionNameOf } from "./compression-type.ts";
 
-/** A data key as it was encrypted for one recipient. */
+/** The data key, encrypted for one recipient. */
 export interface EncryptionKey {
   /** Name of the recipient's key. */
   key: string;
   value: Buffer;
-  /** What the producer's key reader said of the public key. */
+  /** Metadata that the producer's key reader returned with the public key. */
   metadata: { [key: string]: string };
 }
 
-/** How a message was encrypted: all it takes to decrypt it elsewhere. */
+/** The parameters needed to decrypt a message outside the client. */
 export interface EncryptionContext {
   keys: EncryptionKey[];
   /** The initialisation vector. */
   param: Buffer;
-  /** Empty where the producer said nothing of it. */
+  /** Empty if the producer did not set it. */
   algorithm: string;
   compressionType: CompressionType;
   uncompressedMessageSize: number;
-  /** Messages in the batch, -1 outside of one. */
+  /** Number of messages in the batch, or -1 if not batched. */
   batchSize: number;
-  /** True for a message that was handed out as it is by `cryptoFailureAction: "CONSUME"`. */
+  /** True if the message was delivered still encrypted because of `cryptoFailureAction: "CONSUME"`. */
   isDecryptionFailed: boolean;
 }
 
-/** The context in the official client's form. */
 export function toEncryptionContext(context: NativeEncryptionContext): EncryptionContext {
   const { keys, param, algorithm = "", compressionType, batchSize = -1 } = context;
   return {

@@ -1,33 +1,32 @@
 type Holder<N> = Record<symbol, N | undefined>;
 
 /**
- * Ties the objects that an application holds to what is behind them: objects of @pulsewire/client, for the most part.
+ * Links public wrapper objects to their internal state, usually a @pulsewire/client object.
  *
- * By a registered symbol instead of private fields. So the classes have the types of the official ones, which stand-ins in
- * an application's tests fit, and objects of the ES module and of the CommonJS copy of this package fit one another.
+ * Uses a registered symbol instead of private fields. This keeps the classes structurally compatible with the official
+ * ones and with users' mocks, and lets objects pass between the ESM and CommonJS builds.
  */
 export class Handles<W extends object, N extends object> {
   readonly #name: string;
   readonly #key: symbol;
 
-  /** @param name of the class */
+  /** @param name the wrapper's class name */
   constructor(name: string) {
     this.#name = name;
     this.#key = Symbol.for(`pulsewire.compat.${name}`);
   }
 
-  /** Puts something behind an object, and returns the object. */
   attach(object: W, behind: N): W {
     (object as Holder<N>)[this.#key] = behind;
     return object;
   }
 
-  /** What is behind a value; undefined for anything that this package has not made. */
+  /** Returns undefined for a value that this package did not create. */
   find(value: unknown): N | undefined {
     return typeof value === "object" && value !== null ? (value as Holder<N>)[this.#key] : undefined;
   }
 
-  /** What is behind an object. @throws Error for one that the application has made by itself, such as `new Message()` */
+  /** @throws Error if the application constructed the object directly, e.g. with `new Message()` */
   of(object: W): N {
     const behind = (object as Holder<N>)[this.#key];
     if (behind === undefined) throw new Error(`${this.#name} has not been built`);

@@ -1,5 +1,5 @@
 import * as Pulsar from "./surface.ts";
 
-// As a whole and name by name: `import Pulsar from`, `import * as Pulsar from` and `import { Client } from` all work.
+// Supports `import Pulsar from`, `import * as Pulsar from` and `import { Client } from`.
 export * from "./surface.ts";
 export default Pulsar;

@@ -2,10 +2,10 @@ import type { Logger, Message as NativeMessage } from "@pulsewire/client";
 import { type Message, toMessage } from "./message.ts";
 
 /**
- * A listener as @pulsewire/client calls it. What it throws or rejects with is logged and has no further effect, as with the
- * official client: the message is neither acknowledged nor negatively acknowledged by that.
+ * Adapts a listener for @pulsewire/client. As in the official client, its errors are only logged: the message is
+ * neither acknowledged nor negatively acknowledged.
  *
- * @param toOwner gives the application's consumer or reader for the one of @pulsewire/client
+ * @param toOwner returns the wrapper for a native consumer or reader
  */
 export function toNativeListener<N extends { readonly topic: string }, O>(
   listener: (message: Message, owner: O) => unknown,

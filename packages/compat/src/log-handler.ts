@@ -2,14 +2,14 @@ import { inspect } from "node:util";
 import type { LogFields, Logger } from "@pulsewire/client";
 import { LogLevel } from "./log-level.ts";
 
-/** Gets each log line. Here `file` is always `pulsewire` and `line` 0: there is no C++ file to name. */
+/** Receives log lines. `file` is always `pulsewire` and `line` is 0, since there is no C++ source location. */
 export type LogHandler = (level: LogLevel, file: string, line: number, message: string) => void;
 
-// One for the process, as with the official client; also for the ES module and the CommonJS copy of this package.
+// Process-wide, as in the official client, and shared between the ESM and CommonJS builds.
 const HANDLER: unique symbol = Symbol.for("pulsewire.compat.logHandler");
 const shared: { [HANDLER]?: LogHandler | undefined; readonly process?: unknown } = globalThis;
 
-/** Puts a handler in place of the present one; null for none. @throws Error for anything else */
+/** Replaces the handler; `null` removes it. @throws Error if it is neither a function nor null */
 export function setLogHandler(handler: LogHandler | null): void {
   if (handler !== null && typeof handler !== "function") {
     throw new Error("Client log handler must be a function or null");
@@ -17,7 +17,7 @@ export function setLogHandler(handler: LogHandler | null): void {
   shared[HANDLER] = handler ?? undefined;
 }
 
-/** A logger of one client, which gives the lines from a level on to whatever handler there is then. */
+/** Creates a logger that forwards lines at or above the given level to the current handler. */
 export function createLogger(least: number): Logger {
   const log =
     (level: LogLevel) =>

@@ -1,4 +1,4 @@
-/** As in the official declarations: programs name the type of one level, go from a level to its name, and take a level from a number. */
+/** An enum, as in the official typings: programs use member types, reverse mapping and assignment from numbers. */
 declare enum Levels {
   DEBUG = 0,
   INFO = 1,
@@ -8,10 +8,10 @@ declare enum Levels {
 
 const NAMES = ["DEBUG", "INFO", "WARN", "ERROR"] as const;
 
-/** How important a log line is. */
+/** Log severity. */
 export type LogLevel = Levels;
 
-/** The levels by name, and the names by level: `LogLevel[2]` is `WARN`. */
+/** Log levels, with reverse mapping: `LogLevel[2]` is `WARN`. */
 export const LogLevel: typeof Levels = Object.defineProperties(
   {
     DEBUG: 0,

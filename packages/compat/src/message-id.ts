@@ -3,28 +3,28 @@ import { Handles } from "./handles.ts";
 
 const handles: Handles<MessageId, NativeMessageId> = new Handles("MessageId");
 
-/** The field of the first chunk in the protocol's MessageIdData, with its length behind it. */
+/** Protobuf tag of the length-delimited `first_chunk_message_id` field of MessageIdData. */
 const FIRST_CHUNK = 0x3a;
 
-/** Where a message is in its topic. */
+/** The position of a message in its topic. */
 export class MessageId {
-  /** Before the first message of a topic. */
+  /** Returns the position before the first message of a topic. */
   static earliest(): MessageId {
     return toMessageId(NativeMessageId.earliest);
   }
 
-  /** Behind the last message of a topic. */
+  /** Returns the position after the last message of a topic. */
   static latest(): MessageId {
     return toMessageId(NativeMessageId.latest);
   }
 
-  /** Reads what {@link serialize} gave, here or in a client of another language. @throws Error for anything else */
+  /** Parses the output of {@link serialize}, from any Pulsar client. @throws Error if the data is invalid */
   static deserialize(data: Buffer): MessageId {
     if (!((data as unknown) instanceof Uint8Array)) throw new Error("Expected buffer as first argument");
     return toMessageId(NativeMessageId.fromBytes(data));
   }
 
-  /** The id as bytes that all clients read, the very ones of the official client. They do not have the topic's name. */
+  /** Returns the same bytes as the official client, readable by any Pulsar client. The topic name is not included. */
   serialize(): Buffer {
     const id = handles.of(this);
     if (id.firstChunkMessageId === undefined) return bytesOf(id);
@@ -32,22 +32,21 @@ export class MessageId {
     return Buffer.concat([bytesOf(id), Buffer.from([FIRST_CHUNK, first.length]), first]);
   }
 
-  /** `(ledger,entry,partition,batch index)`, with -1 for what there is not; of a message in chunks the first and the last. */
+  /**
+   * Returns `(ledger,entry,partition,batch index)`, with -1 for unset parts. For a chunked message, returns the ids of
+   * the first and last chunks.
+   */
   toString(): string {
     const id = handles.of(this);
     return id.firstChunkMessageId === undefined ? textOf(id) : `${textOf(id.firstChunkMessageId)};${textOf(id)}`;
   }
 }
 
-/** The id as the application gets it. */
 export function toMessageId(id: NativeMessageId): MessageId {
   return handles.attach(new MessageId(), id);
 }
 
-/**
- * The id behind one that the application gives; undefined where it is none. One that was not made here will do if it can be
- * serialised.
- */
+/** Unwraps an id, or returns undefined if it is invalid. Also accepts a foreign id that has `serialize()`. */
 export function findNativeId(id: unknown): NativeMessageId | undefined {
   const native = handles.find(id);
   if (native !== undefined || typeof id !== "object" || id === null) return native;
@@ -55,12 +54,12 @@ export function findNativeId(id: unknown): NativeMessageId | undefined {
   return typeof serialize === "function" ? NativeMessageId.fromBytes(serialize.call(id)) : undefined;
 }
 
-/** The same; anything else goes on as it is, to be refused by @pulsewire/client with an error that says what it was. */
+/** Unwraps an id. Invalid values pass through, so that @pulsewire/client can describe them in its error. */
 export function toNativeId(id: MessageId): NativeMessageId {
   return findNativeId(id) ?? (id as unknown as NativeMessageId);
 }
 
-/** An id without its first chunk. The official client leaves out a batch size of 0, which comes last. */
+/** Serialises an id without its first chunk. The official client omits a batch size of 0, the last field. */
 function bytesOf({ ledger, entry, partitionIndex, batchIndex, batchSize }: NativeMessageId): Buffer {
   const bytes = Buffer.from(new NativeMessageId(ledger, entry, partitionIndex, batchIndex, batchSize).toBytes());
   return batchSize === 0 ? bytes.subarray(0, -2) : bytes;

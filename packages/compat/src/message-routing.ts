@@ -6,27 +6,25 @@ import {
 } from "@pulsewire/client";
 import { type Message, toMessage } from "./message.ts";
 
-/** What a router may know of its topic. */
+/** Topic information passed to a message router. */
 export interface TopicMetadata {
-  /** May grow from one call to the next. */
+  /** May increase between calls. */
   numPartitions: number;
 }
 
 /**
- * Chooses the partition of each message, from 0. It counts only with the `messageRoutingMode` CustomPartition. The message
- * has its data, keys, properties and event time; the rest is known once it is sent.
+ * Returns the zero-based partition for a message. Used only when `messageRoutingMode` is CustomPartition. Only the
+ * message's data, keys, properties and event time are available, since it has not been sent yet.
  */
 export type MessageRouter = (message: Message, topicMetadata: TopicMetadata) => number;
 
-/** A router threw, or chose a partition that there is not. */
+/** The router threw or returned an out-of-range partition. */
 class RoutingError extends Error {}
 
-/** Whether a message was not sent because of its router. */
 export function isOfRouter(error: unknown): boolean {
   return error instanceof Error && error.cause instanceof RoutingError;
 }
 
-/** The router as @pulsewire/client calls it. */
 export function toNativeRouter(router: MessageRouter): NativeMessageRouter<Uint8Array> {
   return (message, { numPartitions }) => {
     let partition: number;
@@ -36,13 +34,13 @@ export function toNativeRouter(router: MessageRouter): NativeMessageRouter<Uint8
       throw new RoutingError(cause instanceof Error ? cause.message : String(cause), { cause });
     }
     if (partition >= 0 && partition < numPartitions) return partition;
-    throw new RoutingError(`there is no partition ${partition} of ${numPartitions}`);
+    throw new RoutingError(`partition ${partition} is out of range: the topic has ${numPartitions} partitions`);
   };
 }
 
 const NOWHERE = MessageId.of({ ledgerId: -1n, entryId: -1n });
 
-/** What a message that is to be sent says of itself, as if it had been received. */
+/** Gives an outgoing message the shape of a received one. */
 function asReceived({ value, key, ...message }: NativeProducerMessage<Uint8Array>): ReceivedMessage<Uint8Array> {
   const data = Buffer.from(value ?? []);
   return {

@@ -5,22 +5,22 @@ import { findNativeId, type MessageId, toMessageId } from "./message-id.ts";
 
 const handles: Handles<Message, NativeMessage<Uint8Array>> = new Handles("Message");
 
-/** A message that was received; or, in the hands of a {@link MessageRouter}, one that is to be sent. */
+/** A received message, or an outgoing message passed to a {@link MessageRouter}. */
 export class Message {
-  /** Full name of the topic; of its partition, where it has partitions. Empty before it is sent. */
+  /** Returns the full name of the topic or partition. Empty for an outgoing message. */
   getTopicName(): string {
     return handles.of(this).topic;
   }
 
-  /** What the producer attached. */
+  /** Returns the properties set by the producer. */
   getProperties(): { [key: string]: string } {
     return { ...handles.of(this).properties };
   }
 
-  /** The payload, in memory of its own. */
+  /** Returns a copy of the payload. */
   getData(): Buffer {
     const { data } = handles.of(this);
-    // Not from Node's pool: the `buffer` of what the official client gives has nothing else in it.
+    // Bypass Node's pool: with the official client, `.buffer` contains only the payload.
     const copy = Buffer.allocUnsafeSlow(data.length);
     data.copy(copy);
     return copy;
@@ -30,27 +30,27 @@ export class Message {
     return toMessageId(handles.of(this).messageId);
   }
 
-  /** When the producer sent it: milliseconds since 1970. */
+  /** Returns the publish time in epoch milliseconds. */
   getPublishTimestamp(): number {
     return handles.of(this).publishTime;
   }
 
-  /** When what it tells of happened: milliseconds since 1970; 0 if the producer said nothing. */
+  /** Returns the event time in epoch milliseconds, or 0 if unset. */
   getEventTimestamp(): number {
     return handles.of(this).eventTime ?? 0;
   }
 
-  /** Redeliveries that consumers requested on Shared or KeyShared, otherwise 0. A crash is not counted. */
+  /** Returns how often consumers requested redelivery on Shared or KeyShared, otherwise 0. Crashes are not counted. */
   getRedeliveryCount(): number {
     return handles.of(this).redeliveryCount;
   }
 
-  /** Empty without a key; for a key that was given as bytes their base64 form. */
+  /** Returns the key, or an empty string if unset. Binary keys are base64-encoded. */
   getPartitionKey(): string {
     return handles.of(this).key ?? "";
   }
 
-  /** Empty if the producer gave none. */
+  /** Returns the ordering key, or an empty string if unset. */
   getOrderingKey(): string {
     return handles.of(this).orderingKey?.toString("utf8") ?? "";
   }
@@ -59,31 +59,30 @@ export class Message {
     return handles.of(this).producerName;
   }
 
-  /** Whether it comes from another cluster. */
+  /** Returns whether the message was replicated from another cluster. */
   isReplicated(): boolean {
     return this.getReplicatedFrom() !== "";
   }
 
-  /** The cluster that it comes from; empty for one published here. */
+  /** Returns the source cluster, or an empty string if the message was published locally. */
   getReplicatedFrom(): string {
     return handles.of(this).replicatedFrom ?? "";
   }
 
-  /** How it was encrypted; null if it was not. */
+  /** Returns the encryption parameters, or null if the message was not encrypted. */
   getEncryptionContext(): EncryptionContext | null {
     const context = handles.of(this).encryptionContext;
     return context === undefined ? null : toEncryptionContext(context);
   }
 }
 
-/** The message as the application gets it. */
 export function toMessage(message: NativeMessage<Uint8Array>): Message {
   return handles.attach(new Message(), message);
 }
 
-/** What a consumer acknowledges for a message that the application gives: the message behind it, or else its id. */
+/** Unwraps a message for acknowledgement, falling back to its id. */
 export function toAcknowledgeable(message: Message): NativeMessage<Uint8Array> {
   const native = handles.find(message) ?? findNativeId((message as Partial<Message> | undefined)?.getMessageId?.());
-  // Whatever else it is, the consumer refuses it with an error that says what it was.
+  // Invalid values pass through, so that the consumer can describe them in its error.
   return (native ?? message) as NativeMessage<Uint8Array>;
 }

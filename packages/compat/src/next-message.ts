@@ -1,17 +1,17 @@
 import type { Message, Reader, ReceiveOptions } from "@pulsewire/client";
 
-/** How long a message that was read is held back for the answer whether there is another one. */
+/** How long `read()` may delay a message while checking whether another one follows. */
 const PATIENCE_MS = 1000;
 
 /**
- * Reads, and knows at any moment whether there is another message: the broker is asked before it matters, so that nobody
- * has to wait for its answer, as the official client does with the whole process.
+ * Backs the synchronous `hasNext()` by querying the broker ahead of time. The official client blocks the whole process
+ * instead.
  */
 export class NextMessage {
   readonly #reader: Reader<Uint8Array>;
-  /** The last answer of the broker; what has arrived since then is in the reader's queue. */
+  /** The broker's last response. Messages that arrived since then are in the receiver queue. */
   #isKnown = false;
-  /** Why there is no answer for a place that the reader was sent to. */
+  /** The error from the check after opening or seeking, if it failed. */
   #failure: unknown;
   #asking: Promise<void> | undefined;
 
@@ -20,9 +20,9 @@ export class NextMessage {
   }
 
   /**
-   * Whether there is one. After a no the broker is asked again, for the next call.
+   * Whether another message is available. If not, queries the broker again for the next call.
    *
-   * @throws what {@link askAtStart} failed with: a no would be taken for the end of the topic
+   * @throws the error from {@link checkAtStart}, because false would be mistaken for the end of the topic
    */
   get isThere(): boolean {
     if (this.#reader.queuedMessages > 0) return true;
@@ -32,18 +32,18 @@ export class NextMessage {
     return this.#isKnown;
   }
 
-  /** The next message; once it is here, so is the answer for the one behind it. */
+  /** Reads the next message and updates `hasNext` before resolving. */
   async read(options: ReceiveOptions): Promise<Message<Uint8Array>> {
     const message = await this.#reader.readNext(options);
     if (this.#reader.queuedMessages === 0) {
-      // An answer that is under way is about a place before.
+      // A check that is already in flight refers to an earlier position.
       await this.#asking;
       await this.#askOnce();
     }
     return message;
   }
 
-  /** Asks the broker about the place that the reader was sent to, for as long as an operation may take. Never rejects. */
+  /** Queries the broker after opening or seeking, using the operation timeout. Never rejects. */
   async askAtStart(): Promise<void> {
     await this.#asking;
     await this.#askOnce(false);

@@ -7,66 +7,66 @@ import { toEncryption } from "./producer-encryption.ts";
 import { refusedConfiguration } from "./result-error.ts";
 import { type SchemaInfo, toSchema } from "./schema/schema-info.ts";
 
-/** How messages without a key are spread over the partitions of a topic. */
+/** How messages without a key are distributed across partitions. */
 export type MessageRoutingMode = "UseSinglePartition" | "RoundRobinDistribution" | "CustomPartition";
-/** How a key becomes a partition. */
+/** Hash function that maps a key to a partition. */
 export type HashingScheme = "Murmur3_32Hash" | "BoostHash" | "JavaStringHash";
-/** Which messages share a batch: any, or only those of one key. */
+/** Whether a batch may mix keys or holds a single key. */
 export type ProducerBatchType = "DefaultBatching" | "KeyBasedBatching";
-/** What becomes of messages that cannot be encrypted. */
+/** What to do with a message that cannot be encrypted. */
 export type ProducerCryptoFailureAction = "FAIL" | "SEND";
-/** How a producer shares its topic with others. */
+/** Whether other producers may publish to the same topic. */
 export type ProducerAccessMode = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
-/** What a producer is made of. Numbers that are not above 0 count as not given, unless said otherwise. */
+/** Producer options. Zero and negative numbers are ignored unless noted. */
 export interface ProducerConfig {
   topic: string;
-  /** By default the broker gives one. */
+  /** Assigned by the broker by default. */
   producerName?: string | undefined;
-  /** How long a message may take from `send()` to its receipt. Default 30 000. */
+  /** Maximum time from `send()` to the broker's receipt. Default 30,000. */
   sendTimeoutMs?: number | undefined;
-  /** The first message has the id above this one. Default -1. */
+  /** The first message uses this sequence id plus one. Default -1. */
   initialSequenceId?: number | undefined;
-  /** Messages that may be without a receipt. Default 1000. */
+  /** Maximum number of pending messages. Default 1000. */
   maxPendingMessages?: number | undefined;
-  /** The same for all partitions together. Default 50 000. */
+  /** Maximum number of pending messages across all partitions. Default 50,000. */
   maxPendingMessagesAcrossPartitions?: number | undefined;
-  /** Default false: then `send()` rejects with ProducerQueueIsFull. With true it waits for room. */
+  /** Makes `send()` wait when the queue is full instead of rejecting with ProducerQueueIsFull. Default false. */
   blockIfQueueFull?: boolean | undefined;
-  /** Default RoundRobinDistribution. A key decides in any mode but CustomPartition. */
+  /** Default RoundRobinDistribution. Keyed messages are routed by key in every mode except CustomPartition. */
   messageRoutingMode?: MessageRoutingMode | undefined;
-  /** Default BoostHash; Java's clients have JavaStringHash, which leads keys elsewhere. */
+  /** Default BoostHash. The Java client defaults to JavaStringHash, which maps keys to different partitions. */
   hashingScheme?: HashingScheme | undefined;
   /** Default None. */
   compressionType?: CompressionType | undefined;
-  /** Whether messages share entries. Default true. */
+  /** Whether to batch messages. Default true. */
   batchingEnabled?: boolean | undefined;
-  /** How long a message may wait for others to share its batch. Default 10. */
+  /** Maximum time to wait for a batch to fill. Default 10. */
   batchingMaxPublishDelayMs?: number | undefined;
-  /** Messages that make a batch full. Default 1000. */
+  /** Maximum number of messages per batch. Default 1000. */
   batchingMaxMessages?: number | undefined;
   /** Shown in the broker's statistics. */
   properties?: { [key: string]: string } | undefined;
-  /** File of a public key in PEM; messages are encrypted with it for the `encryptionKey`. */
+  /** PEM file of the public key to encrypt with. `encryptionKey` names it. */
   publicKeyPath?: string | undefined;
-  /** Name of the key, with `publicKeyPath`. */
+  /** Name of the key in `publicKeyPath`. */
   encryptionKey?: string | undefined;
-  /** Names of the keys that messages are encrypted for; their public keys are the `cryptoKeyReader`'s. */
+  /** Names of the public keys to encrypt with, loaded through `cryptoKeyReader`. */
   encryptionKeys?: string[] | undefined;
   cryptoKeyReader?: CryptoKeyReader<EncryptionKeyAnswer> | undefined;
   /** Default FAIL. */
   cryptoFailureAction?: ProducerCryptoFailureAction | undefined;
-  /** Whether a message that is too large for the broker is cut into several entries. Default false. */
+  /** Splits messages that exceed the broker's size limit into chunks. Default false. */
   chunkingEnabled?: boolean | undefined;
-  /** What the broker is told of the payloads. */
+  /** Schema to declare to the broker. */
   schema?: SchemaInfo | undefined;
   /** Default Shared. */
   accessMode?: ProducerAccessMode | undefined;
   /** Default DefaultBatching. */
   batchingType?: ProducerBatchType | undefined;
-  /** With the `messageRoutingMode` CustomPartition. */
+  /** Used when `messageRoutingMode` is CustomPartition. */
   messageRouter?: MessageRouter | undefined;
-  /** Bytes that make a batch full. Default 131 072. */
+  /** Maximum batch size. Default 131,072. */
   batchingMaxAllowedSizeInBytes?: number | undefined;
 }
 
@@ -89,9 +89,9 @@ const ACCESS_MODES = {
 const BATCHING_TYPES = { DefaultBatching: "Default", KeyBasedBatching: "KeyBased" } as const;
 
 /**
- * The configuration in the form of @pulsewire/client, with the official client's defaults.
+ * Converts the config to @pulsewire/client options, applying the official client's defaults.
  *
- * @throws ResultError without a topic, InvalidConfigurationError, TypeError for an unknown type of schema
+ * @throws ResultError if the topic is missing, InvalidConfigurationError, TypeError for an unknown schema type
  */
 export function toProducerOptions(config: ProducerConfig): ProducerOptions {
   const topic = text(config.topic);

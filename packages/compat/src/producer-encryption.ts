@@ -8,10 +8,10 @@ const FAILURE_ACTIONS = { FAIL: "FAIL", SEND: "SEND" } as const;
 type Encryption = Pick<ProducerOptions, "encryptionKeys" | "cryptoKeyReader" | "cryptoFailureAction">;
 
 /**
- * For whom messages are encrypted; nothing where the configuration names nobody. A `cryptoKeyReader` alone names nobody.
+ * Returns the encryption options, which are empty if no key is named. A `cryptoKeyReader` alone does not enable
+ * encryption.
  *
- * @throws InvalidConfigurationError where messages would not be encrypted although somebody wants them to be: there the official
- * client publishes them as they are, without telling
+ * @throws InvalidConfigurationError if encryption is partly configured (the official client silently sends plaintext)
  */
 export function toEncryption(config: ProducerConfig): Encryption {
   const { encryptionKeys, cryptoKeyReader } = config;
@@ -25,10 +25,14 @@ export function toEncryption(config: ProducerConfig): Encryption {
   const expect = (isGiven: boolean, option: keyof ProducerConfig, expected: string): void => {
     if (!isGiven) problems.push({ option, given: JSON.stringify(config[option]) ?? "undefined", expected });
   };
-  expect((encryptionKeys ?? undefined) === undefined || Array.isArray(encryptionKeys), "encryptionKeys", "a list");
+  expect((encryptionKeys ?? undefined) === undefined || Array.isArray(encryptionKeys), "encryptionKeys", "an array");
   expect(publicKeyPath === undefined || names.length > 0, "encryptionKey", "a name for the key in publicKeyPath");
-  expect(encryptionKey === undefined || publicKeyPath !== undefined, "publicKeyPath", "the file of encryptionKey");
-  expect(names.length === 0 || keyReader !== undefined, "cryptoKeyReader", "one that has the encryptionKeys");
+  expect(
+    encryptionKey === undefined || publicKeyPath !== undefined,
+    "publicKeyPath",
+    "the path of the key named by encryptionKey",
+  );
+  expect(names.length === 0 || keyReader !== undefined, "cryptoKeyReader", "a key reader for encryptionKeys");
   if (problems.length > 0) throw new InvalidConfigurationError("configuration", problems);
 
   if (names.length === 0) return {};

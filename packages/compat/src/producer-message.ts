@@ -1,24 +1,24 @@
 import { InvalidMessageError, type ProducerMessage as NativeProducerMessage } from "@pulsewire/client";
 import { number, properties } from "./config-values.ts";
 
-/** What a producer publishes. */
+/** A message to publish. */
 export interface ProducerMessage {
   /** The payload. */
   data: Buffer;
   properties?: { [key: string]: string } | undefined;
-  /** When what the message tells of happened: milliseconds since 1970. */
+  /** Event time in epoch milliseconds. */
   eventTimestamp?: number | undefined;
-  /** Instead of the next one in turn. */
+  /** Overrides the automatic sequence id. */
   sequenceId?: number | undefined;
-  /** Decides the partition, what compaction keeps and, without `orderingKey`, the order in KeyShared. */
+  /** Used for partition routing, compaction and, if `orderingKey` is unset, KeyShared ordering. */
   partitionKey?: string | undefined;
-  /** Decides the order in KeyShared. */
+  /** Used for KeyShared ordering. */
   orderingKey?: string | undefined;
-  /** The clusters that get the message; an empty list keeps it in this one. */
+  /** Clusters to replicate the message to. An empty array disables replication. */
   replicationClusters?: string[] | undefined;
-  /** Not before so many milliseconds from now. Only Shared and KeyShared subscriptions honour it. */
+  /** Delivery delay in milliseconds. Applies to Shared and KeyShared subscriptions only. */
   deliverAfter?: number | undefined;
-  /** Not before this time: milliseconds since 1970. It counts where `deliverAfter` is given too. */
+  /** Earliest delivery time in epoch milliseconds. Takes precedence over `deliverAfter`. */
   deliverAt?: number | undefined;
   /** Keeps the message in this cluster. */
   disableReplication?: boolean | undefined;
@@ -26,7 +26,7 @@ export interface ProducerMessage {
 
 const EMPTY = new Uint8Array();
 
-/** The message in the form of @pulsewire/client. @throws InvalidMessageError for data that is no buffer */
+/** @throws InvalidMessageError if `data` is not a buffer */
 export function toNativeMessage(message: ProducerMessage): NativeProducerMessage<Uint8Array> {
   const { data, partitionKey, orderingKey, eventTimestamp, sequenceId, deliverAt, deliverAfter } = message;
   const clusters = Array.isArray(message.replicationClusters) ? message.replicationClusters.map(String) : undefined;
@@ -46,10 +46,10 @@ export function toNativeMessage(message: ProducerMessage): NativeProducerMessage
   };
 }
 
-/** Without data an empty payload, as with the official client; which also sends one for a text, and so loses that. */
+/** Missing data becomes an empty payload. The official client does the same for strings, which loses data. */
 function toBytes(data: unknown): Uint8Array {
   if (data === undefined || data === null) return EMPTY;
   if (data instanceof Uint8Array) return data;
   if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
-  throw new InvalidMessageError(`the data of a message must be a Buffer, not a ${typeof data}`);
+  throw new InvalidMessageError(`message data must be a Buffer, got ${typeof data}`);
 }

@@ -11,7 +11,7 @@ const notSent = (error: unknown): never => {
   throw toResultError("send message", error, isOfRouter(error) ? { INVALID_MESSAGE: "UnknownError" } : undefined);
 };
 
-/** Publishes to one topic. Made by `client.createProducer()`. */
+/** Publishes to a topic. Created by `client.createProducer()`. */
 export class Producer {
   /** Publishes a message; resolves with its id once the broker has stored it. */
   send(message: ProducerMessage): Promise<MessageId> {
@@ -23,12 +23,12 @@ export class Producer {
     }
   }
 
-  /** Publishes the open batch now; resolves when every message that was sent before has its receipt, or has failed. */
+  /** Sends the current batch immediately. Resolves once all earlier sends have settled. */
   flush(): Promise<null> {
     return handles.of(this).flush().then(nothing, failedTo("flush producer"));
   }
 
-  /** Sends what it holds, waits for the receipts, and closes. A second call rejects with AlreadyClosed. */
+  /** Flushes pending messages, waits for their receipts and closes. A second call rejects with AlreadyClosed. */
   async close(): Promise<null> {
     const producer = handles.of(this);
     const { state, topic } = producer;
@@ -38,12 +38,12 @@ export class Producer {
     return producer.close().then(nothing, failedTo("close producer"));
   }
 
-  /** The name given in the configuration or by the broker. */
+  /** Returns the configured or broker-assigned name. */
   getProducerName(): string {
     return handles.of(this).name;
   }
 
-  /** Full name of the topic. */
+  /** Returns the full topic name. */
   getTopic(): string {
     return handles.of(this).topic;
   }
@@ -53,7 +53,6 @@ export class Producer {
   }
 }
 
-/** The producer as the application gets it. */
 export function toProducer(producer: NativeProducer<Uint8Array>): Producer {
   return handles.attach(new Producer(), producer);
 }

@@ -7,31 +7,35 @@ import { findNativeId, type MessageId } from "./message-id.ts";
 import type { Reader } from "./reader.ts";
 import { refusedConfiguration } from "./result-error.ts";
 
-/** What a reader is made of. */
+/** Reader options. */
 export interface ReaderConfig {
   topic: string;
-  /** It begins behind this message. With partitions only `MessageId.earliest()` and `MessageId.latest()`. */
+  /**
+   * Reading starts after this message. Partitioned topics accept only `MessageId.earliest()` and `MessageId.latest()`.
+   */
   startMessageId: MessageId;
-  /** Messages fetched ahead. Default 1000. */
+  /** Number of messages to prefetch. Default 1000. */
   receiverQueueSize?: number | undefined;
-  /** Default random. */
+  /** Defaults to a random name. */
   readerName?: string | undefined;
-  /** What the name of its subscription begins with. */
+  /** Prefix for the reader's subscription name. */
   subscriptionRolePrefix?: string | undefined;
   /** Default false. */
   readCompacted?: boolean | undefined;
-  /** Gets every message in place of `readNext()`, the next one when the promise that it may return has settled. */
+  /**
+   * Called for each message, instead of `readNext()`. If it returns a promise, the next call waits for it to settle.
+   */
   listener?: ((message: Message, reader: Reader) => unknown) | undefined;
-  /** File of the private key in PEM. */
+  /** PEM file of the private key. */
   privateKeyPath?: string | undefined;
-  /** Default FAIL: a message that cannot be decrypted is passed over. */
+  /** Default FAIL, which skips messages that cannot be decrypted. */
   cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
 }
 
 /**
- * The configuration in the form of @pulsewire/client; the listener left out.
+ * Converts the config, except `listener`, to @pulsewire/client options.
  *
- * @throws ResultError without a topic or a start, with the official client's words; InvalidConfigurationError
+ * @throws ResultError if `topic` or `startMessageId` is missing, InvalidConfigurationError
  */
 export function toReaderOptions(config: ReaderConfig): ReaderOptions {
   const topic = text(config.topic);
@@ -48,7 +52,7 @@ export function toReaderOptions(config: ReaderConfig): ReaderOptions {
   return {
     topic,
     startMessageId,
-    // A reader of @pulsewire/client fetches one message ahead at least.
+    // A @pulsewire/client reader prefetches at least one message.
     receiverQueueSize: receiverQueueSize === 0 ? 1 : receiverQueueSize,
     readerName: text(config.readerName),
     subscriptionRolePrefix: text(config.subscriptionRolePrefix),

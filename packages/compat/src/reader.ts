@@ -15,23 +15,23 @@ const handles: Handles<Reader, Reading> = new Handles("Reader");
 
 const notRead = failedTo("receive message", { NOT_ALLOWED: "InvalidConfiguration" });
 
-/** Reads a topic from a place of its own choice. Made by `client.createReader()`. */
+/** Reads a topic from a chosen position. Created by `client.createReader()`. */
 export class Reader {
   /**
-   * The next message. Rejects with `Failed to receive message: TimeOut` when none came in time.
+   * Reads the next message. Rejects with `Failed to receive message: TimeOut` on timeout.
    *
-   * @param timeout milliseconds; without it, or with one that is not above 0, it waits for as long as it takes
+   * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   readNext(timeout?: number): Promise<Message> {
     return handles.of(this).next.read(receiveOptions(timeout)).then(toMessage, notRead);
   }
 
   /**
-   * Whether there is a message behind the last one read, as far as this process knows: it does not wait for the broker, as the
-   * official client does. `while (reader.hasNext()) await reader.readNext()` reads all that there is. A message that was
-   * published after the last read may be known a moment later only.
+   * Returns whether another message is known to be available. Unlike the official client, it does not block on the
+   * broker. `while (reader.hasNext()) await reader.readNext()` reads the whole backlog, but a message published after
+   * the last read may take a moment to show up.
    *
-   * @throws ResultError when the broker has not said it for the place that the reader was sent to
+   * @throws ResultError if the broker could not be queried after opening or seeking
    */
   hasNext(): boolean {
     const { next } = handles.of(this);
@@ -46,7 +46,7 @@ export class Reader {
     return handles.of(this).reader.state === "ready";
   }
 
-  /** Goes to another place: the message behind this one comes next. */
+  /** Moves the reader to the message after `messageId`. */
   async seek(messageId: MessageId): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek(toNativeId(messageId)).catch(failedTo("seek message by id"));
@@ -54,7 +54,7 @@ export class Reader {
     return null;
   }
 
-  /** Goes to the first message published at or after this time, in milliseconds since 1970. */
+  /** Moves the reader to the first message published at or after `timestamp` (epoch milliseconds). */
   async seekTimestamp(timestamp: number): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek({ timestamp }).catch(failedTo("seek message by timestamp"));
@@ -67,12 +67,11 @@ export class Reader {
   }
 }
 
-/** The reader as the application gets it. */
 export function toReader(reader: NativeReader<Uint8Array>): Reader {
   return handles.attach(new Reader(), { reader, next: new NextMessage(reader) });
 }
 
-/** Has the answer of {@link Reader.hasNext} ready. */
+/** Prefetches the result of {@link Reader.hasNext}. */
 export function prepareHasNext(reader: Reader): Promise<void> {
   return handles.of(reader).next.askAtStart();
 }

@@ -1,6 +1,6 @@
 import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
 
-/** The official client's name of what went wrong, as it stands at the end of the message. */
+/** The official client's result name, which appears at the end of its error messages. */
 export type ResultName =
   | "AlreadyClosed"
   | "AuthenticationError"
@@ -42,7 +42,6 @@ export type ResultName =
   | "UnknownError"
   | "UnsupportedVersionError";
 
-/** Those names by the codes of @pulsewire/client. */
 const RESULTS: Readonly<Record<PulsarErrorCode, ResultName>> = {
   ALREADY_CLOSED: "AlreadyClosed",
   AUTHENTICATION: "AuthenticationError",
@@ -87,22 +86,22 @@ const RESULTS: Readonly<Record<PulsarErrorCode, ResultName>> = {
   UNSUPPORTED_VERSION: "UnsupportedVersionError",
 };
 
-/** Names that a code has in one operation only. */
+/** Per-operation overrides of the result names. */
 export type OwnResults = Readonly<Partial<Record<PulsarErrorCode, ResultName>>>;
 
-/** Of calls that try again to connect until the operation timeout: the official client tells of the time, not of the attempts. */
+/** When connection retries exhaust the operation timeout, the official client reports TimeOut, not ConnectError. */
 export const UNREACHABLE: OwnResults = { CONNECT: "TimeOut" };
 
 /**
- * What every call rejects with. The message is the official client's, e.g. `Failed to receive message: TimeOut`; the rest is
- * more than that has. The `cause` tells in detail what happened.
+ * The error that all calls reject with. The message matches the official client's, e.g. `Failed to receive message:
+ * TimeOut`. The other properties are extensions; `cause` has the details.
  */
 export class ResultError extends Error {
-  /** The name in the message: `TimeOut`, `AlreadyClosed`, ... */
+  /** The result name in the message, e.g. `TimeOut` or `AlreadyClosed`. */
   readonly result: ResultName;
-  /** The code of @pulsewire/client, e.g. `TIMEOUT`. */
+  /** The @pulsewire/client error code, e.g. `TIMEOUT`. */
   readonly code: PulsarErrorCode;
-  /** Whether the same call may succeed later without anybody changing anything. */
+  /** Whether retrying the same call may succeed. */
   readonly retryable: boolean;
 
   constructor(message: string, result: ResultName, code: PulsarErrorCode, cause?: PulsarError) {
@@ -113,24 +112,24 @@ export class ResultError extends Error {
   }
 }
 
-/** An error for a configuration that cannot be used at all, with the official client's words. */
+/** Creates an InvalidConfiguration error. `message` must match the official client's. */
 export function refusedConfiguration(message: string): ResultError {
   return new ResultError(message, "InvalidConfiguration", "INVALID_CONFIGURATION");
 }
 
-/** Translates the error of an operation; what is translated already, and what is not ours, stays as it is. */
+/** Converts a PulsarError to a ResultError. Other errors pass through. */
 export function toResultError(operation: string, error: unknown, own: OwnResults = {}): unknown {
   if (!PulsarError.isPulsarError(error)) return error;
   const result = own[error.code] ?? RESULTS[error.code];
   return new ResultError(`Failed to ${operation}: ${result}`, result, error.code, error);
 }
 
-/** The reaction to the rejection of an operation, e.g. `flush producer`. */
+/** Returns a rejection handler for an operation such as `flush producer`. */
 export function failedTo(operation: string, own?: OwnResults): (error: unknown) => never {
   return (error) => {
     throw toResultError(operation, error, own);
   };
 }
 
-/** What operations without a result resolve with. */
+/** Operations without a result resolve with null, as in the official client. */
 export const nothing = (): null => null;

@@ -3,7 +3,7 @@ import { refusedConfiguration } from "./result-error.ts";
 const SCHEMES: readonly string[] = ["pulsar", "pulsar+ssl", "http", "https"];
 
 /**
- * Checks what is wrong most often with a service URL, with the official client's words; @pulsewire/client checks the rest.
+ * Reports common service URL mistakes with the official client's messages. @pulsewire/client checks the rest.
  *
  * @throws ResultError
  */

@@ -1,18 +1,15 @@
-// What the official client exports, users' names first
+// Mirrors the official client's exports.
 
 export type { Authentication } from "@pulsewire/client";
-// Authentication
 export { type AthenzConfig, type AthenzX509Config, AuthenticationAthenz } from "./auth/authentication-athenz.ts";
 export { AuthenticationBasic } from "./auth/authentication-basic.ts";
 export { AuthenticationOauth2, type Oauth2Params } from "./auth/authentication-oauth2.ts";
 export { AuthenticationTls } from "./auth/authentication-tls.ts";
 export { AuthenticationToken } from "./auth/authentication-token.ts";
 export type { AutoClusterFailoverConfig, ServiceInfo } from "./auto-cluster-failover.ts";
-// The client
 export { Client } from "./client.ts";
 export type { ClientConfig, ClientConfigBase } from "./client-config.ts";
 export type { CompressionType } from "./compression-type.ts";
-// Consuming
 export { Consumer } from "./consumer.ts";
 export type {
   ConsumerConfig,
@@ -29,14 +26,12 @@ export type {
   DeadLetterPolicy,
   KeySharedPolicy,
 } from "./consumer-policies.ts";
-// Encryption
 export { CryptoKeyReader, type EncryptionKeyAnswer, type EncryptionKeyInfo } from "./crypto-key-reader.ts";
 export type { EncryptionContext, EncryptionKey } from "./encryption-context.ts";
 export type { LogHandler } from "./log-handler.ts";
 export { LogLevel } from "./log-level.ts";
 export { Message } from "./message.ts";
 export { MessageId } from "./message-id.ts";
-// Producing
 export type { MessageRouter, TopicMetadata } from "./message-routing.ts";
 export { Producer } from "./producer.ts";
 export type {
@@ -48,10 +43,8 @@ export type {
   ProducerCryptoFailureAction,
 } from "./producer-config.ts";
 export type { ProducerMessage } from "./producer-message.ts";
-// Reading
 export { Reader } from "./reader.ts";
 export type { ReaderConfig } from "./reader-config.ts";
 export { ResultError, type ResultName } from "./result-error.ts";
-// Schemas
 export * as ProtobufNativeSchema from "./schema/protobuf-native-schema.ts";
 export type { SchemaInfo, SchemaType } from "./schema/schema-info.ts";

@@ -12,7 +12,7 @@ import {
 
 const serviceUrl = "pulsar://localhost:6650";
 
-it("has the official defaults", () => {
+it("uses the official client's defaults", () => {
   expect(toClientOptions({ serviceUrl })).toMatchObject({
     serviceUrl,
     concurrentLookupRequests: 5000,
@@ -22,7 +22,7 @@ it("has the official defaults", () => {
   });
 });
 
-it("takes every option, and no notice of values that are none", () => {
+it("maps every option and ignores invalid values", () => {
   const config = Object.freeze({
     serviceUrl: "pulsar+ssl://localhost",
     authentication: new BasicAuthentication({ userId: "a", password: "b" }),
@@ -58,7 +58,7 @@ it("takes every option, and no notice of values that are none", () => {
   ]);
 });
 
-it("leaves out what is for TLS where there is none", async () => {
+it("ignores TLS options for a plaintext URL", async () => {
   const authentication = new AuthenticationTls({ certificatePath: "cert", privateKeyPath: "key" });
   const options = toClientOptions({ serviceUrl, authentication, tlsTrustCertsFilePath: "ca" });
   expect([options.authentication, options.tls]).toEqual([undefined, undefined]);
@@ -96,11 +96,11 @@ it.each([
     { serviceUrlProvider: { primary: serviceUrl, secondary: [serviceUrl], failoverThreshold: 0 } },
     "serviceUrlProvider.failoverThreshold must be a positive number",
   ],
-])("refuses %j at once, with the official client's words", (config, message) => {
+])("throws the official client's error for %j", (config, message) => {
   expect(() => new Client(config as unknown as ClientConfig)).toThrow(message);
 });
 
-it("refuses credentials that lack something, with the official client's words", () => {
+it("rejects incomplete credentials with the official client's errors", () => {
   const missing = "Missing required parameter";
   expect(() => new AuthenticationToken({} as never)).toThrow(missing);
   expect(() => new AuthenticationTls({ certificatePath: "cert" } as never)).toThrow(missing);
@@ -114,7 +114,7 @@ it("refuses credentials that lack something, with the official client's words", 
   expect(() => new AuthenticationAthenz("{}")).toThrow("Athenz is not supported");
 });
 
-it("has an issuer trusted whom the client trusts", () => {
+it("applies the client's trusted certificates to the OAuth 2.0 issuer", () => {
   const authentication = new AuthenticationOauth2({
     type: "client_credentials",
     issuer_url: "https://issuer.example",

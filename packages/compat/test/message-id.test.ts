@@ -14,12 +14,12 @@ it.each([
   expect(id.serialize().toString("hex")).toBe(hex);
 });
 
-it("knows both ends of a topic", () => {
+it("formats the earliest and latest ids", () => {
   expect(MessageId.earliest().toString()).toBe("(-1,-1,-1,-1)");
   expect(MessageId.latest().toString()).toBe("(9223372036854775807,9223372036854775807,-1,-1)");
 });
 
-it("refuses what is no buffer, and damaged bytes", () => {
+it("rejects non-buffers and corrupt bytes", () => {
   expect(() => MessageId.deserialize("0805" as unknown as Buffer)).toThrow("Expected buffer as first argument");
   expect(() => MessageId.deserialize(Buffer.from("08", "hex"))).toThrow("message id");
 });

@@ -2,7 +2,7 @@ import type { Message, Reader } from "@pulsewire/client";
 import { expect, it } from "vitest";
 import { NextMessage } from "../src/next-message.ts";
 
-/** A reader of messages that are there already, whose broker answers as the test says. */
+/** A fake reader with `count` queued messages and a scripted `hasMessageAvailable`. */
 function readerOf(count: number, answer: (signal: AbortSignal | undefined) => Promise<boolean>): Reader<Uint8Array> {
   let queuedMessages = count;
   const reader: Partial<Reader<Uint8Array>> = {
@@ -18,7 +18,7 @@ function readerOf(count: number, answer: (signal: AbortSignal | undefined) => Pr
   return reader as Reader<Uint8Array>;
 }
 
-it("asks the broker only behind the last message that has arrived", async () => {
+it("queries the broker only when the receiver queue is empty", async () => {
   let asked = 0;
   const next = new NextMessage(readerOf(3, async () => ++asked === 1));
   expect(next.isThere).toBe(true);
@@ -29,7 +29,7 @@ it("asks the broker only behind the last message that has arrived", async () => 
   expect([asked, next.isThere]).toEqual([1, true]);
 });
 
-it("asks again after a no, one question at a time", async () => {
+it("queries again after a negative response, one request at a time", async () => {
   let asked = 0;
   const next = new NextMessage(readerOf(0, async () => ++asked > 1));
   await next.askAtStart();
@@ -38,18 +38,18 @@ it("asks again after a no, one question at a time", async () => {
   expect(asked).toBe(2);
 });
 
-it("hands a message out although the broker does not say whether there is another", async () => {
+it("returns a message even if the availability check times out", async () => {
   const silent = (signal: AbortSignal | undefined): Promise<boolean> =>
     new Promise((_resolve, reject) => signal?.addEventListener("abort", () => reject(signal.reason as Error)));
   const next = new NextMessage(readerOf(1, silent));
-  // The timer of a signal does not keep the process.
+  // AbortSignal.timeout() does not keep the process alive.
   const keep = setInterval(() => {}, 1000);
   await next.read({});
   clearInterval(keep);
   expect(next.isThere).toBe(false);
 });
 
-it("waits for the broker where the reader begins, and takes no silence for the end of the topic", async () => {
+it("waits for the initial check and does not treat its failure as the end of the topic", async () => {
   const slow = new NextMessage(
     readerOf(0, async (signal) => {
       if (signal !== undefined) throw signal.reason;

@@ -1,8 +1,8 @@
 import Pulsar, { type Client, type ConsumerConfig, LogLevel, type Reader, type ReaderConfig } from "../src/index.ts";
 
-// What compiles with the official declarations, and may easily fail to with others that say the same in another way.
+// Code that compiles against the official typings but could easily break with near-equivalent ones.
 
-// LogLevel is an enumeration: a number is one, it has names both ways, and each level is a type.
+// LogLevel is an enum: it accepts numbers, has a reverse mapping, and each member is a type.
 export const fromEnvironment: LogLevel = Number(process.env["PULSAR_LOG_LEVEL"]);
 export const fromName = (name: keyof typeof LogLevel): LogLevel => LogLevel[name];
 export const nameOf = (level: LogLevel): string => LogLevel[level];
@@ -33,7 +33,7 @@ export const reading: Pick<ReaderConfig, "listener"> = {
 };
 export const listener: ((message: Pulsar.Message, reader: Reader) => void) | undefined = reading.listener;
 
-// Configurations are read, too.
+// Programs also read config fields.
 const deadLetterPolicy: Pulsar.DeadLetterPolicy = { deadLetterTopic: "t-dead" };
 export const deadLetterTopic: string = deadLetterPolicy.deadLetterTopic.toUpperCase();
 export const chunks: Parameters<Client["subscribe"]>[0] = {
@@ -41,7 +41,7 @@ export const chunks: Parameters<Client["subscribe"]>[0] = {
   autoAckOldestChunkedMessageOnQueueFull: 1,
 };
 
-// A key reader answers at once, unless it says that it does not.
+// A key reader is synchronous unless its type argument says otherwise.
 export const keyOf = (keys: Pulsar.CryptoKeyReader): Buffer => keys.getPublicKey("mine", {}).key;
 export class Vault extends Pulsar.CryptoKeyReader<Promise<Pulsar.EncryptionKeyInfo>> {
   override async getPrivateKey(keyName: string): Promise<Pulsar.EncryptionKeyInfo> {

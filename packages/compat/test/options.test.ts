@@ -15,12 +15,12 @@ import { toReaderOptions } from "../src/reader-config.ts";
 const cryptoKeyReader = new CryptoKeyReader();
 const properties = { a: "b" };
 
-/** Only what is there: an absent option and an undefined one are the same. */
+/** Drops undefined options, which are equivalent to absent ones. */
 function given(options: object): object {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-it("passes every option of a producer on", () => {
+it("maps every producer option", () => {
   const config: Required<Omit<ProducerConfig, "publicKeyPath" | "encryptionKey" | "messageRouter">> = {
     topic: "t",
     producerName: "p",
@@ -73,7 +73,7 @@ it("passes every option of a producer on", () => {
   });
 });
 
-it("gives a producer the official defaults, also for numbers that are none", () => {
+it("uses the official producer defaults for missing or invalid values", () => {
   const odd = {
     topic: "t",
     sendTimeoutMs: 0,
@@ -100,12 +100,12 @@ it.each([
   [{ encryptionKeys: "k", cryptoKeyReader }, "encryptionKeys"],
   [{ encryptionKey: "k", cryptoKeyReader }, "publicKeyPath"],
   [{ publicKeyPath: "public.pem" }, "encryptionKey"],
-])("refuses to publish in plain text what was to be encrypted: %j", (config, option) => {
+])("rejects incomplete encryption options instead of publishing plaintext: %j", (config, option) => {
   const creating = (): unknown => toProducerOptions({ topic: "t", ...config } as unknown as ProducerConfig);
   expect(creating).toThrow(expect.objectContaining({ problems: [expect.objectContaining({ option })] }));
 });
 
-it("passes every option of a consumer on", () => {
+it("maps every consumer option", () => {
   const config: Required<Omit<ConsumerConfig, "topic" | "topics" | "privateKeyPath" | "listener">> = {
     topicsPattern: "t.*",
     subscription: "s",
@@ -156,12 +156,12 @@ it("passes every option of a consumer on", () => {
   });
 });
 
-it("lets messages be delivered without end where a dead letter policy has no count", () => {
+it("redelivers indefinitely when the dead letter policy has no maxRedeliverCount", () => {
   const config = { topic: "t", subscription: "s", deadLetterPolicy: { deadLetterTopic: "d" } };
   expect(toConsumerOptions(config).deadLetterPolicy).toMatchObject({ maxRedeliverCount: 2 ** 31 - 1 });
 });
 
-it("passes every option of a reader on", () => {
+it("maps every reader option", () => {
   const config: Required<Omit<ReaderConfig, "listener" | "privateKeyPath">> = {
     topic: "t",
     startMessageId: MessageId.latest(),
@@ -182,7 +182,7 @@ it("passes every option of a reader on", () => {
   });
 });
 
-it("says of a message which clusters get it", () => {
+it("maps a message's replication options", () => {
   const data = Buffer.from("x");
   const clusters = (message: object): unknown[] => {
     const { replicationClusters, disableReplication } = toNativeMessage({ data, ...message });

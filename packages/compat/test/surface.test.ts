@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { expect, it, vi } from "vitest";
 import * as Pulsar from "../src/index.ts";
 
-/** What the official package has at run time. */
+/** The official package's runtime exports. */
 const OFFICIAL = [
   "AuthenticationAthenz",
   "AuthenticationBasic",
@@ -19,17 +19,17 @@ const OFFICIAL = [
 
 type Whole = typeof Pulsar.default;
 
-it("has everything that the official package has, by name and as a whole", () => {
+it("exposes the official exports by name and on the default export", () => {
   expect(Object.keys(Pulsar)).toEqual(expect.arrayContaining(OFFICIAL));
   expect(Pulsar.default.Client).toBe(Pulsar.Client);
   expect([Pulsar.LogLevel.DEBUG, Pulsar.LogLevel.ERROR, Pulsar.LogLevel[2]]).toEqual([0, 3, "WARN"]);
-  // Officially a method with a level, of which the declarations say nothing.
+  // The official `toString` takes a level, although its typings omit that.
   const levels = Pulsar.LogLevel as { readonly toString: (level?: number) => string };
   expect([levels.toString(2), levels.toString()]).toEqual(["WARN", "LogLevel"]);
   expect(Object.keys(Pulsar.LogLevel)).toEqual(["DEBUG", "INFO", "WARN", "ERROR", "toString"]);
 });
 
-it("gives require() a plain object that stand-ins can be put into", () => {
+it("returns a plain, mockable object from require()", () => {
   const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as Whole & { readonly default: Whole };
   expect(Object.keys(required)).toEqual(expect.arrayContaining(OFFICIAL));
   expect(Object.keys(required)).not.toContain("default");
@@ -43,7 +43,7 @@ it("gives require() a plain object that stand-ins can be put into", () => {
   spy.mockRestore();
 });
 
-it("takes objects of its other copy", () => {
+it("shares objects and the log handler between the ESM and CommonJS builds", () => {
   const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as Whole;
   expect(required.MessageId.earliest()).not.toBeInstanceOf(Pulsar.MessageId);
   expect(Pulsar.MessageId.prototype.toString.call(required.MessageId.earliest())).toBe("(-1,-1,-1,-1)");
@@ -56,7 +56,7 @@ it("takes objects of its other copy", () => {
   return client.close();
 });
 
-it("says so when an object was not made by it", async () => {
+it("throws when a directly constructed object is used", async () => {
   expect(() => new Pulsar.Message().getData()).toThrow("Message has not been built");
   expect(() => new Pulsar.Producer().getTopic()).toThrow("Producer has not been built");
 });

@@ -1,7 +1,7 @@
 import Pulsar, * as Everything from "../src/index.ts";
 import { Client, type Consumer, type Message, MessageId, type Producer } from "../src/index.ts";
 
-// Both ways to name the whole, for values and for types.
+// Default and namespace imports both work for values and types.
 export const client: Everything.Client = new Pulsar.Client({ serviceUrl: "pulsar://localhost:6650" });
 export const id: Pulsar.MessageId = Everything.MessageId.earliest();
 export const level: Pulsar.LogLevel = Pulsar.LogLevel.WARN;
@@ -22,9 +22,9 @@ export const clients: readonly Client[] = [
   new Client({
     serviceUrlProvider: { primary: "pulsar://a", secondary: ["pulsar://b", { serviceUrl: "pulsar://c" }] },
   }),
-  // @ts-expect-error one of the two is needed
+  // @ts-expect-error serviceUrl or serviceUrlProvider is required
   new Client({ operationTimeoutSeconds: 30 }),
-  // @ts-expect-error one of the two, not both
+  // @ts-expect-error serviceUrl and serviceUrlProvider are mutually exclusive
   new Client({ serviceUrl: "pulsar://a", serviceUrlProvider: { primary: "pulsar://a", secondary: ["pulsar://b"] } }),
 ];
 
@@ -33,7 +33,7 @@ export async function produce(): Promise<Pulsar.MessageId[]> {
     topic: "persistent://public/default/my-topic",
     messageRoutingMode: "CustomPartition",
     messageRouter: (message, { numPartitions }) => message.getPartitionKey().length % numPartitions,
-    // @ts-expect-error no such scheme
+    // @ts-expect-error unknown hashing scheme
     hashingScheme: "murmur",
   };
   const producer: Producer = await client.createProducer(config);
@@ -50,7 +50,7 @@ export async function consume(): Promise<string> {
     subscriptionType: "KeyShared",
     keySharedPolicy: { keyShareMode: "Sticky", stickyRanges: [{ start: 0, end: 9 }] },
     deadLetterPolicy: { deadLetterTopic: "dead", maxRedeliverCount: 3 },
-    // The official declarations say number, which has no effect.
+    // The official typings declare a number, which is ignored.
     autoAckOldestChunkedMessageOnQueueFull: true,
     listener: async (message: Pulsar.Message, consumer: Pulsar.Consumer) => {
       await consumer.acknowledge(message);
@@ -67,11 +67,11 @@ export async function consume(): Promise<string> {
 export async function read(): Promise<void> {
   const reader = await client.createReader({ topic: "t", startMessageId: MessageId.deserialize(Buffer.alloc(4)) });
   while (reader.hasNext()) await reader.readNext();
-  // @ts-expect-error a time is a number
+  // @ts-expect-error the timestamp must be a number
   await reader.seekTimestamp(new Date());
 }
 
-// Stand-ins need what the official classes have, and no more.
+// Mocks need only the members of the official classes.
 export const fakes: { readonly message: Message; readonly producer: Producer } = {
   producer: {
     send: () => Promise.resolve(MessageId.latest()),

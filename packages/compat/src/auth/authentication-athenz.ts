@@ -1,6 +1,6 @@
 import { type Authentication, NotSupportedError } from "@pulsewire/client";
 
-/** Parameters of Athenz with a key of a service. */
+/** Athenz parameters for authenticating with a service key. */
 export interface AthenzConfig {
   tenantDomain: string;
   tenantService: string;
@@ -15,7 +15,7 @@ export interface AthenzConfig {
   tokenExpirationTime?: string | undefined;
 }
 
-/** Parameters of Athenz with a certificate. */
+/** Athenz parameters for authenticating with an X.509 certificate. */
 export interface AthenzX509Config {
   providerDomain: string;
   privateKey: string;
@@ -25,14 +25,14 @@ export interface AthenzX509Config {
   caCert?: string | undefined;
 }
 
-/** Authentication with Athenz, which this package does not have: it takes the official client's parameters and refuses. */
+/** Athenz authentication is not supported. The constructor takes the official client's parameters and throws. */
 export class AuthenticationAthenz implements Authentication {
   readonly methodName = "athenz";
 
   /** @throws NotSupportedError always */
   constructor(_params: string | AthenzConfig | AthenzX509Config) {
     throw new NotSupportedError(
-      "Athenz is not supported: give the role token of your ZTS client by an Authentication of your own, see the README",
+      "Athenz is not supported: pass the role token from your ZTS client through a custom Authentication (see the README)",
     );
   }
 

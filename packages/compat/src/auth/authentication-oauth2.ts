@@ -4,14 +4,14 @@ import { text } from "../config-values.ts";
 import { Handles } from "../handles.ts";
 import { refusedConfiguration } from "../result-error.ts";
 
-/** Parameters of OAuth 2.0. */
+/** OAuth 2.0 parameters. */
 export interface Oauth2Params {
-  /** Without effect: there is only the flow of client credentials. */
+  /** Ignored: only the client credentials flow is supported. */
   type: string;
   issuer_url: string;
   client_id?: string | undefined;
   client_secret?: string | undefined;
-  /** File with `client_id` and `client_secret` as JSON, or a `data:` URL of it; in place of those two. */
+  /** Path or `data:` URL of a JSON file with `client_id` and `client_secret`. Overrides those two options. */
   private_key?: string | undefined;
   audience?: string | undefined;
   scope?: string | undefined;
@@ -19,11 +19,11 @@ export interface Oauth2Params {
 
 const handles: Handles<AuthenticationOauth2, OAuth2AuthenticationOptions> = new Handles("AuthenticationOauth2");
 
-/** Authentication with tokens that an OAuth 2.0 issuer gives. */
+/** Authenticates with tokens from an OAuth 2.0 issuer. */
 export class AuthenticationOauth2 extends OAuth2Authentication {
   /**
-   * @param params also as JSON
-   * @throws InvalidConfigurationError that names what is missing
+   * @param params an object or a JSON string
+   * @throws InvalidConfigurationError if a required parameter is missing
    */
   constructor(params: Oauth2Params | string) {
     const options = toOptions(typeof params === "string" ? parse(params) : params);
@@ -33,8 +33,8 @@ export class AuthenticationOauth2 extends OAuth2Authentication {
 }
 
 /**
- * The same credentials for a client that trusts certificates of its own: as with the official client they count for the
- * issuer too. Here it may also have one of a public authority.
+ * Returns a copy that trusts `caFile` when connecting to the issuer, as the official client does. Public CAs remain
+ * trusted too.
  */
 export function trusting(authentication: AuthenticationOauth2, caFile: string): OAuth2Authentication {
   return new OAuth2Authentication({ ...handles.of(authentication), tls: { ca: [caFile, ...rootCertificates] } });
@@ -44,7 +44,7 @@ function parse(params: string): Oauth2Params | undefined {
   try {
     return JSON.parse(params) as Oauth2Params;
   } catch {
-    // The error of the parser would show a part of the secret.
+    // The parse error would leak part of the secret.
     return undefined;
   }
 }

@@ -3,38 +3,38 @@ import protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
 import type { SchemaInfo } from "./schema-info.ts";
 
-/** What a schema is made of. */
+/** Options for {@link createSchemaInfoFromRoot}. */
 export interface CreateSchemaInfoFromRootOptions {
-  /** A root of protobufjs, of whatever copy of it. It is not changed. */
+  /** A root from any installed copy of protobufjs. It is not modified. */
   root: object;
   /** Full name of the message, e.g. `shop.Order`. */
   rootMessageTypeName: string;
-  /** Name of the file that it is in, e.g. `order.proto`. */
+  /** Name of the file that defines the message, e.g. `order.proto`. */
   rootFileDescriptorName: string;
   schemaType?: "ProtobufNative" | undefined;
   /** `proto3`, the default, or `proto2`. */
   syntax?: string | undefined;
-  /** Default that of the message. */
+  /** Schema name. Defaults to `rootMessageTypeName`. */
   name?: string | undefined;
   properties?: Record<string, string> | undefined;
 }
 
-/** Reads definitions that `pbjs -t json` has written. */
+/** Creates a root from the output of `pbjs -t json`. */
 export function createRootFromJson(rootJson: Record<string, unknown>): protobuf.Root {
   return protobuf.Root.fromJSON(rootJson);
 }
 
 /**
- * Describes a Protobuf message for the option `schema`.
+ * Builds the `schema` option for a Protobuf message type.
  *
- * @throws Error for a message that the root does not have, or an option that is missing
+ * @throws Error if the root has no such type or a required option is missing
  */
 export function createSchemaInfoFromRoot(options: CreateSchemaInfoFromRootOptions): SchemaInfo {
   const { root: given, rootMessageTypeName, rootFileDescriptorName, schemaType = "ProtobufNative" } = options;
   for (const name of ["root", "rootMessageTypeName", "rootFileDescriptorName"] as const) {
     if (!options[name]) throw new Error(`${name} is required`);
   }
-  // A copy: the extension belongs to this copy of protobufjs, and the name of the file to this schema.
+  // Clone the root: only our copy of protobufjs has the descriptor extension, and `filename` is modified below.
   const root = protobuf.Root.fromJSON((given as protobuf.Root).toJSON());
   const type = root.lookupType(rootMessageTypeName.replace(/^\./, ""));
   const messageType = type.fullName.replace(/^\./, "");

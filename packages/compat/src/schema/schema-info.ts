@@ -21,17 +21,17 @@ export type SchemaType =
   | "AutoConsume"
   | "AutoPublish";
 
-/** What the broker is told of the payloads; they are bytes all the same, which the application encodes and decodes. */
+/** A schema to declare to the broker. The application still encodes and decodes the payloads itself. */
 export interface SchemaInfo {
   schemaType: SchemaType;
-  /** Default the name of the type. */
+  /** Defaults to `schemaType`. */
   name?: string | undefined;
   /** The definition, e.g. an Avro record as JSON. */
   schema?: string | undefined;
   properties?: Record<string, string> | undefined;
 }
 
-/** The types that the official client declares; undefined for those that it leaves out. */
+/** Undefined for types that the official client does not declare to the broker. */
 const DECLARED_TYPES: Readonly<Record<SchemaType, NativeSchemaType | undefined>> = {
   None: undefined,
   String: "STRING",
@@ -52,7 +52,7 @@ const DECLARED_TYPES: Readonly<Record<SchemaType, NativeSchemaType | undefined>>
   AutoPublish: undefined,
 };
 
-/** A schema that declares this and leaves payloads as they are. @throws TypeError for a type that there is not */
+/** Returns a bytes schema that declares `info`. @throws TypeError for an unknown schema type */
 export function toSchema(info: SchemaInfo | undefined): NativeSchema<Uint8Array> {
   if (typeof info !== "object" || info === null || typeof info.schemaType !== "string") return Schema.bytes;
   const { schemaType, name = schemaType, schema = "" } = info;
