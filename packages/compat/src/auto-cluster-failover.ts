@@ -6,7 +6,7 @@ import {
 } from "@pulsewire/client";
 import { number, text } from "./config-values.ts";
 import { type CredentialOptions, toCredentials } from "./credentials.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 
 /** A cluster's service URL, optionally with credentials that override the client's. */
 export type ServiceInfo =
@@ -40,12 +40,12 @@ const PROVIDER = "serviceUrlProvider";
  * @throws ResultError with the official client's message
  */
 export function toServiceUrlProvider(config: unknown, options: CredentialOptions): ServiceUrlProvider {
-  if (typeof config !== "object" || config === null) throw refusedConfiguration(`${PROVIDER} must be an object`);
+  if (typeof config !== "object" || config === null) throw configurationError(`${PROVIDER} must be an object`);
   const { primary, secondary, ...rest } = config as Partial<AutoClusterFailoverConfig>;
-  if (primary === undefined || primary === null) throw refusedConfiguration(`${PROVIDER}.primary is required`);
+  if (primary === undefined || primary === null) throw configurationError(`${PROVIDER}.primary is required`);
   const first = toNativeInfo(`${PROVIDER}.primary`, primary, options);
-  if (!Array.isArray(secondary)) throw refusedConfiguration(`${PROVIDER}.secondary is required and must be an array`);
-  if (secondary.length === 0) throw refusedConfiguration(`${PROVIDER}.secondary must contain at least one service`);
+  if (!Array.isArray(secondary)) throw configurationError(`${PROVIDER}.secondary is required and must be an array`);
+  if (secondary.length === 0) throw configurationError(`${PROVIDER}.secondary must contain at least one service`);
   const checkIntervalMs = positive("checkIntervalMs", rest.checkIntervalMs, 5000);
   // Delays run from the first check of a streak. Half an interval of slack lets the last check fire early.
   const delayMs = (checks: number): number => Math.max(0, Math.floor((checks - 1.5) * checkIntervalMs));
@@ -60,21 +60,21 @@ export function toServiceUrlProvider(config: unknown, options: CredentialOptions
 
 function toNativeInfo(name: string, info: ServiceInfo, options: CredentialOptions): NativeServiceInfo {
   if (typeof info === "string") {
-    if (info === "") throw refusedConfiguration(`${name} service URL must be a non-empty string`);
+    if (info === "") throw configurationError(`${name} service URL must be a non-empty string`);
     return { serviceUrl: info, ...toCredentials(info, options) };
   }
   if (typeof info !== "object" || info === null) {
-    throw refusedConfiguration(`${name} must be a service URL string or service info object`);
+    throw configurationError(`${name} must be a service URL string or service info object`);
   }
   const { serviceUrl, authentication, tlsTrustCertsFilePath } = info;
   if (text(serviceUrl) === undefined) {
-    throw refusedConfiguration(`${name}.serviceUrl is required and must be a non-empty string`);
+    throw configurationError(`${name}.serviceUrl is required and must be a non-empty string`);
   }
   if (typeof (authentication ?? {}) !== "object") {
-    throw refusedConfiguration(`${name}.authentication must be a Pulsar authentication object`);
+    throw configurationError(`${name}.authentication must be a Pulsar authentication object`);
   }
   if (typeof (tlsTrustCertsFilePath ?? "") !== "string") {
-    throw refusedConfiguration(`${name}.tlsTrustCertsFilePath must be a string`);
+    throw configurationError(`${name}.tlsTrustCertsFilePath must be a string`);
   }
   const own = {
     authentication: authentication ?? options.authentication,
@@ -83,9 +83,9 @@ function toNativeInfo(name: string, info: ServiceInfo, options: CredentialOption
   return { serviceUrl, ...toCredentials(serviceUrl, { ...options, ...own }) };
 }
 
-function positive(name: string, value: number | undefined, byDefault: number): number {
-  if (value === undefined || value === null) return byDefault;
-  const whole = number(value, 1);
-  if (whole !== undefined && whole < 2 ** 32) return whole;
-  throw refusedConfiguration(`${PROVIDER}.${name} must be a positive number`);
+function positive(name: string, value: number | undefined, defaultValue: number): number {
+  if (value === undefined || value === null) return defaultValue;
+  const integer = number(value, 1);
+  if (integer !== undefined && integer < 2 ** 32) return integer;
+  throw configurationError(`${PROVIDER}.${name} must be a positive number`);
 }

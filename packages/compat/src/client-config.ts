@@ -4,7 +4,7 @@ import { number, text } from "./config-values.ts";
 import { type Credentials, toCredentials } from "./credentials.ts";
 import { createLogger, type LogHandler } from "./log-handler.ts";
 import { LogLevel } from "./log-level.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 import { checkServiceUrl } from "./service-url.ts";
 
 /** Client options. Set either `serviceUrl` or `serviceUrlProvider`. */
@@ -49,7 +49,7 @@ export interface ClientConfigBase {
 }
 
 /** Further lookups are queued. */
-const MOST_LOOKUPS_AT_A_TIME = 5000;
+const MAX_CONCURRENT_LOOKUPS = 5000;
 
 /**
  * Converts the config to @pulsewire/client options, applying the official client's defaults.
@@ -60,11 +60,11 @@ export function toClientOptions(config: ClientConfig): ClientOptions & { readonl
   const lookups = number(config.concurrentLookupRequest, 1) ?? 50_000;
   return {
     ...toService(config),
-    operationTimeoutMs: inMs(number(config.operationTimeoutSeconds, 1)),
+    operationTimeoutMs: toMs(number(config.operationTimeoutSeconds, 1)),
     connectionTimeoutMs: number(config.connectionTimeoutMs, 1),
-    concurrentLookupRequests: Math.min(lookups, MOST_LOOKUPS_AT_A_TIME),
+    concurrentLookupRequests: Math.min(lookups, MAX_CONCURRENT_LOOKUPS),
     maxLookupRequests: lookups,
-    statsIntervalMs: inMs(number(config.statsIntervalInSeconds, 0) ?? 600),
+    statsIntervalMs: toMs(number(config.statsIntervalInSeconds, 0) ?? 600),
     listenerName: text(config.listenerName),
     logger: createLogger(number(config.logLevel, 0) ?? LogLevel.INFO),
     // Only the producer options limit a producer's queue.
@@ -80,9 +80,9 @@ function toService(config: ClientConfig): ClientServiceOptions & Credentials {
     return { serviceUrl, ...toCredentials(serviceUrl, config) };
   }
   if (given === undefined) return { serviceUrlProvider: toServiceUrlProvider(provider, config) };
-  throw refusedConfiguration("Only one of serviceUrl or serviceUrlProvider can be configured");
+  throw configurationError("Only one of serviceUrl or serviceUrlProvider can be configured");
 }
 
-function inMs(seconds: number | undefined): number | undefined {
+function toMs(seconds: number | undefined): number | undefined {
   return seconds === undefined ? undefined : Math.min(seconds * 1000, 2 ** 31 - 1);
 }

@@ -15,14 +15,14 @@ import { type Producer, toProducer } from "./producer.ts";
 import { type ProducerConfig, toProducerOptions } from "./producer-config.ts";
 import { prepareHasNext, type Reader, toReader } from "./reader.ts";
 import { type ReaderConfig, toReaderOptions } from "./reader-config.ts";
-import { failedTo, nothing, toResultError, UNREACHABLE } from "./result-error.ts";
+import { failedTo, toNull, toResultError, UNREACHABLE } from "./result-error.ts";
 
-interface Connected {
+interface ClientState {
   readonly client: PulsarClient;
   readonly logger: Logger;
 }
 
-const handles: Handles<Client, Connected> = new Handles("Client");
+const handles: Handles<Client, ClientState> = new Handles("Client");
 
 /** A Pulsar client. Creates producers, consumers and readers. Call `close()` when done. */
 export class Client {
@@ -54,17 +54,17 @@ export class Client {
     const { listener } = config;
     // The listener may be called before `subscribe()` resolves.
     let consumer: Consumer | undefined;
-    const own = (native: NativeConsumer<Uint8Array>): Consumer => (consumer ??= toConsumer(native));
+    const wrap = (native: NativeConsumer<Uint8Array>): Consumer => (consumer ??= toConsumer(native));
     try {
       const options = toConsumerOptions(config);
-      const messageListener = typeof listener === "function" ? toNativeListener(listener, own, logger) : undefined;
-      return own(await client.subscribe({ ...options, messageListener }));
+      const messageListener = typeof listener === "function" ? toNativeListener(listener, wrap, logger) : undefined;
+      return wrap(await client.subscribe({ ...options, messageListener }));
     } catch (error) {
       // The official client validates `readCompacted` locally; here the broker rejects it.
-      const refused = config.readCompacted === true ? ({ NOT_ALLOWED: "InvalidConfiguration" } as const) : {};
+      const overrides = config.readCompacted === true ? ({ NOT_ALLOWED: "InvalidConfiguration" } as const) : {};
       throw toResultError("create consumer", error, {
         ...UNREACHABLE,
-        ...refused,
+        ...overrides,
         NOT_SUPPORTED: "InvalidConfiguration",
       });
     }
@@ -75,13 +75,13 @@ export class Client {
     const { client, logger } = handles.of(this);
     const { listener } = config;
     let reader: Reader | undefined;
-    const own = (native: NativeReader<Uint8Array>): Reader => (reader ??= toReader(native));
+    const wrap = (native: NativeReader<Uint8Array>): Reader => (reader ??= toReader(native));
     try {
       const options = toReaderOptions(config);
-      const readerListener = typeof listener === "function" ? toNativeListener(listener, own, logger) : undefined;
-      const made = own(await client.createReader({ ...options, readerListener }));
-      if (readerListener === undefined) await prepareHasNext(made);
-      return made;
+      const readerListener = typeof listener === "function" ? toNativeListener(listener, wrap, logger) : undefined;
+      const created = wrap(await client.createReader({ ...options, readerListener }));
+      if (readerListener === undefined) await prepareHasNext(created);
+      return created;
     } catch (error) {
       throw toResultError("create reader", error, UNREACHABLE);
     }
@@ -99,6 +99,6 @@ export class Client {
   async close(): Promise<null> {
     const { client } = handles.of(this);
     if (client.state !== "open") throw toResultError("close client", new AlreadyClosedError("the client is closed"));
-    return client.close().then(nothing, failedTo("close client"));
+    return client.close().then(toNull, failedTo("close client"));
   }
 }

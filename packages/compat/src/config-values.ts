@@ -12,10 +12,10 @@ export function flag(value: unknown): boolean | undefined {
 }
 
 /** Truncates to an integer and ignores values below `min`. */
-export function number(value: unknown, least: number): number | undefined {
+export function number(value: unknown, min: number): number | undefined {
   if (typeof value !== "number") return undefined;
-  const whole = Math.trunc(value);
-  return whole >= least ? whole : undefined;
+  const integer = Math.trunc(value);
+  return integer >= min ? integer : undefined;
 }
 
 /** Converts an object's own values to strings. */
@@ -29,13 +29,13 @@ export function properties(value: unknown): Readonly<Record<string, string>> | u
  *
  * @throws InvalidConfigurationError for an unknown name (the official client silently uses the default)
  */
-export function word<K extends string, T>(
+export function enumValue<K extends string, T>(
   option: string,
   value: K | undefined,
-  meanings: Readonly<Record<K, T>>,
+  mapping: Readonly<Record<K, T>>,
 ): T | undefined {
   if (typeof value !== "string") return undefined;
-  if (Object.hasOwn(meanings, value)) return meanings[value];
-  const expected = Object.keys(meanings).join(", ");
+  if (Object.hasOwn(mapping, value)) return mapping[value];
+  const expected = Object.keys(mapping).join(", ");
   throw new InvalidConfigurationError("configuration", [{ option, given: JSON.stringify(value), expected }]);
 }

@@ -1,5 +1,5 @@
 import type { ConsumerOptions, ConsumerSettings, RegexSubscriptionMode as NativeRegexMode } from "@pulsewire/client";
-import { flag, number, properties, text, word } from "./config-values.ts";
+import { enumValue, flag, number, properties, text } from "./config-values.ts";
 import type { Consumer } from "./consumer.ts";
 import {
   type ConsumerBatchReceivePolicy,
@@ -11,7 +11,7 @@ import {
 } from "./consumer-policies.ts";
 import { type CryptoKeyReader, type EncryptionKeyAnswer, toKeyReader } from "./crypto-key-reader.ts";
 import type { Message } from "./message.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 import { type SchemaInfo, toSchema } from "./schema/schema-info.ts";
 
 /** How the consumers of a subscription share its messages. */
@@ -91,7 +91,7 @@ const REGEX_MODES = {
 } as const;
 export const CONSUMER_FAILURE_ACTIONS = { FAIL: "FAIL", DISCARD: "DISCARD", CONSUME: "CONSUME" } as const;
 
-const LEAST_ACK_TIMEOUT_MS = 10_000;
+const MIN_ACK_TIMEOUT_MS = 10_000;
 
 /**
  * Converts the config, except `listener`, to @pulsewire/client options, applying the official client's defaults.
@@ -102,13 +102,17 @@ export function toConsumerOptions(config: ConsumerConfig): ConsumerOptions {
   const topics = topicsOf(config);
   const subscription = text(config.subscription);
   if (subscription === undefined) {
-    throw refusedConfiguration("Subscription is required and must be specified as a string when creating consumer");
+    throw configurationError("Subscription is required and must be specified as a string when creating consumer");
   }
-  const subscriptionType = word("subscriptionType", config.subscriptionType, SUBSCRIPTION_TYPES);
+  const subscriptionType = enumValue("subscriptionType", config.subscriptionType, SUBSCRIPTION_TYPES);
   const settings: ConsumerSettings = {
     subscription,
     subscriptionType,
-    subscriptionInitialPosition: word("subscriptionInitialPosition", config.subscriptionInitialPosition, POSITIONS),
+    subscriptionInitialPosition: enumValue(
+      "subscriptionInitialPosition",
+      config.subscriptionInitialPosition,
+      POSITIONS,
+    ),
     consumerName: text(config.consumerName),
     ackTimeoutMs: ackTimeoutOf(config),
     negativeAckRedeliveryDelayMs: nAckTimeoutOf(config),
@@ -118,7 +122,7 @@ export function toConsumerOptions(config: ConsumerConfig): ConsumerOptions {
     properties: properties(config.properties),
     readCompacted: flag(config.readCompacted),
     cryptoKeyReader: toKeyReader(config),
-    cryptoFailureAction: word("cryptoFailureAction", config.cryptoFailureAction, CONSUMER_FAILURE_ACTIONS),
+    cryptoFailureAction: enumValue("cryptoFailureAction", config.cryptoFailureAction, CONSUMER_FAILURE_ACTIONS),
     maxPendingChunkedMessages: number(config.maxPendingChunkedMessage, 1),
     autoAckOldestChunkedMessageOnQueueFull: flag(config.autoAckOldestChunkedMessageOnQueueFull),
     batchIndexAckEnabled: flag(config.batchIndexAckEnabled) ?? false,
@@ -137,7 +141,7 @@ type Topics =
 
 function topicsOf({ topic, topics, topicsPattern, regexSubscriptionMode: mode }: ConsumerConfig): Topics {
   if (text(topicsPattern) !== undefined) {
-    const regexSubscriptionMode = word("regexSubscriptionMode", mode, REGEX_MODES) ?? "PersistentOnly";
+    const regexSubscriptionMode = enumValue("regexSubscriptionMode", mode, REGEX_MODES) ?? "PersistentOnly";
     return { topicsPattern: text(topicsPattern) ?? "", regexSubscriptionMode };
   }
   const names = Array.isArray(topics) ? topics.filter((name) => text(name) !== undefined) : [];
@@ -145,7 +149,7 @@ function topicsOf({ topic, topics, topicsPattern, regexSubscriptionMode: mode }:
   if (names.length > 0) return { topics: [...new Set(names)] };
   const name = text(topic);
   if (name !== undefined) return { topic: name };
-  throw refusedConfiguration(
+  throw configurationError(
     "Topic, topics or topicsPattern is required and must be specified as a string when creating consumer",
   );
 }
@@ -153,12 +157,12 @@ function topicsOf({ topic, topics, topicsPattern, regexSubscriptionMode: mode }:
 function ackTimeoutOf({ ackTimeoutMs }: ConsumerConfig): number | undefined {
   if (typeof ackTimeoutMs !== "number") return undefined;
   const timeoutMs = Math.trunc(ackTimeoutMs);
-  if (timeoutMs === 0 || timeoutMs >= LEAST_ACK_TIMEOUT_MS) return timeoutMs;
-  throw refusedConfiguration(`Ack timeout should be 0 or greater than or equal to ${LEAST_ACK_TIMEOUT_MS}`);
+  if (timeoutMs === 0 || timeoutMs >= MIN_ACK_TIMEOUT_MS) return timeoutMs;
+  throw configurationError(`Ack timeout should be 0 or greater than or equal to ${MIN_ACK_TIMEOUT_MS}`);
 }
 
 function nAckTimeoutOf({ nAckRedeliverTimeoutMs }: ConsumerConfig): number | undefined {
   if (typeof nAckRedeliverTimeoutMs !== "number") return undefined;
   if (nAckRedeliverTimeoutMs >= 0) return Math.trunc(nAckRedeliverTimeoutMs);
-  throw refusedConfiguration("NAck timeout should be greater than or equal to zero");
+  throw configurationError("NAck timeout should be greater than or equal to zero");
 }

@@ -3,8 +3,8 @@ import type {
   DeadLetterPolicy as NativeDeadLetterPolicy,
   KeySharedPolicy as NativeKeySharedPolicy,
 } from "@pulsewire/client";
-import { flag, number, text, word } from "./config-values.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { enumValue, flag, number, text } from "./config-values.ts";
+import { configurationError } from "./result-error.ts";
 
 /** Whether the broker (AutoSplit) or the consumers (Sticky) assign hash ranges on a KeyShared subscription. */
 export type ConsumerKeyShareMode = "AutoSplit" | "Sticky";
@@ -48,12 +48,12 @@ export interface KeySharedPolicy {
 
 const KEY_SHARE_MODES = { AutoSplit: "AutoSplit", Sticky: "Sticky" } as const;
 
-const WITHOUT_END = 2 ** 31 - 1;
+const UNLIMITED = 2 ** 31 - 1;
 
 export function toDeadLetterPolicy(policy: DeadLetterPolicy | undefined): NativeDeadLetterPolicy | undefined {
   if (!isObject(policy)) return undefined;
   return {
-    maxRedeliverCount: number(policy.maxRedeliverCount, 1) ?? WITHOUT_END,
+    maxRedeliverCount: number(policy.maxRedeliverCount, 1) ?? UNLIMITED,
     deadLetterTopic: text(policy.deadLetterTopic),
     initialSubscriptionName: text(policy.initialSubscriptionName),
   };
@@ -64,13 +64,13 @@ export function toBatchReceivePolicy(
   policy: ConsumerBatchReceivePolicy | undefined,
 ): NativeBatchReceivePolicy | undefined {
   if (!isObject(policy)) return undefined;
-  const limit = (value: unknown, byDefault: number, none: number): number =>
-    typeof value === "number" ? (number(value, 1) ?? none) : byDefault;
+  const limit = (value: unknown, defaultValue: number, none: number): number =>
+    typeof value === "number" ? (number(value, 1) ?? none) : defaultValue;
   const maxNumMessages = limit(policy.maxNumMessages, -1, -1);
   const maxNumBytes = limit(policy.maxNumBytes, 10 * 1024 * 1024, -1);
   const timeoutMs = limit(policy.timeoutMs, 100, 0);
   if (maxNumMessages > 0 || maxNumBytes > 0 || timeoutMs > 0) return { maxNumMessages, maxNumBytes, timeoutMs };
-  throw refusedConfiguration("At least one of maxNumMessages, maxNumBytes and timeoutMs must be specified.");
+  throw configurationError("At least one of maxNumMessages, maxNumBytes and timeoutMs must be specified.");
 }
 
 /** @throws ResultError for an invalid range, InvalidConfigurationError for an unknown mode */
@@ -78,19 +78,19 @@ export function toKeySharedPolicy(policy: KeySharedPolicy | undefined): NativeKe
   if (!isObject(policy)) return undefined;
   const allowOutOfOrderDelivery = flag(policy.allowOutOfOrderDelivery);
   const ranges = (Array.isArray(policy.stickyRanges) ? policy.stickyRanges : []).map(checkRange);
-  const mode = word("keySharedPolicy.keyShareMode", policy.keyShareMode, KEY_SHARE_MODES) ?? "AutoSplit";
+  const mode = enumValue("keySharedPolicy.keyShareMode", policy.keyShareMode, KEY_SHARE_MODES) ?? "AutoSplit";
   return mode === "Sticky" ? { mode, ranges, allowOutOfOrderDelivery } : { mode, allowOutOfOrderDelivery };
 }
 
 function checkRange(range: ConsumerKeyShareStickyRange, index: number): ConsumerKeyShareStickyRange {
-  if (!isObject(range)) throw refusedConfiguration(`Sticky range element at index ${index} is not an object`);
+  if (!isObject(range)) throw configurationError(`Sticky range element at index ${index} is not an object`);
   const { start, end } = range;
   if (typeof start !== "number" || typeof end !== "number") {
     const expected = "missing 'start'/'end' or invalid type, should be number type";
-    throw refusedConfiguration(`Invalid sticky range format at index ${index}: ${expected}`);
+    throw configurationError(`Invalid sticky range format at index ${index}: ${expected}`);
   }
   if (start <= end) return { start, end };
-  throw refusedConfiguration(`Invalid sticky range at index ${index}: start (${start}) > end (${end})`);
+  throw configurationError(`Invalid sticky range at index ${index}: start (${start}) > end (${end})`);
 }
 
 function isObject(value: unknown): value is object {

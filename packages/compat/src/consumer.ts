@@ -3,17 +3,17 @@ import { Handles } from "./handles.ts";
 import { type Message, toAcknowledgeable, toMessage } from "./message.ts";
 import { type MessageId, toNativeId } from "./message-id.ts";
 import { receiveOptions } from "./receive-options.ts";
-import { failedTo, nothing } from "./result-error.ts";
+import { failedTo, toNull } from "./result-error.ts";
 
 const handles: Handles<Consumer, NativeConsumer<Uint8Array>> = new Handles("Consumer");
 
-const notReceived = failedTo("receive message", { NOT_ALLOWED: "InvalidConfiguration" });
-const OF_ORDER = { NOT_ALLOWED: "ResultCumulativeAcknowledgementNotAllowedError" } as const;
+const receiveFailed = failedTo("receive message", { NOT_ALLOWED: "InvalidConfiguration" });
+const CUMULATIVE_RESULTS = { NOT_ALLOWED: "ResultCumulativeAcknowledgementNotAllowedError" } as const;
 
-const notAcknowledged = failedTo("acknowledge");
-const notAcknowledgedId = failedTo("acknowledge id");
-const notCumulatively = failedTo("acknowledge cumulatively", OF_ORDER);
-const notCumulativelyId = failedTo("acknowledge cumulatively by id", OF_ORDER);
+const ackFailed = failedTo("acknowledge");
+const ackIdFailed = failedTo("acknowledge id");
+const cumulativeAckFailed = failedTo("acknowledge cumulatively", CUMULATIVE_RESULTS);
+const cumulativeAckIdFailed = failedTo("acknowledge cumulatively by id", CUMULATIVE_RESULTS);
 
 const ignore = (): void => {};
 
@@ -21,10 +21,10 @@ const ignore = (): void => {};
  * Avoids an unhandled rejection when an acknowledgement is not awaited. Programs often acknowledge on a closed consumer
  * during shutdown, which must not crash them. The message is redelivered.
  */
-function acknowledged(done: Promise<void>, notDone: (error: unknown) => never): Promise<null> {
-  const answer = done.then(nothing, notDone);
-  answer.catch(ignore);
-  return answer;
+function acknowledged(done: Promise<void>, onError: (error: unknown) => never): Promise<null> {
+  const result = done.then(toNull, onError);
+  result.catch(ignore);
+  return result;
 }
 
 /** Receives messages from a subscription. Created by `client.subscribe()`. */
@@ -35,7 +35,7 @@ export class Consumer {
    * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   receive(timeout?: number): Promise<Message> {
-    return handles.of(this).receive(receiveOptions(timeout)).then(toMessage, notReceived);
+    return handles.of(this).receive(receiveOptions(timeout)).then(toMessage, receiveFailed);
   }
 
   /** Receives messages until a limit in `batchReceivePolicy` is reached. */
@@ -51,11 +51,11 @@ export class Consumer {
 
   /** Acknowledges a message. On a closed consumer, rejects with AlreadyClosed and the message is redelivered. */
   acknowledge(message: Message): Promise<null> {
-    return acknowledged(handles.of(this).acknowledge(toAcknowledgeable(message)), notAcknowledged);
+    return acknowledged(handles.of(this).acknowledge(toAcknowledgeable(message)), ackFailed);
   }
 
   acknowledgeId(messageId: MessageId): Promise<null> {
-    return acknowledged(handles.of(this).acknowledge(toNativeId(messageId)), notAcknowledgedId);
+    return acknowledged(handles.of(this).acknowledge(toNativeId(messageId)), ackIdFailed);
   }
 
   /** Requests redelivery of a message after `nAckRedeliverTimeoutMs`. */
@@ -69,21 +69,21 @@ export class Consumer {
 
   /** Acknowledges a message and all earlier ones. Not supported on Shared and KeyShared subscriptions. */
   acknowledgeCumulative(message: Message): Promise<null> {
-    return acknowledged(handles.of(this).acknowledgeCumulative(toAcknowledgeable(message)), notCumulatively);
+    return acknowledged(handles.of(this).acknowledgeCumulative(toAcknowledgeable(message)), cumulativeAckFailed);
   }
 
   acknowledgeCumulativeId(messageId: MessageId): Promise<null> {
-    return acknowledged(handles.of(this).acknowledgeCumulative(toNativeId(messageId)), notCumulativelyId);
+    return acknowledged(handles.of(this).acknowledgeCumulative(toNativeId(messageId)), cumulativeAckIdFailed);
   }
 
   /** Resets the subscription to the message after `messageId`. */
   seek(messageId: MessageId): Promise<null> {
-    return handles.of(this).seek(toNativeId(messageId)).then(nothing, failedTo("seek message by id"));
+    return handles.of(this).seek(toNativeId(messageId)).then(toNull, failedTo("seek message by id"));
   }
 
   /** Resets the subscription to the first message published at or after `timestamp` (epoch milliseconds). */
   seekTimestamp(timestamp: number): Promise<null> {
-    return handles.of(this).seek({ timestamp }).then(nothing, failedTo("seek message by timestamp"));
+    return handles.of(this).seek({ timestamp }).then(toNull, failedTo("seek message by timestamp"));
   }
 
   isConnected(): boolean {
@@ -92,12 +92,12 @@ export class Consumer {
 
   /** Flushes pending acknowledgements and closes the consumer. Unacknowledged messages stay in the backlog. */
   close(): Promise<null> {
-    return handles.of(this).close().then(nothing, failedTo("close consumer"));
+    return handles.of(this).close().then(toNull, failedTo("close consumer"));
   }
 
   /** Deletes the subscription and its backlog, then closes the consumer. */
   unsubscribe(): Promise<null> {
-    return handles.of(this).unsubscribe().then(nothing, failedTo("unsubscribe consumer"));
+    return handles.of(this).unsubscribe().then(toNull, failedTo("unsubscribe consumer"));
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Authentication, TlsOptions } from "@pulsewire/client";
-import { AuthenticationOauth2, trusting } from "./auth/authentication-oauth2.ts";
+import { AuthenticationOauth2, withTrustedCa } from "./auth/authentication-oauth2.ts";
 import { flag, text } from "./config-values.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 
 export interface CredentialOptions {
   readonly authentication?: Authentication | undefined;
@@ -41,7 +41,7 @@ export function toCredentials(serviceUrl: string, options: CredentialOptions): C
 function toAuthentication(given: Authentication | undefined, ca: string | undefined): Authentication | undefined {
   if (given === undefined) return undefined;
   if (typeof given !== "object" || typeof given.getAuthData !== "function") {
-    throw refusedConfiguration("Authentication must be a Pulsar authentication object");
+    throw configurationError("Authentication must be a Pulsar authentication object");
   }
-  return given instanceof AuthenticationOauth2 && ca !== undefined ? trusting(given, ca) : given;
+  return given instanceof AuthenticationOauth2 && ca !== undefined ? withTrustedCa(given, ca) : given;
 }

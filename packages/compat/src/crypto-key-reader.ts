@@ -23,7 +23,7 @@ export class CryptoKeyReader<A extends EncryptionKeyAnswer = EncryptionKeyInfo> 
    * @param keyName one of the producer's `encryptionKeys`
    */
   getPublicKey(keyName: string, metadata: { [key: string]: string }): A {
-    throw new Error(`cannot read public key ${keyName}${described(metadata)}: override getPublicKey()`);
+    throw new Error(`cannot read public key ${keyName}${describeMetadata(metadata)}: override getPublicKey()`);
   }
 
   /**
@@ -32,7 +32,7 @@ export class CryptoKeyReader<A extends EncryptionKeyAnswer = EncryptionKeyInfo> 
    * @param metadata the metadata that the producer's key reader returned with the public key
    */
   getPrivateKey(keyName: string, metadata: { [key: string]: string }): A {
-    throw new Error(`cannot read private key ${keyName}${described(metadata)}: override getPrivateKey()`);
+    throw new Error(`cannot read private key ${keyName}${describeMetadata(metadata)}: override getPrivateKey()`);
   }
 }
 
@@ -44,15 +44,15 @@ interface KeyOptions {
 
 /** Returns the custom key reader if set, otherwise a file-based one if a key path is set. */
 export function toKeyReader(options: KeyOptions): NativeCryptoKeyReader | undefined {
-  const { cryptoKeyReader: own } = options;
-  if (typeof own === "object" && own !== null) return own;
+  const { cryptoKeyReader: custom } = options;
+  if (typeof custom === "object" && custom !== null) return custom;
   const defaultPublicKey = text(options.publicKeyPath);
   const defaultPrivateKey = text(options.privateKeyPath);
   if (defaultPublicKey === undefined && defaultPrivateKey === undefined) return undefined;
   return new FileCryptoKeyReader({ defaultPublicKey, defaultPrivateKey });
 }
 
-function described(metadata: { [key: string]: string }): string {
+function describeMetadata(metadata: { [key: string]: string }): string {
   const names = Object.keys(metadata);
   return names.length === 0 ? "" : ` (with ${names.join(", ")})`;
 }

@@ -16,8 +16,8 @@ export class Handles<W extends object, N extends object> {
     this.#key = Symbol.for(`pulsewire.compat.${name}`);
   }
 
-  attach(object: W, behind: N): W {
-    (object as Holder<N>)[this.#key] = behind;
+  attach(object: W, native: N): W {
+    (object as Holder<N>)[this.#key] = native;
     return object;
   }
 
@@ -28,8 +28,8 @@ export class Handles<W extends object, N extends object> {
 
   /** @throws Error if the application constructed the object directly, e.g. with `new Message()` */
   of(object: W): N {
-    const behind = (object as Holder<N>)[this.#key];
-    if (behind === undefined) throw new Error(`${this.#name} has not been built`);
-    return behind;
+    const native = (object as Holder<N>)[this.#key];
+    if (native === undefined) throw new Error(`${this.#name} has not been built`);
+    return native;
   }
 }

@@ -18,21 +18,21 @@ export function setLogHandler(handler: LogHandler | null): void {
 }
 
 /** Creates a logger that forwards lines at or above the given level to the current handler. */
-export function createLogger(least: number): Logger {
+export function createLogger(min: number): Logger {
   const log =
     (level: LogLevel) =>
     (message: string, fields: LogFields = {}): void => {
-      if (level >= least) shared[HANDLER]?.(level, "pulsewire", 0, withFields(message, fields));
+      if (level >= min) shared[HANDLER]?.(level, "pulsewire", 0, withFields(message, fields));
     };
   return { debug: log(LogLevel.DEBUG), info: log(LogLevel.INFO), warn: log(LogLevel.WARN), error: log(LogLevel.ERROR) };
 }
 
 function withFields(message: string, fields: LogFields): string {
-  const parts = Object.entries(fields).map(([name, value]) => ` ${name}=${shown(value)}`);
+  const parts = Object.entries(fields).map(([name, value]) => ` ${name}=${formatValue(value)}`);
   return `${message}${parts.join("")}`;
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === "string") return value;
   return value instanceof Error ? value.message : inspect(value, { breakLength: Number.POSITIVE_INFINITY });
 }

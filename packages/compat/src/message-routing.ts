@@ -21,7 +21,7 @@ export type MessageRouter = (message: Message, topicMetadata: TopicMetadata) => 
 /** The router threw or returned an out-of-range partition. */
 class RoutingError extends Error {}
 
-export function isOfRouter(error: unknown): boolean {
+export function isRoutingError(error: unknown): boolean {
   return error instanceof Error && error.cause instanceof RoutingError;
 }
 
@@ -38,13 +38,13 @@ export function toNativeRouter(router: MessageRouter): NativeMessageRouter<Uint8
   };
 }
 
-const NOWHERE = MessageId.of({ ledgerId: -1n, entryId: -1n });
+const UNASSIGNED_ID = MessageId.of({ ledgerId: -1n, entryId: -1n });
 
 /** Gives an outgoing message the shape of a received one. */
 function asReceived({ value, key, ...message }: NativeProducerMessage<Uint8Array>): ReceivedMessage<Uint8Array> {
   const data = Buffer.from(value ?? []);
   return {
-    messageId: NOWHERE,
+    messageId: UNASSIGNED_ID,
     topic: "",
     value: data,
     data,

@@ -1,7 +1,7 @@
 import type { Message, Reader, ReceiveOptions } from "@pulsewire/client";
 
 /** How long `read()` may delay a message while checking whether another one follows. */
-const PATIENCE_MS = 1000;
+const CHECK_TIMEOUT_MS = 1000;
 
 /**
  * Backs the synchronous `hasNext()` by querying the broker ahead of time. The official client blocks the whole process
@@ -10,10 +10,10 @@ const PATIENCE_MS = 1000;
 export class NextMessage {
   readonly #reader: Reader<Uint8Array>;
   /** The broker's last response. Messages that arrived since then are in the receiver queue. */
-  #isKnown = false;
+  #hasMore = false;
   /** The error from the check after opening or seeking, if it failed. */
   #failure: unknown;
-  #asking: Promise<void> | undefined;
+  #pendingCheck: Promise<void> | undefined;
 
   constructor(reader: Reader<Uint8Array>) {
     this.#reader = reader;
@@ -24,12 +24,12 @@ export class NextMessage {
    *
    * @throws the error from {@link checkAtStart}, because false would be mistaken for the end of the topic
    */
-  get isThere(): boolean {
+  get hasNext(): boolean {
     if (this.#reader.queuedMessages > 0) return true;
     const failure = this.#failure;
-    if (!this.#isKnown) void this.#askOnce();
+    if (!this.#hasMore) void this.#checkOnce();
     if (failure !== undefined) throw failure;
-    return this.#isKnown;
+    return this.#hasMore;
   }
 
   /** Reads the next message and updates `hasNext` before resolving. */
@@ -37,33 +37,33 @@ export class NextMessage {
     const message = await this.#reader.readNext(options);
     if (this.#reader.queuedMessages === 0) {
       // A check that is already in flight refers to an earlier position.
-      await this.#asking;
-      await this.#askOnce();
+      await this.#pendingCheck;
+      await this.#checkOnce();
     }
     return message;
   }
 
   /** Queries the broker after opening or seeking, using the operation timeout. Never rejects. */
-  async askAtStart(): Promise<void> {
-    await this.#asking;
-    await this.#askOnce(false);
+  async checkAtStart(): Promise<void> {
+    await this.#pendingCheck;
+    await this.#checkOnce(false);
   }
 
-  #askOnce(givesUpSoon = true): Promise<void> {
-    this.#asking ??= this.#ask(givesUpSoon).finally(() => {
-      this.#asking = undefined;
+  #checkOnce(useShortTimeout = true): Promise<void> {
+    this.#pendingCheck ??= this.#check(useShortTimeout).finally(() => {
+      this.#pendingCheck = undefined;
     });
-    return this.#asking;
+    return this.#pendingCheck;
   }
 
-  async #ask(givesUpSoon: boolean): Promise<void> {
+  async #check(useShortTimeout: boolean): Promise<void> {
     try {
-      const signal = givesUpSoon ? AbortSignal.timeout(PATIENCE_MS) : undefined;
-      this.#isKnown = await this.#reader.hasMessageAvailable({ signal });
+      const signal = useShortTimeout ? AbortSignal.timeout(CHECK_TIMEOUT_MS) : undefined;
+      this.#hasMore = await this.#reader.hasMessageAvailable({ signal });
       this.#failure = undefined;
     } catch (error) {
-      this.#isKnown = false;
-      if (!givesUpSoon) this.#failure = error;
+      this.#hasMore = false;
+      if (!useShortTimeout) this.#failure = error;
     }
   }
 }

@@ -1,10 +1,10 @@
 import type { ProducerOptions } from "@pulsewire/client";
 import { COMPRESSION_TYPES, type CompressionType } from "./compression-type.ts";
-import { flag, number, properties, text, word } from "./config-values.ts";
+import { enumValue, flag, number, properties, text } from "./config-values.ts";
 import type { CryptoKeyReader, EncryptionKeyAnswer } from "./crypto-key-reader.ts";
 import { type MessageRouter, toNativeRouter } from "./message-routing.ts";
 import { toEncryption } from "./producer-encryption.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 import { type SchemaInfo, toSchema } from "./schema/schema-info.ts";
 
 /** How messages without a key are distributed across partitions. */
@@ -96,9 +96,9 @@ const BATCHING_TYPES = { DefaultBatching: "Default", KeyBasedBatching: "KeyBased
 export function toProducerOptions(config: ProducerConfig): ProducerOptions {
   const topic = text(config.topic);
   if (topic === undefined) {
-    throw refusedConfiguration("Topic is required and must be specified as a string when creating producer");
+    throw configurationError("Topic is required and must be specified as a string when creating producer");
   }
-  const messageRoutingMode = word("messageRoutingMode", config.messageRoutingMode, ROUTING_MODES);
+  const messageRoutingMode = enumValue("messageRoutingMode", config.messageRoutingMode, ROUTING_MODES);
   const { messageRouter: router } = config;
   const isCustom = messageRoutingMode === "CustomPartition" && typeof router === "function";
   return {
@@ -112,16 +112,16 @@ export function toProducerOptions(config: ProducerConfig): ProducerOptions {
     blockIfQueueFull: flag(config.blockIfQueueFull),
     messageRoutingMode,
     messageRouter: isCustom ? toNativeRouter(router) : undefined,
-    hashingScheme: word("hashingScheme", config.hashingScheme, HASHING_SCHEMES) ?? "BoostHash",
-    compressionType: word("compressionType", config.compressionType, COMPRESSION_TYPES),
+    hashingScheme: enumValue("hashingScheme", config.hashingScheme, HASHING_SCHEMES) ?? "BoostHash",
+    compressionType: enumValue("compressionType", config.compressionType, COMPRESSION_TYPES),
     batchingEnabled: flag(config.batchingEnabled),
-    batchingType: word("batchingType", config.batchingType, BATCHING_TYPES),
+    batchingType: enumValue("batchingType", config.batchingType, BATCHING_TYPES),
     batchingMaxPublishDelayMs: number(config.batchingMaxPublishDelayMs, 1) ?? 10,
     batchingMaxMessages: number(config.batchingMaxMessages, 1),
     batchingMaxBytes: number(config.batchingMaxAllowedSizeInBytes, 1),
     properties: properties(config.properties),
     ...toEncryption(config),
     chunkingEnabled: flag(config.chunkingEnabled),
-    accessMode: word("accessMode", config.accessMode, ACCESS_MODES),
+    accessMode: enumValue("accessMode", config.accessMode, ACCESS_MODES),
   };
 }

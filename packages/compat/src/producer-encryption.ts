@@ -1,5 +1,5 @@
 import { InvalidConfigurationError, type OptionProblem, type ProducerOptions } from "@pulsewire/client";
-import { text, word } from "./config-values.ts";
+import { enumValue, text } from "./config-values.ts";
 import { toKeyReader } from "./crypto-key-reader.ts";
 import type { ProducerConfig } from "./producer-config.ts";
 
@@ -36,6 +36,6 @@ export function toEncryption(config: ProducerConfig): Encryption {
   if (problems.length > 0) throw new InvalidConfigurationError("configuration", problems);
 
   if (names.length === 0) return {};
-  const cryptoFailureAction = word("cryptoFailureAction", config.cryptoFailureAction, FAILURE_ACTIONS);
+  const cryptoFailureAction = enumValue("cryptoFailureAction", config.cryptoFailureAction, FAILURE_ACTIONS);
   return { encryptionKeys: names, cryptoKeyReader: keyReader, cryptoFailureAction };
 }

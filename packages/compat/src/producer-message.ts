@@ -30,7 +30,7 @@ const EMPTY = new Uint8Array();
 export function toNativeMessage(message: ProducerMessage): NativeProducerMessage<Uint8Array> {
   const { data, partitionKey, orderingKey, eventTimestamp, sequenceId, deliverAt, deliverAfter } = message;
   const clusters = Array.isArray(message.replicationClusters) ? message.replicationClusters.map(String) : undefined;
-  const staysHere = message.disableReplication === true || clusters?.length === 0;
+  const isLocalOnly = message.disableReplication === true || clusters?.length === 0;
   const deliversAt = number(deliverAt, 0);
   return {
     value: toBytes(data),
@@ -41,8 +41,8 @@ export function toNativeMessage(message: ProducerMessage): NativeProducerMessage
     sequenceId: number(sequenceId, 0),
     deliverAt: deliversAt,
     deliverAfterMs: deliversAt === undefined ? number(deliverAfter, 0) : undefined,
-    disableReplication: staysHere || undefined,
-    replicationClusters: staysHere ? undefined : clusters,
+    disableReplication: isLocalOnly || undefined,
+    replicationClusters: isLocalOnly ? undefined : clusters,
   };
 }
 

@@ -1,14 +1,14 @@
 import { AlreadyClosedError, type Producer as NativeProducer } from "@pulsewire/client";
 import { Handles } from "./handles.ts";
 import { type MessageId, toMessageId } from "./message-id.ts";
-import { isOfRouter } from "./message-routing.ts";
+import { isRoutingError } from "./message-routing.ts";
 import { type ProducerMessage, toNativeMessage } from "./producer-message.ts";
-import { failedTo, nothing, toResultError } from "./result-error.ts";
+import { failedTo, toNull, toResultError } from "./result-error.ts";
 
 const handles: Handles<Producer, NativeProducer<Uint8Array>> = new Handles("Producer");
 
-const notSent = (error: unknown): never => {
-  throw toResultError("send message", error, isOfRouter(error) ? { INVALID_MESSAGE: "UnknownError" } : undefined);
+const sendFailed = (error: unknown): never => {
+  throw toResultError("send message", error, isRoutingError(error) ? { INVALID_MESSAGE: "UnknownError" } : undefined);
 };
 
 /** Publishes to a topic. Created by `client.createProducer()`. */
@@ -17,15 +17,15 @@ export class Producer {
   send(message: ProducerMessage): Promise<MessageId> {
     const producer = handles.of(this);
     try {
-      return producer.send(toNativeMessage(message)).then(toMessageId, notSent);
+      return producer.send(toNativeMessage(message)).then(toMessageId, sendFailed);
     } catch (error) {
-      return Promise.reject(error as Error).catch(notSent);
+      return Promise.reject(error as Error).catch(sendFailed);
     }
   }
 
   /** Sends the current batch immediately. Resolves once all earlier sends have settled. */
   flush(): Promise<null> {
-    return handles.of(this).flush().then(nothing, failedTo("flush producer"));
+    return handles.of(this).flush().then(toNull, failedTo("flush producer"));
   }
 
   /** Flushes pending messages, waits for their receipts and closes. A second call rejects with AlreadyClosed. */
@@ -35,7 +35,7 @@ export class Producer {
     if (state === "closing" || state === "closed") {
       throw toResultError("close producer", new AlreadyClosedError("the producer is closed", { topic }));
     }
-    return producer.close().then(nothing, failedTo("close producer"));
+    return producer.close().then(toNull, failedTo("close producer"));
   }
 
   /** Returns the configured or broker-assigned name. */

@@ -1,11 +1,11 @@
 import type { ReaderOptions } from "@pulsewire/client";
-import { flag, number, text, word } from "./config-values.ts";
+import { enumValue, flag, number, text } from "./config-values.ts";
 import { CONSUMER_FAILURE_ACTIONS, type ConsumerCryptoFailureAction } from "./consumer-config.ts";
 import { toKeyReader } from "./crypto-key-reader.ts";
 import type { Message } from "./message.ts";
 import { findNativeId, type MessageId } from "./message-id.ts";
 import type { Reader } from "./reader.ts";
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 
 /** Reader options. */
 export interface ReaderConfig {
@@ -40,11 +40,11 @@ export interface ReaderConfig {
 export function toReaderOptions(config: ReaderConfig): ReaderOptions {
   const topic = text(config.topic);
   if (topic === undefined) {
-    throw refusedConfiguration("Topic is required and must be specified as a string when creating reader");
+    throw configurationError("Topic is required and must be specified as a string when creating reader");
   }
   const startMessageId = findNativeId(config.startMessageId);
   if (startMessageId === undefined) {
-    throw refusedConfiguration(
+    throw configurationError(
       "StartMessageId is required and must be specified as a MessageId object when creating reader",
     );
   }
@@ -58,6 +58,6 @@ export function toReaderOptions(config: ReaderConfig): ReaderOptions {
     subscriptionRolePrefix: text(config.subscriptionRolePrefix),
     readCompacted: flag(config.readCompacted),
     cryptoKeyReader: toKeyReader({ privateKeyPath: config.privateKeyPath }),
-    cryptoFailureAction: word("cryptoFailureAction", config.cryptoFailureAction, CONSUMER_FAILURE_ACTIONS),
+    cryptoFailureAction: enumValue("cryptoFailureAction", config.cryptoFailureAction, CONSUMER_FAILURE_ACTIONS),
   };
 }

@@ -4,16 +4,16 @@ import { type Message, toMessage } from "./message.ts";
 import { type MessageId, toNativeId } from "./message-id.ts";
 import { NextMessage } from "./next-message.ts";
 import { receiveOptions } from "./receive-options.ts";
-import { failedTo, nothing, toResultError } from "./result-error.ts";
+import { failedTo, toNull, toResultError } from "./result-error.ts";
 
-interface Reading {
+interface ReaderState {
   readonly reader: NativeReader<Uint8Array>;
   readonly next: NextMessage;
 }
 
-const handles: Handles<Reader, Reading> = new Handles("Reader");
+const handles: Handles<Reader, ReaderState> = new Handles("Reader");
 
-const notRead = failedTo("receive message", { NOT_ALLOWED: "InvalidConfiguration" });
+const readFailed = failedTo("receive message", { NOT_ALLOWED: "InvalidConfiguration" });
 
 /** Reads a topic from a chosen position. Created by `client.createReader()`. */
 export class Reader {
@@ -23,7 +23,7 @@ export class Reader {
    * @param timeout in milliseconds; waits indefinitely if omitted or not positive
    */
   readNext(timeout?: number): Promise<Message> {
-    return handles.of(this).next.read(receiveOptions(timeout)).then(toMessage, notRead);
+    return handles.of(this).next.read(receiveOptions(timeout)).then(toMessage, readFailed);
   }
 
   /**
@@ -36,7 +36,7 @@ export class Reader {
   hasNext(): boolean {
     const { next } = handles.of(this);
     try {
-      return next.isThere;
+      return next.hasNext;
     } catch (error) {
       throw toResultError("check if next message is available", error);
     }
@@ -50,7 +50,7 @@ export class Reader {
   async seek(messageId: MessageId): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek(toNativeId(messageId)).catch(failedTo("seek message by id"));
-    await next.askAtStart();
+    await next.checkAtStart();
     return null;
   }
 
@@ -58,12 +58,12 @@ export class Reader {
   async seekTimestamp(timestamp: number): Promise<null> {
     const { reader, next } = handles.of(this);
     await reader.seek({ timestamp }).catch(failedTo("seek message by timestamp"));
-    await next.askAtStart();
+    await next.checkAtStart();
     return null;
   }
 
   close(): Promise<null> {
-    return handles.of(this).reader.close().then(nothing, failedTo("close reader"));
+    return handles.of(this).reader.close().then(toNull, failedTo("close reader"));
   }
 }
 
@@ -73,5 +73,5 @@ export function toReader(reader: NativeReader<Uint8Array>): Reader {
 
 /** Prefetches the result of {@link Reader.hasNext}. */
 export function prepareHasNext(reader: Reader): Promise<void> {
-  return handles.of(reader).next.askAtStart();
+  return handles.of(reader).next.checkAtStart();
 }

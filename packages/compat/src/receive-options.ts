@@ -1,7 +1,7 @@
 import type { ReceiveOptions } from "@pulsewire/client";
 
-const FOR_EVER: ReceiveOptions = {};
+const NO_TIMEOUT: ReceiveOptions = {};
 
 export function receiveOptions(timeout: number | undefined): ReceiveOptions {
-  return timeout !== undefined && timeout > 0 ? { timeoutMs: Math.ceil(timeout) } : FOR_EVER;
+  return timeout !== undefined && timeout > 0 ? { timeoutMs: Math.ceil(timeout) } : NO_TIMEOUT;
 }

@@ -87,10 +87,10 @@ const RESULTS: Readonly<Record<PulsarErrorCode, ResultName>> = {
 };
 
 /** Per-operation overrides of the result names. */
-export type OwnResults = Readonly<Partial<Record<PulsarErrorCode, ResultName>>>;
+export type ResultOverrides = Readonly<Partial<Record<PulsarErrorCode, ResultName>>>;
 
 /** When connection retries exhaust the operation timeout, the official client reports TimeOut, not ConnectError. */
-export const UNREACHABLE: OwnResults = { CONNECT: "TimeOut" };
+export const UNREACHABLE: ResultOverrides = { CONNECT: "TimeOut" };
 
 /**
  * The error that all calls reject with. The message matches the official client's, e.g. `Failed to receive message:
@@ -113,23 +113,23 @@ export class ResultError extends Error {
 }
 
 /** Creates an InvalidConfiguration error. `message` must match the official client's. */
-export function refusedConfiguration(message: string): ResultError {
+export function configurationError(message: string): ResultError {
   return new ResultError(message, "InvalidConfiguration", "INVALID_CONFIGURATION");
 }
 
 /** Converts a PulsarError to a ResultError. Other errors pass through. */
-export function toResultError(operation: string, error: unknown, own: OwnResults = {}): unknown {
+export function toResultError(operation: string, error: unknown, overrides: ResultOverrides = {}): unknown {
   if (!PulsarError.isPulsarError(error)) return error;
-  const result = own[error.code] ?? RESULTS[error.code];
+  const result = overrides[error.code] ?? RESULTS[error.code];
   return new ResultError(`Failed to ${operation}: ${result}`, result, error.code, error);
 }
 
 /** Returns a rejection handler for an operation such as `flush producer`. */
-export function failedTo(operation: string, own?: OwnResults): (error: unknown) => never {
+export function failedTo(operation: string, overrides?: ResultOverrides): (error: unknown) => never {
   return (error) => {
-    throw toResultError(operation, error, own);
+    throw toResultError(operation, error, overrides);
   };
 }
 
 /** Operations without a result resolve with null, as in the official client. */
-export const nothing = (): null => null;
+export const toNull = (): null => null;

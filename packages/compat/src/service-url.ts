@@ -1,4 +1,4 @@
-import { refusedConfiguration } from "./result-error.ts";
+import { configurationError } from "./result-error.ts";
 
 const SCHEMES: readonly string[] = ["pulsar", "pulsar+ssl", "http", "https"];
 
@@ -9,15 +9,15 @@ const SCHEMES: readonly string[] = ["pulsar", "pulsar+ssl", "http", "https"];
  */
 export function checkServiceUrl(url: unknown): string {
   if (url === undefined) {
-    throw refusedConfiguration(
+    throw configurationError(
       "Service URL is required and must be specified as a string unless serviceUrlProvider is configured",
     );
   }
   if (typeof url !== "string" || url === "") {
-    throw refusedConfiguration("Service URL is required and must be specified as a string");
+    throw configurationError("Service URL is required and must be specified as a string");
   }
   const [scheme = "", ...rest] = url.split("://");
-  if (rest.length === 0) throw refusedConfiguration(`The scheme part is missing: ${url}`);
-  if (!SCHEMES.includes(scheme.trim().toLowerCase())) throw refusedConfiguration(`Invalid scheme: ${scheme}`);
+  if (rest.length === 0) throw configurationError(`The scheme part is missing: ${url}`);
+  if (!SCHEMES.includes(scheme.trim().toLowerCase())) throw configurationError(`Invalid scheme: ${scheme}`);
   return url;
 }

@@ -19,23 +19,23 @@ function readerOf(count: number, answer: (signal: AbortSignal | undefined) => Pr
 }
 
 it("queries the broker only when the receiver queue is empty", async () => {
-  let asked = 0;
-  const next = new NextMessage(readerOf(3, async () => ++asked === 1));
-  expect(next.isThere).toBe(true);
+  let checks = 0;
+  const next = new NextMessage(readerOf(3, async () => ++checks === 1));
+  expect(next.hasNext).toBe(true);
   await next.read({});
   await next.read({});
-  expect(asked).toBe(0);
+  expect(checks).toBe(0);
   await next.read({});
-  expect([asked, next.isThere]).toEqual([1, true]);
+  expect([checks, next.hasNext]).toEqual([1, true]);
 });
 
 it("queries again after a negative response, one request at a time", async () => {
-  let asked = 0;
-  const next = new NextMessage(readerOf(0, async () => ++asked > 1));
-  await next.askAtStart();
-  expect([next.isThere, next.isThere, asked]).toEqual([false, false, 2]);
-  await expect.poll(() => next.isThere).toBe(true);
-  expect(asked).toBe(2);
+  let checks = 0;
+  const next = new NextMessage(readerOf(0, async () => ++checks > 1));
+  await next.checkAtStart();
+  expect([next.hasNext, next.hasNext, checks]).toEqual([false, false, 2]);
+  await expect.poll(() => next.hasNext).toBe(true);
+  expect(checks).toBe(2);
 });
 
 it("returns a message even if the availability check times out", async () => {
@@ -46,7 +46,7 @@ it("returns a message even if the availability check times out", async () => {
   const keep = setInterval(() => {}, 1000);
   await next.read({});
   clearInterval(keep);
-  expect(next.isThere).toBe(false);
+  expect(next.hasNext).toBe(false);
 });
 
 it("waits for the initial check and does not treat its failure as the end of the topic", async () => {
@@ -56,19 +56,19 @@ it("waits for the initial check and does not treat its failure as the end of the
       return true;
     }),
   );
-  await slow.askAtStart();
-  expect(slow.isThere).toBe(true);
+  await slow.checkAtStart();
+  expect(slow.hasNext).toBe(true);
 
   const failure = new Error("no answer");
-  let asked = 0;
+  let checks = 0;
   const next = new NextMessage(
     readerOf(0, async () => {
-      if (++asked === 1) throw failure;
+      if (++checks === 1) throw failure;
       return true;
     }),
   );
-  await next.askAtStart();
-  expect(() => next.isThere).toThrow(failure);
-  await next.askAtStart();
-  expect(next.isThere).toBe(true);
+  await next.checkAtStart();
+  expect(() => next.hasNext).toThrow(failure);
+  await next.checkAtStart();
+  expect(next.hasNext).toBe(true);
 });

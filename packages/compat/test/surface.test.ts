@@ -17,7 +17,7 @@ const OFFICIAL = [
   "ProtobufNativeSchema",
 ];
 
-type Whole = typeof Pulsar.default;
+type PulsarModule = typeof Pulsar.default;
 
 it("exposes the official exports by name and on the default export", () => {
   expect(Object.keys(Pulsar)).toEqual(expect.arrayContaining(OFFICIAL));
@@ -30,7 +30,9 @@ it("exposes the official exports by name and on the default export", () => {
 });
 
 it("returns a plain, mockable object from require()", () => {
-  const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as Whole & { readonly default: Whole };
+  const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as PulsarModule & {
+    readonly default: PulsarModule;
+  };
   expect(Object.keys(required)).toEqual(expect.arrayContaining(OFFICIAL));
   expect(Object.keys(required)).not.toContain("default");
   expect(required.default).toBe(required);
@@ -44,7 +46,7 @@ it("returns a plain, mockable object from require()", () => {
 });
 
 it("shares objects and the log handler between the ESM and CommonJS builds", () => {
-  const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as Whole;
+  const required = createRequire(import.meta.url)("@pulsewire/pulsar-client") as PulsarModule;
   expect(required.MessageId.earliest()).not.toBeInstanceOf(Pulsar.MessageId);
   expect(Pulsar.MessageId.prototype.toString.call(required.MessageId.earliest())).toBe("(-1,-1,-1,-1)");
   const lines: string[] = [];

@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 import type { Logger } from "@pulsewire/client";
 import { parseEndpointPath } from "@pulsewire/protocol/websocket";
 import { WebSocketServer } from "ws";
-import { type ClientLease, type ClientPool, CredentialClients, poolOfOne } from "./clients/client-pool.ts";
+import { type ClientLease, type ClientPool, CredentialClients, singleClientPool } from "./clients/client-pool.ts";
 import { readCredentials } from "./clients/credentials.ts";
 import { openHandler } from "./handlers/open-handler.ts";
 import type { SessionHandler } from "./handlers/session-handler.ts";
@@ -43,7 +43,7 @@ export class WebSocketGateway implements AsyncDisposable {
   /** Aborted on close to cancel pending upgrades. */
   readonly #ending: AbortController = new AbortController();
   /** Aborted when the close timeout expires. */
-  readonly #hurry: AbortController = new AbortController();
+  readonly #forceClose: AbortController = new AbortController();
   #closing: Promise<void> | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option */
@@ -54,7 +54,7 @@ export class WebSocketGateway implements AsyncDisposable {
     // Each pending upgrade adds a listener.
     setMaxListeners(0, this.#ending.signal);
     this.#logger = logger;
-    this.#clients = typeof client === "function" ? new CredentialClients(client) : poolOfOne(client);
+    this.#clients = typeof client === "function" ? new CredentialClients(client) : singleClientPool(client);
     this.#server = new WebSocketServer({
       noServer: true,
       clientTracking: false,
@@ -78,7 +78,7 @@ export class WebSocketGateway implements AsyncDisposable {
    */
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on("error", () => socket.destroy());
-    const opening = this.#answer(request, socket, head);
+    const opening = this.#upgrade(request, socket, head);
     this.#opening.add(opening);
     void opening.then(() => this.#opening.delete(opening));
   }
@@ -109,12 +109,12 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   /** Never rejects. */
-  async #answer(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
+  async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const watch = watchSocket(socket, this.#ending.signal);
     const [path, query] = splitTarget(request.url);
     const endpoint = parseEndpointPath(path);
     try {
-      const opened = await this.#admit({ request, endpoint, query, signal: watch.signal });
+      const opened = await this.#open({ request, endpoint, query, signal: watch.signal });
       watch.stop();
       this.#start(opened, request, socket, head);
     } catch (error) {
@@ -126,7 +126,7 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 
   /** Authorises the request and opens its handler. Releases everything on failure. */
-  async #admit({ request, endpoint, query, signal }: Admission): Promise<OpenedHandler> {
+  async #open({ request, endpoint, query, signal }: PendingUpgrade): Promise<OpenedHandler> {
     const { authorize, maxSessions, maxBufferedBytes: maxPendingBytes, cryptoKeyReader } = this.#options;
     if (this.#closing !== undefined) throw refused(503, "the service is shutting down");
     if (this.#sessions.size + this.#opening.size >= maxSessions) throw refused(503, "too many sessions");
@@ -141,8 +141,8 @@ export class WebSocketGateway implements AsyncDisposable {
     const expired = new AbortController();
     const { client, release } = await this.#clients.lease(credentials, () => expired.abort(), signal);
     try {
-      const hurry = AbortSignal.any([this.#hurry.signal, expired.signal]);
-      const options = { client, query, maxPendingBytes, cryptoKeyReader, signal, hurry };
+      const forceClose = AbortSignal.any([this.#forceClose.signal, expired.signal]);
+      const options = { client, query, maxPendingBytes, cryptoKeyReader, signal, forceClose };
       return { handler: await openHandler(endpoint, options), release, expired: expired.signal };
     } catch (error) {
       release({ linger: false });
@@ -173,7 +173,7 @@ export class WebSocketGateway implements AsyncDisposable {
 
   async #close(timeoutMs: number): Promise<void> {
     const timer = setTimeout(() => {
-      this.#hurry.abort(new Error("the service is shutting down"));
+      this.#forceClose.abort(new Error("the service is shutting down"));
       for (const session of this.#sessions) session.terminate();
     }, timeoutMs);
     this.#ending.abort(refused(503, "the service is shutting down"));
@@ -184,7 +184,7 @@ export class WebSocketGateway implements AsyncDisposable {
   }
 }
 
-interface Admission {
+interface PendingUpgrade {
   readonly request: IncomingMessage;
   readonly endpoint: ReturnType<typeof parseEndpointPath>;
   readonly query: URLSearchParams;

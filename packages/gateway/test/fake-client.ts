@@ -12,7 +12,7 @@ import type { GatewayClient } from "../src/clients/gateway-client.ts";
 
 type StateChange = (change: { readonly state: string; readonly error?: PulsarError }) => void;
 
-class Inbox {
+class ReceiverQueue {
   readonly #messages: Message<Uint8Array>[] = [];
   readonly #waiting: ((message: Message<Uint8Array>) => void)[] = [];
   readonly #failing: ((error: Error) => void)[] = [];
@@ -53,7 +53,7 @@ class Inbox {
 
 /** A client whose producers, consumers and readers are controlled by the test. */
 export class FakeClient {
-  readonly inbox: Inbox = new Inbox();
+  readonly queue: ReceiverQueue = new ReceiverQueue();
   readonly sent: ProducerMessage<Uint8Array>[] = [];
   readonly acknowledged: string[] = [];
   /** Number of open producers, consumers and readers. */
@@ -65,22 +65,22 @@ export class FakeClient {
   /** Emits the producer's `stateChange` event. */
   changeState: StateChange = () => {};
 
-  readonly #make = async <T>(made: object, { signal }: { readonly signal?: AbortSignal } = {}): Promise<T> => {
+  readonly #create = async <T>(created: object, { signal }: { readonly signal?: AbortSignal } = {}): Promise<T> => {
     await this.ready(signal ?? new AbortController().signal);
     this.open += 1;
     let isClosed = false;
     const close = async (): Promise<void> => {
       if (!isClosed) this.open -= 1;
       isClosed = true;
-      this.inbox.fail(new AlreadyClosedError("closed"));
+      this.queue.fail(new AlreadyClosedError("closed"));
     };
-    return { topic: "persistent://public/default/t", ...made, close } as T;
+    return { topic: "persistent://public/default/t", ...created, close } as T;
   };
 
   readonly client: GatewayClient = {
     close: async () => {},
     createProducer: (_: object, call: object) =>
-      this.#make<Producer<Uint8Array>>(
+      this.#create<Producer<Uint8Array>>(
         {
           send: (message: ProducerMessage<Uint8Array>) => {
             this.sent.push(message);
@@ -93,10 +93,10 @@ export class FakeClient {
         call,
       ),
     subscribe: (_: object, call: object) =>
-      this.#make<Consumer<Uint8Array>>(
+      this.#create<Consumer<Uint8Array>>(
         {
           hasReachedEndOfTopic: false,
-          receive: this.inbox.next,
+          receive: this.queue.next,
           acknowledge: async (id: MessageId) => void this.acknowledged.push(id.toBase64()),
           negativeAcknowledge: () => {},
           resume: () => {},
@@ -105,6 +105,6 @@ export class FakeClient {
         call,
       ),
     createReader: (_: object, call: object) =>
-      this.#make<Reader<Uint8Array>>({ hasReachedEndOfTopic: false, readNext: this.inbox.next }, call),
+      this.#create<Reader<Uint8Array>>({ hasReachedEndOfTopic: false, readNext: this.queue.next }, call),
   } as unknown as GatewayClient;
 }

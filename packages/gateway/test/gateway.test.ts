@@ -5,28 +5,28 @@ import { TopicTerminatedError, UnknownServerError } from "@pulsewire/client";
 import { expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { FakeClient } from "./fake-client.ts";
-import { allClosed, ended, nextJson, PATHS, PATIENCE, serveGateway } from "./served-gateway.ts";
+import { allClosed, ended, nextJson, PATHS, serveGateway, WAIT_OPTIONS } from "./served-gateway.ts";
 
 const publish = JSON.stringify({ payload: "aGk=", context: 1 });
 
 it("delays the upgrade until the producer is ready, and cancels if the client disconnects", async () => {
   const served = await serveGateway();
-  let isAsked = false;
-  let hasGivenUp = false;
+  let isRequested = false;
+  let isCancelled = false;
   served.fake.ready = (signal) =>
     new Promise((_, reject) => {
-      isAsked = true;
+      isRequested = true;
       signal.addEventListener("abort", () => {
-        hasGivenUp = true;
+        isCancelled = true;
         reject(signal.reason);
       });
     });
   const opened = vi.fn();
   const webSocket = new WebSocket(`ws://127.0.0.1:${served.port}${PATHS.producer}`).on("error", () => {});
   webSocket.on("open", opened);
-  await vi.waitUntil(() => isAsked, PATIENCE);
+  await vi.waitUntil(() => isRequested, WAIT_OPTIONS);
   webSocket.terminate();
-  await vi.waitUntil(() => hasGivenUp, PATIENCE);
+  await vi.waitUntil(() => isCancelled, WAIT_OPTIONS);
   expect(opened).not.toHaveBeenCalled();
 });
 
@@ -46,7 +46,7 @@ it("opens many sessions concurrently without a listener warning", async () => {
   let waiting = 0;
   served.fake.ready = async () => {
     waiting += 1;
-    await vi.waitUntil(() => waiting === 30, PATIENCE);
+    await vi.waitUntil(() => waiting === 30, WAIT_OPTIONS);
   };
   await Promise.all(Array.from({ length: 30 }, () => served.connect(PATHS.producer)));
   process.off("warning", warned);
@@ -104,11 +104,11 @@ it("closes sessions when the broker rejects their credentials, even with pending
   fake.onSend = () => new Promise(() => {});
   const [producer, consumer] = [await served.connect(PATHS.producer), await served.connect(PATHS.consumer)];
   producer.send(publish);
-  await vi.waitUntil(() => fake.sent.length === 1, PATIENCE);
+  await vi.waitUntil(() => fake.sent.length === 1, WAIT_OPTIONS);
   const ends = [ended(producer), ended(consumer)];
   refuse();
   expect((await Promise.all(ends)).map(({ code }) => code)).toEqual([1008, 1008]);
-  await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, PATIENCE);
+  await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, WAIT_OPTIONS);
 });
 
 it("closes a session whose credentials were rejected during the upgrade", async () => {
@@ -121,7 +121,7 @@ it("closes a session whose credentials were rejected during the upgrade", async 
   });
   const socket = new WebSocket(`ws://127.0.0.1:${served.port}${PATHS.consumer}`);
   expect(await ended(socket)).toMatchObject({ code: 1008 });
-  await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, PATIENCE);
+  await vi.waitUntil(() => fake.open === 0 && served.gateway.sessions === 0, WAIT_OPTIONS);
 });
 
 it("does not call authorize for an already closed socket", async () => {
@@ -146,7 +146,7 @@ it("sends pending replies before closing sessions", async () => {
   const { onSend } = served.fake;
   served.fake.onSend = () => stored.then(onSend);
   webSocket.send(publish);
-  await vi.waitUntil(() => served.fake.sent.length === 1, PATIENCE);
+  await vi.waitUntil(() => served.fake.sent.length === 1, WAIT_OPTIONS);
   const seen: unknown[] = [];
   webSocket.on("message", () => seen.push("reply"));
   const end = ended(webSocket);
@@ -163,7 +163,7 @@ it("closes even if authorize never settles", async () => {
   const authorize = vi.fn(() => new Promise<undefined>(() => {}));
   const served = await serveGateway({ authorize });
   const refused = expect(served.connect(PATHS.consumer)).rejects.toMatchObject({ status: 503 });
-  await vi.waitUntil(() => authorize.mock.calls.length === 1, PATIENCE);
+  await vi.waitUntil(() => authorize.mock.calls.length === 1, WAIT_OPTIONS);
   await served.gateway.close({ timeoutMs: 100 });
   await refused;
 });
@@ -171,20 +171,20 @@ it("closes even if authorize never settles", async () => {
 it("closes without waiting for the client factory, and closes the late client", async () => {
   const late = new FakeClient();
   const close = vi.spyOn(late.client, "close");
-  let come = (): void => {};
+  let resolveClient = (): void => {};
   const client = vi.fn(
     () =>
       new Promise<FakeClient["client"]>((resolve) => {
-        come = () => resolve(late.client);
+        resolveClient = () => resolve(late.client);
       }),
   );
   const served = await serveGateway({ client });
   const refused = expect(served.connect(PATHS.consumer)).rejects.toMatchObject({ status: 503 });
-  await vi.waitUntil(() => client.mock.calls.length === 1, PATIENCE);
+  await vi.waitUntil(() => client.mock.calls.length === 1, WAIT_OPTIONS);
   await served.gateway.close({ timeoutMs: 100 });
   await refused;
-  come();
-  await vi.waitUntil(() => close.mock.calls.length === 1, PATIENCE);
+  resolveClient();
+  await vi.waitUntil(() => close.mock.calls.length === 1, WAIT_OPTIONS);
   expect(late.open).toBe(0);
 });
 

@@ -8,7 +8,7 @@ import type { GatewayOptions } from "../src/options/gateway-options.ts";
 import { FakeClient } from "./fake-client.ts";
 
 /** Generous, to allow for a busy machine. */
-export const PATIENCE = { timeout: 30_000, interval: 10 };
+export const WAIT_OPTIONS = { timeout: 30_000, interval: 10 };
 
 export const PATHS = {
   producer: "/ws/v2/producer/persistent/public/default/t",
@@ -25,9 +25,9 @@ export interface ServedGateway {
   readonly connect: (path: string, options?: ClientOptions) => Promise<WebSocket>;
 }
 
-const ending: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
-  for (const end of ending.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
 });
 
 /** Starts a gateway that is closed after the test. */
@@ -38,12 +38,12 @@ export async function serveGateway(options: Partial<GatewayOptions> = {}): Promi
   server.on("upgrade", (request, socket, head) => gateway.handleUpgrade(request, socket, head));
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  ending.push(() => server.close());
-  ending.push(() => gateway.close({ timeoutMs: 100 }));
+  cleanups.push(() => server.close());
+  cleanups.push(() => gateway.close({ timeoutMs: 100 }));
   const { port } = server.address() as AddressInfo;
   const connect = async (path: string, clientOptions: ClientOptions = {}): Promise<WebSocket> => {
     const webSocket = new WebSocket(`ws://127.0.0.1:${port}${path}`, clientOptions);
-    ending.push(() => webSocket.terminate());
+    cleanups.push(() => webSocket.terminate());
     webSocket.on("error", () => {});
     await new Promise<void>((resolve, reject) => {
       webSocket.once("open", resolve);
@@ -71,5 +71,5 @@ export async function ended(webSocket: WebSocket): Promise<{ readonly code: numb
 
 /** Waits until all sessions and their producers, consumers and readers are closed. */
 export async function allClosed({ fake, gateway }: ServedGateway): Promise<void> {
-  await vi.waitUntil(() => fake.open === 0 && gateway.sessions === 0, PATIENCE);
+  await vi.waitUntil(() => fake.open === 0 && gateway.sessions === 0, WAIT_OPTIONS);
 }

@@ -3,7 +3,7 @@ import { nextJson, PATHS, serveGateway } from "./served-gateway.ts";
 
 const STATS = "/admin/v2/proxy-stats/stats";
 
-async function ask(
+async function get(
   port: number,
   path: string,
   headers: Record<string, string> = {},
@@ -15,7 +15,7 @@ async function ask(
 it("does not serve statistics by default", async () => {
   const { port, connect } = await serveGateway();
   await connect(PATHS.producer);
-  expect(await ask(port, STATS)).toEqual([404, ""]);
+  expect(await get(port, STATS)).toEqual([404, ""]);
 });
 
 it("serves statistics only to authorised callers", async () => {
@@ -29,11 +29,11 @@ it("serves statistics only to authorised callers", async () => {
   const producer = await served.connect(PATHS.producer);
   producer.send('{"payload":"aGk="}');
   await nextJson(producer);
-  expect(await ask(served.port, STATS)).toEqual([403, { reason: "operators only" }]);
+  expect(await get(served.port, STATS)).toEqual([403, { reason: "operators only" }]);
   const producerStats = [
     { remoteConnection: expect.stringMatching(/^\/127\.0\.0\.1:\d+$/u) as string, numberOfMsgPublished: 1 },
   ];
   const topic = "persistent://public/default/t";
   const operator = { authorization: "Bearer operator" };
-  expect(await ask(served.port, STATS, operator)).toEqual([200, { [topic]: { producerStats, consumerStats: [] } }]);
+  expect(await get(served.port, STATS, operator)).toEqual([200, { [topic]: { producerStats, consumerStats: [] } }]);
 });

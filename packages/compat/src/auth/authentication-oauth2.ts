@@ -2,7 +2,7 @@ import { rootCertificates } from "node:tls";
 import { OAuth2Authentication, type OAuth2AuthenticationOptions } from "@pulsewire/client";
 import { text } from "../config-values.ts";
 import { Handles } from "../handles.ts";
-import { refusedConfiguration } from "../result-error.ts";
+import { configurationError } from "../result-error.ts";
 
 /** OAuth 2.0 parameters. */
 export interface Oauth2Params {
@@ -36,7 +36,7 @@ export class AuthenticationOauth2 extends OAuth2Authentication {
  * Returns a copy that trusts `caFile` when connecting to the issuer, as the official client does. Public CAs remain
  * trusted too.
  */
-export function trusting(authentication: AuthenticationOauth2, caFile: string): OAuth2Authentication {
+export function withTrustedCa(authentication: AuthenticationOauth2, caFile: string): OAuth2Authentication {
   return new OAuth2Authentication({ ...handles.of(authentication), tls: { ca: [caFile, ...rootCertificates] } });
 }
 
@@ -51,7 +51,7 @@ function parse(params: string): Oauth2Params | undefined {
 
 function toOptions(params: Oauth2Params | undefined): OAuth2AuthenticationOptions {
   if (typeof params !== "object" || params === null) {
-    throw refusedConfiguration("Authentication parameter must be a JSON string for oauth2");
+    throw configurationError("Authentication parameter must be a JSON string for oauth2");
   }
   const privateKey = text(params.private_key);
   const pair = { clientId: text(params.client_id), clientSecret: text(params.client_secret) };

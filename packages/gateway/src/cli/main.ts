@@ -19,7 +19,7 @@ export async function main(args: readonly string[], version: string): Promise<nu
     else await run(flags, version);
     return 0;
   } catch (error) {
-    return explain(error);
+    return reportError(error);
   }
 }
 
@@ -37,7 +37,7 @@ async function run(flags: FlagValues, version: string): Promise<void> {
 
 Press Ctrl-C to stop.
 `);
-  await signalled();
+  await waitForSignal();
   process.stdout.write("Stopping. Press Ctrl-C again to force quit.\n");
   server.close();
   await gateway.close();
@@ -45,7 +45,7 @@ Press Ctrl-C to stop.
 }
 
 /** Resolves on the first signal. A second signal exits immediately. */
-function signalled(): Promise<void> {
+function waitForSignal(): Promise<void> {
   return new Promise((resolve) => {
     let isStopping = false;
     for (const [signal, code] of Object.entries(SIGNALS)) {
@@ -59,7 +59,7 @@ function signalled(): Promise<void> {
 }
 
 /** Prints the message for user errors and the stack for bugs. Returns the exit code. */
-function explain(error: unknown): number {
+function reportError(error: unknown): number {
   const write = (text: string): boolean => process.stderr.write(`pulsewire-gateway: ${text}\n`);
   if (error instanceof UsageError) {
     write(`${error.message}\nTry --help.`);

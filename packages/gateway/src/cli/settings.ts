@@ -6,7 +6,7 @@ import { type FlagValues, fileFlag, integerFlag } from "./flags.ts";
 import type { ListenOptions } from "./listen.ts";
 import { UsageError } from "./usage-error.ts";
 
-const LARGEST = 2 ** 31 - 1;
+const MAX_INT32 = 2 ** 31 - 1;
 
 export interface Settings {
   readonly gateway: GatewayOptions;
@@ -20,10 +20,10 @@ export function settingsFromFlags(flags: FlagValues, logger: Logger): Settings {
   return {
     gateway: {
       client: passCredentials(clientOptions(flags, logger)),
-      maxSessions: integerFlag(flags, "max-sessions", 1, LARGEST),
-      maxTextFrameSizeBytes: integerFlag(flags, "max-text-frame", 1, LARGEST),
-      sessionIdleTimeoutMs: integerFlag(flags, "idle-timeout", 1, LARGEST),
-      pingIntervalMs: integerFlag(flags, "ping-interval", 0, LARGEST),
+      maxSessions: integerFlag(flags, "max-sessions", 1, MAX_INT32),
+      maxTextFrameSizeBytes: integerFlag(flags, "max-text-frame", 1, MAX_INT32),
+      sessionIdleTimeoutMs: integerFlag(flags, "idle-timeout", 1, MAX_INT32),
+      pingIntervalMs: integerFlag(flags, "ping-interval", 0, MAX_INT32),
       cryptoKeyReader: keyReader(flags),
       servesStatistics: flags.statistics,
       logger,

@@ -23,7 +23,7 @@ export interface ClientPool {
 interface Shared {
   readonly client: Promise<GatewayClient>;
   /** False while the factory is pending. It may never settle. */
-  isMade: boolean;
+  isCreated: boolean;
   /** The `onRefused` callback of each session that uses the client. */
   readonly users: Set<() => void>;
   timer: NodeJS.Timeout | undefined;
@@ -33,7 +33,7 @@ interface Shared {
 const LINGER_MS = 10_000;
 
 /** Wraps a single client that the application owns and closes. */
-export function poolOfOne(client: GatewayClient): ClientPool {
+export function singleClientPool(client: GatewayClient): ClientPool {
   const lease = { client, release: () => {} };
   return { lease: () => Promise.resolve(lease), close: () => Promise.resolve() };
 }
@@ -52,7 +52,7 @@ export class CredentialClients implements ClientPool {
     const { authorization } = credentials;
     let shared = this.#shared.get(authorization);
     if (shared === undefined) {
-      shared = this.#make(credentials);
+      shared = this.#createEntry(credentials);
       this.#shared.set(authorization, shared);
     }
     clearTimeout(shared.timer);
@@ -72,16 +72,16 @@ export class CredentialClients implements ClientPool {
     await Promise.all(this.#closing);
   }
 
-  #make(credentials: Credentials): Shared {
+  #createEntry(credentials: Credentials): Shared {
     const users: Shared["users"] = new Set();
     const onRefused = (): void => {
-      for (const tell of users) tell();
+      for (const notify of users) notify();
     };
     const create = async (): Promise<GatewayClient> => this.#create(credentials, { onRefused });
-    const shared: Shared = { client: create(), isMade: false, users, timer: undefined };
+    const shared: Shared = { client: create(), isCreated: false, users, timer: undefined };
     shared.client.then(
       () => {
-        shared.isMade = true;
+        shared.isCreated = true;
       },
       // Let the next session retry.
       () => this.#forget(credentials.authorization, shared),
@@ -105,7 +105,7 @@ export class CredentialClients implements ClientPool {
     this.#forget(authorization, shared);
     const closed = shared.client.then((client) => client.close()).catch(() => {});
     // Don't wait for a pending factory. Its client is closed when it resolves.
-    if (!shared.isMade) return;
+    if (!shared.isCreated) return;
     this.#closing.add(closed);
     void closed.then(() => this.#closing.delete(closed));
   }

@@ -26,8 +26,8 @@ export function passCredentials(options: PassCredentialsOptions): ClientFactory 
   void new PulsarClient(options).close();
   return (credentials, { onRefused }) => {
     // Malformed credentials must not fall back to the gateway's own.
-    const isStranger = credentials.authorization === undefined;
-    const authentication = isStranger ? options.authentication : toAuthentication(credentials, onRefused);
+    const isAnonymous = credentials.authorization === undefined;
+    const authentication = isAnonymous ? options.authentication : toAuthentication(credentials, onRefused);
     return new PulsarClient({ ...options, authentication });
   };
 }

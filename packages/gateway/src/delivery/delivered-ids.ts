@@ -8,8 +8,8 @@ export class DeliveredIds {
   /** Undefined for single-topic sessions. */
   readonly #ids: Map<string, MessageId> | undefined;
 
-  constructor(isOfSeveralTopics: boolean) {
-    this.#ids = isOfSeveralTopics ? new Map() : undefined;
+  constructor(isMultiTopic: boolean) {
+    this.#ids = isMultiTopic ? new Map() : undefined;
   }
 
   add(text: string, id: MessageId): void {

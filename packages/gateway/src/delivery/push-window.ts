@@ -14,7 +14,7 @@ export class PushWindow implements DeliveryWindow {
   readonly #ackTimeoutMs: number;
   readonly #onOpened: () => void;
   /** Send time by message id, oldest first. Messages without an id are keyed by a counter. */
-  readonly #places: Map<string | number, number> = new Map();
+  readonly #slots: Map<string | number, number> = new Map();
   readonly #expired: Set<string | number> = new Set();
   #timer: NodeJS.Timeout | undefined;
   #anonymous = 0;
@@ -30,25 +30,25 @@ export class PushWindow implements DeliveryWindow {
   }
 
   get isOpen(): boolean {
-    return this.#places.size < this.#size;
+    return this.#slots.size < this.#size;
   }
 
   onDelivered(id: string | undefined): void {
-    const place = id ?? ++this.#anonymous;
+    const slot = id ?? ++this.#anonymous;
     if (this.#ackTimeoutMs === 0) {
-      this.#places.set(place, 0);
+      this.#slots.set(slot, 0);
       return;
     }
-    this.#expired.delete(place);
+    this.#expired.delete(slot);
     // Reinsert to keep the map ordered by send time.
-    this.#places.delete(place);
-    this.#places.set(place, performance.now());
+    this.#slots.delete(slot);
+    this.#slots.set(slot, performance.now());
     this.#arm(this.#ackTimeoutMs);
   }
 
   /** Handles both positive and negative acknowledgements. */
   onAcknowledged(id: string): void {
-    if (this.#places.delete(id) || this.#expired.delete(id)) return;
+    if (this.#slots.delete(id) || this.#expired.delete(id)) return;
     this.#freeOldest();
   }
 
@@ -57,8 +57,8 @@ export class PushWindow implements DeliveryWindow {
   }
 
   #freeOldest(): void {
-    for (const place of this.#places.keys()) {
-      this.#places.delete(place);
+    for (const slot of this.#slots.keys()) {
+      this.#slots.delete(slot);
       return;
     }
   }
@@ -71,14 +71,14 @@ export class PushWindow implements DeliveryWindow {
     this.#timer = undefined;
     const now = performance.now();
     const wasOpen = this.isOpen;
-    for (const [place, sentAt] of this.#places) {
+    for (const [slot, sentAt] of this.#slots) {
       const remainingMs = sentAt + this.#ackTimeoutMs - now;
       if (remainingMs > 0) {
         this.#arm(remainingMs);
         break;
       }
-      this.#places.delete(place);
-      if (this.#expired.size < MAX_EXPIRED) this.#expired.add(place);
+      this.#slots.delete(slot);
+      if (this.#expired.size < MAX_EXPIRED) this.#expired.add(slot);
     }
     if (!wasOpen && this.isOpen) this.#onOpened();
   }

@@ -18,7 +18,7 @@ import type { SessionHandler } from "./session-handler.ts";
 /**
  * Limits the batch size a client-supplied id may claim: the consumer allocates a bit per message, even for a fake id.
  */
-const LARGEST_UNSEEN_BATCH = 10_000;
+const MAX_UNSEEN_BATCH_SIZE = 10_000;
 
 /**
  * Negative acknowledgements allowed beyond the number of deliveries, e.g. for messages from an earlier session. Each is
@@ -35,7 +35,7 @@ export interface ConsumerHandlerOptions {
   /** Maximum number of unacknowledged messages in push mode. */
   readonly receiverQueueSize: number;
   readonly ackTimeoutMs: number;
-  readonly isOfSeveralTopics: boolean;
+  readonly isMultiTopic: boolean;
 }
 
 /** Delivers a subscription's messages and handles the client's commands. */
@@ -50,12 +50,12 @@ export class ConsumerHandler implements SessionHandler {
   #isUnsubscribed = false;
   #negativelyAcknowledged = 0;
   /** Raised when a larger batch is delivered. */
-  #largestBatch = LARGEST_UNSEEN_BATCH;
+  #largestBatch = MAX_UNSEEN_BATCH_SIZE;
 
   constructor(options: ConsumerHandlerOptions) {
     this.#options = options;
     this.#consumer = options.consumer;
-    this.#ids = new DeliveredIds(options.isOfSeveralTopics);
+    this.#ids = new DeliveredIds(options.isMultiTopic);
     this.#window = options.pullMode
       ? new PullWindow()
       : new PushWindow(options.receiverQueueSize, options.ackTimeoutMs, () => this.#loop?.run());
@@ -83,8 +83,8 @@ export class ConsumerHandler implements SessionHandler {
   onText(text: string): void {
     const command = parseConsumerCommand(text);
     // Pulsar's WebSocket service runs commands in order, so a later reply implies that the unsubscribe finished.
-    if (this.#unsubscribing === undefined) this.#do(command);
-    else void this.#unsubscribing.then(() => this.#do(command));
+    if (this.#unsubscribing === undefined) this.#execute(command);
+    else void this.#unsubscribing.then(() => this.#execute(command));
   }
 
   settled(): Promise<void> {
@@ -107,7 +107,7 @@ export class ConsumerHandler implements SessionHandler {
     await this.#consumer.close().catch(() => {});
   }
 
-  #do(command: ConsumerCommand | CommandRefusal): void {
+  #execute(command: ConsumerCommand | CommandRefusal): void {
     switch (command.kind) {
       case "acknowledge":
         this.#acknowledge(command.messageId);

@@ -13,13 +13,13 @@ import { RefusedError } from "../upgrade/refusal.ts";
 import { ConsumerHandler } from "./consumer-handler.ts";
 import type { OpenHandlerOptions } from "./open-handler.ts";
 
-interface OfSubscription {
+interface WithSubscription {
   readonly subscription: string;
 }
 
 /** Creates a session's consumer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openConsumer(
-  endpoint: EndpointTopic & OfSubscription,
+  endpoint: EndpointTopic & WithSubscription,
   { client, query, cryptoKeyReader, signal }: OpenHandlerOptions,
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
@@ -28,12 +28,12 @@ export async function openConsumer(
     { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, topic: endpointTopicName(endpoint) },
     { signal },
   );
-  return new ConsumerHandler({ ...toDelivery(parameters), consumer, isOfSeveralTopics: false });
+  return new ConsumerHandler({ ...toDelivery(parameters), consumer, isMultiTopic: false });
 }
 
 /** Like {@link openConsumer}, for a topic list or pattern. */
 export async function openMultiTopicConsumer(
-  endpoint: OfSubscription,
+  endpoint: WithSubscription,
   { client, query, cryptoKeyReader, signal }: OpenHandlerOptions,
 ): Promise<ConsumerHandler> {
   const parameters = parseConsumerParameters(query);
@@ -48,10 +48,10 @@ export async function openMultiTopicConsumer(
     { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, ...selected },
     { signal },
   );
-  return new ConsumerHandler({ ...toDelivery(parameters), consumer, isOfSeveralTopics: true });
+  return new ConsumerHandler({ ...toDelivery(parameters), consumer, isMultiTopic: true });
 }
 
-function toSettings(given: ConsumerParameters, { subscription }: OfSubscription): ConsumerSettings {
+function toSettings(given: ConsumerParameters, { subscription }: WithSubscription): ConsumerSettings {
   return {
     subscription,
     subscriptionType: given.subscriptionType,

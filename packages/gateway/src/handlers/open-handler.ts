@@ -16,7 +16,7 @@ export interface OpenHandlerOptions {
   /** Aborted when the WebSocket client disconnects, to cancel opening. */
   readonly signal: AbortSignal;
   /** Aborted to close without waiting for pending messages. */
-  readonly hurry: AbortSignal;
+  readonly forceClose: AbortSignal;
 }
 
 /** Creates a session's producer, consumer or reader. Rejects with a ProtocolError, RefusedError or PulsarError. */

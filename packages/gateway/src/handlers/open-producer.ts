@@ -14,7 +14,7 @@ const NO_LIMIT = 2 ** 31 - 1;
 /** Creates a session's producer with the parameters and defaults of Pulsar's WebSocket service. */
 export async function openProducer(
   endpoint: EndpointTopic,
-  { client, query, maxPendingBytes, cryptoKeyReader, signal, hurry }: OpenHandlerOptions,
+  { client, query, maxPendingBytes, cryptoKeyReader, signal, forceClose }: OpenHandlerOptions,
 ): Promise<ProducerHandler> {
   const given = parseProducerParameters(query);
   const encryption = given.encryptionKeys === undefined ? undefined : parseEncryptionKeys(given.encryptionKeys);
@@ -47,5 +47,5 @@ export async function openProducer(
   };
   const producer = await client.createProducer(options, { signal });
   const wrappedKeys = isEncrypted ? toDataKeys(encryption.keys) : undefined;
-  return new ProducerHandler({ producer, maxPendingBytes, wrappedKeys, hurry });
+  return new ProducerHandler({ producer, maxPendingBytes, wrappedKeys, forceClose });
 }

@@ -13,7 +13,7 @@ export interface ProducerHandlerOptions {
   /** Set for client-side encryption. Payloads are then forwarded unchanged. */
   readonly wrappedKeys: WrappedKeys | undefined;
   /** Aborted to close without waiting for pending messages. */
-  readonly hurry: AbortSignal;
+  readonly forceClose: AbortSignal;
 }
 
 /**
@@ -24,7 +24,7 @@ export class ProducerHandler implements SessionHandler {
   readonly #producer: Producer<Uint8Array>;
   readonly #maxPendingBytes: number;
   readonly #wrappedKeys: WrappedKeys | undefined;
-  readonly #hurry: AbortSignal;
+  readonly #forceClose: AbortSignal;
   #peer: Peer | undefined;
   #published = 0;
   #pendingMessages = 0;
@@ -32,11 +32,11 @@ export class ProducerHandler implements SessionHandler {
   #isPaused = false;
   #onSettled: (() => void) | undefined;
 
-  constructor({ producer, maxPendingBytes, wrappedKeys, hurry }: ProducerHandlerOptions) {
+  constructor({ producer, maxPendingBytes, wrappedKeys, forceClose }: ProducerHandlerOptions) {
     this.#producer = producer;
     this.#maxPendingBytes = maxPendingBytes;
     this.#wrappedKeys = wrappedKeys;
-    this.#hurry = hurry;
+    this.#forceClose = forceClose;
   }
 
   get topic(): string {
@@ -82,7 +82,7 @@ export class ProducerHandler implements SessionHandler {
 
   async close(): Promise<void> {
     // Flushes pending messages.
-    await this.#producer.close({ signal: this.#hurry }).catch(() => {});
+    await this.#producer.close({ signal: this.#forceClose }).catch(() => {});
   }
 
   #publish(peer: Peer, publish: Publish, size: number): void {

@@ -17,7 +17,7 @@ const NUMBERS = {
 } as const;
 
 /** The maximum timer delay. It also exceeds the maximum string length. */
-const LARGEST = 2 ** 31 - 1;
+const MAX_INT32 = 2 ** 31 - 1;
 
 const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
@@ -25,13 +25,17 @@ const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error:
 export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayOptions {
   const { client, authorize, cryptoKeyReader, servesStatistics = false, logger = silent } = options;
   const problems: OptionProblem[] = [];
-  const check = (isRight: boolean, option: keyof GatewayOptions, expected: string): void => {
-    if (!isRight) problems.push({ option, given: shown(options[option]), expected });
+  const check = (isValid: boolean, option: keyof GatewayOptions, expected: string): void => {
+    if (!isValid) problems.push({ option, given: formatValue(options[option]), expected });
   };
   const number = (name: keyof typeof NUMBERS): number => {
-    const [byDefault, min] = NUMBERS[name];
-    const value = options[name] ?? byDefault;
-    check(Number.isInteger(value) && value >= min && value <= LARGEST, name, `an integer from ${min} to ${LARGEST}`);
+    const [defaultValue, min] = NUMBERS[name];
+    const value = options[name] ?? defaultValue;
+    check(
+      Number.isInteger(value) && value >= min && value <= MAX_INT32,
+      name,
+      `an integer from ${min} to ${MAX_INT32}`,
+    );
     return value;
   };
   const isClient = typeof client === "function" || (typeof client === "object" && client !== null);
@@ -58,6 +62,7 @@ export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayO
   };
   for (const option of Object.keys(options)) {
     // A misspelt `authorize` would disable authorisation.
+    // InvalidConfigurationError renders this exact `expected` value as `unknown option "name"`.
     if (!Object.hasOwn(resolved, option))
       problems.push({ option, given: "a value", expected: "omitted (unknown option)" });
   }
@@ -65,6 +70,6 @@ export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayO
   return Object.freeze(resolved);
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === "object" && value !== null ? "an object" : String(JSON.stringify(value));
 }

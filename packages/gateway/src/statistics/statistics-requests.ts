@@ -22,15 +22,15 @@ export class StatisticsRequests {
   /** Returns false, without responding, if this is not a statistics request. */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const [path, query] = splitTarget(request.url);
-    const [isOne, domain, tenant, namespace, topic = ""] = PATH.exec(path) ?? [];
-    if (isOne === undefined || request.method !== "GET") return false;
+    const [match, domain, tenant, namespace, topic = ""] = PATH.exec(path) ?? [];
+    if (match === undefined || request.method !== "GET") return false;
     this.#refusal(request, query).then(
       (refusal) => {
-        if (refusal !== undefined) answer(response, refusal.status, { reason: refusal.reason });
-        else if (domain === undefined) answer(response, 200, this.#sessions.all());
-        else this.#answerOne(response, `${domain}://${tenant}/${namespace}/${decode(topic)}`);
+        if (refusal !== undefined) respond(response, refusal.status, { reason: refusal.reason });
+        else if (domain === undefined) respond(response, 200, this.#sessions.all());
+        else this.#respondWithTopic(response, `${domain}://${tenant}/${namespace}/${decode(topic)}`);
       },
-      () => answer(response, 500, { reason: "internal error" }),
+      () => respond(response, 500, { reason: "internal error" }),
     );
     return true;
   }
@@ -40,14 +40,14 @@ export class StatisticsRequests {
     return await this.#authorize?.({ request, credentials, endpoint: undefined });
   }
 
-  #answerOne(response: ServerResponse, topic: string): void {
+  #respondWithTopic(response: ServerResponse, topic: string): void {
     const found = this.#sessions.of(topic);
-    if (found === undefined) answer(response, 404, { reason: "Topic does not exist" });
-    else answer(response, 200, found);
+    if (found === undefined) respond(response, 404, { reason: "Topic does not exist" });
+    else respond(response, 200, found);
   }
 }
 
-function answer(response: ServerResponse, status: number, body: object): void {
+function respond(response: ServerResponse, status: number, body: object): void {
   response.writeHead(status, { "content-type": "application/json", "cache-control": "no-store" });
   response.end(JSON.stringify(body));
 }

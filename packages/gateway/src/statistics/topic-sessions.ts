@@ -2,19 +2,19 @@ import type { SessionHandler } from "../handlers/session-handler.ts";
 import type { ConsumerStatistics, ProducerStatistics, TopicStatistics } from "./session-statistics.ts";
 
 /** When more topics than this have no open session, all of them are evicted. */
-const MAX_QUIET_TOPICS = 10_000;
+const MAX_IDLE_TOPICS = 10_000;
 
 /** Tracks open sessions by topic. A topic stays listed after its last session closes. */
 export class TopicSessions {
   /** Topic name to handler to remote address. */
   readonly #topics: Map<string, Map<SessionHandler, string>> = new Map();
-  #quiet = 0;
+  #idleTopics = 0;
 
   add(handler: SessionHandler, remoteConnection: string): void {
     const sessions = this.#topics.get(handler.topic);
     if (sessions === undefined) this.#topics.set(handler.topic, new Map([[handler, remoteConnection]]));
     else {
-      if (sessions.size === 0) this.#quiet -= 1;
+      if (sessions.size === 0) this.#idleTopics -= 1;
       sessions.set(handler, remoteConnection);
     }
   }
@@ -22,8 +22,8 @@ export class TopicSessions {
   delete(handler: SessionHandler): void {
     const sessions = this.#topics.get(handler.topic);
     if (sessions?.delete(handler) !== true || sessions.size > 0) return;
-    this.#quiet += 1;
-    if (this.#quiet > MAX_QUIET_TOPICS) this.#forgetQuiet();
+    this.#idleTopics += 1;
+    if (this.#idleTopics > MAX_IDLE_TOPICS) this.#evictIdle();
   }
 
   /** Undefined for a topic that has had no session. */
@@ -36,8 +36,8 @@ export class TopicSessions {
     return Object.fromEntries(Array.from(this.#topics, ([topic, sessions]) => [topic, toStatistics(sessions)]));
   }
 
-  #forgetQuiet(): void {
-    this.#quiet = 0;
+  #evictIdle(): void {
+    this.#idleTopics = 0;
     for (const [topic, sessions] of this.#topics) {
       if (sessions.size === 0) this.#topics.delete(topic);
     }

@@ -16,19 +16,19 @@ const bob = { authorization: "Bearer bob" };
 
 function clientsWith(): {
   readonly clients: CredentialClients;
-  readonly made: GatewayClient[];
+  readonly created: GatewayClient[];
   /** The `onRefused` callback of each client. */
   readonly refusals: (() => void)[];
 } {
-  const made: GatewayClient[] = [];
+  const created: GatewayClient[] = [];
   const refusals: (() => void)[] = [];
   const clients = new CredentialClients((_, { onRefused }) => {
     refusals.push(onRefused);
     const client = { close: vi.fn(async () => {}) } as unknown as GatewayClient;
-    made.push(client);
+    created.push(client);
     return client;
   });
-  return { clients, made, refusals };
+  return { clients, created, refusals };
 }
 
 it("shares a client only among sessions with the same credentials", async () => {
@@ -43,40 +43,40 @@ it("shares a client only among sessions with the same credentials", async () => 
 });
 
 it("closes an unused client after a delay unless it is leased again", async () => {
-  const { clients, made } = clientsWith();
+  const { clients, created } = clientsWith();
   const first = await clients.lease(alice, ignore, signal);
   first.release({ linger: true });
   vi.advanceTimersByTime(5000);
   const second = await clients.lease(alice, ignore, signal);
   vi.advanceTimersByTime(60_000);
-  expect(made[0]?.close).not.toHaveBeenCalled();
+  expect(created[0]?.close).not.toHaveBeenCalled();
   second.release({ linger: true });
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(made).toHaveLength(1);
-  expect(made[0]?.close).toHaveBeenCalledOnce();
+  expect(created).toHaveLength(1);
+  expect(created[0]?.close).toHaveBeenCalledOnce();
 });
 
 it("immediately closes the client of a rejected session", async () => {
-  const { clients, made } = clientsWith();
+  const { clients, created } = clientsWith();
   (await clients.lease(alice, ignore, signal)).release({ linger: false });
   await vi.advanceTimersByTimeAsync(0);
-  expect(made[0]?.close).toHaveBeenCalledOnce();
+  expect(created[0]?.close).toHaveBeenCalledOnce();
   await clients.lease(alice, ignore, signal);
-  expect(made).toHaveLength(2);
+  expect(created).toHaveLength(2);
 });
 
 it("notifies only current leaseholders when credentials are rejected", async () => {
   const { clients, refusals } = clientsWith();
-  const told: string[] = [];
-  await clients.lease(alice, () => told.push("first"), signal);
-  const gone = await clients.lease(alice, () => told.push("gone"), signal);
-  await clients.lease(bob, () => told.push("bob"), signal);
+  const notified: string[] = [];
+  await clients.lease(alice, () => notified.push("first"), signal);
+  const gone = await clients.lease(alice, () => notified.push("gone"), signal);
+  await clients.lease(bob, () => notified.push("bob"), signal);
   gone.release({ linger: true });
   refusals[0]?.();
-  expect(told).toEqual(["first"]);
-  await clients.lease(alice, () => told.push("later"), signal);
+  expect(notified).toEqual(["first"]);
+  await clients.lease(alice, () => notified.push("later"), signal);
   refusals[0]?.();
-  expect(told).toEqual(["first", "first", "later"]);
+  expect(notified).toEqual(["first", "first", "later"]);
 });
 
 it("calls the factory again after it fails", async () => {
@@ -90,21 +90,21 @@ it("calls the factory again after it fails", async () => {
 });
 
 it("closes active and lingering clients on close", async () => {
-  const { clients, made } = clientsWith();
+  const { clients, created } = clientsWith();
   await clients.lease(alice, ignore, signal);
   (await clients.lease(bob, ignore, signal)).release({ linger: true });
   await clients.close();
-  for (const client of made) expect(client.close).toHaveBeenCalledOnce();
+  for (const client of created) expect(client.close).toHaveBeenCalledOnce();
   expect(vi.getTimerCount()).toBe(0);
 });
 
 it("does not wait for a pending factory, and closes its client when it resolves", async () => {
   const late = { close: vi.fn(async () => {}) } as unknown as GatewayClient;
-  let come: (client: GatewayClient) => void = () => {};
+  let resolveClient: (client: GatewayClient) => void = () => {};
   const create = vi.fn(
     () =>
       new Promise<GatewayClient>((resolve) => {
-        come = resolve;
+        resolveClient = resolve;
       }),
   );
   const clients = new CredentialClients(create);
@@ -114,15 +114,15 @@ it("does not wait for a pending factory, and closes its client when it resolves"
   await expect(left).rejects.toThrow("gone");
   await clients.close();
   expect(late.close).not.toHaveBeenCalled();
-  come(late);
+  resolveClient(late);
   await expect(waiting).resolves.toMatchObject({ client: late });
   expect(create).toHaveBeenCalledOnce();
   expect(late.close).toHaveBeenCalledOnce();
 });
 
 it("rejects the lease and closes the client if the signal is already aborted", async () => {
-  const { clients, made } = clientsWith();
+  const { clients, created } = clientsWith();
   await expect(clients.lease(alice, ignore, AbortSignal.abort(new Error("gone")))).rejects.toThrow("gone");
   await vi.advanceTimersByTimeAsync(0);
-  expect(made[0]?.close).toHaveBeenCalledOnce();
+  expect(created[0]?.close).toHaveBeenCalledOnce();
 });

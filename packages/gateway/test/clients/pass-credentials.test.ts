@@ -9,11 +9,11 @@ afterEach(() => server.close());
 
 it("never uses the gateway's credentials for a client that sends its own, even malformed ones", async () => {
   await once(server.listen(0, "127.0.0.1"), "listening");
-  let lent = 0;
+  let authCalls = 0;
   const authentication = {
     methodName: "own",
     getAuthData: () => {
-      lent += 1;
+      authCalls += 1;
       return Buffer.from("secret");
     },
   };
@@ -34,6 +34,6 @@ it("never uses the gateway's credentials for a client that sends its own, even m
   for (const authorization of ["Digest theirs", "bearer", ""]) {
     expect(await connect(authorization)).not.toContain("secret");
   }
-  expect(lent).toBe(0);
+  expect(authCalls).toBe(0);
   expect(await connect(undefined)).toContain("secret");
 });

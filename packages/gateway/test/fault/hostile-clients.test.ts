@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { connect as connectSocket, type Socket } from "node:net";
 import { MessageId } from "@pulsewire/client";
 import { expect, it, vi } from "vitest";
-import { allClosed, ended, nextJson, PATHS, PATIENCE, serveGateway } from "../served-gateway.ts";
+import { allClosed, ended, nextJson, PATHS, serveGateway, WAIT_OPTIONS } from "../served-gateway.ts";
 
 const MIB = 1024 * 1024;
 
@@ -52,11 +52,11 @@ it("ignores acknowledgements that claim an implausible batch size", async () => 
   const idOf = (batchSize: number): string =>
     MessageId.of({ ledgerId: 1n, entryId: 1n, batchIndex: 0, batchSize }).toBase64();
   for (const batchSize of [2 ** 24, 20_000, 1000]) webSocket.send(JSON.stringify({ messageId: idOf(batchSize) }));
-  await vi.waitUntil(() => fake.acknowledged.includes(idOf(1000)), PATIENCE);
-  fake.inbox.push(Buffer.from("x"), { messageId: MessageId.fromBase64(idOf(20_000)) });
+  await vi.waitUntil(() => fake.acknowledged.includes(idOf(1000)), WAIT_OPTIONS);
+  fake.queue.push(Buffer.from("x"), { messageId: MessageId.fromBase64(idOf(20_000)) });
   await nextJson(webSocket);
   webSocket.send(JSON.stringify({ messageId: idOf(20_000) }));
-  await vi.waitUntil(() => fake.acknowledged.length > 1, PATIENCE);
+  await vi.waitUntil(() => fake.acknowledged.length > 1, WAIT_OPTIONS);
   expect(fake.acknowledged).toEqual([idOf(1000), idOf(20_000)]);
 });
 
@@ -86,21 +86,21 @@ it("replies to invalid publishes and keeps the session open", async () => {
 it("limits buffering for a consumer that does not read, and closes it on disconnect", async () => {
   const served = await serveGateway();
   const socket = await rawSession(served.port, PATHS.consumer);
-  await vi.waitUntil(() => served.gateway.sessions === 1, PATIENCE);
+  await vi.waitUntil(() => served.gateway.sessions === 1, WAIT_OPTIONS);
   const payload = Buffer.alloc(MIB);
-  for (let index = 0; index < 200; index++) served.fake.inbox.push(payload);
+  for (let index = 0; index < 200; index++) served.fake.queue.push(payload);
   // Wait for the OS socket buffers to fill.
   let before = -1;
   await vi.waitUntil(
     () => {
-      const { received } = served.fake.inbox;
+      const { received } = served.fake.queue;
       const isQuiet = received === before;
       before = received;
       return isQuiet && received > 0;
     },
     { timeout: 30_000, interval: 300 },
   );
-  expect(served.fake.inbox.received).toBeLessThan(50);
+  expect(served.fake.queue.received).toBeLessThan(50);
   socket.destroy();
   await allClosed(served);
 });
@@ -122,7 +122,7 @@ it("stops reading from a producer that does not read its replies", async () => {
   );
   expect(served.fake.sent.length).toBeLessThan(100);
   webSocket.resume();
-  await vi.waitUntil(() => served.fake.sent.length === 100, PATIENCE);
+  await vi.waitUntil(() => served.fake.sent.length === 100, WAIT_OPTIONS);
 });
 
 it("stops reading from a producer with too many pending bytes", async () => {
@@ -137,10 +137,10 @@ it("stops reading from a producer with too many pending bytes", async () => {
   const text = JSON.stringify({ payload: "A".repeat(MIB / 2) });
   for (let index = 0; index < 40; index++) webSocket.send(text);
   // Two messages exceed the limit. A third arrives only if it was already read from the socket.
-  await vi.waitUntil(() => served.fake.sent.length >= 2, PATIENCE);
+  await vi.waitUntil(() => served.fake.sent.length >= 2, WAIT_OPTIONS);
   expect(served.fake.sent.length).toBeLessThan(10);
   store();
-  await vi.waitUntil(() => served.fake.sent.length === 40, PATIENCE);
+  await vi.waitUntil(() => served.fake.sent.length === 40, WAIT_OPTIONS);
 });
 
 it("closes an idle session with 1001 and drops a client that ignores the close frame", async () => {
@@ -160,7 +160,7 @@ it("drops a client that does not answer pings", async () => {
   silent.resume();
   await once(silent, "close");
   expect(alive.readyState).toBe(alive.OPEN);
-  await vi.waitUntil(() => served.fake.open === 1, PATIENCE);
+  await vi.waitUntil(() => served.fake.open === 1, WAIT_OPTIONS);
 });
 
 it("does not drop a client for missed pongs while reading is paused", async () => {
@@ -177,7 +177,7 @@ it("does not drop a client for missed pongs while reading is paused", async () =
     pings += 1;
   });
   webSocket.send('{"payload":"aGVsbG8="}');
-  await vi.waitUntil(() => fake.sent.length === 1 && pings >= 5, PATIENCE);
+  await vi.waitUntil(() => fake.sent.length === 1 && pings >= 5, WAIT_OPTIONS);
   const reply = nextJson(webSocket);
   store();
   expect(await reply).toMatchObject({ result: "ok" });
@@ -190,10 +190,10 @@ it("resumes reading from a consumer that catches up, even with a tiny buffer lim
   webSocket.on("message", () => {
     received += 1;
   });
-  for (let index = 0; index < 20; index++) fake.inbox.push(Buffer.alloc(1000));
-  await vi.waitUntil(() => received === 20, PATIENCE);
+  for (let index = 0; index < 20; index++) fake.queue.push(Buffer.alloc(1000));
+  await vi.waitUntil(() => received === 20, WAIT_OPTIONS);
   webSocket.send('{"messageId":"CAEQADAA"}');
-  await vi.waitUntil(() => fake.acknowledged.length === 1, PATIENCE);
+  await vi.waitUntil(() => fake.acknowledged.length === 1, WAIT_OPTIONS);
 });
 
 it("rejects an invalid handshake before opening a producer", async () => {

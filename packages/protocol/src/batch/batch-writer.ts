@@ -36,9 +36,11 @@ export class BatchWriter {
    * @param capacity initial size in bytes (default 16 KiB), or the {@link BatchWriter.memory} of a finished writer to
    * reuse. The buffer doubles as needed.
    */
-  constructor(room: number | Buffer = 16_384) {
-    const isUsable = typeof room !== "number" && room.length > HEADROOM_BYTES;
-    this.#writer = new ProtoWriter(isUsable ? room : HEADROOM_BYTES + (typeof room === "number" ? room : 0));
+  constructor(capacity: number | Buffer = 16_384) {
+    const isUsable = typeof capacity !== "number" && capacity.length > HEADROOM_BYTES;
+    this.#writer = new ProtoWriter(
+      isUsable ? capacity : HEADROOM_BYTES + (typeof capacity === "number" ? capacity : 0),
+    );
     this.#writer.pos = HEADROOM_BYTES;
   }
 

@@ -46,12 +46,12 @@ const T14 = tableAfter(14);
 const T15 = tableAfter(15);
 
 /** Input length at which 32-bit reads outweigh the cost of creating a DataView. */
-const WORDS_FROM = 768;
+const WORDS_MIN_BYTES = 768;
 
 /** Returns the unsigned CRC-32C of `buf[start, end)`, continuing from `previous`. */
 export function crc32cByTables(buf: Uint8Array, start: number, end: number, previous: number): number {
   const stop = end - ((end - start) & 15);
-  const steps = end - start < WORDS_FROM ? stepsOfBytes : stepsOfWords;
+  const steps = end - start < WORDS_MIN_BYTES ? stepsOfBytes : stepsOfWords;
   let crc = steps(buf, start, stop, ~previous);
   for (let at = stop; at < end; at++) crc = (T0[(crc ^ (buf[at] as number)) & 0xff] as number) ^ (crc >>> 8);
   return ~crc >>> 0;

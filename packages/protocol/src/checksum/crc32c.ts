@@ -2,10 +2,10 @@ import { crc32cByTables } from "./crc32c-table.ts";
 import { type Crc32cFunction, createCrc32cWasm } from "./crc32c-wasm.ts";
 
 /** Input length at which WebAssembly outweighs the cost of copying into its memory. */
-const WASM_FROM = 192;
+const WASM_MIN_BYTES = 192;
 
 let long: Crc32cFunction | undefined;
-let plugged: Crc32cFunction | undefined;
+let custom: Crc32cFunction | undefined;
 
 /**
  * Returns the unsigned CRC-32C (Castagnoli) of `buf[start, end)`, as used in Pulsar frames.
@@ -15,8 +15,8 @@ let plugged: Crc32cFunction | undefined;
  * @param previous checksum of the preceding bytes; default 0
  */
 export function crc32c(buf: Uint8Array, start = 0, end: number = buf.length, previous = 0): number {
-  if (plugged !== undefined) return plugged(buf, start, end, previous);
-  if (end - start < WASM_FROM) return crc32cByTables(buf, start, end, previous);
+  if (custom !== undefined) return custom(buf, start, end, previous);
+  if (end - start < WASM_MIN_BYTES) return crc32cByTables(buf, start, end, previous);
   long ??= createCrc32cWasm() ?? crc32cByTables;
   return long(buf, start, end, previous);
 }
@@ -26,5 +26,5 @@ export function crc32c(buf: Uint8Array, start = 0, end: number = buf.length, pre
  * Like {@link crc32c}, it must be incremental and return an unsigned number.
  */
 export function setCrc32c(implementation: Crc32cFunction | undefined): void {
-  plugged = implementation;
+  custom = implementation;
 }

@@ -129,11 +129,11 @@ export class ChunkedMessageAssembler {
       return { kind: "dropped", discarded };
     }
     if (!message.isComplete) {
-      discarded.push(...this.#makeRoom(message));
+      discarded.push(...this.#evictToFit(message));
       return { kind: "incomplete", discarded };
     }
     this.#pending.delete(part.uuid);
-    return { kind: "complete", discarded, ...wholeOf(message) };
+    return { kind: "complete", discarded, ...assemble(message) };
   }
 
   /** Discards and returns expired messages. */
@@ -183,7 +183,7 @@ export class ChunkedMessageAssembler {
   }
 
   /** Evicts the oldest other messages until the total is within `maxPendingBytes`. */
-  #makeRoom(newest: PartialMessage): DiscardedChunks[] {
+  #evictToFit(newest: PartialMessage): DiscardedChunks[] {
     const discarded: DiscardedChunks[] = [];
     if (this.#maxPendingBytes === 0) return discarded;
     let bytes = this.pendingBytes;
@@ -212,7 +212,7 @@ export class ChunkedMessageAssembler {
   }
 }
 
-function wholeOf(message: PartialMessage): {
+function assemble(message: PartialMessage): {
   readonly payload: Uint8Array;
   readonly messageId: MessageId;
   readonly chunkMessageIds: readonly MessageId[];

@@ -3,7 +3,7 @@ import type { MessageId } from "../message-id/message-id.ts";
 import type { ChunkPart } from "./chunked-message-assembler.ts";
 
 /** The initial buffer is this multiple of the first chunk's size, capped at the total size. */
-const FIRST_GROWTH = 8;
+const INITIAL_SIZE_FACTOR = 8;
 
 /** The chunks of a message received so far. The buffer grows with the data, so a false total cannot exhaust memory. */
 export class PartialMessage {
@@ -80,7 +80,7 @@ export class PartialMessage {
 
   #reserve(bytes: number, added: number): void {
     if (bytes <= this.#buffer.length) return;
-    const wanted = Math.max(bytes, this.#filled === 0 ? added * FIRST_GROWTH : this.#buffer.length * 2);
+    const wanted = Math.max(bytes, this.#filled === 0 ? added * INITIAL_SIZE_FACTOR : this.#buffer.length * 2);
     const grown = Buffer.allocUnsafeSlow(Math.min(this.#totalBytes, wanted));
     grown.set(this.#buffer.subarray(0, this.#filled));
     this.#buffer = grown;

@@ -76,7 +76,7 @@ export function wrongSize(type: CompressionType, claimed: number, found: number 
   return new ProtocolError("UNCOMPRESSED_SIZE", `${type} payload declares ${claimed} bytes but contains ${found}`);
 }
 
-export function damaged(type: CompressionType, reason: string, offset?: number, cause?: unknown): ProtocolError {
+export function corruptPayload(type: CompressionType, reason: string, offset?: number, cause?: unknown): ProtocolError {
   return new ProtocolError("DECOMPRESSION_FAILED", `${type} payload is corrupt: ${reason}`, {
     ...(offset === undefined ? {} : { offset }),
     cause,

@@ -1,4 +1,4 @@
-import { damaged, wrongSize } from "./codec.ts";
+import { corruptPayload, wrongSize } from "./codec.ts";
 
 /** Each byte of input yields at most this many bytes of output. */
 const MAX_RATIO = 255;
@@ -21,12 +21,12 @@ export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array 
     if (count === 15) {
       let more = 255;
       while (more === 255) {
-        if (at >= length) throw damaged("LZ4", "literal count runs past the end", at);
+        if (at >= length) throw corruptPayload("LZ4", "literal count runs past the end", at);
         more = input[at++] as number;
         count += more;
       }
     }
-    if (count > length - at) throw damaged("LZ4", "literals run past the end", at);
+    if (count > length - at) throw corruptPayload("LZ4", "literals run past the end", at);
     if (count > size - out) throw wrongSize("LZ4", size, "more");
     if (count > 32) {
       output.set(input.subarray(at, at + count), out);
@@ -37,16 +37,16 @@ export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array 
     }
     // Only the last sequence has no match.
     if (at === length) break;
-    if (length - at < 2) throw damaged("LZ4", "distance runs past the end", at);
+    if (length - at < 2) throw corruptPayload("LZ4", "distance runs past the end", at);
     const distance = (input[at] as number) | ((input[at + 1] as number) << 8);
     at += 2;
     if (distance === 0 || distance > out)
-      throw damaged("LZ4", `invalid distance ${distance} after ${out} bytes`, at - 2);
+      throw corruptPayload("LZ4", `invalid distance ${distance} after ${out} bytes`, at - 2);
     let matched = token & 15;
     if (matched === 15) {
       let more = 255;
       while (more === 255) {
-        if (at >= length) throw damaged("LZ4", "match length runs past the end", at);
+        if (at >= length) throw corruptPayload("LZ4", "match length runs past the end", at);
         more = input[at++] as number;
         matched += more;
       }
@@ -61,9 +61,9 @@ export function decompressLz4Block(input: Uint8Array, size: number): Uint8Array 
       // Copy byte by byte, since the match may overlap its own output.
       for (const stop = out + matched; out < stop; ) output[out++] = output[from++] as number;
     }
-    if (at === length) throw damaged("LZ4", "truncated sequence", at);
+    if (at === length) throw corruptPayload("LZ4", "truncated sequence", at);
   }
-  if (length === 0) throw damaged("LZ4", "empty input", 0);
+  if (length === 0) throw corruptPayload("LZ4", "empty input", 0);
   if (out !== size) throw wrongSize("LZ4", size, out);
   return output;
 }

@@ -1,5 +1,5 @@
 import { matchShift, matchSlot, matchTable, reserveMatchPositions } from "./match-table.ts";
-import { copyOut, scratchOf } from "./scratch.ts";
+import { copyOut, getScratch } from "./scratch.ts";
 
 const MIN_MATCH = 4;
 /** A block must end with at least five literals. */
@@ -21,7 +21,7 @@ function compressBound(size: number): number {
  */
 export function compressLz4Block(input: Uint8Array): Uint8Array {
   const length = input.length;
-  const output = scratchOf(compressBound(length));
+  const output = getScratch(compressBound(length));
   const base = reserveMatchPositions(length);
   const shift = matchShift(length);
   const lastStart = length - MATCH_START_LIMIT;
@@ -40,7 +40,7 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
     const slot = matchSlot(sequence, shift);
     let candidate = (matchTable[slot] as number) - base;
     matchTable[slot] = at + base;
-    if (candidate < 0 || at - candidate > MAX_DISTANCE || !sameFour(input, candidate, sequence)) {
+    if (candidate < 0 || at - candidate > MAX_DISTANCE || !matchesSequence(input, candidate, sequence)) {
       at += misses++ >> 6;
       continue;
     }
@@ -55,7 +55,7 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
     const distance = at - candidate;
     output[out++] = distance & 255;
     output[out++] = distance >>> 8;
-    if (end - at - MIN_MATCH >= 15) out = writeMore(output, out, end - at - MIN_MATCH - 15);
+    if (end - at - MIN_MATCH >= 15) out = writeExtendedLength(output, out, end - at - MIN_MATCH - 15);
     at = end;
     anchor = end;
   }
@@ -63,7 +63,7 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
   return copyOut(output, out);
 }
 
-function sameFour(input: Uint8Array, at: number, sequence: number): boolean {
+function matchesSequence(input: Uint8Array, at: number, sequence: number): boolean {
   return (
     ((input[at] as number) |
       ((input[at + 1] as number) << 8) |
@@ -89,7 +89,7 @@ function writeLiterals(
     output[out++] = (count << 4) | low;
   } else {
     output[out++] = 0xf0 | low;
-    out = writeMore(output, out, count - 15);
+    out = writeExtendedLength(output, out, count - 15);
   }
   if (count > 48) {
     output.set(input.subarray(from, to), out);
@@ -100,7 +100,7 @@ function writeLiterals(
 }
 
 /** Writes an extended length: a run of 255s, then the remainder. */
-function writeMore(output: Uint8Array, start: number, count: number): number {
+function writeExtendedLength(output: Uint8Array, start: number, count: number): number {
   let out = start;
   let rest = count;
   for (; rest >= 255; rest -= 255) output[out++] = 255;

@@ -1,5 +1,5 @@
 import { matchShift, matchSlot, matchTable, reserveMatchPositions } from "./match-table.ts";
-import { copyOut, scratchOf } from "./scratch.ts";
+import { copyOut, getScratch } from "./scratch.ts";
 
 const MIN_MATCH = 4;
 /** Copies are written with distances of at most two bytes, as the reference encoder does. */
@@ -22,7 +22,7 @@ function compressBound(size: number): number {
  */
 export function compressSnappy(input: Uint8Array): Uint8Array {
   const length = input.length;
-  const output = scratchOf(compressBound(length));
+  const output = getScratch(compressBound(length));
   let out = writeLength(output, length);
   const base = reserveMatchPositions(length);
   const shift = matchShift(length);
@@ -32,11 +32,11 @@ export function compressSnappy(input: Uint8Array): Uint8Array {
   // The step grows with each miss, to skip incompressible data quickly.
   let misses = 1 << 5;
   while (at <= lastStart) {
-    const sequence = fourAt(input, at);
+    const sequence = readInt32LE(input, at);
     const slot = matchSlot(sequence, shift);
     const candidate = (matchTable[slot] as number) - base;
     matchTable[slot] = at + base;
-    if (candidate < 0 || at - candidate > MAX_DISTANCE || fourAt(input, candidate) !== sequence) {
+    if (candidate < 0 || at - candidate > MAX_DISTANCE || readInt32LE(input, candidate) !== sequence) {
       at += misses++ >> 5;
       continue;
     }
@@ -52,7 +52,7 @@ export function compressSnappy(input: Uint8Array): Uint8Array {
   return copyOut(output, out);
 }
 
-function fourAt(input: Uint8Array, at: number): number {
+function readInt32LE(input: Uint8Array, at: number): number {
   return (
     (input[at] as number) |
     ((input[at + 1] as number) << 8) |

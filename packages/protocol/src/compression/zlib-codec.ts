@@ -1,5 +1,5 @@
 import { constants, deflateSync, inflateSync } from "node:zlib";
-import { type CompressionCodec, damaged, wrongSize } from "./codec.ts";
+import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 
 const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;
 
@@ -27,7 +27,7 @@ export const zlibCodec: CompressionCodec = {
     } catch (cause) {
       const { code = "", message } = cause as NodeJS.ErrnoException;
       if (code === "ERR_BUFFER_TOO_LARGE") throw wrongSize("ZLIB", uncompressedSize, "more");
-      throw CORRUPT_DATA.test(code) ? damaged("ZLIB", message, undefined, cause) : cause;
+      throw CORRUPT_DATA.test(code) ? corruptPayload("ZLIB", message, undefined, cause) : cause;
     }
     if (output.length !== uncompressedSize) throw wrongSize("ZLIB", uncompressedSize, output.length);
     return output;

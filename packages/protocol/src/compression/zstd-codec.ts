@@ -1,6 +1,6 @@
 import * as zlib from "node:zlib";
 import { ProtocolError } from "../errors.ts";
-import { type CompressionCodec, damaged, wrongSize } from "./codec.ts";
+import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 import { checkZstdFrames } from "./zstd-frames.ts";
 
 const DEFAULT_LEVEL = 3;
@@ -99,14 +99,14 @@ export function createNodeZstdCodec(host: NodeZstd): CompressionCodec | undefine
 
 function checked(input: Uint8Array, uncompressedSize: number, decompress: () => Uint8Array): Uint8Array {
   // The reference library accepts empty input, but a valid frame is never empty.
-  if (input.length === 0) throw damaged("ZSTD", "empty input", 0);
+  if (input.length === 0) throw corruptPayload("ZSTD", "empty input", 0);
   let output: Uint8Array;
   try {
     output = decompress();
   } catch (cause) {
     const { code = "", message } = cause as NodeJS.ErrnoException;
     const isCorrupt = message === WASM_CORRUPT_DATA || code === "ERR_BUFFER_TOO_LARGE" || NODE_CORRUPT_DATA.test(code);
-    throw isCorrupt ? damaged("ZSTD", message, undefined, cause) : cause;
+    throw isCorrupt ? corruptPayload("ZSTD", message, undefined, cause) : cause;
   }
   if (output.length !== uncompressedSize) throw wrongSize("ZSTD", uncompressedSize, output.length);
   return output;

@@ -1,4 +1,4 @@
-import { damaged, wrongSize } from "./codec.ts";
+import { corruptPayload, wrongSize } from "./codec.ts";
 
 const FRAME_MAGIC = 0xfd2fb528;
 /** The magic number of a skippable frame, without its last four bits. */
@@ -15,7 +15,7 @@ const MAX_BLOCK_BYTES = 128 * 1024;
 export function checkZstdFrames(input: Uint8Array, size: number): void {
   let at = 0;
   const skip = (bytes: number): void => {
-    if (bytes > input.length - at) throw damaged("ZSTD", "truncated frame", at);
+    if (bytes > input.length - at) throw corruptPayload("ZSTD", "truncated frame", at);
     at += bytes;
   };
   const read = (bytes: number): number => {
@@ -24,15 +24,15 @@ export function checkZstdFrames(input: Uint8Array, size: number): void {
     for (let i = 1; i <= bytes; i++) value = value * 256 + (input[at - i] as number);
     return value;
   };
-  let least = 0;
-  let most = 0;
+  let min = 0;
+  let max = 0;
   while (at < input.length) {
     const magic = read(4);
     if (magic >>> 4 === SKIPPABLE_MAGIC) {
       skip(read(4));
       continue;
     }
-    if (magic !== FRAME_MAGIC) throw damaged("ZSTD", "invalid magic number", at - 4);
+    if (magic !== FRAME_MAGIC) throw corruptPayload("ZSTD", "invalid magic number", at - 4);
     const descriptor = read(1);
     const singleSegment = (descriptor >>> 5) & 1;
     const dictionaryIdBytes = (1 << (descriptor & 3)) >>> 1;
@@ -48,9 +48,9 @@ export function checkZstdFrames(input: Uint8Array, size: number): void {
     }
     const checksumBytes = descriptor & 4;
     skip(checksumBytes);
-    least += stated;
-    most += sizeBytes === 0 ? capacity : Math.min(stated, capacity);
+    min += stated;
+    max += sizeBytes === 0 ? capacity : Math.min(stated, capacity);
   }
-  if (size < least) throw wrongSize("ZSTD", size, "more");
-  if (size > most) throw wrongSize("ZSTD", size, "fewer");
+  if (size < min) throw wrongSize("ZSTD", size, "more");
+  if (size > max) throw wrongSize("ZSTD", size, "fewer");
 }

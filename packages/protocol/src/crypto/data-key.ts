@@ -56,7 +56,7 @@ export function wrapDataKey(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
   try {
     return family === "rsa" ? publicEncrypt({ key: publicKey, ...OAEP }, dataKey) : wrapByEcies(publicKey, dataKey);
   } catch (cause) {
-    throw typed("ENCRYPTION_FAILED", "data key cannot be encrypted with this public key", cause);
+    throw toProtocolError("ENCRYPTION_FAILED", "data key cannot be encrypted with this public key", cause);
   }
 }
 
@@ -72,7 +72,7 @@ export function unwrapDataKey(privateKey: KeyObject, wrapped: Uint8Array): Uint8
       ? privateDecrypt({ key: privateKey, ...OAEP }, wrapped)
       : unwrapByEcies(privateKey, wrapped);
   } catch (cause) {
-    throw typed("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data", cause);
+    throw toProtocolError("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data", cause);
   }
 }
 
@@ -82,6 +82,10 @@ function familyOf(key: KeyObject): "rsa" | "ec" {
   throw new ProtocolError("INVALID_ENCRYPTION", `keys of type ${family ?? key.type} cannot wrap a data key`);
 }
 
-function typed(code: "ENCRYPTION_FAILED" | "DECRYPTION_FAILED", reason: string, cause: unknown): ProtocolError {
+function toProtocolError(
+  code: "ENCRYPTION_FAILED" | "DECRYPTION_FAILED",
+  reason: string,
+  cause: unknown,
+): ProtocolError {
   return ProtocolError.isProtocolError(cause) ? cause : new ProtocolError(code, reason, { cause });
 }

@@ -34,7 +34,7 @@ export function wrapByEcies(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
   const secret = diffieHellman({ privateKey: ephemeral.privateKey, publicKey });
   const { macKey, stream } = deriveKeys(point, secret, dataKey.length);
   const masked = xor(dataKey, stream);
-  return Buffer.concat([point, masked, codeOf(macKey, masked)]);
+  return Buffer.concat([point, masked, computeMac(macKey, masked)]);
 }
 
 /** Reverses {@link wrapByEcies}. The caller converts `node:crypto` errors to ProtocolError. */
@@ -57,7 +57,7 @@ export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8
   });
   const secret = diffieHellman({ privateKey, publicKey: ephemeral });
   const { macKey, stream } = deriveKeys(point, secret, masked.length);
-  if (!timingSafeEqual(codeOf(macKey, masked), wrapped.subarray(wrapped.length - MAC_BYTES))) {
+  if (!timingSafeEqual(computeMac(macKey, masked), wrapped.subarray(wrapped.length - MAC_BYTES))) {
     throw new ProtocolError("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data");
   }
   return xor(masked, stream);
@@ -82,7 +82,7 @@ function deriveKeys(
   };
 }
 
-function codeOf(macKey: Uint8Array, masked: Uint8Array): Uint8Array {
+function computeMac(macKey: Uint8Array, masked: Uint8Array): Uint8Array {
   return createHmac("sha1", macKey).update(masked).update(NO_PARAMETER_LENGTH).digest();
 }
 

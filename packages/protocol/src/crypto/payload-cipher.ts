@@ -15,7 +15,7 @@ const KEY_SIZES = new Map([
 ] as const);
 
 /** IVs are generated in bulk, because one `randomBytes` call costs more than encrypting a small payload. */
-const IVS_AT_ONCE = 256;
+const IV_POOL_SIZE = 256;
 let ivs = new Uint8Array(0);
 let ivsUsedBytes = 0;
 
@@ -27,7 +27,7 @@ export function createDataKey(): Uint8Array {
 /** Generates a random initialisation vector. Never reuse one with the same data key. */
 export function createEncryptionIv(): Uint8Array {
   if (ivsUsedBytes === ivs.length) {
-    ivs = randomBytes(ENCRYPTION_IV_BYTES * IVS_AT_ONCE);
+    ivs = randomBytes(ENCRYPTION_IV_BYTES * IV_POOL_SIZE);
     ivsUsedBytes = 0;
   }
   ivsUsedBytes += ENCRYPTION_IV_BYTES;

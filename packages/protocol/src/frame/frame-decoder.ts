@@ -8,7 +8,7 @@ const EMPTY: Buffer = Buffer.alloc(0);
  * Initial buffer for a partial frame, or four times the bytes received if that is larger. The buffer grows as data
  * arrives, so a peer cannot reserve memory just by declaring a large frame.
  */
-const FIRST_BYTES = 64 * 1024;
+const INITIAL_BUFFER_BYTES = 64 * 1024;
 
 /**
  * The offsets of a frame's parts. The decoder reuses this object, so it is valid only during the callback.
@@ -124,7 +124,7 @@ export class FrameDecoder {
     if (this.#partial === undefined) return pos;
     const total = this.#partialTotal;
     const taken = Math.min(total - this.#partialBytes, chunk.length - pos);
-    const frame = this.#withRoom(this.#partial, this.#partialBytes + taken);
+    const frame = this.#ensureCapacity(this.#partial, this.#partialBytes + taken);
     chunk.copy(frame, this.#partialBytes, pos, pos + taken);
     this.#partialBytes += taken;
     if (this.#partialBytes === total) {
@@ -150,7 +150,7 @@ export class FrameDecoder {
   /** Allocates room for `bytes` of the frame at `pos` and copies its two size fields. */
   #begin(source: Buffer, pos: number, chunkOffset: number, bytes: number): Buffer {
     const total = this.#checkedTotal(readUint32(source, pos), readUint32(source, pos + 4), chunkOffset);
-    const frame = Buffer.allocUnsafeSlow(Math.min(total, Math.max(FIRST_BYTES, bytes)));
+    const frame = Buffer.allocUnsafeSlow(Math.min(total, Math.max(INITIAL_BUFFER_BYTES, bytes)));
     source.copy(frame, 0, pos, pos + 8);
     this.#partial = frame;
     this.#partialBytes = 8;
@@ -159,7 +159,7 @@ export class FrameDecoder {
   }
 
   /** Grows the buffer at least fourfold if `bytes` does not fit, up to the frame's length. */
-  #withRoom(frame: Buffer, bytes: number): Buffer {
+  #ensureCapacity(frame: Buffer, bytes: number): Buffer {
     if (bytes <= frame.length) return frame;
     const larger = Buffer.allocUnsafeSlow(Math.min(this.#partialTotal, Math.max(4 * frame.length, bytes)));
     frame.copy(larger, 0, 0, this.#partialBytes);

@@ -170,12 +170,9 @@ function skipField(buf: Uint8Array, pos: number, end: number, tag: number, field
   return next;
 }
 
-export function checkInt32(name: string, value: number, least: number): number {
-  if (!Number.isInteger(value) || value < least || value > 0x7fffffff) {
-    throw new ProtocolError(
-      "INVALID_MESSAGE_ID",
-      `${name} must be an integer from ${least} to 2147483647, got ${value}`,
-    );
+export function checkInt32(name: string, value: number, min: number): number {
+  if (!Number.isInteger(value) || value < min || value > 0x7fffffff) {
+    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be an integer from ${min} to 2147483647, got ${value}`);
   }
   return value;
 }

@@ -1,6 +1,6 @@
 import type { ProtoReader } from "../protobuf/proto-reader.ts";
 
-const MAX_KEPT_BYTES = 256;
+const MAX_CACHED_BYTES = 256;
 
 /**
  * Creates a reader for a string field that rarely changes, such as the producer name. It reuses the previous string
@@ -16,7 +16,7 @@ export function readRepeatedText(): (reader: ProtoReader) => string {
     reader.pos = end;
     if (end - start === lastBytes.length && equals(buffer, start, lastBytes)) return lastText;
     const text = buffer.toString("utf8", start, end);
-    if (end - start <= MAX_KEPT_BYTES) {
+    if (end - start <= MAX_CACHED_BYTES) {
       lastBytes = Buffer.from(buffer.subarray(start, end));
       lastText = text;
     }

@@ -2,7 +2,7 @@
 // already checked every offset.
 
 /** Up to this length, a loop is faster than a native call. */
-const LOOP_UP_TO = 96;
+const MAX_LOOP_BYTES = 96;
 
 /** Writes an unsigned 32-bit number, big endian. */
 export function writeUint32(buffer: Uint8Array, pos: number, value: number): void {
@@ -25,7 +25,7 @@ export function readUint32(buffer: Uint8Array, pos: number): number {
 
 /** Copies `source[start, end)` to `target` at `pos`. */
 export function copyBytes(source: Buffer, start: number, end: number, target: Uint8Array, pos: number): void {
-  if (end - start > LOOP_UP_TO) {
+  if (end - start > MAX_LOOP_BYTES) {
     source.copy(target, pos, start, end);
     return;
   }

@@ -73,6 +73,6 @@ function parsePort(text: string, digits: string): number {
 
 function invalid(text: string, reason: string): ProtocolError {
   // Redact the userinfo, which may contain a password.
-  const shown = text.replace(/\/\/[^/]*@/g, "//***@").slice(0, 200);
-  return new ProtocolError("INVALID_SERVICE_URL", `${JSON.stringify(shown)}: ${reason}`);
+  const redacted = text.replace(/\/\/[^/]*@/g, "//***@").slice(0, 200);
+  return new ProtocolError("INVALID_SERVICE_URL", `${JSON.stringify(redacted)}: ${reason}`);
 }

@@ -73,7 +73,7 @@ export function formatConsumerCommand(command: ConsumerCommand): string {
 /** Parses a command like Pulsar's WebSocket service: a missing or unknown `type` means an acknowledgement. */
 export function parseConsumerCommand(text: string): ConsumerCommand | CommandRefusal {
   const json = parseJsonObject(text);
-  if (json === undefined) return noObject(text);
+  if (json === undefined) return notAnObject(text);
   switch (json["type"]) {
     case "isEndOfTopic":
       return { kind: "is-end-of-topic" };
@@ -91,14 +91,14 @@ export function parseConsumerCommand(text: string): ConsumerCommand | CommandRef
 /** Parses a reader command. Its `messageId` is ignored. */
 export function parseReaderCommand(text: string): ReaderCommand | CommandRefusal {
   const json = parseJsonObject(text);
-  if (json === undefined) return noObject(text);
+  if (json === undefined) return notAnObject(text);
   const { type, permitMessages = 0 } = json as Readonly<Record<string, unknown>>;
   if (type === "isEndOfTopic") return { kind: "is-end-of-topic" };
   const permit = permitOf(permitMessages);
   return permit.kind === "refused" ? permit : { kind: "confirm" };
 }
 
-function noObject(text: string): CommandRefusal {
+function notAnObject(text: string): CommandRefusal {
   return text.trim() === "null"
     ? { kind: "refused", closeCode: 1011, reason: "null" }
     : { kind: "refused", closeCode: 1006, reason: "not a JSON object" };

@@ -87,7 +87,7 @@ export function parseProducerParameters(query: URLSearchParams): ProducerParamet
 
 /** @throws ProtocolError `INVALID_WEBSOCKET_URL` naming the parameter: HTTP status 400 */
 export function parseConsumerParameters(query: URLSearchParams): ConsumerParameters {
-  const values = parseParameters(CONSUMER_PARAMETERS, cryptoFailureActionOr(query));
+  const values = parseParameters(CONSUMER_PARAMETERS, dropUnknownFailureAction(query));
   const { ackTimeoutMillis = 0, maxRedeliverCount } = values;
   if (ackTimeoutMillis !== 0 && ackTimeoutMillis < 1000) {
     throw new ProtocolError(
@@ -105,11 +105,11 @@ export function parseConsumerParameters(query: URLSearchParams): ConsumerParamet
 
 /** @throws ProtocolError `INVALID_WEBSOCKET_URL` naming the parameter: HTTP status 500 on the reader endpoint */
 export function parseReaderParameters(query: URLSearchParams): ReaderParameters {
-  return parseParameters(READER_PARAMETERS, cryptoFailureActionOr(query));
+  return parseParameters(READER_PARAMETERS, dropUnknownFailureAction(query));
 }
 
 /** Drops an unknown `cryptoFailureAction`. Pulsar's WebSocket service only logs it. */
-function cryptoFailureActionOr(query: URLSearchParams): URLSearchParams {
+function dropUnknownFailureAction(query: URLSearchParams): URLSearchParams {
   const given = query.get("cryptoFailureAction");
   if (given === null || (CONSUMER_PARAMETERS.cryptoFailureAction.values as readonly string[]).includes(given))
     return query;

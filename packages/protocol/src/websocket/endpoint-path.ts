@@ -47,11 +47,11 @@ export function parseEndpointPath(path: string): WebSocketEndpoint | EndpointRef
   const [root, second = "", ...rest] = path.replace(/^\//, "").split("/");
   if (root !== "ws") return refused(404, "unknown endpoint");
   if (second === "v3") return parseMultiTopic(rest);
-  const isOld = second !== "v2";
-  const [kind, ...parts] = isOld ? [second, ...rest] : rest;
+  const isLegacy = second !== "v2";
+  const [kind, ...parts] = isLegacy ? [second, ...rest] : rest;
   if (kind !== "producer" && kind !== "consumer" && kind !== "reader") return refused(404, "unknown endpoint");
   if (parts.length === 0) return refused(302, `${path}/`);
-  const scope = isOld ? 4 : 3;
+  const scope = isLegacy ? 4 : 3;
   if (kind === "consumer" && parts.length !== scope + 2) return refused(400, "Invalid topic name format");
   if (parts.length <= scope) return refused(500, "Invalid topic name format");
   const topic = readTopic(parts, scope, kind === "consumer" ? scope + 1 : parts.length);

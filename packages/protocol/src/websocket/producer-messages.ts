@@ -4,8 +4,8 @@ import { formatSendResult, readSendResult, WEBSOCKET_ERRORS, type WebSocketError
 import { isJsonObject, type JsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
 import { parseTimestamp } from "./timestamp.ts";
 
-const TEXTS = ["payload", "context", "key", "eventTime", "encryptionParam", "compressionType"] as const;
-const NUMBERS = ["deliverAfterMs", "deliverAt", "uncompressedMessageSize"] as const;
+const STRING_FIELDS = ["payload", "context", "key", "eventTime", "encryptionParam", "compressionType"] as const;
+const NUMBER_FIELDS = ["deliverAfterMs", "deliverAt", "uncompressedMessageSize"] as const;
 const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
 
 /** A publish request. */
@@ -84,7 +84,7 @@ export function parsePublish(text: string): Publish | PublishRefusal | PublishFa
   // Pulsar treats `null` as an empty object.
   const json = text.trim() === "null" ? {} : parseJsonObject(text);
   if (json === undefined) return malformed("not a JSON object");
-  const defect = findDefect(json);
+  const defect = findTypeError(json);
   if (defect !== undefined) return defect;
   const context = scalarText(json["context"]);
   const echo = context === undefined ? {} : { context };
@@ -160,7 +160,7 @@ export function parseReceipt(text: string): Receipt {
 }
 
 /** Returns an error for the first field with an invalid type. */
-function findDefect(json: JsonObject): PublishRefusal | PublishFatal | undefined {
+function findTypeError(json: JsonObject): PublishRefusal | PublishFatal | undefined {
   const properties = json["properties"] ?? undefined;
   if (properties !== undefined) {
     if (!isJsonObject(properties)) return malformed("properties must be an object");
@@ -174,11 +174,11 @@ function findDefect(json: JsonObject): PublishRefusal | PublishFatal | undefined
     if (!clusters.every((cluster) => typeof cluster === "string"))
       return malformed("replicationClusters must contain only strings");
   }
-  for (const name of TEXTS) {
+  for (const name of STRING_FIELDS) {
     const value = json[name] ?? undefined;
     if (value !== undefined && scalarText(value) === undefined) return malformed(`${name} must be a string`);
   }
-  for (const name of NUMBERS) {
+  for (const name of NUMBER_FIELDS) {
     const value = json[name] ?? undefined;
     if (value !== undefined && numberOf(value) === undefined) return malformed(`${name} must be a number`);
   }

@@ -10,7 +10,7 @@ const YEAR_10000_MS = 253_402_300_800_000;
  * Formats a UTC ISO date-time like Pulsar's WebSocket service, trimming trailing fractional zeros (`05.22Z`, `38Z`).
  */
 export function formatTimestamp(ms: number): string {
-  const text = ms >= YEAR_0_MS && ms < YEAR_10000_MS ? new Date(ms).toISOString() : formatFar(ms);
+  const text = ms >= YEAR_0_MS && ms < YEAR_10000_MS ? new Date(ms).toISOString() : formatExtendedYear(ms);
   return text.replace(/\.?0*Z$/, "Z");
 }
 
@@ -25,7 +25,7 @@ export function parseTimestamp(text: string): number | undefined {
 }
 
 /** Years with more than four digits have a sign and no leading zeros. */
-function formatFar(ms: number): string {
+function formatExtendedYear(ms: number): string {
   const cycles = Math.floor(ms / CYCLE_MS);
   const near = new Date(ms - cycles * CYCLE_MS);
   const year = near.getUTCFullYear() + cycles * CYCLE_YEARS;

@@ -7,8 +7,8 @@ import { pulsar, type SingleMessageMetadata } from "../../src/gen/pulsar-api.js"
 import { decodeGenerated, encodeGenerated } from "../../src/protobuf/int64-codec.ts";
 import { ProtoReader } from "../../src/protobuf/proto-reader.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
+import { accepts } from "../protocol-errors.ts";
 import { fieldsOfWire, randomMessage, unknownFields } from "../random-messages.ts";
-import { accepts } from "../refusal.ts";
 import { toVectorForm } from "../vectors/definitions.ts";
 
 const messages = fc.array(fc.tuple(randomMessage("SingleMessageMetadata"), fc.uint8Array({ maxLength: 60 })), {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { BatchReader } from "../../src/batch/batch-reader.ts";
 import { BatchWriter } from "../../src/batch/batch-writer.ts";
-import { refusalOf } from "../refusal.ts";
+import { catchProtocolError } from "../protocol-errors.ts";
 
 function pack(count: number): Buffer {
   const writer = new BatchWriter(16);
@@ -55,7 +55,7 @@ describe("a malformed batch", () => {
     for (let length = 0; length < container.length; length++) {
       // Copy, so that an out-of-bounds read cannot see the removed bytes.
       const cut = Buffer.from(Uint8Array.prototype.slice.call(container, 0, length));
-      expect(refusalOf(() => unpack(cut, 5)).code).toBe("INVALID_BATCH");
+      expect(catchProtocolError(() => unpack(cut, 5)).code).toBe("INVALID_BATCH");
     }
   });
 
@@ -67,7 +67,7 @@ describe("a malformed batch", () => {
     ["a count of NaN", Number.NaN],
     ["an infinite count", Number.POSITIVE_INFINITY],
   ])("is rejected with %s", (_, count) => {
-    expect(refusalOf(() => unpack(pack(5), count)).code).toBe("INVALID_BATCH");
+    expect(catchProtocolError(() => unpack(pack(5), count)).code).toBe("INVALID_BATCH");
   });
 
   it.each([
@@ -82,9 +82,9 @@ describe("a malformed batch", () => {
     ["a property that overruns the metadata", "00000006 0a0f 0a01 1800"],
     ["a property without a value", "00000007 0a03 0a0161 1800"],
   ])("is rejected with %s", (_, hex) => {
-    const refusal = refusalOf(() => unpack(bytes(hex), 1));
-    expect(refusal.code).toBe("INVALID_BATCH");
-    expect(refusal.offset).toBeGreaterThanOrEqual(0);
+    const protocolError = catchProtocolError(() => unpack(bytes(hex), 1));
+    expect(protocolError.code).toBe("INVALID_BATCH");
+    expect(protocolError.offset).toBeGreaterThanOrEqual(0);
   });
 
   it("yields the messages before the corrupt one", () => {
@@ -92,7 +92,7 @@ describe("a malformed batch", () => {
     const reader = new BatchReader(container.subarray(0, container.length - 1), 3);
     expect(reader.next()).toBeDefined();
     expect(reader.next()).toBeDefined();
-    expect(refusalOf(() => reader.next()).code).toBe("INVALID_BATCH");
+    expect(catchProtocolError(() => reader.next()).code).toBe("INVALID_BATCH");
     expect(reader.index).toBe(1);
   });
 });

@@ -171,9 +171,9 @@ describe("ChunkedMessageAssembler", () => {
     expect(assembler.expire(1099)).toEqual([]);
     expect(assembler.expire(1100)).toMatchObject([{ reason: "expired", uuid: "a" }]);
     expect(assembler.add(part(0, 3, { uuid: "c" }), 1150).discarded).toMatchObject([{ reason: "expired", uuid: "b" }]);
-    const patient = new ChunkedMessageAssembler({ expireAfterMs: 0 });
-    patient.add(part(0, 1), 0);
-    expect(patient.expire(1e12)).toEqual([]);
+    const neverExpires = new ChunkedMessageAssembler({ expireAfterMs: 0 });
+    neverExpires.add(part(0, 1), 0);
+    expect(neverExpires.expire(1e12)).toEqual([]);
   });
 
   it("drops all incomplete messages on clear", () => {

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { decodeCommand } from "../../src/command/decode-command.ts";
 import { encodeCommand } from "../../src/command/encode-command.ts";
 import { serverErrorName } from "../../src/command/enums.ts";
-import { refusalOf } from "../refusal.ts";
+import { catchProtocolError } from "../protocol-errors.ts";
 
 it.each([
   ["nothing", "", "MISSING_FIELD"],
@@ -19,7 +19,7 @@ it.each([
   ["a mismatched end-group tag", "0807 3a 06 0801 1001 2b 34", "INVALID_PROTOBUF"],
   ["a fixed field that runs past the end", "0807 3a 02 2900", "INVALID_PROTOBUF"],
 ])("rejects %s", (_, hex, code) => {
-  expect(refusalOf(() => decodeCommand(Buffer.from(hex.replaceAll(" ", ""), "hex"))).code).toBe(code);
+  expect(catchProtocolError(() => decodeCommand(Buffer.from(hex.replaceAll(" ", ""), "hex"))).code).toBe(code);
 });
 
 it("rejects deeply nested ids", () => {
@@ -28,12 +28,12 @@ it("rejects deeply nested ids", () => {
   for (let level = 0; level < 20; level++) id = Buffer.concat([plain, Buffer.from([0x3a]), varint(id.length), id]);
   const body = Buffer.concat([Buffer.from([0x08, 1, 0x12]), varint(id.length), id]);
   const command = Buffer.concat([Buffer.from([0x08, 9, 0x4a]), varint(body.length), body]);
-  expect(refusalOf(() => decodeCommand(command)).code).toBe("INVALID_PROTOBUF");
+  expect(catchProtocolError(() => decodeCommand(command)).code).toBe("INVALID_PROTOBUF");
 });
 
 it("reports the offset of malformed data", () => {
   const command = Buffer.from("0807 3a 02 08ff".replaceAll(" ", ""), "hex");
-  expect(refusalOf(() => decodeCommand(command)).offset).toBe(5);
+  expect(catchProtocolError(() => decodeCommand(command)).offset).toBe(5);
 });
 
 it("falls back to the generated decoder when a hot command's fields are reordered", () => {
@@ -55,7 +55,7 @@ it("preserves unknown enum values", () => {
 
 it("rejects a 64-bit field that is not a number or bigint", () => {
   const requestId = "1" as unknown as number;
-  expect(refusalOf(() => encodeCommand("SUCCESS", { requestId })).code).toBe("INVALID_ARGUMENT");
+  expect(catchProtocolError(() => encodeCommand("SUCCESS", { requestId })).code).toBe("INVALID_ARGUMENT");
 });
 
 function varint(value: number): Buffer {

@@ -79,7 +79,7 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("corrupt %s", (type: C
   const codec = codecOf(type);
   const input = Buffer.from("a lie of a size is a lie of a size is a lie of a size, as ever".repeat(3));
   const compressed = Uint8Array.from(codec.compress(input));
-  const refusal = expect.objectContaining({
+  const protocolError = expect.objectContaining({
     name: "ProtocolError",
     code: expect.stringMatching(/^(UNCOMPRESSED_SIZE|DECOMPRESSION_FAILED)$/),
   });
@@ -87,7 +87,7 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("corrupt %s", (type: C
   it.each([0, 1, 10, input.length - 1, input.length + 1, input.length + 1000, 5_000_000])(
     "rejects a wrong declared size of %i bytes",
     (size) => {
-      expect(() => codec.decompress(compressed, size)).toThrow(refusal);
+      expect(() => codec.decompress(compressed, size)).toThrow(protocolError);
     },
   );
 
@@ -95,7 +95,7 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("corrupt %s", (type: C
     // The last bytes of a zlib stream are its end and checksum, which Java's streams lack.
     const spare = type === "ZLIB" ? 6 : 0;
     for (let end = 0; end < compressed.length - spare; end++) {
-      expect(() => codec.decompress(compressed.subarray(0, end), input.length)).toThrow(refusal);
+      expect(() => codec.decompress(compressed.subarray(0, end), input.length)).toThrow(protocolError);
     }
   });
 
@@ -115,8 +115,8 @@ describe.each(["LZ4", "ZLIB", "ZSTD", "SNAPPY"] as const)("corrupt %s", (type: C
 
   it("stops a decompression bomb at its declared size", () => {
     const bomb = Uint8Array.from(codec.compress(new Uint8Array(3_000_000)));
-    expect(() => codec.decompress(bomb, 1000)).toThrow(refusal);
-    expect(() => decompressPayload(codec, bomb, 3_000_000, 1_000_000)).toThrow(refusal);
+    expect(() => codec.decompress(bomb, 1000)).toThrow(protocolError);
+    expect(() => decompressPayload(codec, bomb, 3_000_000, 1_000_000)).toThrow(protocolError);
   });
 });
 

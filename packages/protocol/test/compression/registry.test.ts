@@ -56,9 +56,9 @@ describe("CompressionRegistry", () => {
 
   it("uses a registered codec immediately", () => {
     const registry = new CompressionRegistry();
-    const plugged: CompressionCodec = { ...fakeCodec(), type: "LZ4" };
-    registry.register(plugged);
-    expect(registry.get("LZ4")).toBe(plugged);
+    const custom: CompressionCodec = { ...fakeCodec(), type: "LZ4" };
+    registry.register(custom);
+    expect(registry.get("LZ4")).toBe(custom);
   });
 });
 

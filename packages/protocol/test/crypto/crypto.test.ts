@@ -91,12 +91,12 @@ describe("data keys", () => {
   });
 
   it("require a valid RSA or EC key", () => {
-    const refusal = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
-    expect(() => readEncryptionPublicKey("no key")).toThrow(refusal);
-    expect(() => readEncryptionPrivateKey(pem("rsa-a-public.pem"))).toThrow(refusal);
+    const protocolError = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
+    expect(() => readEncryptionPublicKey("no key")).toThrow(protocolError);
+    expect(() => readEncryptionPrivateKey(pem("rsa-a-public.pem"))).toThrow(protocolError);
     const other = generateKeyPairSync("ed25519");
-    expect(() => wrapDataKey(other.publicKey, createDataKey())).toThrow(refusal);
-    expect(() => unwrapDataKey(createSecretKey(createDataKey()), createDataKey())).toThrow(refusal);
+    expect(() => wrapDataKey(other.publicKey, createDataKey())).toThrow(protocolError);
+    expect(() => unwrapDataKey(createSecretKey(createDataKey()), createDataKey())).toThrow(protocolError);
   });
 });
 
@@ -121,21 +121,21 @@ describe("encrypted payloads", () => {
   });
 
   it("are rejected with a flipped bit, wrong key or wrong IV", () => {
-    const refusal = expect.objectContaining({ code: "DECRYPTION_FAILED" });
+    const protocolError = expect.objectContaining({ code: "DECRYPTION_FAILED" });
     for (let at = 0; at < payload.length; at++) {
       const changed = Uint8Array.from(payload);
       changed[at] = (changed[at] as number) ^ 0x10;
-      expect(() => decryptPayload(dataKey, iv, changed)).toThrow(refusal);
+      expect(() => decryptPayload(dataKey, iv, changed)).toThrow(protocolError);
     }
-    expect(() => decryptPayload(createDataKey(), iv, payload)).toThrow(refusal);
-    expect(() => decryptPayload(dataKey, createEncryptionIv(), payload)).toThrow(refusal);
+    expect(() => decryptPayload(createDataKey(), iv, payload)).toThrow(protocolError);
+    expect(() => decryptPayload(dataKey, createEncryptionIv(), payload)).toThrow(protocolError);
   });
 
   it("are rejected with an invalid payload, key or IV size", () => {
-    const refusal = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
-    expect(() => decryptPayload(dataKey, iv, payload.subarray(0, 15))).toThrow(refusal);
-    expect(() => decryptPayload(dataKey, iv.subarray(1), payload)).toThrow(refusal);
-    expect(() => decryptPayload(dataKey.subarray(1), iv, payload)).toThrow(refusal);
+    const protocolError = expect.objectContaining({ code: "INVALID_ENCRYPTION" });
+    expect(() => decryptPayload(dataKey, iv, payload.subarray(0, 15))).toThrow(protocolError);
+    expect(() => decryptPayload(dataKey, iv.subarray(1), payload)).toThrow(protocolError);
+    expect(() => decryptPayload(dataKey.subarray(1), iv, payload)).toThrow(protocolError);
     expect(() => encryptPayload(dataKey.subarray(1), iv, payload)).toThrow(
       expect.objectContaining({ code: "ENCRYPTION_FAILED" }),
     );

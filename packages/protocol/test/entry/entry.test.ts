@@ -6,7 +6,7 @@ import { encodeMessageFrame } from "../../src/entry/message-frame.ts";
 import { encodeSendFrame } from "../../src/entry/send-frame.ts";
 import type { MessageMetadata } from "../../src/gen/pulsar-api.js";
 import { encodeBrokerEntryMetadata } from "../../src/metadata/broker-entry-metadata.ts";
-import { refusalOf } from "../refusal.ts";
+import { catchProtocolError } from "../protocol-errors.ts";
 
 const send = { producerId: 1, sequenceId: 2 };
 const metadata: MessageMetadata = { producerName: "p", sequenceId: 2, publishTime: 3 };
@@ -53,14 +53,14 @@ describe("an entry", () => {
       broken[bit >> 3] = (broken[bit >> 3] ?? 0) ^ (1 << (bit & 7));
       // A corrupt magic number reads as "no checksum", which makes the metadata size invalid.
       const code = bit < 16 ? /INVALID_SIZE|INVALID_MAGIC/ : /CHECKSUM_MISMATCH|INVALID_SIZE/;
-      expect(refusalOf(() => decodeEntry(broken)).code).toMatch(code);
+      expect(catchProtocolError(() => decodeEntry(broken)).code).toMatch(code);
     }
   });
 
   it("is rejected when truncated at any byte", () => {
     const entry = entryOf(encodeSendFrame(send, metadata, Buffer.from("payload")));
     for (let length = 0; length < entry.length; length++) {
-      expect(refusalOf(() => decodeEntry(Uint8Array.from(entry.subarray(0, length)))).code).toMatch(
+      expect(catchProtocolError(() => decodeEntry(Uint8Array.from(entry.subarray(0, length)))).code).toMatch(
         /FRAME_TRUNCATED|INVALID_SIZE|CHECKSUM_MISMATCH/,
       );
     }

@@ -5,7 +5,7 @@ import { decodeCommand } from "../../src/command/decode-command.ts";
 import { decodeEntry } from "../../src/entry/decode-entry.ts";
 import { FrameDecoder } from "../../src/frame/frame-decoder.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
-import { accepts } from "../refusal.ts";
+import { accepts } from "../protocol-errors.ts";
 import { vectorsByCapture } from "../vectors/vectors.ts";
 
 const frames = [...vectorsByCapture.values()]

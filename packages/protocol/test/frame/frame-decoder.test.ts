@@ -4,7 +4,7 @@ import { FrameDecoder } from "../../src/frame/frame-decoder.ts";
 import { encodeFrame } from "../../src/frame/frame-encoder.ts";
 import { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "../../src/frame/limits.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
-import { accepts, refusalOf } from "../refusal.ts";
+import { accepts, catchProtocolError } from "../protocol-errors.ts";
 
 function sizes(total: number, command: number): Buffer {
   const head = Buffer.alloc(8);
@@ -29,11 +29,11 @@ describe("frame size validation", () => {
       const decoder = new FrameDecoder();
       const before = decoder.allocatedBytes;
       const bytes = sizes(total, command);
-      const refusal = refusalOf(() => {
+      const protocolError = catchProtocolError(() => {
         decoder.decode(bytes.subarray(0, splitAt), ignore);
         decoder.decode(bytes.subarray(splitAt), ignore);
       });
-      expect(refusal).toMatchObject({ code, offset });
+      expect(protocolError).toMatchObject({ code, offset });
       expect(decoder.allocatedBytes).toBe(before);
     }
   });
@@ -45,7 +45,7 @@ describe("frame size validation", () => {
     decoder.decode(frame, ({ commandEnd, end }) => frames.push(commandEnd, end));
     expect(frames).toEqual([frame.length, frame.length]);
     expect(
-      refusalOf(() => decoder.decode(encodeFrame(Buffer.alloc(100 + FRAME_OVERHEAD_BYTES - 3)), ignore)).code,
+      catchProtocolError(() => decoder.decode(encodeFrame(Buffer.alloc(100 + FRAME_OVERHEAD_BYTES - 3)), ignore)).code,
     ).toBe("FRAME_TOO_LARGE");
   });
 
@@ -72,7 +72,8 @@ describe("frame size validation", () => {
     const decoder = new FrameDecoder();
     decoder.decode(encodeFrame(Buffer.alloc(20)), ignore);
     expect(
-      refusalOf(() => decoder.decode(Buffer.concat([encodeFrame(Buffer.alloc(1)), sizes(2, 0)]), ignore)).offset,
+      catchProtocolError(() => decoder.decode(Buffer.concat([encodeFrame(Buffer.alloc(1)), sizes(2, 0)]), ignore))
+        .offset,
     ).toBe(37);
   });
 });
@@ -80,8 +81,8 @@ describe("frame size validation", () => {
 describe("a failed decoder", () => {
   it("rejects further input with the same error", () => {
     const decoder = new FrameDecoder();
-    const refusal = refusalOf(() => decoder.decode(sizes(1, 0), ignore));
-    expect(refusalOf(() => decoder.decode(encodeFrame(Buffer.alloc(3)), ignore))).toBe(refusal);
+    const protocolError = catchProtocolError(() => decoder.decode(sizes(1, 0), ignore));
+    expect(catchProtocolError(() => decoder.decode(encodeFrame(Buffer.alloc(3)), ignore))).toBe(protocolError);
   });
 
   it("rejects further input after onFrame throws", () => {
@@ -93,7 +94,10 @@ describe("a failed decoder", () => {
         throw failure;
       }),
     ).toThrow(failure);
-    expect(refusalOf(() => decoder.decode(frame, ignore))).toMatchObject({ code: "INVALID_ARGUMENT", cause: failure });
+    expect(catchProtocolError(() => decoder.decode(frame, ignore))).toMatchObject({
+      code: "INVALID_ARGUMENT",
+      cause: failure,
+    });
   });
 });
 

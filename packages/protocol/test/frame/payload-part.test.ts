@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readPayloadPart, verifyChecksum } from "../../src/frame/payload-part.ts";
-import { refusalOf } from "../refusal.ts";
+import { catchProtocolError } from "../protocol-errors.ts";
 
 function bytes(hex: string): Buffer {
   return Buffer.from(hex.replaceAll(" ", ""), "hex");
@@ -52,7 +52,7 @@ describe("a payload part", () => {
     ["nothing after the broker entry metadata", "0e02 00000001 aa", "FRAME_TRUNCATED"],
     ["duplicate broker entry metadata", "0e02 00000001 aa 0e02 00000001 aa 00000000", "INVALID_MAGIC"],
   ])("is rejected with %s", (_, hex, code) => {
-    expect(refusalOf(() => read(hex)).code).toBe(code);
+    expect(catchProtocolError(() => read(hex)).code).toBe(code);
   });
 
   it("is rejected when the checksummed bytes change", () => {
@@ -60,7 +60,7 @@ describe("a payload part", () => {
     const buffer = bytes("0e01 48674bc7 00000000");
     verifyChecksum(buffer, readPayloadPart(buffer, 0, buffer.length));
     const more = bytes("0e01 48674bc7 00000000 00");
-    expect(refusalOf(() => verifyChecksum(more, readPayloadPart(more, 0, more.length)))).toMatchObject({
+    expect(catchProtocolError(() => verifyChecksum(more, readPayloadPart(more, 0, more.length)))).toMatchObject({
       code: "CHECKSUM_MISMATCH",
       offset: 6,
     });

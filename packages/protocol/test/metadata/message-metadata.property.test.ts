@@ -5,8 +5,8 @@ import { decodeMessageMetadata } from "../../src/metadata/message-metadata-decod
 import { encodeMessageMetadata, sizeofMessageMetadata } from "../../src/metadata/message-metadata-encoder.ts";
 import { decodeGenerated, encodeGenerated } from "../../src/protobuf/int64-codec.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
+import { accepts, catchProtocolError } from "../protocol-errors.ts";
 import { fieldsOfWire, randomMessage, unknownFields } from "../random-messages.ts";
-import { accepts, refusalOf } from "../refusal.ts";
 import { definitions, toVectorForm } from "../vectors/definitions.ts";
 
 const values = randomMessage("MessageMetadata") as fc.Arbitrary<MessageMetadata>;
@@ -68,7 +68,7 @@ describe("the specialised MessageMetadata codec", () => {
     expect(required).toHaveLength(3);
     for (const { number } of required) {
       const rest = fieldsOfWire(encoded).filter((field) => (field[0] ?? 0) >> 3 !== number);
-      expect(refusalOf(() => decodeMessageMetadata(Buffer.concat(rest))).code).toBe("MISSING_FIELD");
+      expect(catchProtocolError(() => decodeMessageMetadata(Buffer.concat(rest))).code).toBe("MISSING_FIELD");
     }
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ProtoReader } from "../../src/protobuf/proto-reader.ts";
 import { ProtoWriter } from "../../src/protobuf/proto-writer.ts";
-import { refusalOf } from "../refusal.ts";
+import { catchProtocolError } from "../protocol-errors.ts";
 
 function written(write: (writer: ProtoWriter) => void, capacityBytes = 1): Buffer {
   const writer = new ProtoWriter(capacityBytes);
@@ -66,9 +66,9 @@ describe("a written value", () => {
 describe("a reader", () => {
   it("never reads past its end in a larger buffer", () => {
     const bytes = Buffer.from([0x80, 0x01, 0x02]);
-    expect(refusalOf(() => new ProtoReader().reset(bytes, 0, 1).uint32()).code).toBe("INVALID_PROTOBUF");
-    expect(refusalOf(() => new ProtoReader().reset(bytes, 2, 2).int64()).code).toBe("INVALID_PROTOBUF");
-    expect(refusalOf(() => new ProtoReader().reset(Buffer.from([2, 1, 1]), 0, 2).bytes()).code).toBe(
+    expect(catchProtocolError(() => new ProtoReader().reset(bytes, 0, 1).uint32()).code).toBe("INVALID_PROTOBUF");
+    expect(catchProtocolError(() => new ProtoReader().reset(bytes, 2, 2).int64()).code).toBe("INVALID_PROTOBUF");
+    expect(catchProtocolError(() => new ProtoReader().reset(Buffer.from([2, 1, 1]), 0, 2).bytes()).code).toBe(
       "INVALID_PROTOBUF",
     );
   });
@@ -85,11 +85,11 @@ describe("a reader", () => {
     const nested = reader(Buffer.from("0b13080112014114 0c 1005".replaceAll(" ", ""), "hex"));
     nested.skip(nested.uint32());
     expect(nested.uint32()).toBe(0x10);
-    expect(refusalOf(() => reader(group).skip(0x0b)).code).toBe("INVALID_PROTOBUF");
+    expect(catchProtocolError(() => reader(group).skip(0x0b)).code).toBe("INVALID_PROTOBUF");
   });
 
   it("rejects deeply nested groups", () => {
     const deep = reader(Buffer.alloc(100, 0x0b));
-    expect(refusalOf(() => deep.skip(0x0b)).reason).toBe("groups are nested too deeply");
+    expect(catchProtocolError(() => deep.skip(0x0b)).reason).toBe("groups are nested too deeply");
   });
 });

@@ -12,7 +12,7 @@ import { schemaVersionFromBytes, schemaVersionToBytes } from "../../src/schema-i
 import { schemaInfoFromWire, schemaInfoToWire } from "../../src/schema-info/wire-schema.ts";
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, "hex"));
-const refusal = expect.objectContaining({ name: "ProtocolError", code: "INVALID_SCHEMA" });
+const protocolError = expect.objectContaining({ name: "ProtocolError", code: "INVALID_SCHEMA" });
 
 describe("schema types", () => {
   it("match the values in the protocol definition", () => {
@@ -24,7 +24,7 @@ describe("schema types", () => {
     const defined = Object.entries(enums["Schema.Type"]).map(([name, number]) => [plain(name), number]);
     expect(own).toEqual(Object.fromEntries(defined));
     for (const type of SCHEMA_TYPES) expect(schemaTypeFromWire(schemaTypeToWire(type))).toBe(type);
-    expect(() => schemaTypeFromWire(22)).toThrow(refusal);
+    expect(() => schemaTypeFromWire(22)).toThrow(protocolError);
   });
 });
 
@@ -55,7 +55,7 @@ describe("schemas in commands", () => {
     const info = schemaInfoFromWire(wire);
     schemaData.fill(0);
     expect(info).toEqual({ name: "", type: "INT64", schemaData: bytes("7b7d"), properties: {} });
-    expect(() => schemaInfoFromWire({ ...wire, type: 99 })).toThrow(refusal);
+    expect(() => schemaInfoFromWire({ ...wire, type: 99 })).toThrow(protocolError);
   });
 });
 
@@ -69,7 +69,7 @@ describe("schema versions", () => {
 
   it("are undefined when empty and rejected with a wrong length", () => {
     expect(schemaVersionFromBytes(new Uint8Array(0))).toBeUndefined();
-    expect(() => schemaVersionFromBytes(bytes("0001"))).toThrow(refusal);
+    expect(() => schemaVersionFromBytes(bytes("0001"))).toThrow(protocolError);
   });
 });
 
@@ -97,7 +97,7 @@ describe("key-value bytes", () => {
     "fffffffe00000000",
     "000000000000000000",
   ])("are rejected when malformed: %j", (hex) => {
-    expect(() => unpackKeyValue(bytes(hex))).toThrow(refusal);
+    expect(() => unpackKeyValue(bytes(hex))).toThrow(protocolError);
   });
 });
 
@@ -138,6 +138,6 @@ describe("key-value schemas", () => {
     ["properties that are not valid JSON", { properties: { "value.schema.properties": "{" } }],
   ])("are rejected with %s", (_, changes) => {
     const info = { ...packKeyValueSchema({ key, value, encodingType: "INLINE" }), ...changes };
-    expect(() => unpackKeyValueSchema(info)).toThrow(refusal);
+    expect(() => unpackKeyValueSchema(info)).toThrow(protocolError);
   });
 });

@@ -57,9 +57,9 @@ describe("TopicName", () => {
     expect(partition.toString()).toBe("persistent://public/default/t-partition-3");
     expect(partition.partition(3)).toBe(partition);
     expect(topic.partitionedTopic).toBe(topic);
-    const refusal = expect.objectContaining({ code: "INVALID_TOPIC_NAME" });
-    expect(() => partition.partition(4)).toThrow(refusal);
-    for (const index of [-1, 1.5, 2 ** 31]) expect(() => topic.partition(index)).toThrow(refusal);
+    const protocolError = expect.objectContaining({ code: "INVALID_TOPIC_NAME" });
+    expect(() => partition.partition(4)).toThrow(protocolError);
+    for (const index of [-1, 1.5, 2 ** 31]) expect(() => topic.partition(index)).toThrow(protocolError);
   });
 
   it("percent-encodes REST paths", () => {

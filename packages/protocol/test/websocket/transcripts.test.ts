@@ -27,7 +27,7 @@ const transcripts = readdirSync(folder).map((file) => {
 });
 
 /** Returns the HTTP status for an upgrade request, 101 on success. */
-function answerTo(connect: string): number {
+function upgradeStatus(connect: string): number {
   const [path = "", search = ""] = connect.replaceAll("{run}", "r").split("?", 2);
   const endpoint = parseEndpointPath(path);
   if (endpoint.kind === "refused") return endpoint.status;
@@ -55,9 +55,9 @@ function answerTo(connect: string): number {
 it.each(transcripts)("%s: accepts valid upgrades and rejects invalid parameters", (_, steps) => {
   for (const { connect, upgrade, message = "" } of steps) {
     if (connect === undefined) continue;
-    if (upgrade === 101) expect([connect, answerTo(connect)]).toEqual([connect, 101]);
+    if (upgrade === 101) expect([connect, upgradeStatus(connect)]).toEqual([connect, 101]);
     if (upgrade === 400 && message.startsWith("Invalid query params")) {
-      expect([connect, answerTo(connect)]).toEqual([connect, 400]);
+      expect([connect, upgradeStatus(connect)]).toEqual([connect, 400]);
     }
   }
 });

@@ -1,7 +1,7 @@
 import { ProtocolError } from "../src/errors.ts";
 
 /** Returns the ProtocolError thrown by `run`. Any other outcome fails the test. */
-export function refusalOf(run: () => unknown): ProtocolError {
+export function catchProtocolError(run: () => unknown): ProtocolError {
   try {
     run();
   } catch (error) {
