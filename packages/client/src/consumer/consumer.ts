@@ -8,163 +8,161 @@ import type { Transaction } from "../transaction/transaction.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";
 
-/** Whether a consumer is attached to a broker, on its way there, or done. */
+/** The connection state of a consumer. */
 export type ConsumerState = SessionStateName;
 
-/** A change of a consumer's state. */
+/** Payload of a consumer's `stateChange` event. */
 export interface ConsumerStateChange {
   readonly state: ConsumerState;
-  /** Why, for `reconnecting` and `failed`. */
+  /** The cause, for `reconnecting` and `failed`. */
   readonly error?: PulsarError | undefined;
 }
 
-/** A message, a batch or a chunk that could not be read, and is not handed out. */
+/** A message, batch or chunk that could not be read and was not delivered. */
 export interface UnreadableMessage {
   readonly messageId: MessageId;
   /** ChecksumError, CryptoError or InvalidMessageError. */
   readonly error: PulsarError;
-  /** True when it has been acknowledged as damaged; false when it stays on the subscription. */
+  /** True if it was acknowledged as corrupt, false if it remains on the subscription. */
   readonly isAcknowledged: boolean;
 }
 
-/** Chunks of a message that will not be completed. */
+/** The discarded chunks of an incomplete message. */
 export interface ChunksDiscarded {
   readonly messageIds: readonly MessageId[];
   readonly reason: string;
-  /** True when they have been acknowledged, so that the message is lost; false when they will come again. */
+  /** True if the chunks were acknowledged and the message is lost, false if they will be redelivered. */
   readonly isAcknowledged: boolean;
 }
 
-/** Events of a consumer. */
+/** Events emitted by a consumer. */
 export interface ConsumerEvents {
   readonly stateChange: ConsumerStateChange;
-  /** Failover: whether this consumer is the one that gets the messages. */
+  /** This consumer became active or inactive on a Failover subscription. */
   readonly activeConsumerChange: { readonly isActive: boolean };
-  /** The topic is terminated and everything in it was delivered and acknowledged. */
+  /** The topic is terminated and all its messages have been delivered and acknowledged. */
   readonly endOfTopic: { readonly topic: string };
   readonly unreadableMessage: UnreadableMessage;
-  /** The `messageListener` threw, or rejected. */
+  /** The `messageListener` threw or rejected. */
   readonly listenerError: { readonly messageId: MessageId; readonly topic: string; readonly error: unknown };
   readonly chunksDiscarded: ChunksDiscarded;
-  /** A topic is consumed from now on: it was added, or a pattern found it. Also one of a pattern that had failed. */
+  /** A topic was added or matched the pattern, or a failed topic of a pattern consumer recovered. */
   readonly topicAdded: { readonly topic: string };
-  /** A topic is not consumed any more: it was removed, or a pattern found it deleted. */
+  /** A topic was removed, or pattern discovery found that it was deleted. */
   readonly topicRemoved: { readonly topic: string };
   /**
-   * One of several topics cannot be consumed any more; the others go on. A topic of a pattern is tried again with each
-   * `patternAutoDiscoveryPeriodMs`. The consumer itself fails with its last topic, unless a pattern may find others.
+   * One topic failed while the others continue. A pattern consumer retries it every `patternAutoDiscoveryPeriodMs`. Any
+   * other consumer fails when its last topic does.
    */
   readonly topicFailed: { readonly topic: string; readonly error: PulsarError };
 }
 
-/** How one receive waits. */
+/** Options for {@link Consumer.receive}. */
 export interface ReceiveOptions {
-  /** Milliseconds; then TimeoutError. 0 takes what is there already. For ever without it. */
+  /** Milliseconds until TimeoutError. 0 only takes an already queued message. Default: no timeout. */
   readonly timeoutMs?: number | undefined;
-  /** Gives up when aborted, with the signal's reason. No message is lost by that. */
+  /** Cancels the call, which rejects with the signal's reason. No message is lost. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How one acknowledgement is made. */
+/** Options for acknowledging messages. */
 export interface AcknowledgeOptions {
   /**
-   * Acknowledges in a transaction: the messages are gone for good once that is committed, and come again when it is aborted.
-   * Until then no consumer gets them.
+   * Acknowledges within a transaction. The messages are removed on commit and redelivered on abort. No consumer
+   * receives them in the meantime.
    */
   readonly transaction?: Transaction | undefined;
 }
 
-/** How messages are asked for again. */
+/** Options for {@link Consumer.negativeAcknowledge}. */
 export interface NegativeAcknowledgeOptions {
-  /** Milliseconds until they are, at least 100, in place of `negativeAckRedeliveryDelayMs` and its back-off. */
+  /** Redelivery delay in milliseconds, at least 100. Overrides `negativeAckRedeliveryDelayMs` and the backoff. */
   readonly delayMs?: number | undefined;
 }
 
-/** What the copy of a message in the retry or dead letter topic carries besides. */
+/** Options for copying a message to the retry or dead letter topic. */
 export interface ReconsumeLaterOptions extends CallOptions {
-  /** Added to its properties, in place of those of the same name. */
+  /** Properties to add to the copy. They override existing ones with the same name. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
 }
 
-/** How a subscription is deleted. */
+/** Options for {@link Consumer.unsubscribe}. */
 export interface UnsubscribeOptions extends CallOptions {
-  /** Default false. Cuts the other consumers off. */
+  /** Disconnects the subscription's other consumers. Default false. */
   readonly force?: boolean | undefined;
 }
 
-/** Where a seek goes: a message, `MessageId.earliest`, `MessageId.latest`, or a publish time. */
+/** A message id, `MessageId.earliest`, `MessageId.latest` or a publish time to seek to. */
 export type SeekTarget =
   | MessageId
   | {
-      /** Milliseconds since 1970: the first message published at or after that time comes next. */
+      /** Milliseconds since the epoch. Seeks to the first message published at or after this time. */
       readonly timestamp: number;
     };
 
 /**
- * Chooses where each partition goes: called once for each, with its full name (that of the topic where it has none),
- * before any of them moves. Undefined leaves that partition where it is.
+ * Returns the seek target for a partition, or undefined to skip it. Called once with the full name of each partition or
+ * non-partitioned topic, before any seek starts.
  */
 export type SeekFunction = (topic: string) => SeekTarget | undefined;
 
-/** What can be acknowledged: a message, its id (also one stored earlier), or a list of either. */
+/** A message, a message id (including a stored one), or a list of either. */
 export type Acknowledgeable<T> = Message<T> | MessageId | readonly (Message<T> | MessageId)[];
 
 /**
- * Receives the messages of one subscription. It outlives its connection: after a loss it subscribes again, and everything
- * that was not acknowledged comes again.
+ * Receives messages from a subscription. It resubscribes after a lost connection, and unacknowledged messages are
+ * redelivered.
  *
- * An async iterable: `for await (const message of consumer)` runs until the consumer is closed; leaving the loop does not
- * close it.
+ * `for await (const message of consumer)` runs until the consumer is closed. Leaving the loop does not close it.
  */
 export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
-  /** Full name of the topic; with several topics a name for all of them, `MultiTopicsConsumer-` and five letters. */
+  /** Full topic name. For multiple topics, `MultiTopicsConsumer-` followed by five random letters. */
   readonly topic: string;
   /**
-   * Full names of the topics that are consumed now, each with its state: the worst one of its partitions. `failed` for
-   * one that was given up ({@link ConsumerEvents.topicFailed}).
+   * The state of each topic by full name. A partitioned topic has the worst state of its partitions. A topic is
+   * `failed` after {@link ConsumerEvents.topicFailed}.
    */
   readonly topics: ReadonlyMap<string, ConsumerState>;
   readonly subscription: string;
   readonly name: string;
   readonly state: ConsumerState;
-  /** False once this consumer heard that another one of its Failover subscription gets the messages. */
+  /** False if the broker has made another consumer of the Failover subscription active. */
   readonly isActive: boolean;
-  /** Whether the topic is terminated and everything in it was delivered and acknowledged. */
+  /** Whether the topic is terminated and all its messages have been delivered and acknowledged. */
   readonly hasReachedEndOfTopic: boolean;
-  /** Messages that have arrived and wait to be received. */
+  /** Number of messages in the receiver queue. */
   readonly queuedMessages: number;
 
-  /** What was received and acknowledged, with rates: made anew by each call. */
+  /** Returns a snapshot of the receive and acknowledgement counts and rates. */
   statistics(): ConsumerStatistics;
 
   /**
-   * The next message. Several calls at a time are served in their order. Rejects with TimeoutError, the reason of the
-   * signal, AlreadyClosedError, NotAllowedError with a `messageListener`, or the error the consumer failed with.
+   * Resolves with the next message. Concurrent calls are served in order. Rejects with TimeoutError, the signal's
+   * reason, AlreadyClosedError, NotAllowedError if a `messageListener` is set, or the consumer's failure.
    */
   receive(options?: ReceiveOptions): Promise<Message<T>>;
 
   /**
-   * Several messages: as many as come until the `batchReceivePolicy` is met, none if none came in its time. Several calls at
-   * a time are served in their order. An abort ends it with what was taken; without any it rejects with the signal's
-   * reason. Otherwise rejects like {@link receive}: what was taken for it comes again.
+   * Collects messages until the `batchReceivePolicy` is met. The result is empty if none arrive in time. Concurrent
+   * calls are served in order.
+   *
+   * On abort, resolves with the messages collected so far, or rejects with the signal's reason if there are none.
+   * Otherwise rejects like {@link receive}, and the collected messages are redelivered.
    */
   batchReceive(options?: { readonly signal?: AbortSignal | undefined }): Promise<Message<T>[]>;
 
-  /**
-   * Messages until the consumer is closed, or the signal is aborted; then the loop ends, without an error. An error that
-   * the consumer failed with is thrown.
-   */
+  /** Iterates over messages. Ends normally on close or abort, and throws if the consumer fails. */
   messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>>;
 
   /**
-   * Acknowledges messages one by one. Resolves at once, since acknowledgements are grouped and sent a little later; with
-   * `ackReceiptEnabled` when the broker has answered. Rejects with AlreadyClosedError, InvalidMessageError for an id that
-   * does not say how large its batch is, or with the broker's error.
+   * Acknowledges messages individually. Resolves immediately, because acknowledgements are grouped and sent later. With
+   * `ackReceiptEnabled`, resolves once the broker confirms. Rejects with AlreadyClosedError, InvalidMessageError for an
+   * id that lacks its batch size, or the broker's error.
    *
-   * In a transaction it is sent at once and resolves when the broker has answered. Rejects then also with
-   * TransactionConflictError, when a message is acknowledged already or another transaction is about to;
-   * InvalidTransactionStatusError or TransactionNotFoundError once the transaction has ended; NotConnectedError without a
-   * connection. The transaction cannot be committed then, whatever the reason.
+   * In a transaction, sends immediately and resolves once the broker confirms. It can then also reject with
+   * TransactionConflictError if a message is already acknowledged or held by another transaction,
+   * InvalidTransactionStatusError or TransactionNotFoundError if the transaction has ended, or NotConnectedError. After
+   * any rejection, the transaction cannot be committed.
    */
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void>;
 
@@ -175,23 +173,24 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void>;
 
   /**
-   * Asks for messages to be delivered again after `negativeAckRedeliveryDelayMs`. On Exclusive and Failover everything
-   * unacknowledged then comes again, since the order must hold; on the others the named messages, with what is
-   * unacknowledged of their batches. A lost connection forgets the request: then everything comes again anyway.
-   * Of a message that was asked for already the first delay counts.
+   * Requests redelivery after `negativeAckRedeliveryDelayMs`. Exclusive and Failover subscriptions redeliver all
+   * unacknowledged messages to preserve order. Others redeliver the given messages and the unacknowledged rest of their
+   * batches. Repeating the call keeps the first delay. A disconnect cancels the request, because it redelivers
+   * everything anyway.
    *
-   * @throws InvalidConfigurationError for a delay that is none, InvalidMessageError for what is no message
+   * @throws InvalidConfigurationError for an invalid delay, InvalidMessageError for an invalid message
    */
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void;
 
   /**
-   * Consumes messages later, by way of the retry letter topic: publishes them there, to be delivered after the delay, then
-   * acknowledges them. A message that was retried `maxRedeliverCount` times goes to the dead letter topic instead. Rejects
-   * with NotAllowedError without the option `retryEnable`, InvalidMessageError for what is no received message,
-   * InvalidConfigurationError for a delay that is none, AlreadyClosedError, or with the error of the publishing; what was
-   * not published is negatively acknowledged.
+   * Publishes messages to the retry letter topic for delayed delivery, then acknowledges them. After
+   * `maxRedeliverCount` retries, a message goes to the dead letter topic instead. Messages that fail to publish are
+   * negatively acknowledged.
    *
-   * @param delayMs milliseconds, 0 for at once
+   * Rejects with NotAllowedError without `retryEnable`, InvalidMessageError for anything but a received message,
+   * InvalidConfigurationError for an invalid delay, AlreadyClosedError, or the send error.
+   *
+   * @param delayMs delay in milliseconds, or 0 for none
    */
   reconsumeLater(
     messages: Message<T> | readonly Message<T>[],
@@ -200,43 +199,45 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   ): Promise<void>;
 
   /**
-   * Consumes a message later, as {@link reconsumeLater}, and acknowledges it and everything before it in its topic. Rejects
-   * likewise, and with NotAllowedError for Shared and Key_Shared.
+   * Like {@link reconsumeLater}, but acknowledges cumulatively within the message's topic. Also rejects with
+   * NotAllowedError on Shared and Key_Shared subscriptions.
    */
   reconsumeLaterCumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void>;
 
   /**
-   * Publishes messages to the dead letter topic, however often they were delivered, then acknowledges them. Rejects with
-   * NotAllowedError without a `deadLetterPolicy`, InvalidMessageError for what is no received message, AlreadyClosedError, or
-   * with the error of the publishing; what was not published stays as it was.
+   * Publishes messages to the dead letter topic regardless of their redelivery count, then acknowledges them. Messages
+   * that fail to publish are left untouched. Rejects with NotAllowedError without a `deadLetterPolicy`,
+   * InvalidMessageError for anything but a received message, AlreadyClosedError, or the send error.
    */
   deadLetter(messages: Message<T> | readonly Message<T>[], options?: ReconsumeLaterOptions): Promise<void>;
 
-  /** Asks the broker for no more messages. Those that were asked for still arrive and can be received. */
+  /** Stops requesting messages from the broker. Messages already requested can still be received. */
   pause(): void;
 
-  /** Asks for messages again after {@link pause}. */
+  /** Resumes requesting messages after {@link pause}. */
   resume(): void;
 
-  /** Has everything that this consumer received and did not acknowledge delivered again, now. */
+  /** Requests immediate redelivery of all of this consumer's unacknowledged messages. */
   redeliverUnacknowledgedMessages(): void;
 
   /**
-   * Moves the subscription, for all its consumers. What was received before and not acknowledged is forgotten; the next
-   * message is the one asked for. Of several partitions or topics, a time, `MessageId.earliest` and `MessageId.latest`
-   * move all, any other id the one it is of; a function chooses for each. Rejects with TimeoutError, NotConnectedError,
-   * AlreadyClosedError, InvalidConfigurationError for a target that is none, InvalidMessageError for an id of no partition
-   * consumed here, what the function threw, or the broker's error; the rest of the partitions have moved nevertheless.
+   * Resets the subscription to the target, for all its consumers. Earlier unacknowledged messages are forgotten.
+   *
+   * With multiple partitions or topics, a timestamp, `MessageId.earliest` or `MessageId.latest` applies to all, and any
+   * other id to its own partition. A function chooses a target for each. If one fails, the others still move.
+   *
+   * Rejects with TimeoutError, NotConnectedError, AlreadyClosedError, InvalidConfigurationError for an invalid target,
+   * InvalidMessageError for an id from a partition that is not consumed, or the function's or broker's error.
    */
   seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void>;
 
   /**
-   * Id of the last message in the topic; its entry id is -1 when there is none. Rejects with NotSupportedError where there
-   * are several partitions or topics, and for a non-persistent topic, which keeps none.
+   * Returns the id of the topic's last message, with entry id -1 if the topic is empty. Rejects with NotSupportedError
+   * for multiple partitions or topics, and for non-persistent topics.
    */
   getLastMessageId(call?: CallOptions): Promise<MessageId>;
 
-  /** The last message id of each partition, with its topic; of a topic without partitions the one. */
+  /** Returns the last message id, including its topic, of each partition or non-partitioned topic. */
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
 
   /**
@@ -246,19 +247,19 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   getBrokerConsumerStats?(call?: CallOptions): Promise<readonly BrokerConsumerStats[]>;
 
   /**
-   * Deletes the subscription with its backlog and closes the consumer. Rejects with the broker's error, e.g. when other
-   * consumers are attached; then nothing has changed, but that partitions or topics where it succeeded are not consumed
-   * any more, unless a pattern finds them again.
+   * Deletes the subscription and its backlog, and closes the consumer. Rejects with the broker's error, e.g. if other
+   * consumers are connected. The consumer then stays open, but drops any partitions or topics that were unsubscribed,
+   * unless a pattern rediscovers them.
    */
   unsubscribe(options?: UnsubscribeOptions): Promise<void>;
 
   /**
-   * Waits for the calls of a `messageListener` that are under way (not for the one that closes it), up to the operation
-   * timeout, sends the acknowledgements that are still collected, and closes. Receives that wait reject with AlreadyClosedError.
-   * What was not acknowledged stays on the subscription. May be called again. An abort ends the wait, not the close.
+   * Waits up to the operation timeout for running `messageListener` calls (except the caller), flushes acknowledgements
+   * and closes the consumer. Pending receives reject with AlreadyClosedError. Unacknowledged messages stay on the
+   * subscription. Idempotent. Aborting cancels the wait, not the close.
    */
   close(call?: CallOptions): Promise<void>;
 
-  /** Adds a listener; the returned function removes it. Listeners run after the change is complete. */
+  /** Adds a listener and returns a function that removes it. Listeners run after the change is complete. */
   on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void;
 }

@@ -11,7 +11,7 @@ import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options
 import { PartitionConsumer } from "./partition-consumer.ts";
 import { createPatternConsumer } from "./pattern/create-pattern-consumer.ts";
 
-/** Makes a consumer of what the options select, and attaches it. */
+/** Creates and subscribes a single-topic, multi-topic or pattern consumer. */
 export async function createConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   context: ClientContext,
@@ -34,7 +34,7 @@ export async function createConsumer<T>(
   }
 }
 
-/** A consumer of topics and of their retry letter topic. Its default name, and that of the dead letters, go by the first topic. */
+/** Also subscribes to the retry letter topic. The default retry and dead letter names derive from the first topic. */
 async function createRetryingConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   topics: readonly string[],
@@ -67,7 +67,7 @@ async function createTopicConsumer<T>(
 ): Promise<Consumer<T>> {
   const name = parseTopic(given.topic);
   const options = { ...given, topic: name.toString() };
-  // Without asking, a broker would take the name of a partitioned topic for a plain topic, which nobody reads.
+  // Without this lookup, the broker would treat a partitioned topic's name as a separate, non-partitioned topic.
   const found = await findPartitions(name, context, { signal, autoCreate: options.forceTopicCreation });
   if (found.count === 0) {
     const consumer = new PartitionConsumer({ options, context, partitionIndex: name.partitionIndex });
@@ -84,7 +84,7 @@ async function createTopicConsumer<T>(
 
 function requireQueue<T>({ receiverQueueSize, topic }: ResolvedConsumerOptions<T>): void {
   if (receiverQueueSize > 0) return;
-  const message = "a consumer of several topics or partitions needs a receiver queue: receiverQueueSize of at least 1";
+  const message = "receiverQueueSize must be at least 1 for multiple topics or partitions";
   throw new NotSupportedError(message, { topic });
 }
 

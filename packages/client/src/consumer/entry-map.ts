@@ -6,7 +6,7 @@ export function compareEntries(a: EntryPosition, b: EntryPosition): number {
   return compareInt64(a.ledger, b.ledger) || compareInt64(a.entry, b.entry);
 }
 
-/** Values by ledger id and entry id, in the order of their ledgers' and then their own arrival. */
+/** A map keyed by ledger id and entry id. Iterates ledger by ledger, in insertion order. */
 export class EntryMap<V> {
   readonly #ledgers: Map<Int64, Map<Int64, V>> = new Map();
   #size = 0;
@@ -42,14 +42,13 @@ export class EntryMap<V> {
     return true;
   }
 
-  /** Removes what the test picks. */
   deleteWhere(test: (value: V, ledger: Int64, entry: Int64) => boolean): void {
     for (const [ledger, entries] of this.#ledgers) {
       for (const [entry, value] of entries) if (test(value, ledger, entry)) this.delete(ledger, entry);
     }
   }
 
-  /** Removes the value that has been here longest in the ledger that has been here longest. */
+  /** Removes the first value in iteration order. */
   deleteOldest(): void {
     for (const [ledger, entries] of this.#ledgers) {
       for (const entry of entries.keys()) {

@@ -31,16 +31,12 @@ import { Receiver } from "./receiving/receiver.ts";
 import { unobserved } from "./rejected.ts";
 import { PartitionSubscription, type SubscriptionPlace } from "./subscription/partition-subscription.ts";
 
-/** What a consumer of one topic, or of one partition of it, needs from its maker. */
 export interface PartitionConsumerOptions<T> extends SubscriptionPlace<T> {
-  /** The consumer that the application has, where this one is a part of it. */
+  /** The user-facing parent consumer, if any. */
   readonly owner?: Consumer<T> | undefined;
 }
 
-/**
- * A consumer of one topic or partition, as the application calls it: it takes messages from its {@link PartitionSubscription}, and
- * hands on what the application says of them.
- */
+/** Implements the Consumer API for one topic or partition on top of a {@link PartitionSubscription}. */
 export class PartitionConsumer<T> implements Consumer<T> {
   readonly topic: string;
   readonly subscription: string;
@@ -98,7 +94,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
       errorContext,
       interception,
     });
-    // Of several partitions, whoever draws from all of them calls the listener.
+    // With multiple partitions, the parent consumer runs the listener.
     this.#callsListener = maker.onAvailable === undefined && this.#receiver.isListening;
     const acknowledger = new Acknowledger({
       source,
@@ -122,17 +118,17 @@ export class PartitionConsumer<T> implements Consumer<T> {
     this.#reconsumeLater = new ReconsumeLater({ options, deadLetters, consumer: this, closedWith, errorContext });
   }
 
-  /** Attaches for the first time; to be called once, before anything else. Rejects as Session.open does. */
+  /** Subscribes. Call once, before any other method. Rejects like Session.open. */
   open(signal?: AbortSignal): Promise<void> {
     return this.#partition.open(signal);
   }
 
-  /** Begins to call the `messageListener`, if there is one; to be called once, when the consumer is where it is to begin. */
+  /** Starts the `messageListener`, if any. Call once, after any initial seek. */
   startListener(): void {
     if (this.#callsListener) this.#receiver.start();
   }
 
-  /** What its messages name as where they come from. */
+  /** Identifies the messages that this consumer received. */
   get source(): object {
     return this.#partition.source;
   }
@@ -161,7 +157,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
     return this.#statistics.snapshot(this.queuedMessages);
   }
 
-  /** Begins the next interval of the statistics. */
+  /** Starts the next statistics interval. */
   restartStatistics(): void {
     this.#statistics.restart();
   }
@@ -170,12 +166,11 @@ export class PartitionConsumer<T> implements Consumer<T> {
     return this.#receiver.receive(options);
   }
 
-  /** The next message if it is there. */
   tryReceive(): Message<T> | undefined {
     return this.#queue.tryTake();
   }
 
-  /** The application waits for a message of this or another partition: a queue that scales itself may grow. */
+  /** Called when a receive waits on any partition, so that an auto-scaled queue can grow. */
   onWaiting(): void {
     this.#partition.inbox.onWaiting();
   }
@@ -201,7 +196,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
-    // Without attachment everything comes again in any case, and nothing that is acknowledged as it is taken.
+    // A reconnect redelivers everything anyway, and messages acknowledged on delivery cannot be redelivered.
     const isPossible = this.#partition.isAttached && !this.#acknowledgesTaken;
     this.#acknowledgements.negativeAcknowledge(messages, options, isPossible);
   }
@@ -252,7 +247,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
     return unobserved(untilAborted(call?.signal, async () => [await this.#partition.brokerStats()]));
   }
 
-  /** Whether a message comes after what was received: asks the broker unless the answer is known. */
+  /** Whether there is an unread message. Queries the broker only if necessary. */
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
     return unobserved(untilAborted(call?.signal, () => this.#partition.position.hasMessageAvailable()));
   }
@@ -280,7 +275,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
     return this.#closing;
   }
 
-  /** Never rejects: neither does the close of the subscription. */
+  /** Never rejects. */
   async #end(isRemoved: boolean): Promise<void> {
     if (this.#callsListener) await this.#receiver.stop();
     await this.#partition.close(isRemoved);

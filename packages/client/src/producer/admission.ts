@@ -4,34 +4,33 @@ import type { Limiter } from "../util/limiter.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 
-/** What may wait for room: a message, or a flush that must come after the messages before it. */
+/** A blocked message, or a flush marker that must follow the messages before it. */
 type Waiting =
   | { readonly kind: "message"; readonly message: OutgoingMessage }
   | { readonly kind: "mark"; readonly reached: () => void };
 
-/** A wait for the client's memory by the first message in line. */
+/** A pending memory reservation for the first blocked message. */
 interface Acquisition {
   readonly abort: AbortController;
   readonly entry: Waiting;
 }
 
-/** How much a producer may have on its way. */
 export interface AdmissionOptions {
-  /** Messages without receipt; 0 for any number. */
+  /** 0 for no limit. */
   readonly maxPendingMessages: number;
-  /** The client's memory, shared with its other producers. */
+  /** The memory limit shared by the client's producers. */
   readonly memory: Limiter;
-  /** Takes a message that waited; it may not throw. */
+  /** Receives a message once it is unblocked. Must not throw. */
   readonly accept: (message: OutgoingMessage) => void;
-  /** A flush waits behind messages that find no room: whatever was let in should be on its way. */
+  /** Called when a flush is stuck behind blocked messages. Sending the open batch frees capacity. */
   readonly onFlushBlocked: () => void;
 }
 
 /**
- * The way in to a producer: counts messages and bytes that have no receipt, and keeps those that must wait in line.
+ * Limits a producer's pending messages and bytes, and queues blocked sends.
  *
- * A message is let in only when nobody waits, so the order of `send()` calls is the order of publishing. Whatever was
- * let in is given back by {@link leave} exactly once, however it ends; what still waits has taken nothing.
+ * No message overtakes a blocked one, so messages are published in `send()` order. Every accepted message must be
+ * passed to {@link leave} exactly once, whatever its outcome. Blocked messages hold no capacity.
  */
 export class Admission {
   readonly #options: AdmissionOptions;
@@ -48,28 +47,28 @@ export class Admission {
     this.#maxPendingMessages = options.maxPendingMessages;
   }
 
-  /** Changes the bound of messages. A lower one throws nobody out. */
+  /** Lowering the limit does not affect messages already accepted. */
   setMaxPendingMessages(limit: number): void {
     this.#maxPendingMessages = limit;
     if (this.#waiting.length > 0) this.#serve();
   }
 
-  /** Messages that were let in and have no outcome yet. */
+  /** Messages that are accepted but not yet settled. */
   get pendingMessages(): number {
     return this.#pendingMessages;
   }
 
-  /** Bytes that they count for. */
+  /** Memory charged for the pending messages. */
   get pendingBytes(): number {
     return this.#pendingBytes;
   }
 
-  /** Messages in line. */
+  /** Messages blocked waiting for capacity. */
   get waitingMessages(): number {
     return this.#waiting.length - this.#marks;
   }
 
-  /** Lets a message of this size in if there is room and nobody waits; says whether it did. */
+  /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
   tryEnter(bytes: number): boolean {
     if (this.#waiting.length > 0 || !this.#hasSlot() || !this.#options.memory.tryAcquire(bytes)) return false;
     this.#pendingMessages += 1;
@@ -77,24 +76,26 @@ export class Admission {
     return true;
   }
 
-  /** The error for a message that finds no room and does not wait. */
+  /** Creates the error for a non-blocking send that exceeds a limit. */
   fullError(context: PulsarErrorContext): ProducerQueueIsFullError | MemoryBufferIsFullError {
     if (!this.#hasSlot()) {
-      return new ProducerQueueIsFullError(`${this.#pendingMessages} messages wait for their receipts`, context);
+      return new ProducerQueueIsFullError(
+        `the producer queue is full: ${this.#pendingMessages} messages are pending`,
+        context,
+      );
     }
     return new MemoryBufferIsFullError(
-      `messages waiting to be sent hold the client's ${this.#options.memory.limit} bytes`,
+      `pending messages have reached the client's memory limit of ${this.#options.memory.limit} bytes`,
       context,
     );
   }
 
-  /** Puts a message in line. */
   wait(message: OutgoingMessage): void {
     this.#waiting.push({ kind: "message", message });
     this.#serve();
   }
 
-  /** Calls back when everything now in line was let in or withdrawn. */
+  /** Calls back once every currently blocked message is accepted or withdrawn. */
   afterWaiting(reached: () => void): void {
     if (this.#waiting.length === 0) {
       reached();
@@ -105,7 +106,7 @@ export class Admission {
     this.#options.onFlushBlocked();
   }
 
-  /** Takes a message out of the line; false when it is not there, because it was let in or ended. */
+  /** Removes a blocked message. Returns false if it was already accepted or settled. */
   withdraw(message: OutgoingMessage): boolean {
     for (let index = 0; index < this.#waiting.length; index++) {
       const entry = this.#waiting.at(index);
@@ -117,7 +118,7 @@ export class Admission {
     return false;
   }
 
-  /** Takes the messages out of the line that meet a condition, oldest first. */
+  /** Removes and returns the matching blocked messages, oldest first. */
   takeIf(condition: (message: OutgoingMessage) => boolean): OutgoingMessage[] {
     const messages: OutgoingMessage[] = [];
     const taken = this.#waiting.takeIf((entry) => {
@@ -130,7 +131,7 @@ export class Admission {
     return messages;
   }
 
-  /** When the first message in line was handed over; undefined when none waits. */
+  /** Returns the `send()` time of the oldest blocked message, if any. */
   oldestWaitingMs(): number | undefined {
     for (let index = 0; index < this.#waiting.length; index++) {
       const entry = this.#waiting.at(index);
@@ -139,7 +140,7 @@ export class Admission {
     return undefined;
   }
 
-  /** Takes out the messages at the head of the line that were handed over at or before this moment. */
+  /** Removes and returns the leading blocked messages submitted at or before this time. */
   takeExpired(startedAtMs: number): OutgoingMessage[] {
     const expired: OutgoingMessage[] = [];
     for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
@@ -150,12 +151,12 @@ export class Admission {
       this.#remove(next);
       if (next.kind === "mark") this.#reach(next.reached);
     }
-    // The new head may have to ask for memory in its turn.
+    // The new head may need its own memory reservation.
     this.#serve();
     return expired;
   }
 
-  /** Takes the whole line out. Marks are reached. */
+  /** Removes and returns all blocked messages, and fires the flush markers. */
   takeAll(): OutgoingMessage[] {
     this.#cancelAcquisition();
     const messages: OutgoingMessage[] = [];
@@ -166,7 +167,7 @@ export class Admission {
     return messages;
   }
 
-  /** Gives back what messages took that now have their outcome, and lets in those that wait for it. */
+  /** Releases the capacity of settled messages and unblocks waiting ones. */
   leave(messages: number, bytes: number): void {
     this.#pendingMessages -= messages;
     this.#pendingBytes -= bytes;
@@ -180,7 +181,7 @@ export class Admission {
   }
 
   #serve(): void {
-    // Accepting a message may settle others, which comes back here: the outer loop goes on with them.
+    // Accepting a message can settle others and re-enter this method. The outer loop handles them.
     if (this.#isServing) return;
     this.#isServing = true;
     try {
@@ -193,7 +194,7 @@ export class Admission {
         if (this.#acquisition !== undefined) return;
         if (!this.#hasSlot()) {
           if (this.#marks > 0) this.#options.onFlushBlocked();
-          // What could not be encoded has made room.
+          // Check again: a batch that failed to encode frees its slots.
           if (!this.#hasSlot()) return;
         }
         if (!this.#options.memory.tryAcquire(next.message.sizeBytes)) {

@@ -3,15 +3,13 @@ import { batchMemory } from "./batch-memory.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { SendReject, SendResolve } from "./send-op.ts";
 
-/** Bounds of a batch. */
 export interface BatchLimits {
-  /** Messages. */
   readonly maxMessages: number;
-  /** Bytes of payload, before compression. */
+  /** Payload bytes before compression. */
   readonly maxBytes: number;
 }
 
-/** Messages that share an entry, in the order in which they came. */
+/** Messages that share an entry, in send order. */
 export interface Batch {
   readonly writer: BatchWriter;
   readonly first: OutgoingMessage;
@@ -26,32 +24,32 @@ export interface Batch {
 
 /** Decides which messages share an entry. */
 export interface Batcher {
-  /** Bytes that a container with all its metadata may take, so that the entry fits into the broker's limit. */
+  /** Maximum container size, including metadata, that fits the broker's limit. */
   maxContainerBytes: number;
-  /** No further message of any size may join. */
+  /** Whether the count or byte limit is reached. */
   readonly isFull: boolean;
-  /** Whether a message may join what is collected; an empty batcher takes any. */
+  /** Whether the message can be added. Always true when empty. */
   accepts(message: OutgoingMessage, sequenceId: Int64): boolean;
   /**
-   * Adds a message that {@link accepts} has taken.
+   * Adds a message. Check {@link accepts} first.
    *
-   * @param startedAtMs monotonic milliseconds
-   * @param publishTimeMs milliseconds since 1970, becomes the batch's if this is its first message
+   * @param startedAtMs returns monotonic time
+   * @param publishTimeMs returns wall-clock time. Used only for a batch's first message.
    */
   add(message: OutgoingMessage, sequenceId: Int64, startedAtMs: () => number, publishTimeMs: () => number): void;
-  /** Takes everything out, in the order in which it is to be published. */
+  /** Removes and returns all batches in publish order. */
   takeAll(): Batch[];
 }
 
 type OpenBatch = { -readonly [K in keyof Batch]: Batch[K] };
 
-/** Container bytes per message beside payload and text fields: a guess for the first batch's room only. */
+/** Estimated per-message overhead. Used only to size the initial buffer. */
 const GUESSED_OVERHEAD_BYTES = 16;
 const SMALLEST_CAPACITY_BYTES = 1024;
 
 /**
- * Collects messages into the next batch, copying each payload at once: the application may reuse its buffer as soon as
- * `send()` returns. It knows no timer and no queue; when to {@link takeAll} the batch is for the producer to say.
+ * Builds a batch. Payloads are copied immediately, so the caller can reuse its buffer once `send()` returns. The
+ * producer decides when to flush.
  */
 export class BatchContainer implements Batcher {
   readonly #limits: BatchLimits;
@@ -64,24 +62,23 @@ export class BatchContainer implements Batcher {
     this.#limits = limits;
   }
 
-  /** Messages in the batch. */
   get count(): number {
     return this.#open?.resolves.length ?? 0;
   }
 
   /**
-   * Whether a message may join. In a batch sequence ids rise: the broker judges a batch by its first and last id, and
-   * would drop new messages together with repeated ones.
+   * Sequence ids must increase within a batch. The broker deduplicates by the first and last id, and would drop new
+   * messages along with duplicates.
    */
   accepts(message: OutgoingMessage, sequenceId: Int64): boolean {
     const open = this.#open;
     return (
       open === undefined ||
       (sequenceId > open.lastSequenceId &&
-        // One version holds for the whole entry.
+        // An entry has a single schema version.
         message.schemaVersion === open.first.schemaVersion &&
         this.#payloadBytes + message.payload.length <= this.#limits.maxBytes &&
-        // The key of the first message goes beside the container too.
+        // The first message's key is repeated in the entry metadata.
         open.writer.sizeBytes + message.sizeBytes + open.first.sizeBytes - open.first.payload.length <=
           this.maxContainerBytes)
     );

@@ -1,30 +1,26 @@
-/** Smaller memory is not worth keeping, larger would be kept for too few. Bytes. */
+/** Smaller buffers are not worth pooling, and larger ones are rarely reused. */
 const SMALLEST_BYTES = 16 * 1024;
 const LARGEST_BYTES = 512 * 1024;
 
-/** Buffers come in multiples of this, so that they fit batches of about the same size. Bytes. */
+/** Sizes are rounded up to a multiple of this, so that similar batches can share buffers. */
 const STEP_BYTES = 16 * 1024;
 
-/**
- * Memory of batches that have their receipts, to be used for the next ones: it spares a busy producer the page faults
- * and the garbage collection of fresh memory for each batch. What is kept is bounded.
- */
+/** A bounded pool of batch buffers. Reuse saves a busy producer page faults and garbage collection. */
 export class BatchMemory {
   readonly #maxBytes: number;
   readonly #free: Buffer[] = [];
   #freeBytes = 0;
 
-  /** @param maxBytes bound of what is kept while nobody uses it */
+  /** @param maxBytes limit on idle buffers */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  /** What is kept, in bytes. */
   get freeBytes(): number {
     return this.#freeBytes;
   }
 
-  /** Memory of at least this size, with anything in it; or the number of bytes to allocate instead. */
+  /** Returns an uninitialized buffer of at least this size, or the number of bytes to allocate instead. */
   take(bytes: number): Buffer | number {
     if (bytes < SMALLEST_BYTES || bytes > LARGEST_BYTES) return bytes;
     const newest = this.#free.at(-1);
@@ -36,11 +32,11 @@ export class BatchMemory {
     return Math.ceil(bytes / STEP_BYTES) * STEP_BYTES;
   }
 
-  /** Takes memory back that nobody reads or writes any more. */
+  /** Returns a buffer to the pool. It must no longer be in use. */
   giveBack(memory: Buffer): void {
     const { length } = memory;
     if (length < SMALLEST_BYTES || length > LARGEST_BYTES) return;
-    // The newest fit the present size of batches; the oldest may not any more.
+    // Evict the oldest, which are least likely to fit the current batch size.
     while (this.#freeBytes + length > this.#maxBytes) {
       const oldest = this.#free.shift();
       if (oldest === undefined) return;
@@ -51,5 +47,5 @@ export class BatchMemory {
   }
 }
 
-/** Shared by all producers, as Node shares its own buffer pool. */
+/** Shared by all producers, like Node's own buffer pool. */
 export const batchMemory: BatchMemory = new BatchMemory(4 * 1024 * 1024);

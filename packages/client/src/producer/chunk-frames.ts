@@ -1,20 +1,18 @@
 import { chunkUuid, type MessageMetadata, planChunks } from "@pulsewire/protocol";
 import type { FrameEncryption } from "../crypto/frame-encryption.ts";
 
-/** A payload to be cut, and into what. */
 export interface ChunkFramesOptions {
   readonly producerId: number;
-  /** As for the whole message. */
+  /** Metadata of the whole message. */
   readonly metadata: MessageMetadata;
-  /** Compressed, if it is to be. */
+  /** Already compressed, if compression is on. */
   readonly payload: Uint8Array;
-  /** Most bytes of payload in a chunk. */
+  /** Maximum payload per chunk. */
   readonly maxChunkBytes: number;
-  /** Most bytes of metadata and payload together in an entry. */
+  /** Maximum size of metadata plus payload. */
   readonly maxEntryBytes: number;
-  /** As the broker announced it. */
   readonly serverVersion: string;
-  /** Encodes one chunk, and encrypts it if it is to be: each by itself. */
+  /** Encodes one chunk. Each chunk is encrypted separately. */
   readonly encodeFrame: FrameEncryption["encodeFrame"];
 }
 
@@ -22,8 +20,8 @@ const INT32_MAX = 2_147_483_647;
 const EMPTY = new Uint8Array(0);
 
 /**
- * Cuts a message into the SEND frames of its chunks, which share its sequence id. Undefined when that is impossible: the
- * payload is larger than other clients can put together, or the metadata leaves no room for it.
+ * Splits a message into SEND frames that share its sequence id. Returns undefined if the payload is too large for other
+ * clients to reassemble, or the metadata leaves no room for it.
  */
 export function encodeChunkFrames(options: ChunkFramesOptions): Uint8Array[] | undefined {
   const { producerId, metadata, payload, maxChunkBytes, maxEntryBytes, encodeFrame } = options;
@@ -44,7 +42,7 @@ export function encodeChunkFrames(options: ChunkFramesOptions): Uint8Array[] | u
       },
       bytes,
     );
-  // The whole frame without payload, with the longest numbers: no chunk has a larger head.
+  // Worst-case header size: an empty frame with the longest varints.
   const headBytes = encode(INT32_MAX, INT32_MAX, EMPTY).length;
   const chunkBytes = Math.min(maxChunkBytes, maxEntryBytes - headBytes);
   if (chunkBytes < 1) return undefined;

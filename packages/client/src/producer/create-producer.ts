@@ -10,9 +10,9 @@ import type { Producer } from "./producer.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /**
- * Makes a producer of a topic that is not partitioned, or of one partition, and attaches it.
+ * Creates and connects a producer for one partition or non-partitioned topic.
  *
- * @param partitionIndex of the topic, -1 for none
+ * @param partitionIndex -1 for a non-partitioned topic
  */
 export async function createPartitionProducer<T>(
   given: ResolvedProducerOptions<T>,
@@ -29,11 +29,11 @@ export async function createPartitionProducer<T>(
 }
 
 /**
- * Makes a producer of a topic as the application gets it, with its interceptors, and attaches it: to the topic, to one
- * partition, or to all partitions. When one of these refuses, the others are closed and the call rejects with that error.
+ * Creates and connects the user-facing producer, including interceptors. If one partition fails, closes the others and
+ * rejects with its error.
  *
- * @param partitions how many the topic has; 0 for none
- * @param partitionIndex when the topic is a partition itself, else -1
+ * @param partitions 0 for a non-partitioned topic
+ * @param partitionIndex -1 unless the topic is itself a partition
  */
 export async function createProducer<T>(
   given: ResolvedProducerOptions<T>,
@@ -49,14 +49,14 @@ export async function createProducer<T>(
       : createPartitionedProducer(options, own, partitions, signal);
   if (interceptors.length === 0) return create(context);
   let intercepted: Producer<T> | undefined;
-  // The client knows the producer that it handed out, not the one inside.
+  // The client tracks the wrapper, not the inner producer.
   const onClosed: ClientContext["onClosed"] = (inner) => context.onClosed(intercepted ?? inner);
   const producer = await create({ ...context, onClosed });
   intercepted = new InterceptedProducer(producer, interceptors, context.logger);
   return intercepted;
 }
 
-/** Makes a producer of all partitions of a topic and attaches it to each. */
+/** Creates and connects a producer for all partitions of a topic. */
 export async function createPartitionedProducer<T>(
   given: ResolvedProducerOptions<T>,
   client: ClientContext,
@@ -79,6 +79,6 @@ async function loadCodec({
   try {
     return await compressionRegistry.load(compressionType);
   } catch (cause) {
-    throw new NotSupportedError(`${compressionType} cannot be loaded`, { topic, cause });
+    throw new NotSupportedError(`failed to load the ${compressionType} codec`, { topic, cause });
   }
 }

@@ -7,12 +7,12 @@ import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } fr
 import type { ProducerInterceptor } from "./producer-interceptor.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 
-/** A producer whose statistics have intervals. */
+/** A producer that collects statistics per interval. */
 export interface MeasuredProducer<T> extends Producer<T> {
   restartStatistics(): void;
 }
 
-/** A producer with interceptors around it. Producers without any never meet this class. */
+/** Wraps a producer to run its interceptors. */
 export class InterceptedProducer<T> implements Producer<T> {
   readonly #producer: MeasuredProducer<T>;
   readonly #interceptors: readonly ProducerInterceptor<T>[];
@@ -45,13 +45,13 @@ export class InterceptedProducer<T> implements Producer<T> {
     return this.#producer.statistics();
   }
 
-  /** Begins the next interval of the statistics. */
+  /** Starts the next statistics interval. */
   restartStatistics(): void {
     this.#producer.restartStatistics();
   }
 
   send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
-    // Interceptors see messages of all types; `schema` tells them which.
+    // Interceptors see messages of every type, and can tell them apart by `schema`.
     let outgoing = message as ProducerMessage<unknown> as ProducerMessage<T>;
     for (const interceptor of this.#interceptors) {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;
@@ -92,7 +92,7 @@ export class InterceptedProducer<T> implements Producer<T> {
     return this.#producer.on(name, listener);
   }
 
-  /** What a call gives; undefined, and a line in the log, when it throws or is an asynchronous one that rejects. */
+  /** Runs a hook and logs any error or rejection. Returns undefined if it throws. */
   #guard<R>(call: () => R): R | undefined {
     return guarded(call, (error) => {
       this.#logger.error("an interceptor failed", { topic: this.topic, producerName: this.name, error });

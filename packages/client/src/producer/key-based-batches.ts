@@ -3,8 +3,8 @@ import { type Batch, BatchContainer, type Batcher, type BatchLimits } from "./ba
 import type { OutgoingMessage } from "./outgoing-message.ts";
 
 /**
- * Collects messages into one batch for each key, e.g. so that a Key_Shared subscription can give each batch to the consumer of
- * its key. The limits concern all batches together, which go out together too.
+ * Builds one batch per key, e.g. so that a Key_Shared subscription can route each to the right consumer. The batches
+ * share the limits and are flushed together.
  */
 export class KeyBasedBatches implements Batcher {
   readonly #limits: BatchLimits;
@@ -42,10 +42,7 @@ export class KeyBasedBatches implements Batcher {
     this.#payloadBytes += message.payload.length;
   }
 
-  /**
-   * Each batch has its last sequence id for its only one, and they come in the order of these: what the broker sees must
-   * rise, though the ids of the keys are interleaved.
-   */
+  /** Sequence ids interleave across keys but must increase at the broker, so batches use and sort by their last id. */
   takeAll(): Batch[] {
     const batches = [...this.#containers.values()].flatMap((container) => container.takeAll());
     this.#containers.clear();
@@ -57,7 +54,7 @@ export class KeyBasedBatches implements Batcher {
   }
 }
 
-/** What Key_Shared goes by: the ordering key, else the key. Keys of text and of bytes are never mixed up. */
+/** Returns the Key_Shared routing key. The prefixes keep ordering, binary and string keys distinct. */
 export function keySharedKeyOf({ orderingKey, partitionKey, partitionKeyB64Encoded }: OutgoingMessage): string {
   if (orderingKey !== undefined) return `o${Buffer.from(orderingKey).toString("base64")}`;
   if (partitionKey === undefined) return "";

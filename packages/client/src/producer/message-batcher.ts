@@ -4,10 +4,9 @@ import { KeyBasedBatches, keySharedKeyOf } from "./key-based-batches.ts";
 import type { ProducerMessage } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
-/** Names the batch of a message: only those of the same name share an entry. Called once per `send()`; it must not be slow. */
+/** Returns a message's batch key. Only messages with equal keys share a batch. Runs on every `send()`: keep it fast. */
 export type MessageBatcher<T> = (message: ProducerMessage<T>) => string;
 
-/** The batcher that the options ask for. */
 export function createBatcher<T>(
   { batchingType, batcher }: Pick<ResolvedProducerOptions<T>, "batchingType" | "batcher">,
   limits: BatchLimits,
@@ -16,7 +15,7 @@ export function createBatcher<T>(
   return batchingType === "KeyBased" ? new KeyBasedBatches(limits, keySharedKeyOf) : new BatchContainer(limits);
 }
 
-/** What the batcher of the application says. @throws InvalidMessageError when it throws or gives no text */
+/** @throws InvalidMessageError if the batcher throws or does not return a string */
 export function batchNameOf<T>(batcher: MessageBatcher<T>, message: ProducerMessage<T>): string {
   let name: unknown;
   try {
@@ -25,5 +24,5 @@ export function batchNameOf<T>(batcher: MessageBatcher<T>, message: ProducerMess
     throw new InvalidMessageError("the batcher failed", { cause });
   }
   if (typeof name === "string") return name;
-  throw new InvalidMessageError(`the batcher gave ${name === null ? "null" : `a ${typeof name}`} instead of a text`);
+  throw new InvalidMessageError(`the batcher must return a string, got ${name === null ? "null" : typeof name}`);
 }

@@ -4,27 +4,26 @@ import type { ProducerMessage } from "./producer-message.ts";
 /** How messages without a key are spread over the partitions of a topic. */
 export type MessageRoutingMode = "RoundRobinPartition" | "SinglePartition" | "CustomPartition";
 
-/** How a key becomes a partition. */
+/** The hash function that maps a key to a partition. */
 export type HashingScheme = "JavaStringHash" | "Murmur3_32Hash" | "BoostHash";
 
-/** What a router may know of its topic. */
+/** Topic information passed to a message router. */
 export interface TopicMetadata {
-  /** Partitions that the producer publishes to now; may grow from one call to the next. */
+  /** The current number of partitions. It may increase between calls. */
   readonly numPartitions: number;
 }
 
-/** Chooses the partition of a message, from 0; called once per `send()`, keys included. It must not be slow. */
+/** Returns a message's zero-based partition. Runs on every `send()`, even with a key: keep it fast. */
 export type MessageRouter<T> = (message: ProducerMessage<T>, topic: TopicMetadata) => number;
 
-/** What decides the routing. */
 export interface RoutingOptions<T> {
   readonly mode: MessageRoutingMode;
   readonly hashingScheme: HashingScheme;
-  /** Given exactly with CustomPartition. */
+  /** Set if and only if the mode is CustomPartition. */
   readonly router: MessageRouter<T> | undefined;
-  /** How long a batching producer stays with a partition; 0 for the next one with each message. Milliseconds. */
+  /** How long a batching producer stays on a partition. 0 switches on every message. */
   readonly switchIntervalMs: number;
-  /** From 0 (included) to 1 (excluded): where round robin starts, or which partition is the single one. */
+  /** Returns a number in [0, 1) that picks the first or only partition. */
   readonly random: () => number;
   readonly monotonicNow: () => number;
 }
@@ -36,10 +35,10 @@ const HASHES: Readonly<Record<HashingScheme, (key: string) => number>> = {
 };
 
 /**
- * A router of the mode that the options name. A key decides in every mode but CustomPartition, by a hash of its text; for
- * a key of bytes that is its base64 form, as in Java, so that both clients agree.
+ * Creates the router for a mode. Except with CustomPartition, keyed messages are routed by hash. Binary keys are hashed
+ * as base64 to match the Java client.
  *
- * @param partitions how many there are at the start
+ * @param partitions the initial partition count
  */
 export function createMessageRouter<T>(options: RoutingOptions<T>, partitions: number): MessageRouter<T> {
   const { mode, router } = options;
@@ -57,7 +56,7 @@ export function createMessageRouter<T>(options: RoutingOptions<T>, partitions: n
   };
 }
 
-/** The message with its key, where a schema makes that of the value. One that cannot be split is refused when it is sent. */
+/** Sets the key if the schema derives it from the value. Errors are left for `send()` to report. */
 export function withKey<T, S>(message: ProducerMessage<T>, schema: Schema<S>): ProducerMessage<unknown> {
   const own: Schema<unknown> = (message.schema ?? schema) as Schema<unknown>;
   if (own.split === undefined || message.value === null) return message;
@@ -72,7 +71,7 @@ function always(partition: number): (numPartitions: number) => number {
   return () => partition;
 }
 
-/** The next partition with each message, or, so that batches fill up, with each interval. */
+/** Switches partition on every message, or on an interval so that batches can fill up. */
 function roundRobin(
   { switchIntervalMs, monotonicNow }: Pick<RoutingOptions<unknown>, "switchIntervalMs" | "monotonicNow">,
   start: number,

@@ -3,20 +3,16 @@ import type { ClientContext } from "../client-context.ts";
 import { retry } from "../session/retry.ts";
 import type { Session } from "../session/session.ts";
 
-/** What versions are asked for with. */
 export interface MessageSchemasOptions
   extends Pick<ClientContext, "backoff" | "clock" | "random" | "operationTimeoutMs"> {
   readonly topic: string;
   readonly session: () => Pick<Session, "whenReady">;
 }
 
-/** Stands for the version of messages that have no schema. */
+/** The version of a message that has no schema. */
 export const NO_VERSION: Uint8Array = new Uint8Array();
 
-/**
- * The versions of the schemas that single messages bring along, next to the producer's own: each is registered with the topic
- * when it is first used on a connection.
- */
+/** Caches the versions of per-message schemas. Each is registered on its first use on a connection. */
 export class MessageSchemas {
   readonly #options: MessageSchemasOptions;
   #versions: Map<SchemaInfo, Uint8Array | Promise<Uint8Array>> = new Map();
@@ -25,7 +21,7 @@ export class MessageSchemas {
     this.#options = options;
   }
 
-  /** The version, or a promise of it; that rejects with IncompatibleSchemaError, or as any request does. */
+  /** Returns the cached version, or a promise that may reject with IncompatibleSchemaError or a request error. */
   versionOf(info: SchemaInfo): Uint8Array | Promise<Uint8Array> {
     const known = this.#versions.get(info);
     if (known !== undefined) return known;
@@ -39,7 +35,7 @@ export class MessageSchemas {
     return registered;
   }
 
-  /** The next broker may be one of another cluster, which counts its versions by itself. */
+  /** Call on disconnect: the next broker may be in another cluster, with different version numbers. */
   forget(): void {
     this.#versions = new Map();
   }

@@ -4,30 +4,26 @@ import { anySignal } from "../util/any-signal.ts";
 import { PartitionProducer, type PartitionProducerOptions } from "./partition-producer.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
-/** Which partitions are to be opened, and of what. */
 export interface OpenPartitionsOptions<T> {
-  /** Options of the partitioned producer, with the name of the whole topic. */
+  /** The parent producer's options. The topic has no partition suffix. */
   readonly options: ResolvedProducerOptions<T>;
   readonly context: ClientContext;
   readonly codec: CompressionCodec | undefined;
   /** First partition to open. */
   readonly from: number;
-  /** First one not to open. */
+  /** Exclusive end of the range. */
   readonly to: number;
   readonly signal: AbortSignal | undefined;
 }
 
-/** A producer of one partition of the topic in the options, not attached yet. */
+/** Creates an unconnected producer for one partition. */
 export function createPartition<T>(request: PartitionProducerOptions<T>): PartitionProducer<T> {
   const { options, partitionIndex } = request;
   const topic = TopicName.parse(options.topic).partition(partitionIndex).toString();
   return new PartitionProducer({ ...request, options: { ...options, topic } });
 }
 
-/**
- * Attaches a producer to each of some partitions: all of them, or, when one cannot be had, none. Then it rejects with
- * the first error after the others are closed.
- */
+/** Connects a producer to each partition in a range. If one fails, closes all and rejects with the first error. */
 export async function openPartitions<T>(request: OpenPartitionsOptions<T>): Promise<PartitionProducer<T>[]> {
   const { options, context, codec, from, to } = request;
   const abort = new AbortController();
@@ -45,7 +41,7 @@ export async function openPartitions<T>(request: OpenPartitionsOptions<T>): Prom
     }
   };
   if (options.accessMode === "WaitForExclusive") {
-    // In turn: otherwise two producers could each hold what the other waits for.
+    // Sequential, or two producers could deadlock by each holding a partition that the other needs.
     for (const producer of producers) await open(producer);
   } else {
     await Promise.all(producers.map(open));

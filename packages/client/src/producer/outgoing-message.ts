@@ -8,28 +8,22 @@ import { NO_VERSION } from "./message-schemas.ts";
 import type { ProducerMessage } from "./producer-message.ts";
 import type { SendReject, SendResolve } from "./send-op.ts";
 
-/**
- * What a waiting message is counted for beside its payload, key and properties: about what its promise and its place
- * in the queues cost, so that the memory limit also bounds empty messages. Bytes.
- */
+/** Approximate cost of a message's promise and queue slots, so that the memory limit also bounds empty messages. */
 export const MESSAGE_OVERHEAD_BYTES = 256;
 
-/** The only replication cluster that means: do not replicate. */
+/** The special cluster name that disables replication. */
 const NO_REPLICATION: readonly string[] = ["__local__"];
 
 const EMPTY = new Uint8Array(0);
 const INT64_MAX = 9223372036854775807n;
 
-/** The part of a schema that producing needs. */
+/** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
 
-/** One that makes the key of the value. */
+/** An encoder that derives the key from the value. */
 type SplittingEncoder<T> = ValueEncoder<T> & { split(value: T): KeyValueBytes };
 
-/**
- * A message between `send()` and its entry: checked, encoded, in the form of the protocol. It has the fields of a
- * SingleMessageMetadata under their names, so that a batch is written straight from it.
- */
+/** A validated and encoded message. Its fields mirror SingleMessageMetadata, so a batch can serialize it directly. */
 export class OutgoingMessage {
   payload: Uint8Array;
   properties: readonly KeyValue[] | undefined = undefined;
@@ -39,28 +33,28 @@ export class OutgoingMessage {
   eventTime: Int64 | undefined = undefined;
   nullValue: boolean | undefined = undefined;
   nullPartitionKey: boolean | undefined = undefined;
-  /** What the message is written with, where that is not the producer's schema. */
+  /** Set if it differs from the producer's schema. */
   schema: SchemaInfo | undefined = undefined;
-  /** Of that; undefined for the version that the producer has, empty for none. */
+  /** Undefined for the producer's schema version, empty for no schema. */
   schemaVersion: Uint8Array | undefined = undefined;
-  /** Given by the application, or else by the producer when the message is let in. */
+  /** Set by the application, or by the producer when it accepts the message. */
   sequenceId: Int64 | undefined = undefined;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the epoch. */
   deliverAtTime: Int64 | undefined = undefined;
   replicateTo: readonly string[] | undefined = undefined;
-  /** The payload is encrypted already. */
+  /** Set if the payload is already encrypted. */
   encryption: ValueEncryptionFields | undefined = undefined;
-  /** What the batcher of the application says. */
+  /** The key returned by a custom batcher. */
   batchName = "";
-  /** What it counts for in the memory limit. */
+  /** Size charged against the memory limit. */
   sizeBytes: number;
-  /** When `send()` was called, in monotonic milliseconds; set only when the message had to wait for room. */
+  /** Monotonic time of the `send()` call. Set only if the message had to wait. */
   startedAtMs = 0;
   resolve: SendResolve<MessageId> = unset;
   reject: SendReject = unset;
-  /** The transaction that it belongs to. Only declared, so that messages outside of one are no larger for it. */
+  /** Uses `declare`, so that non-transactional messages do not carry the field. */
   declare transaction?: TxnIdBits;
-  /** What it is a copy of, for the encryption. Likewise. */
+  /** The entry that this message is a copy of, used for encryption. */
   declare original?: OriginalEntry;
 
   constructor(payload: Uint8Array) {
@@ -72,10 +66,10 @@ export class OutgoingMessage {
 function unset(): void {}
 
 /**
- * Checks and encodes a message.
+ * Validates and encodes a message.
  *
- * @param nowMs milliseconds since 1970, for `deliverAfterMs`
- * @throws InvalidMessageError naming the field; SchemaSerializationError when the schema refuses the value
+ * @param nowMs returns wall-clock time, for `deliverAfterMs`
+ * @throws InvalidMessageError for an invalid field, SchemaSerializationError if the value cannot be encoded
  */
 export function createOutgoingMessage<T>(
   message: ProducerMessage<T>,
@@ -95,7 +89,7 @@ export function createOutgoingMessage<T>(
   if (message.properties !== undefined) setProperties(outgoing, message.properties);
   if (message.orderingKey !== undefined) {
     if (!(message.orderingKey instanceof Uint8Array)) throw invalid("orderingKey", message.orderingKey, "a Uint8Array");
-    // A copy: the entry may be encoded after the application has reused its buffer.
+    // Copied, because the caller may reuse its buffer before the entry is encoded.
     outgoing.orderingKey = new Uint8Array(message.orderingKey);
     outgoing.sizeBytes += message.orderingKey.length;
   }
@@ -111,20 +105,16 @@ export function createOutgoingMessage<T>(
   return outgoing;
 }
 
-/**
- * A sequence id in the library's form.
- *
- * @throws InvalidMessageError naming the field
- */
+/** Validates and normalizes a sequence id. @throws InvalidMessageError */
 export function toSequenceId(field: string, value: bigint | number): Int64 {
   const isValid =
     typeof value === "bigint" ? value >= 0n && value <= INT64_MAX : Number.isSafeInteger(value) && value >= 0;
-  if (!isValid) throw invalid(field, value, "an integer from 0 to 2^63 - 1, beyond 2^53 - 1 as a bigint");
+  if (!isValid) throw invalid(field, value, "an integer from 0 to 2^63 - 1 (a bigint above 2^53 - 1)");
   return toInt64(value);
 }
 
 function encodeValue<T>(value: T, schema: ValueEncoder<T>): Uint8Array {
-  if (value === undefined) throw invalid("value", value, "a value, or null for a message without one");
+  if (value === undefined) throw invalid("value", value, "defined (use null for a message without a value)");
   let payload: Uint8Array;
   try {
     payload = schema.encode(value);
@@ -132,7 +122,7 @@ function encodeValue<T>(value: T, schema: ValueEncoder<T>): Uint8Array {
     throw toSchemaError(error);
   }
   if (!(payload instanceof Uint8Array)) {
-    throw new SchemaSerializationError(`the schema gave ${typeof payload} instead of bytes`);
+    throw new SchemaSerializationError(`the schema must encode to a Uint8Array, got ${typeof payload}`);
   }
   return payload;
 }
@@ -147,9 +137,9 @@ function isSplitting<T>(schema: ValueEncoder<T>): schema is SplittingEncoder<T> 
   return schema.split !== undefined;
 }
 
-/** A message whose key is a part of its value. */
+/** Encodes a message whose key is part of its value. */
 function splitMessage<T>(value: T, schema: SplittingEncoder<T>, given: unknown): OutgoingMessage {
-  if (given !== undefined) throw invalid("key", given, "absent: the schema makes it of the value");
+  if (given !== undefined) throw invalid("key", given, "omitted when the schema derives it from the value");
   let parts: KeyValueBytes;
   try {
     parts = schema.split(value);
@@ -175,7 +165,7 @@ function setKey(outgoing: OutgoingMessage, key: string | Uint8Array): void {
     outgoing.partitionKey = Buffer.from(key.buffer, key.byteOffset, key.length).toString("base64");
     outgoing.partitionKeyB64Encoded = true;
   } else {
-    throw invalid("key", key, "text or a Uint8Array");
+    throw invalid("key", key, "a string or a Uint8Array");
   }
   outgoing.sizeBytes += Buffer.byteLength(outgoing.partitionKey);
 }
@@ -185,7 +175,7 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
   const pairs: KeyValue[] = [];
   for (const key of Object.keys(properties)) {
     const value = properties[key];
-    if (typeof value !== "string") throw invalid(`properties.${key}`, value, "text");
+    if (typeof value !== "string") throw invalid(`properties.${key}`, value, "a string");
     pairs.push({ key, value });
     outgoing.sizeBytes += Buffer.byteLength(key) + Buffer.byteLength(value);
   }
@@ -195,12 +185,12 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
 function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, nowMs: () => number): void {
   const { deliverAt, deliverAfterMs } = message;
   if (deliverAt !== undefined) {
-    if (deliverAfterMs !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "absent beside deliverAt");
+    if (deliverAfterMs !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "omitted when deliverAt is set");
     outgoing.deliverAtTime = toTime("deliverAt", deliverAt);
     return;
   }
   if (typeof deliverAfterMs !== "number" || !(deliverAfterMs >= 0) || deliverAfterMs > Number.MAX_SAFE_INTEGER / 2) {
-    throw invalid("deliverAfterMs", deliverAfterMs, "a number of milliseconds from 0");
+    throw invalid("deliverAfterMs", deliverAfterMs, "a non-negative number of milliseconds");
   }
   outgoing.deliverAtTime = Math.ceil(nowMs() + deliverAfterMs);
 }
@@ -209,13 +199,13 @@ function setReplication<T>(outgoing: OutgoingMessage, message: ProducerMessage<T
   const { replicationClusters, disableReplication } = message;
   if (disableReplication === true) {
     if (replicationClusters !== undefined) {
-      throw invalid("replicationClusters", replicationClusters, "absent beside disableReplication");
+      throw invalid("replicationClusters", replicationClusters, "omitted when disableReplication is set");
     }
     outgoing.replicateTo = NO_REPLICATION;
     return;
   }
   if (!Array.isArray(replicationClusters) || !replicationClusters.every((name) => typeof name === "string")) {
-    throw invalid("replicationClusters", replicationClusters, "a list of cluster names");
+    throw invalid("replicationClusters", replicationClusters, "an array of cluster names");
   }
   if (replicationClusters.length > 0) outgoing.replicateTo = [...replicationClusters];
 }
@@ -223,7 +213,7 @@ function setReplication<T>(outgoing: OutgoingMessage, message: ProducerMessage<T
 function toTime(field: string, value: number | Date): number {
   const ms = value instanceof Date ? value.getTime() : value;
   if (typeof ms !== "number" || !(ms >= 0) || ms > Number.MAX_SAFE_INTEGER) {
-    throw invalid(field, value, "milliseconds since 1970 or a valid Date");
+    throw invalid(field, value, "milliseconds since the epoch or a valid Date");
   }
   return Math.floor(ms);
 }
@@ -237,5 +227,5 @@ function describe(value: unknown): string {
   if (typeof value === "bigint") return `${value}n`;
   if (value === null || typeof value !== "object") return String(value);
   if (value instanceof Date) return "an invalid Date";
-  return Array.isArray(value) ? "a list" : (value.constructor?.name ?? "an object");
+  return Array.isArray(value) ? "an array" : (value.constructor?.name ?? "an object");
 }

@@ -24,11 +24,10 @@ import type { SendReject, SendResolve } from "./send-op.ts";
 import { SendPipeline } from "./send-pipeline.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
 
-/** What a producer of one topic, or of one partition of it, needs from its maker. */
 export interface PartitionProducerOptions<T> {
   readonly options: ResolvedProducerOptions<T>;
   readonly context: ClientContext;
-  /** Of the topic, -1 for none. */
+  /** -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
   /** Undefined for no compression. */
   readonly codec: CompressionCodec | undefined;
@@ -36,7 +35,7 @@ export interface PartitionProducerOptions<T> {
   readonly startsLater?: boolean | undefined;
 }
 
-/** `open` covers all states in which the session decides. */
+/** While `open`, the producer reports the session's state. */
 type Lifecycle =
   | { readonly kind: "open" }
   | { readonly kind: "closing"; readonly done: Promise<void> }
@@ -44,8 +43,8 @@ type Lifecycle =
   | { readonly kind: "failed"; readonly error: PulsarError };
 
 /**
- * A producer of one topic or partition. It joins a {@link Session}, which keeps it attached, with a
- * {@link SendPipeline}, which has the messages, and owns the promise of `send()` and the order of closing.
+ * A producer for one topic or partition. Connects a {@link Session} to a {@link SendPipeline}, and owns the `send()`
+ * promises and the close sequence.
  */
 export class PartitionProducer<T> implements Producer<T> {
   readonly topic: string;
@@ -58,11 +57,11 @@ export class PartitionProducer<T> implements Producer<T> {
   readonly #emitter: TypedEmitter<ProducerEvents>;
   readonly #now: () => number;
   readonly #waitsForRoom: boolean;
-  /** Made with the first message in a transaction. */
+  /** Created on the first transactional send. */
   #transactionalSends: TransactionalSends | undefined;
   #lifecycle: Lifecycle = { kind: "open" };
   #isKnownToBroker = false;
-  // One function for all promises instead of a closure for each: it runs inside the constructor of Promise.
+  // A shared promise executor avoids a closure per send. This is safe because executors run synchronously.
   #resolve: SendResolve<MessageId> = () => {};
   #reject: SendReject = () => {};
   readonly #capture = (resolve: SendResolve<MessageId>, reject: SendReject): void => {
@@ -130,7 +129,7 @@ export class PartitionProducer<T> implements Producer<T> {
     });
   }
 
-  /** Attaches for the first time; to be called once, before anything else. Rejects as Session.open does. */
+  /** Connects. Call once, before any other method. Rejects like Session.open. */
   async open(signal?: AbortSignal): Promise<void> {
     try {
       await this.#session.open(signal);
@@ -141,7 +140,7 @@ export class PartitionProducer<T> implements Producer<T> {
     }
   }
 
-  /** Changes the bound of messages without a receipt; 0 for none. */
+  /** @param limit 0 for no limit */
   setMaxPendingMessages(limit: number): void {
     this.#pipeline.setMaxPendingMessages(limit);
   }
@@ -162,19 +161,19 @@ export class PartitionProducer<T> implements Producer<T> {
     return this.#pipeline.statistics.snapshot();
   }
 
-  /** Of the running interval. */
+  /** Covers the current statistics interval. */
   get sendLatency(): LatencyHistogram {
     return this.#pipeline.statistics.latency;
   }
 
-  /** Begins the next interval of the statistics. */
+  /** Starts the next statistics interval. */
   restartStatistics(): void {
     this.#pipeline.statistics.restart();
   }
 
   send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
     const isObserved = sendStart.hasSubscribers || sendEnd.hasSubscribers;
-    // What is no message at all is refused without a word: what a subscriber throws over it would end the process.
+    // Skip diagnostics for a non-object message: a subscriber that threw on it would crash the process.
     if (isObserved && typeof message === "object" && message !== null) return this.#observedSend(message, options);
     return this.#send(message, options);
   }
@@ -195,7 +194,7 @@ export class PartitionProducer<T> implements Producer<T> {
     let outgoing: OutgoingMessage;
     try {
       options?.signal?.throwIfAborted();
-      // A message without a schema of its own has a value for this one: so says the type of `send`.
+      // The signature of `send` guarantees that a message without its own schema matches the producer's.
       const schema = this.#options.schema as ValueEncoder<unknown>;
       outgoing = createOutgoingMessage(message, schema, this.#now);
       const original = this.#options.encryption?.original;
@@ -222,7 +221,7 @@ export class PartitionProducer<T> implements Producer<T> {
     const [pipeline, waitsForRoom] = [this.#pipeline, this.#waitsForRoom];
     this.#transactionalSends ??= new TransactionalSends({ topic: this.topic, pipeline, waitsForRoom });
     try {
-      this.#transactionalSends.submit(message, promise, workOf(transaction, "options of send"));
+      this.#transactionalSends.submit(message, promise, workOf(transaction, "send options"));
     } catch (error) {
       message.reject(error);
     }
@@ -238,7 +237,7 @@ export class PartitionProducer<T> implements Producer<T> {
     this.onEncryptionChanged();
   }
 
-  /** An entry may need more room than before beside its payload. */
+  /** New keys may change the encryption overhead per entry. */
   onEncryptionChanged(): void {
     this.#pipeline.measureBatches();
   }
@@ -272,7 +271,7 @@ export class PartitionProducer<T> implements Producer<T> {
     return this.#emitter.on(name, listener);
   }
 
-  /** Never rejects: neither does the session's close. */
+  /** Never rejects. */
   async #close(drain: boolean): Promise<void> {
     if (drain) await this.#drain();
     this.#stop(this.#endError());
@@ -282,7 +281,7 @@ export class PartitionProducer<T> implements Producer<T> {
     this.#context.onClosed(this);
   }
 
-  /** Every message has its send timeout, so this ends; where there is none, the operation timeout bounds it instead. */
+  /** Bounded by the send timeout, or by the operation timeout if that is disabled. */
   async #drain(): Promise<void> {
     const { clock, operationTimeoutMs } = this.#context;
     const timer =
@@ -293,7 +292,7 @@ export class PartitionProducer<T> implements Producer<T> {
     clock.clearTimeout(timer);
   }
 
-  /** Publishes the open batch and resolves when everything sent so far has its outcome. */
+  /** Flushes the open batch and resolves once all earlier sends have settled. */
   #settled(): Promise<void> {
     return new Promise((resolve) => {
       const flush = (): void => this.#pipeline.flush(resolve);
@@ -302,7 +301,7 @@ export class PartitionProducer<T> implements Producer<T> {
     });
   }
 
-  /** Rejects everything without an outcome. */
+  /** Rejects all unsettled sends. */
   #stop(error: unknown): void {
     this.#transactionalSends?.stop(error);
     this.#pipeline.stop(error);
@@ -358,7 +357,7 @@ export class PartitionProducer<T> implements Producer<T> {
     }
   }
 
-  /** After its abort the promise is rejected, whatever still happens to the message. */
+  /** Rejects on abort, even though the message may still be published. */
   #rejectOnAbort(promise: Promise<MessageId>, message: OutgoingMessage, signal: AbortSignal): void {
     const onAbort = (): void => {
       this.#pipeline.withdraw(message);
@@ -370,7 +369,7 @@ export class PartitionProducer<T> implements Producer<T> {
     promise.then(forget, forget);
   }
 
-  /** Waits for the close; an abort ends the draining, but not the close. */
+  /** Aborting stops the drain, but not the close. */
   #waitForClose(done: Promise<void>, signal: AbortSignal | undefined): Promise<void> {
     if (signal === undefined) return done;
     const onAbort = (): void => this.#stop(this.#endError());

@@ -13,7 +13,6 @@ import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState, Pro
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
-/** What a producer of a partitioned topic needs from its maker. */
 export interface PartitionedProducerOptions<T> {
   readonly options: ResolvedProducerOptions<T>;
   readonly context: ClientContext;
@@ -26,9 +25,8 @@ type Lifecycle =
   | { readonly kind: "closed" };
 
 /**
- * A producer of all partitions of a topic: one {@link PartitionProducer} for each, with its own session, queue and
- * sequence ids, and a router that chooses among them. It holds no message itself, so the order within a partition is the
- * order of the calls.
+ * Routes messages to one {@link PartitionProducer} per partition, each with its own session, queue and sequence ids. It
+ * buffers nothing, so each partition publishes in call order.
  */
 export class PartitionedProducer<T> implements Producer<T> {
   readonly topic: string;
@@ -37,7 +35,7 @@ export class PartitionedProducer<T> implements Producer<T> {
   readonly #partitionContext: ClientContext;
   readonly #codec: CompressionCodec | undefined;
   readonly #emitter: TypedEmitter<ProducerEvents>;
-  /** By index; without one where none is started yet. */
+  /** By index. Lazy partitions are absent until started. */
   readonly #partitions: Map<number, PartitionProducer<T>> = new Map();
   readonly #updates: PartitionUpdates;
   #router: MessageRouter<T> = () => 0;
@@ -49,7 +47,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     this.topic = options.topic;
     this.#options = options;
     this.#context = context;
-    // The client is to forget the whole only.
+    // Only the parent producer is registered with the client.
     this.#partitionContext = { ...context, onClosed: () => {} };
     this.#codec = codec;
     this.#emitter = new TypedEmitter(context.logger);
@@ -62,14 +60,14 @@ export class PartitionedProducer<T> implements Producer<T> {
     });
   }
 
-  /** Attaches to every partition; to be called once, before anything else. Nothing stays behind when it rejects. */
+  /** Connects the partitions. Call once, before any other method. Releases everything if it rejects. */
   async open(count: number, signal?: AbortSignal): Promise<void> {
     const { messageRoutingMode: mode, hashingScheme, messageRouter: router, batchingEnabled } = this.#options;
     const { batchingMaxPublishDelayMs, batchingPartitionSwitchFrequencyByPublishDelay: frequency } = this.#options;
     const { random, clock } = this.#context;
     await this.#grow(count, signal);
     if (this.#isLazy) {
-      // One at least: it shows that the broker would take the others in too.
+      // Connect one partition eagerly to check that the broker accepts the producer.
       const partitionIndex = Math.floor(random() * count);
       const [first] = await this.#open(partitionIndex, partitionIndex + 1, signal);
       if (first !== undefined) this.#add(partitionIndex, first);
@@ -96,7 +94,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     if (this.#lifecycle.kind !== "open") return this.#lifecycle.kind;
     const running = this.#running();
     if (running.length === 0 && this.#partitions.size > 0) return "failed";
-    // One that is being started is on its way for the first time.
+    // A lazy partition's first connect does not count as reconnecting.
     return running.every(({ state }) => state === "ready" || state === "connecting") ? "ready" : "reconnecting";
   }
 
@@ -114,7 +112,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     );
   }
 
-  /** Begins the next interval of the statistics. */
+  /** Starts the next statistics interval. */
   restartStatistics(): void {
     for (const producer of this.#producers) producer.restartStatistics();
   }
@@ -130,7 +128,9 @@ export class PartitionedProducer<T> implements Producer<T> {
     const producer = this.#partitions.get(partition) ?? this.#startLazily(partition);
     if (producer === undefined) {
       const { numPartitions } = this.#topicMetadata;
-      const error = this.#routingError(`the router chose partition ${partition} of ${numPartitions}`);
+      const error = this.#routingError(
+        `the router returned invalid partition ${partition} for a topic with ${numPartitions} partitions`,
+      );
       return refused(error, options?.transaction);
     }
     return producer.send(message, options);
@@ -138,7 +138,7 @@ export class PartitionedProducer<T> implements Producer<T> {
 
   async flush(options?: SendOptions): Promise<void> {
     if (this.#lifecycle.kind !== "open") throw this.#closedError();
-    // Whatever was sent to a failed partition has its outcome; only when nothing else is left is that the flush's too.
+    // Sends to a failed partition have already settled. The flush rejects only if every partition has failed.
     const running = this.#running();
     await Promise.all((running.length === 0 ? this.#producers : running).map((producer) => producer.flush(options)));
   }
@@ -167,7 +167,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     return this.#emitter.on(name, listener);
   }
 
-  /** The rest of closing, once every partition has been told to close. Never rejects. */
+  /** Call after starting to close every partition. Never rejects. */
   async #finish(): Promise<void> {
     await this.#updates.stop();
     await Promise.allSettled(this.#producers.map((producer) => producer.close()));
@@ -188,7 +188,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     return this.#producers.filter(({ state }) => state !== "failed" && state !== "closed");
   }
 
-  /** Takes the partitions up to this count into use, all together; lazy ones when they are needed. */
+  /** Adds partitions up to `count`, all or none. Lazy ones connect on first use. */
   async #grow(count: number, signal: AbortSignal | undefined): Promise<void> {
     const from = this.#topicMetadata.numPartitions;
     const added = this.#isLazy ? [] : await this.#open(from, count, signal, count);
@@ -212,7 +212,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     return openPartitions({ options, context: this.#partitionContext, codec: this.#codec, from, to, signal });
   }
 
-  /** A producer for a partition that has none, on its way to the broker; undefined for one that does not exist. */
+  /** Starts connecting a lazy partition. Returns undefined for an invalid index. */
   #startLazily(partitionIndex: number): PartitionProducer<T> | undefined {
     const { numPartitions } = this.#topicMetadata;
     if (!this.#isLazy || !Number.isInteger(partitionIndex) || partitionIndex < 0 || partitionIndex >= numPartitions) {
@@ -223,9 +223,9 @@ export class PartitionedProducer<T> implements Producer<T> {
     const producer = createPartition({ options, context, codec, partitionIndex, startsLater: true });
     this.#add(partitionIndex, producer);
     producer.open().catch((error: unknown) => {
-      // What was sent to it has failed with this error; the next message tries again.
+      // Its pending sends were rejected with this error. The next send retries.
       if (this.#partitions.get(partitionIndex) === producer) this.#partitions.delete(partitionIndex);
-      context.logger.warn("a partition could not be started", { topic: producer.topic, error });
+      context.logger.warn("failed to start a partition producer", { topic: producer.topic, error });
     });
     return producer;
   }
@@ -239,7 +239,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     return { ...this.#options, maxPendingMessages: this.#maxPendingMessages(partitions) };
   }
 
-  /** What each partition may have without a receipt, so that all together stay within their bound; 0 for none. */
+  /** Returns each partition's share of the pending message limit, or 0 for no limit. */
   #maxPendingMessages(partitions: number): number {
     const { maxPendingMessages, maxPendingMessagesAcrossPartitions } = this.#options;
     if (maxPendingMessagesAcrossPartitions === 0) return maxPendingMessages;

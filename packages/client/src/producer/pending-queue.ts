@@ -2,7 +2,7 @@ import type { Int64 } from "@pulsewire/protocol";
 import { RingQueue } from "../util/ring-queue.ts";
 import type { SendOp } from "./send-op.ts";
 
-/** What a receipt turned out to be: for the oldest entry, for one already gone, or for one that is not next in turn. */
+/** Whether a receipt is for the oldest entry, an already removed one, or a later one. */
 export type ReceiptMatch<Id> =
   | { readonly kind: "settled"; readonly op: SendOp<Id> }
   | { readonly kind: "stale" }
@@ -17,11 +17,10 @@ const STALE = { kind: "stale" } as const;
 const AHEAD = { kind: "ahead" } as const;
 
 /**
- * The entries of one producer that have no receipt yet, oldest first, whether written to the present connection or not.
- * It holds order and nothing else: it never settles, encodes, writes or looks at a clock.
+ * A producer's entries that await a receipt, oldest first. Tracks order only: no promises, I/O or timers.
  *
- * Entries up to a mark were written to the present connection; {@link rewind} puts the mark back to the oldest entry,
- * so that all are written again, in the same order and before anything new.
+ * A cursor marks the entries written to the current connection. {@link rewind} resets it, so that all entries are
+ * resent in order, ahead of new ones.
  */
 export class PendingQueue<Id> {
   readonly #ops: RingQueue<SendOp<Id>> = new RingQueue(64);
@@ -29,7 +28,6 @@ export class PendingQueue<Id> {
   #lastSerial = 0;
   #flushWaiters: FlushWaiter[] = [];
 
-  /** Number of entries. */
   get length(): number {
     return this.#ops.length;
   }
@@ -39,7 +37,6 @@ export class PendingQueue<Id> {
     return false;
   }
 
-  /** Adds an entry at the end. */
   push(op: SendOp<Id>): void {
     this.#lastSerial += 1;
     op.serial = this.#lastSerial;
@@ -51,7 +48,7 @@ export class PendingQueue<Id> {
     return this.#ops.peek();
   }
 
-  /** The oldest entry that is not written yet, left where it is. */
+  /** Returns the oldest unwritten entry without removing it. */
   nextUnwritten(): SendOp<Id> | undefined {
     return this.#ops.at(this.#written);
   }
@@ -61,12 +58,12 @@ export class PendingQueue<Id> {
     return this.#written === 0 ? undefined : this.#ops.at(this.#written - 1);
   }
 
-  /** Counts the entry that {@link nextUnwritten} gave as written. */
+  /** Marks the entry returned by {@link nextUnwritten} as written. */
   markWritten(): void {
     this.#written += 1;
   }
 
-  /** Every entry counts as not written: the connection is gone, or the broker asked for all of them again. */
+  /** Marks every entry as unwritten, after a disconnect or when the broker requires a resend. */
   rewind(): void {
     this.#written = 0;
   }
@@ -93,9 +90,8 @@ export class PendingQueue<Id> {
   }
 
   /**
-   * Matches a receipt with the oldest entry and takes that entry out if it is the one. Receipts come in the order of
-   * the sends, so a lower sequence id belongs to an entry that was given up, and a higher one means that a receipt was
-   * lost. An entry that is not written yet has no receipt either.
+   * Removes the oldest entry if it is written and matches the receipt. Receipts arrive in send order, so a lower
+   * sequence id belongs to an abandoned entry, and a higher one means that a receipt was lost.
    */
   takeReceipted(sequenceId: Int64): ReceiptMatch<Id> {
     const op = this.#ops.peek();
@@ -107,7 +103,7 @@ export class PendingQueue<Id> {
     return { kind: "settled", op };
   }
 
-  /** The oldest written entry with this sequence id, left where it is. */
+  /** Returns the oldest written entry with this sequence id. */
   findWritten(sequenceId: Int64): SendOp<Id> | undefined {
     for (let index = 0; index < this.#written; index++) {
       const op = this.#ops.at(index);
@@ -116,7 +112,7 @@ export class PendingQueue<Id> {
     return undefined;
   }
 
-  /** Takes out what {@link findWritten} gives. */
+  /** Like {@link findWritten}, but removes the entry. */
   takeWritten(sequenceId: Int64): SendOp<Id> | undefined {
     const op = this.findWritten(sequenceId);
     if (op === undefined) return undefined;
@@ -125,7 +121,7 @@ export class PendingQueue<Id> {
     return op;
   }
 
-  /** Takes out the entries that are not written yet and meet the condition, oldest first. */
+  /** Removes and returns the matching unwritten entries, oldest first. */
   takeUnwrittenIf(condition: (op: SendOp<Id>) => boolean): SendOp<Id>[] {
     const taken: SendOp<Id>[] = [];
     for (let index = this.#written; index < this.#ops.length; index++) {
@@ -136,7 +132,7 @@ export class PendingQueue<Id> {
     return taken;
   }
 
-  /** Takes out the entries that meet the condition, written or not, oldest first. */
+  /** Removes and returns all matching entries, oldest first. */
   takeIf(condition: (op: SendOp<Id>) => boolean): SendOp<Id>[] {
     const taken: SendOp<Id>[] = [];
     let written = 0;
@@ -151,7 +147,7 @@ export class PendingQueue<Id> {
     return taken;
   }
 
-  /** Takes the oldest entry out if its messages were handed over at or before this moment. */
+  /** Removes and returns the oldest entry if it was submitted at or before this time. */
   takeExpired(startedAtMs: number): SendOp<Id> | undefined {
     const op = this.#ops.peek();
     if (op === undefined || op.startedAtMs > startedAtMs) return undefined;
@@ -160,19 +156,18 @@ export class PendingQueue<Id> {
     return op;
   }
 
-  /** Takes everything out, oldest first. */
   takeAll(): SendOp<Id>[] {
     this.#written = 0;
     return this.#ops.drain();
   }
 
-  /** Calls back once every entry that is in the queue now has left it: at once when there is none. */
+  /** Calls back once all current entries have left the queue, or immediately if it is empty. */
   whenSettled(resolve: () => void): void {
     if (this.#ops.length === 0) resolve();
     else this.#flushWaiters.push({ serial: this.#lastSerial, resolve });
   }
 
-  /** Tells those who wait in {@link whenSettled}. To be called after the promises of what was taken out are settled. */
+  /** Runs the due {@link whenSettled} callbacks. Call after settling the promises of removed entries. */
   notifySettled(): void {
     if (this.#flushWaiters.length === 0) return;
     const oldest = this.#ops.peek()?.serial ?? this.#lastSerial + 1;

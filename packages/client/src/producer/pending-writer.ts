@@ -3,11 +3,11 @@ import type { Connection } from "../connection/connection.ts";
 import type { PendingQueue } from "./pending-queue.ts";
 import type { SendOp } from "./send-op.ts";
 
-/** Writes the pending entries of one producer to its connection, oldest first, while that takes them. */
+/** Writes a producer's pending entries in order, respecting the connection's backpressure. */
 export class PendingWriter {
   readonly #pending: PendingQueue<MessageId>;
   #connection: Connection | undefined;
-  /** The connection has enough to write for now. */
+  /** Set while waiting for the connection to drain. */
   #isPaused = false;
   #isBehindTransaction = false;
   #bytesWritten = 0;
@@ -16,20 +16,19 @@ export class PendingWriter {
     this.#pending = pending;
   }
 
-  /** There is a connection, with the producer attached: the next {@link write} begins with the oldest entry again. */
+  /** The next {@link write} restarts at the oldest entry. */
   attach(connection: Connection): void {
     this.#connection = connection;
     this.#isPaused = false;
     this.#pending.rewind();
   }
 
-  /** The connection is gone, or the producer is not attached to it any more. */
   detach(): void {
     this.#connection = undefined;
     this.#pending.rewind();
   }
 
-  /** Writes what is not written yet, as far as the connection takes it now; the rest follows by itself. */
+  /** Writes entries until the connection applies backpressure, and resumes when it drains. */
   write(): void {
     const connection = this.#connection;
     if (connection === undefined || this.#isPaused) return;
@@ -59,7 +58,7 @@ export class PendingWriter {
     if (this.#isBehindTransaction) this.write();
   }
 
-  /** Whether what waits for the socket was all written after this entry. A receipt alone may be a forgery. */
+  /** Whether the entry has left the socket's write buffer. A receipt is no proof, because it could be forged. */
   hasLeft(op: SendOp<MessageId>): boolean {
     return this.#connection !== undefined && this.#bytesWritten - op.writtenUpTo >= this.#connection.queuedBytes;
   }

@@ -13,12 +13,10 @@ import { redirectTo } from "../session/redirect.ts";
 import type { AttachAttempt, Attachment, Redirect } from "../session/session-types.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
-/** What a broker is told of. */
 type AttachmentOptions = Omit<ResolvedProducerOptions<unknown>, "messageRouter" | "batcher" | "interceptors">;
 
-/** What the attachment tells its producer. */
 export interface AttachmentHost {
-  /** The broker has taken the producer in; the session is not ready yet. */
+  /** Called when PRODUCER succeeds, before the session is ready. */
   onAttached(success: CommandProducerSuccess): void;
   onReady(connection: Connection): void;
   onDisconnected(error: PulsarError): void;
@@ -31,8 +29,8 @@ export interface AttachmentHost {
 }
 
 /**
- * How a producer is made known to a broker: PRODUCER with the name, epochs and schema, CLOSE_PRODUCER, and the handler
- * for what the connection has for this producer id. It keeps what must be said again after a reconnect.
+ * Registers a producer on a connection with PRODUCER, and removes it with CLOSE_PRODUCER. Keeps the name and topic
+ * epoch across reconnects.
  */
 export class ProducerAttachment implements Attachment {
   readonly #options: AttachmentOptions;
@@ -40,7 +38,7 @@ export class ProducerAttachment implements Attachment {
   readonly #host: AttachmentHost;
   readonly #properties: readonly KeyValue[] | undefined;
   #producerName: string | undefined;
-  /** Given to exclusive producers; an outdated one tells the broker that another took the topic meanwhile. */
+  /** Assigned to exclusive producers. A stale epoch tells the broker that another producer has taken over. */
   #topicEpoch: Int64 | undefined;
   #attachedTo: Connection | undefined;
 
@@ -105,7 +103,7 @@ export class ProducerAttachment implements Attachment {
   }
 
   onDisconnected(error: PulsarError): void {
-    // The next broker may be another one: nothing from this connection concerns the producer any more.
+    // The producer may move to another broker, so stop listening on this connection.
     if (this.#attachedTo !== undefined) this.#unlink(this.#attachedTo);
     this.#host.onDisconnected(error);
   }
@@ -125,7 +123,7 @@ export class ProducerAttachment implements Attachment {
   }
 }
 
-/** Hands on what one connection has for the producer, together with the connection: a later one makes it stale. */
+/** Forwards events with their connection, so that the producer can ignore stale ones. */
 class ProducerLink implements ProducerHandler {
   readonly #connection: Connection;
   readonly #host: AttachmentHost;
@@ -137,7 +135,7 @@ class ProducerLink implements ProducerHandler {
     this.#host = host;
   }
 
-  /** The request to attach has succeeded. */
+  /** Called when PRODUCER succeeds. */
   attached(): void {
     this.#isAttached = true;
   }
@@ -152,7 +150,7 @@ class ProducerLink implements ProducerHandler {
 
   onTopicMigrated(urls: BrokerUrls): void {
     this.#migratedTo = urls;
-    // The broker need not answer the request besides. Later a CLOSE_PRODUCER follows.
+    // The broker may never answer a pending PRODUCER. An attached producer gets a CLOSE_PRODUCER instead.
     if (!this.#isAttached) this.onClosedByBroker(undefined);
   }
 

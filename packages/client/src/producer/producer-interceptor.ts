@@ -3,21 +3,21 @@ import type { Producer } from "./producer.ts";
 import type { ProducerMessage } from "./producer-message.ts";
 
 /**
- * Sees every message of a producer on its way out and its outcome. What a method throws or rejects with is logged and
- * changes nothing. Several are called in the order of the list.
+ * Hooks into each send and its result. Interceptors run in array order. Errors and rejections are logged and otherwise
+ * ignored.
  */
 export interface ProducerInterceptor<T> {
   /**
-   * Called in `send()`, before the message is checked, routed and encoded. Gives back the message, or another one to be
-   * sent in its place: the given one is the application's and is not to be changed.
+   * Called by `send()` before validation, routing and encoding. Returns the message or a replacement. Do not mutate the
+   * original, which belongs to the caller.
    */
   beforeSend?(producer: Producer<T>, message: ProducerMessage<T>): ProducerMessage<T>;
   /**
-   * Called when the message is stored or has failed, before the `send()` of the application goes on.
+   * Called when a send succeeds or fails, before the caller of `send()` resumes.
    *
-   * @param message as it was sent
-   * @param messageId undefined when it failed
-   * @param error undefined when it was stored
+   * @param message the message as sent
+   * @param messageId undefined on failure
+   * @param error undefined on success
    */
   onSendAcknowledgement?(
     producer: Producer<T>,

@@ -2,7 +2,7 @@ import type { Schema } from "@pulsewire/protocol";
 import type { ValueEncryption } from "../crypto/encrypted-value.ts";
 import type { Transaction } from "../transaction/transaction.ts";
 
-/** What a producer publishes. Only `value` is required. */
+/** A message to publish. Only `value` is required. */
 export interface ProducerMessage<T> {
   /**
    * The value, encoded by the producer's schema. `null` publishes a message without a value (a tombstone: compaction
@@ -10,49 +10,48 @@ export interface ProducerMessage<T> {
    */
   readonly value: T | null;
   /**
-   * Encodes this message instead of the producer's schema, which may be of another type or version. It is registered with
-   * the topic when it is first used; this message and those behind it wait for that. A schema that has `load` has to be
-   * loaded before.
+   * Overrides the producer's schema, possibly with another type or version. It is registered with the topic on first
+   * use, which delays this and later messages. If the schema has a `load` method, await it first.
    */
   readonly schema?: Schema<T> | undefined;
-  /** Decides the partition, what compaction keeps and, without `orderingKey`, the order in Key_Shared. */
+  /** Used for partition routing, compaction and, unless `orderingKey` is set, Key_Shared ordering. */
   readonly key?: string | Uint8Array | undefined;
-  /** Decides the order in Key_Shared instead of `key`. */
+  /** Overrides `key` for Key_Shared ordering. */
   readonly orderingKey?: Uint8Array | undefined;
-  /** Names with values, both text, that travel with the message. */
+  /** Application-defined key-value pairs. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
-  /** When what the message tells of happened: milliseconds since 1970 or a Date. The broker does not use it. */
+  /** When the event occurred, as a Date or milliseconds since the epoch. The broker does not use it. */
   readonly eventTime?: number | Date | undefined;
   /**
-   * The sequence id, from 0 to 2^63 - 1, instead of the next one in turn. With deduplication at the broker, a message
-   * whose id is not above the highest one stored for the producer's name is dropped.
+   * Overrides the automatic sequence id. From 0 to 2^63 - 1. With deduplication, the broker drops a message unless its
+   * id is higher than any stored for this producer name.
    */
   readonly sequenceId?: bigint | number | undefined;
-  /** Not before this time: milliseconds since 1970 or a Date. Only Shared and Key_Shared subscriptions honour it. */
+  /** Earliest delivery time, as a Date or milliseconds since the epoch. Shared and Key_Shared subscriptions only. */
   readonly deliverAt?: number | Date | undefined;
-  /** Not before so many milliseconds from now. Not together with `deliverAt`. */
+  /** Delivery delay in milliseconds. Cannot be combined with `deliverAt`. */
   readonly deliverAfterMs?: number | undefined;
-  /** The clusters that get this message, instead of those that the namespace names. */
+  /** Overrides the namespace's replication clusters. */
   readonly replicationClusters?: readonly string[] | undefined;
-  /** Keeps the message in this cluster. Not together with `replicationClusters`. */
+  /** Keeps the message in this cluster. Cannot be combined with `replicationClusters`. */
   readonly disableReplication?: boolean | undefined;
   /**
-   * Says that the value is encrypted already, and how: it goes out as it is, in an entry of its own, neither compressed nor
-   * encrypted again. With the `encryptionContext` of a message that could not be decrypted, that message is passed on.
+   * Marks the value as already encrypted. It is sent without batching, compression or further encryption. To forward a
+   * message that could not be decrypted, pass its `encryptionContext`.
    */
   readonly encryptionContext?: ValueEncryption | undefined;
 }
 
-/** How one `send()` waits, and what it belongs to. */
+/** Options for a single `send()`. */
 export interface SendOptions {
   /**
-   * Publishes the message in a transaction: nobody sees it before that is committed. Messages of one transaction keep their
-   * order; the first ones wait until the coordinator knows of the topic, and others may overtake them there.
+   * Publishes within a transaction, so the message is invisible until commit. Order is kept within the transaction. Its
+   * first messages wait for the coordinator to register the topic, and other messages may overtake them.
    */
   readonly transaction?: Transaction | undefined;
   /**
-   * Gives up: a message that still waits for room is withdrawn and never sent. One that was accepted already is beyond
-   * recall: the promise rejects with the signal's reason, yet the message may reach the topic.
+   * Rejects the send with the signal's reason. A message still blocked on a full queue is never sent. One that was
+   * already accepted may still reach the topic.
    */
   readonly signal?: AbortSignal | undefined;
 }

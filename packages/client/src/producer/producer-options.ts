@@ -13,122 +13,118 @@ import type { ProducerInterceptor } from "./producer-interceptor.ts";
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
-/** Which messages share a batch: any, or only those of one key. */
+/** Whether a batch can mix messages with different keys. */
 export type BatchingType = "Default" | "KeyBased";
 
-/** What a producer is made of. Durations are in milliseconds, sizes in bytes. */
+/** Options for `client.createProducer`. Durations are in milliseconds, sizes in bytes. */
 export interface ProducerOptions<T = Uint8Array> {
-  /** Topic to publish to: `persistent://tenant/namespace/name`, or short forms of it. */
+  /** Topic to publish to, e.g. `orders` or `persistent://tenant/namespace/orders`. */
   readonly topic: string;
-  /** Name of the producer; unique on the topic. By default the broker gives one. Needed for deduplication. */
+  /** Must be unique on the topic. Assigned by the broker by default. Required for deduplication. */
   readonly name?: string | undefined;
-  /** Turns values into payloads. Default `Schema.bytes`. */
+  /** Encodes message values. Default `Schema.bytes`. */
   readonly schema?: Schema<T> | undefined;
   /**
-   * How long a message may take from `send()` to its receipt, waiting for room and for a connection included, before
-   * its promise rejects with TimeoutError. Default 30 000; 0 for no limit.
+   * Time until `send()` rejects with TimeoutError, including time spent blocked or disconnected. Default 30 000; 0 for
+   * no limit.
    */
   readonly sendTimeoutMs?: number | undefined;
-  /** Whether messages share entries. Default true. */
+  /** Whether to batch messages. Default true. */
   readonly batchingEnabled?: boolean | undefined;
   /**
-   * Which messages share an entry: any ("Default"), or only those with the same `orderingKey` or else `key`
-   * ("KeyBased"), which is what a Key_Shared subscription needs. Default "Default".
+   * "KeyBased" batches messages by `orderingKey`, or else `key`, as Key_Shared subscriptions require. Default
+   * "Default", which batches any messages together.
    */
   readonly batchingType?: BatchingType | undefined;
-  /** Names the batch of each message, instead of `batchingType`. What it throws rejects the `send()`. Default none. */
+  /** Groups messages by a custom key instead of `batchingType`. If it throws, `send()` rejects. Default none. */
   readonly batcher?: MessageBatcher<T> | undefined;
-  /** Messages that make a batch full. Default 1000. */
+  /** Maximum messages per batch. Default 1000. */
   readonly batchingMaxMessages?: number | undefined;
-  /** Bytes of payload, before compression, that make a batch full. Default 131 072. */
+  /** Maximum payload bytes per batch, before compression. Default 131 072. */
   readonly batchingMaxBytes?: number | undefined;
-  /** How long a message may wait for others to share its batch. Default 1. */
+  /** Maximum time a message waits for its batch to fill. Default 1. */
   readonly batchingMaxPublishDelayMs?: number | undefined;
   /**
-   * Messages that may be without a receipt, those in the open batch included. Default 0: only the client's
-   * `memoryLimitBytes` bounds them.
+   * Maximum number of messages awaiting a receipt, including the open batch. Default 0: limited only by the client's
+   * `memoryLimitBytes`.
    */
   readonly maxPendingMessages?: number | undefined;
   /**
-   * What `send()` does when maxPendingMessages or the memory limit is reached: wait in line when true, reject with
-   * ProducerQueueIsFullError or MemoryBufferIsFullError when false. Default false.
+   * Makes `send()` wait when `maxPendingMessages` or the memory limit is reached, instead of rejecting with
+   * ProducerQueueIsFullError or MemoryBufferIsFullError. Default false.
    */
   readonly blockIfQueueFull?: boolean | undefined;
   /** How payloads are compressed. Default "NONE". */
   readonly compressionType?: CompressionType | undefined;
-  /** Level on the scale of the format: 0 to 9 for ZLIB, 1 to 22 for ZSTD; the others have none. */
+  /** 0 to 9 for ZLIB, 1 to 22 for ZSTD. Other codecs have no levels. */
   readonly compressionLevel?: number | undefined;
   /**
-   * Whether a message that does not fit into the broker's maximum message size is cut into several entries, which a
-   * consumer puts together again. Default false: it rejects with MessageTooBigError.
+   * Splits messages that exceed the broker's maximum size into chunks, which consumers reassemble. Default false: such
+   * messages are rejected with MessageTooBigError.
    */
   readonly chunkingEnabled?: boolean | undefined;
   /**
-   * Bytes of payload, after compression, that a chunk may have; a message that goes by itself and has more is cut.
-   * Default: what the broker's limit leaves room for. At least 1; only with `chunkingEnabled`.
+   * Maximum payload per chunk, after compression. Larger unbatched messages are split. Default: the most that the
+   * broker allows. At least 1. Requires `chunkingEnabled`.
    */
   readonly chunkMaxMessageSizeBytes?: number | undefined;
   /**
-   * Names of the keys that messages are encrypted for, each known to `cryptoKeyReader`: whoever has one of the private keys
-   * can read them. Payloads are encrypted; keys, properties and the rest of the metadata stay readable. Default none: no
-   * encryption.
+   * Names of the public keys in `cryptoKeyReader` to encrypt for. Any matching private key can decrypt. Only payloads
+   * are encrypted, not message keys, properties or other metadata. Default: no encryption.
    */
   readonly encryptionKeys?: readonly string[] | undefined;
-  /** Where the public keys are. Needed with `encryptionKeys`, and only with them. */
+  /** Provides the public keys. Must be set together with `encryptionKeys`. */
   readonly cryptoKeyReader?: CryptoKeyReader | undefined;
   /**
-   * What becomes of messages that cannot be encrypted, since the public keys could not be read again for eight hours. Default
-   * "FAIL": they reject with CryptoError. "SEND" publishes them readable for everybody.
+   * What to do once the public keys have failed to reload for eight hours. "FAIL" (default) rejects sends with
+   * CryptoError. "SEND" publishes them unencrypted.
    */
   readonly cryptoFailureAction?: ProducerCryptoFailureAction | undefined;
   /**
-   * The first message has the sequence id above this one. By default the broker's last id for the name, where the topic
-   * has deduplication, else -1.
+   * Sequence ids start at this value plus one. Default: the broker's last id for this producer name if deduplication is
+   * on, otherwise -1.
    */
   readonly initialSequenceId?: bigint | number | undefined;
-  /** Names with values that the broker shows in its statistics. */
+  /** Shown in the broker's producer statistics. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /**
-   * Whether others may publish to the topic. Default "Shared". "Exclusive" fails where another producer is,
-   * "WaitForExclusive" waits for its turn, "ExclusiveWithFencing" takes the turn of whoever has it.
+   * Whether other producers can publish to the topic. Default "Shared". If one is already connected, "Exclusive" fails,
+   * "WaitForExclusive" waits, and "ExclusiveWithFencing" fences it and takes over.
    */
   readonly accessMode?: ProducerAccessModeName | undefined;
-  /** See every message on its way out and its outcome. Default none. */
+  /** Hooks into each send and its result. Default none. */
   readonly interceptors?: readonly ProducerInterceptor<T>[] | undefined;
-  /** A durable subscription that the broker makes together with the producer, so that it misses no message. */
+  /** A durable subscription to create along with the producer, so that it misses no messages. */
   readonly initialSubscriptionName?: string | undefined;
   /**
-   * Where messages without a key go on a partitioned topic: to all partitions in turn, to one that is chosen by chance
-   * for the life of the producer, or where `messageRouter` says. Default "RoundRobinPartition"; "CustomPartition" with a
-   * `messageRouter`. A key decides by itself, unless there is a `messageRouter`.
+   * How messages without a key are routed: round-robin, to one random partition for the producer's lifetime, or by
+   * `messageRouter`. Default "RoundRobinPartition", or "CustomPartition" if `messageRouter` is set. Without a router,
+   * keyed messages are always routed by hash.
    */
   readonly messageRoutingMode?: MessageRoutingMode | undefined;
-  /** Chooses the partition of each message. What it throws rejects the `send()`. */
+  /** Chooses each message's partition. If it throws, `send()` rejects. */
   readonly messageRouter?: MessageRouter<T> | undefined;
   /**
-   * How a key chooses its partition. Default "JavaStringHash", as in the Java client; of all clients only
-   * "Murmur3_32Hash" gives the same everywhere, and "BoostHash" is the default of the C++, Python and Node ones.
+   * The hash that maps keys to partitions. Default "JavaStringHash", as in the Java client. Only "Murmur3_32Hash" is
+   * consistent across all clients. The C++, Python and Node.js clients default to "BoostHash".
    */
   readonly hashingScheme?: HashingScheme | undefined;
   /**
-   * A batching producer in "RoundRobinPartition" stays with a partition for so many times `batchingMaxPublishDelayMs`,
-   * so that batches fill up. Default 10, at least 1.
+   * How long round-robin routing stays on a partition so that batches can fill, in multiples of
+   * `batchingMaxPublishDelayMs`. Default 10, at least 1.
    */
   readonly batchingPartitionSwitchFrequencyByPublishDelay?: number | undefined;
-  /** Messages that all partitions together may have without a receipt. Default 0: no bound of its own. */
+  /** Maximum number of pending messages across all partitions. Default 0: no additional limit. */
   readonly maxPendingMessagesAcrossPartitions?: number | undefined;
-  /**
-   * Whether a partition gets its producer with the first message for it; one is started at once. Default false: all are
-   * attached to at once. Only with the access mode "Shared".
-   */
+  /** Connects one partition up front and the rest on first use. Default false. "Shared" access mode only. */
   readonly lazyStartPartitionedProducers?: boolean | undefined;
-  /** Whether partitions that are added to the topic are taken into use. Default true. */
+  /** Whether to publish to partitions that are added later. Default true. */
   readonly autoUpdatePartitions?: boolean | undefined;
-  /** How often the broker is asked for them. Default 60 000, at least 1. */
+  /** Interval between checks for new partitions. Default 60 000, at least 1. */
   readonly autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 
-/** {@link ProducerOptions} with every default in place. */
+/** {@link ProducerOptions} with defaults applied. */
 export interface ResolvedProducerOptions<T> extends ProducerEncryptionOptions {
   readonly topic: string;
   readonly name: string | undefined;
@@ -159,7 +155,7 @@ export interface ResolvedProducerOptions<T> extends ProducerEncryptionOptions {
   readonly lazyStartPartitionedProducers: boolean;
   readonly autoUpdatePartitions: boolean;
   readonly autoUpdatePartitionsIntervalMs: number;
-  /** Encrypts the entries of all partitions. Comes with the producer. */
+  /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
 }
 
@@ -174,22 +170,22 @@ const BATCHING_TYPES: readonly BatchingType[] = ["Default", "KeyBased"];
 const ROUTING_MODES: readonly MessageRoutingMode[] = ["RoundRobinPartition", "SinglePartition", "CustomPartition"];
 const HASHING_SCHEMES: readonly HashingScheme[] = ["JavaStringHash", "Murmur3_32Hash", "BoostHash"];
 
-// The longest delay that a timer takes.
+// The maximum delay of setTimeout.
 const LONGEST_TIMER_MS = 2_147_483_647;
-// Beyond any limit of a broker, which bounds the chunks then.
+// Effectively unlimited, so that the broker's limit applies.
 const LARGEST_CHUNK_BYTES = 2_147_483_647;
 const INT64_MAX = 9223372036854775807n;
 
-/** Levels of the formats that have them: lowest and highest. */
+/** Valid compression levels by codec. */
 const LEVELS: Readonly<Partial<Record<CompressionType, readonly [min: number, max: number]>>> = {
   ZLIB: [0, 9],
   ZSTD: [1, 22],
 };
 
 /**
- * Checks the options of a producer and puts the defaults in.
+ * Validates the options and applies defaults.
  *
- * @throws InvalidConfigurationError with every problem found
+ * @throws InvalidConfigurationError listing every invalid option
  */
 export function resolveProducerOptions<T>(options: ProducerOptions<T>): ResolvedProducerOptions<T> {
   const reader = new OptionReader("producer options", options);
@@ -198,12 +194,12 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     "initialSequenceId",
     undefined,
     isSequenceId,
-    "an integer from -1 to 2^63 - 1, beyond 2^53 - 1 as a bigint",
+    "an integer from -1 to 2^63 - 1 (a bigint above 2^53 - 1)",
   );
   const resolved: ResolvedProducerOptions<T> = {
     topic: reader.requiredText("topic"),
     name: reader.text("name"),
-    // Without a schema T is Uint8Array: the default of the type parameter goes with the default of the option.
+    // Without a schema, T defaults to Uint8Array, which matches `Schema.bytes`.
     schema: reader.value("schema", Schema.bytes, isSchema, "a schema") as Schema<T>,
     sendTimeoutMs: reader.integer("sendTimeoutMs", { default: 30_000, min: 0, max: LONGEST_TIMER_MS }),
     batchingEnabled: reader.boolean("batchingEnabled", true),
@@ -226,7 +222,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     initialSequenceId: initialSequenceId === undefined ? undefined : toInt64(initialSequenceId),
     properties: reader.properties("properties"),
     accessMode: reader.oneOf("accessMode", ACCESS_MODES, "Shared"),
-    interceptors: [...reader.value("interceptors", [], isInterceptors<T>, "a list of interceptors")],
+    interceptors: [...reader.value("interceptors", [], isInterceptors<T>, "an array of interceptors")],
     initialSubscriptionName: reader.text("initialSubscriptionName"),
     ...readRouting<T>(reader),
     batchingPartitionSwitchFrequencyByPublishDelay: reader.integer("batchingPartitionSwitchFrequencyByPublishDelay", {
@@ -243,10 +239,14 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     }),
   };
   if (!resolved.chunkingEnabled && reader.has("chunkMaxMessageSizeBytes")) {
-    reader.problem("chunkMaxMessageSizeBytes", resolved.chunkMaxMessageSizeBytes, "left out without chunkingEnabled");
+    reader.problem(
+      "chunkMaxMessageSizeBytes",
+      resolved.chunkMaxMessageSizeBytes,
+      "omitted unless chunkingEnabled is set",
+    );
   }
   if (resolved.batcher !== undefined && reader.has("batchingType")) {
-    reader.problem("batchingType", resolved.batchingType, "left out beside a batcher");
+    reader.problem("batchingType", resolved.batchingType, "omitted when batcher is set");
   }
   reader.finish();
   return Object.freeze(resolved);
@@ -260,9 +260,9 @@ function readRouting<T>(
   const byDefault = messageRouter === undefined ? "RoundRobinPartition" : "CustomPartition";
   const messageRoutingMode = reader.oneOf("messageRoutingMode", ROUTING_MODES, byDefault);
   if (messageRoutingMode === "CustomPartition" && !reader.has("messageRouter")) {
-    reader.problem("messageRouter", undefined, "given with CustomPartition");
+    reader.problem("messageRouter", undefined, "set when messageRoutingMode is CustomPartition");
   } else if (messageRoutingMode !== "CustomPartition" && messageRouter !== undefined) {
-    reader.problem("messageRoutingMode", messageRoutingMode, "CustomPartition or left out beside a messageRouter");
+    reader.problem("messageRoutingMode", messageRoutingMode, "CustomPartition or omitted when messageRouter is set");
   }
   return {
     messageRoutingMode,
@@ -275,7 +275,7 @@ function readLevel(reader: OptionReader, type: CompressionType): number | undefi
   const levels = LEVELS[type];
   const expected =
     levels === undefined
-      ? `left out, ${type} has no levels`
+      ? `omitted when compressionType is ${type}`
       : `an integer from ${levels[0]} to ${levels[1]} for ${type}`;
   const isLevel = (value: unknown): value is number =>
     levels !== undefined && Number.isInteger(value) && (value as number) >= levels[0] && (value as number) <= levels[1];

@@ -5,85 +5,86 @@ import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 
-/** Whether a producer is attached to a broker, on its way there, or done. */
+/** The connection state of a producer. */
 export type ProducerState = SessionStateName;
 
-/** A change of a producer's state. */
+/** Payload of a producer's `stateChange` event. */
 export interface ProducerStateChange {
   readonly state: ProducerState;
-  /** Why, for `reconnecting` and `failed`. */
+  /** The cause, for `reconnecting` and `failed`. */
   readonly error?: PulsarError | undefined;
 }
 
-/** Events of a producer. */
+/** Events emitted by a producer. */
 export interface ProducerEvents {
   readonly stateChange: ProducerStateChange;
 }
 
-/** How a producer is closed. */
+/** Options for {@link Producer.close}. */
 export interface CloseProducerOptions {
   /**
-   * Publishes what was sent before and waits for the receipts, no longer than each message's send timeout (or the
-   * client's operation timeout where there is none). Default true. With false, everything without a receipt rejects
-   * with AlreadyClosedError at once; some of it may have reached the topic.
+   * Flushes pending messages and waits for their receipts, up to the send timeout (or the operation timeout if that is
+   * disabled). Default true. If false, pending sends reject immediately with AlreadyClosedError, although some may have
+   * reached the topic.
    */
   readonly drain?: boolean | undefined;
-  /** Ends the draining when aborted: the rest rejects, the producer closes, and this call rejects with the reason. */
+  /** Stops draining: pending sends reject, the producer closes, and this call rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Publishes to one topic. It outlives its connection: messages without a receipt are sent again, in order and with the
- * same sequence ids, before new ones. Each `send()` settles exactly once.
+ * Publishes messages to a topic. After a reconnect, pending messages are resent first, in order and with the same
+ * sequence ids. Each `send()` settles exactly once.
  */
 export interface Producer<T> extends AsyncDisposable {
   /** Full name of the topic. */
   readonly topic: string;
-  /** The name given in the options or by the broker. */
+  /** The configured name, or the one assigned by the broker. */
   readonly name: string;
   readonly state: ProducerState;
   /** Highest sequence id that the broker has confirmed; -1 before the first. */
   readonly lastSequenceId: bigint;
 
-  /** What was sent and what waits, with rates and latencies: made anew by each call. */
+  /** Returns a snapshot of the send counts, queue sizes, rates and latencies. */
   statistics(): ProducerStatistics;
 
-  /** Publishes a value of another type, with the schema for it; otherwise as below. */
+  /** Publishes a message with its own schema, which may be of a different type than the producer's. */
   send<V>(message: ProducerMessage<V> & { readonly schema: Schema<V> }, options?: SendOptions): Promise<MessageId>;
   /**
-   * Publishes a message and resolves with its id once the broker has stored it. The message is copied: its buffers may
-   * be reused as soon as this returns, unless the call has to wait for room. Calls from one place are published in
-   * order.
+   * Publishes a message and resolves with its id once the broker has stored it. Messages are published in call order.
+   * Buffers are copied and can be reused as soon as this returns, unless the call blocks on a full queue.
    *
-   * With deduplication a repeated message resolves with an id of ledger -1 and entry -1.
+   * With deduplication, a duplicate resolves with ledger id -1 and entry id -1.
    *
    * Rejects with InvalidMessageError, SchemaSerializationError, MessageTooBigError, ProducerQueueIsFullError or
    * MemoryBufferIsFullError (without `blockIfQueueFull`), TimeoutError after `sendTimeoutMs`, AlreadyClosedError, the
-   * error the producer failed with (TopicTerminatedError, ProducerFencedError, ...), or the reason of the signal; in a
-   * transaction also with InvalidTransactionStatusError or TransactionNotFoundError once that has ended. The transaction
-   * cannot be committed then, whatever the reason.
+   * producer's failure (e.g. TopicTerminatedError or ProducerFencedError), or the signal's reason.
+   *
+   * If its transaction has ended, rejects with InvalidTransactionStatusError or TransactionNotFoundError. After any
+   * rejection, the transaction cannot be committed.
    */
   send(message: ProducerMessage<T>, options?: SendOptions): Promise<MessageId>;
 
   /**
-   * Publishes the open batch now and resolves when every `send()` before this call has settled, also those that wait
-   * for room or for a connection. How they settled is theirs to tell: a failed one does not reject the flush.
+   * Sends the open batch and resolves once every earlier `send()` has settled, including those waiting for queue space
+   * or a connection. A failed send does not reject the flush.
    *
-   * Rejects with AlreadyClosedError or the error the producer failed with, or with the signal's reason.
+   * Rejects with AlreadyClosedError, the producer's failure or the signal's reason.
    */
   flush(options?: Pick<SendOptions, "signal">): Promise<void>;
 
   /**
-   * Encrypts for these recipients from now on, in place of the option `encryptionKeys`, with a new data key. Resolves when
-   * that is in use: a recipient who was left out cannot read what is sent after that, one who was added cannot read what was
-   * sent before. Rejects with CryptoError, naming the keys that cannot be read; then nothing has changed. Rejects with
-   * NotAllowedError for a producer that does not encrypt.
+   * Replaces `encryptionKeys` and rotates the data key. Once this resolves, removed recipients cannot read new
+   * messages. Added recipients cannot read earlier ones.
+   *
+   * Rejects with a CryptoError that lists any unreadable keys, and keeps the current ones. Rejects with NotAllowedError
+   * if the producer does not encrypt.
    */
   setEncryptionKeys(keyNames: readonly string[]): Promise<void>;
 
-  /** Closes the producer; may be called again. See {@link CloseProducerOptions}. */
+  /** Closes the producer. Idempotent. See {@link CloseProducerOptions}. */
   close(options?: CloseProducerOptions): Promise<void>;
 
-  /** Adds a listener; the returned function removes it. Listeners run after the change is complete. */
+  /** Adds a listener and returns a function that removes it. Listeners run after the change is complete. */
   on<K extends keyof ProducerEvents>(name: K, listener: Listener<ProducerEvents[K]>): () => void;
 }

@@ -10,27 +10,26 @@ import type { SendOp } from "./send-op.ts";
 import type { SendOutcomes } from "./send-outcomes.ts";
 import type { SequenceIds } from "./sequence-ids.ts";
 
-/** What the broker's answer to a SEND asks of the producer. */
+/** The action a producer must take after a SEND response. */
 export type SendVerdict =
   | { readonly kind: "goOn" }
   | { readonly kind: "reconnect"; readonly error: PulsarError; readonly hasChunks: boolean }
   | { readonly kind: "fail"; readonly error: PulsarError };
 
-/** What {@link SendAnswers} work with. */
 export interface SendAnswersOptions {
   readonly pending: PendingQueue<MessageId>;
   readonly writer: PendingWriter;
   readonly outcomes: SendOutcomes;
   readonly sequenceIds: SequenceIds;
   readonly isPersistent: boolean;
-  /** Whether a receipt may overtake others: where some messages were in a transaction. */
+  /** Whether receipts can arrive out of order, which is possible once transactions are used. */
   readonly mayOvertake: () => boolean;
   readonly errorContext: () => PulsarErrorContext;
 }
 
 const GO_ON: SendVerdict = { kind: "goOn" };
 
-/** Finds the entry that an answer of the broker is about, settles it, and says what else the answer means. */
+/** Matches each SEND_RECEIPT and SEND_ERROR to a pending entry and settles it. */
 export class SendAnswers {
   readonly #options: SendAnswersOptions;
 
@@ -38,7 +37,7 @@ export class SendAnswers {
     this.#options = options;
   }
 
-  /** The broker has stored an entry, or dropped it as a duplicate (then with an id of -1:-1). */
+  /** The broker stored an entry, or dropped it as a duplicate (id -1:-1). */
   onSendReceipt(receipt: CommandSendReceipt): SendVerdict {
     const { pending, mayOvertake, errorContext } = this.#options;
     const match = pending.takeReceipted(receipt.sequenceId);
@@ -50,13 +49,13 @@ export class SendAnswers {
       case "stale":
         return GO_ON;
       case "ahead": {
-        // Apache Pulsar answers what is in a transaction and what is not by different ways, so that one may overtake the other.
+        // Apache Pulsar handles transactional sends on a separate path, so receipts can be reordered.
         const overtaking = mayOvertake() ? pending.takeWritten(receipt.sequenceId) : undefined;
         if (overtaking !== undefined) {
           this.#resolve(overtaking, receipt.messageId);
           return GO_ON;
         }
-        const message = `the receipt for sequence id ${receipt.sequenceId} came before an older one`;
+        const message = `the receipt for sequence id ${receipt.sequenceId} arrived out of order`;
         return {
           kind: "reconnect",
           error: new NotConnectedError(message, errorContext()),
@@ -66,7 +65,6 @@ export class SendAnswers {
     }
   }
 
-  /** The broker refused an entry. */
   onSendError(sendError: CommandSendError): SendVerdict {
     const { pending, writer, outcomes, errorContext } = this.#options;
     const error = fromServerError(sendError.error, sendError.message, errorContext());
@@ -78,7 +76,7 @@ export class SendAnswers {
       }
       case "verifyAndResend": {
         const oldest = pending.peek();
-        // An entry that was given up meanwhile: whatever became of it, the rest is not concerned.
+        // The entry was already abandoned, and the error does not affect the others.
         if (oldest === undefined || sendError.sequenceId < oldest.sequenceId) return GO_ON;
         const op = pending.findWritten(sendError.sequenceId);
         if (op !== undefined) op.wasRejected = true;

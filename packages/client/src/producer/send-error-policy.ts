@@ -1,17 +1,16 @@
 import { ServerError } from "@pulsewire/protocol";
 
-/** What a SEND_ERROR asks for. */
 export type SendErrorAction =
-  /** Only this entry cannot be sent. */
+  /** Reject only this entry. */
   | "failEntry"
-  /** The bytes were damaged on their way, or before: look at them, then send again. */
+  /** The entry is corrupt. Verify the local copy, then resend. */
   | "verifyAndResend"
-  /** The topic takes nothing more. */
+  /** The topic accepts no more messages. */
   | "failProducer"
-  /** The broker could not store it now: attach anew and send everything again. */
+  /** A transient storage failure. Reconnect and resend everything. */
   | "reconnect";
 
-/** The answer to each ServerError of a SEND_ERROR, as the Java client gives it. */
+/** Maps a SEND_ERROR code to an action, as the Java client does. */
 export function sendErrorAction(error: number): SendErrorAction {
   switch (error) {
     case ServerError.ChecksumError:

@@ -20,37 +20,36 @@ import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { ChunkedMessage, SendOp } from "./send-op.ts";
 
 /**
- * Bytes of the broker's maximum message size that an entry must leave free. The store adds its own head to each entry
- * (70 to 79 bytes with Apache Pulsar 4.0.7) and the broker its entry metadata (up to 24); an entry that just fits into
- * the limit is accepted by the broker and then refused by the store for ever, and with it everything behind it.
+ * Headroom below the broker's maximum message size. Storage adds a header (70 to 79 bytes in Apache Pulsar 4.0.7), and
+ * the broker adds up to 24 bytes of metadata. The broker accepts an entry that only just fits, but storage then rejects
+ * it forever, which blocks all later entries.
  */
 export const STORE_OVERHEAD_BYTES = 128;
 
-/** What a producer's frames have in common. */
 export interface SendFrameOptions {
   readonly topic: string;
   readonly producerId: number;
   /** Undefined for no compression. */
   readonly codec: CompressionCodec | undefined;
-  /** Level of the codec; its own default where undefined. */
+  /** Undefined for the codec's default. */
   readonly compressionLevel: number | undefined;
-  /** Most bytes of payload in a chunk; undefined for no chunking. */
+  /** Maximum payload per chunk. Undefined disables chunking. */
   readonly chunkMaxBytes?: number | undefined;
   /** Undefined for no encryption. */
   readonly encryption?: FrameEncryption | undefined;
 }
 
 /**
- * Makes the SEND frames of one producer: compresses, writes the metadata, and refuses what the broker would not take.
- * The settable fields come from the broker and are known before the first message is let in.
+ * Builds a producer's SEND frames, handling compression, metadata and the size limit. The mutable fields come from the
+ * broker and are set before the first message is encoded.
  */
 export class SendFrameEncoder {
   readonly #options: SendFrameOptions;
   readonly #compression: number | undefined;
   readonly #encodeFrame: FrameEncryption["encodeFrame"];
-  /** As the broker gave or confirmed it. */
+  /** Assigned or confirmed by the broker. */
   producerName = "";
-  /** Version of the producer's schema; undefined where there is none. */
+  /** Undefined if the producer has no schema. */
   schemaVersion: Uint8Array | undefined;
   serverVersion = "";
   /** The broker's limit. */
@@ -63,18 +62,18 @@ export class SendFrameEncoder {
     this.#encodeFrame = encryption?.encodeFrame.bind(encryption) ?? encodeSendFrame;
   }
 
-  /** Bytes that metadata and payload of an entry may take together. */
+  /** Maximum size of an entry's metadata plus payload. */
   get maxEntryBytes(): number {
     return this.maxMessageSizeBytes - STORE_OVERHEAD_BYTES;
   }
 
-  /** Bytes that metadata and container of a batch may take together before the encryption. */
+  /** Maximum size of a batch's metadata plus container, before encryption. */
   get maxContainerBytes(): number {
     return this.maxEntryBytes - (this.#options.encryption?.overheadBytes ?? 0);
   }
 
   /**
-   * Encodes a message that goes by itself: as one entry or, with chunking, as many as it needs. Its payload is copied.
+   * Encodes an unbatched message as one entry or several chunks. Copies the payload.
    *
    * @throws MessageTooBigError
    */
@@ -90,7 +89,7 @@ export class SendFrameEncoder {
       const frame = this.#encodeEncrypted(message, encryption, sequenceId, publishTimeMs);
       return [singleOp(frame, message, sequenceId, startedAtMs)];
     }
-    // Without this, compressing would be tried on any size.
+    // Fail early if neither compression nor chunking can make the payload fit.
     if (this.#options.codec === undefined && chunkMaxBytes === undefined) this.#checkSize(message.payload.length);
     const codec = this.#codecFor(message.payload);
     const metadata = this.#plainMetadata(message, message.payload.length, sequenceId, publishTimeMs);
@@ -104,7 +103,7 @@ export class SendFrameEncoder {
   }
 
   /**
-   * Encodes a batch, in its own memory unless it is compressed. A batch of one goes as a plain message, as Java sends it.
+   * Encodes a batch, in place unless compressed. A batch of one is sent as a plain message, as in the Java client.
    *
    * @throws MessageTooBigError
    */
@@ -138,15 +137,14 @@ export class SendFrameEncoder {
     return entrySize(frame) <= this.maxEntryBytes;
   }
 
-  /** The refusal of an entry of this size. */
   tooBigError(entryBytes: number): MessageTooBigError {
     const { topic } = this.#options;
-    const message = `${entryBytes} bytes with metadata exceed the ${this.maxEntryBytes} that the broker can store`;
+    const message = `message size of ${entryBytes} bytes, including metadata, exceeds the broker's limit of ${this.maxEntryBytes}`;
     return new MessageTooBigError(message, { topic, producerName: this.producerName });
   }
 
   #encodeLone(batch: Batch): Uint8Array {
-    // The container ends with the payload: the application's own buffer may have changed since.
+    // Use the copy at the end of the container, because the caller's buffer may have changed.
     const container = batch.writer.bytes();
     const payload = container.subarray(container.length - batch.first.payload.length);
     return this.#encodePlain(batch.first, payload, batch.firstSequenceId, batch.publishTimeMs);
@@ -160,7 +158,7 @@ export class SendFrameEncoder {
     return this.#encode(message, { producerId, sequenceId }, metadata, bytes);
   }
 
-  /** @throws MessageTooBigError: what was encrypted as a whole cannot be cut */
+  /** @throws MessageTooBigError, because a pre-encrypted payload cannot be chunked */
   #encodeEncrypted(
     message: OutgoingMessage,
     encryption: ValueEncryptionFields,
@@ -175,7 +173,7 @@ export class SendFrameEncoder {
     return frame;
   }
 
-  /** Nothing is gained on an empty payload, and other clients cannot read it: C++ fails on ZLIB, Go on LZ4 and SNAPPY. */
+  /** Empty payloads stay uncompressed. Otherwise the C++ client fails on ZLIB, and Go on LZ4 and SNAPPY. */
   #codecFor(payload: Uint8Array): CompressionCodec | undefined {
     return payload.length === 0 ? undefined : this.#options.codec;
   }
@@ -205,7 +203,6 @@ export class SendFrameEncoder {
     };
   }
 
-  /** Version of what the message is written with. */
   #versionOf({ schemaVersion }: OutgoingMessage): Uint8Array | undefined {
     if (schemaVersion === undefined) return this.schemaVersion;
     return schemaVersion.length === 0 ? undefined : schemaVersion;
@@ -264,7 +261,7 @@ export class SendFrameEncoder {
     return this.#encode(first, send, metadata, payload);
   }
 
-  /** An entry belongs to the transaction of its first message: brokers go by the command, and filter by the metadata. */
+  /** Sets the transaction id in both places: brokers route by the command and filter by the metadata. */
   #encode(
     { transaction, original }: OutgoingMessage,
     send: CommandSend,
@@ -308,18 +305,18 @@ function inTransaction({ transaction }: OutgoingMessage, op: SendOp<MessageId>):
   return transaction === undefined ? op : { ...op, transaction };
 }
 
-/** Where the part of a SEND frame begins that the broker stores: after two sizes and the command. */
+/** Returns the offset of the stored part of a SEND frame, after the two sizes and the command. */
 export function entryStart(frame: Uint8Array): number {
   const commandSize = ((frame[4] ?? 0) << 24) | ((frame[5] ?? 0) << 16) | ((frame[6] ?? 0) << 8) | (frame[7] ?? 0);
   return 8 + commandSize;
 }
 
-/** Bytes of that part. */
+/** Returns the size of the stored part of a SEND frame. */
 export function entrySize(frame: Uint8Array): number {
   return frame.length - entryStart(frame);
 }
 
-/** Whether the entry in this frame still has its checksum. */
+/** Whether the entry still matches its checksum. */
 export function isIntact(frame: Uint8Array): boolean {
   try {
     verifyChecksum(frame, readPayloadPart(frame, entryStart(frame), frame.length));

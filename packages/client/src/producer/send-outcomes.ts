@@ -4,19 +4,18 @@ import type { PendingQueue } from "./pending-queue.ts";
 import type { SendOp } from "./send-op.ts";
 import type { SequenceIds } from "./sequence-ids.ts";
 
-/** Whom an outcome concerns beside the application. */
 export interface SendOutcomesOptions {
-  /** Of the topic, -1 for none: SEND_RECEIPT does not carry it. */
+  /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
   readonly pending: PendingQueue<MessageId>;
   readonly sequenceIds: SequenceIds;
-  /** Told of each receipt: its entry, and how many messages end with it. */
+  /** Called for each receipt, with the number of messages that it completes. */
   readonly onReceipt: (op: SendOp<MessageId>, messages: number) => void;
-  /** Gives back the room of messages that have their outcome. Called last: it lets others in. */
+  /** Releases the capacity of settled messages. Called last, because it unblocks other sends. */
   readonly leave: (messages: number, bytes: number) => void;
 }
 
-/** Settles the promises of entries that are out of the pending queue, once each, and counts the outcomes. */
+/** Settles the promises of entries removed from the pending queue, and counts the outcomes. */
 export class SendOutcomes {
   readonly #options: SendOutcomesOptions;
   #receipts = 0;
@@ -38,17 +37,17 @@ export class SendOutcomes {
     return this.#messagesSent;
   }
 
-  /** Bytes of their payloads, keys and properties. */
+  /** Includes payloads, keys and properties. */
   get bytesSent(): number {
     return this.#bytesSent;
   }
 
-  /** Messages that were let in and then rejected. */
+  /** Messages that were accepted and later rejected. */
   get messagesFailed(): number {
     return this.#messagesFailed;
   }
 
-  /** An entry was stored, or dropped by the broker as a duplicate (then with an id of -1:-1). */
+  /** Resolves an entry that was stored, or dropped as a duplicate (id -1:-1). */
   resolve(op: SendOp<MessageId>, id: MessageIdData | undefined): void {
     const { partitionIndex, sequenceIds, pending, leave } = this.#options;
     const ledger = id?.ledgerId ?? -1;
@@ -75,7 +74,7 @@ export class SendOutcomes {
     leave(size, op.memoryBytes);
   }
 
-  /** Entries have failed. What is still pending of a message that was cut into chunks fails with any of them. */
+  /** Rejects entries. If one chunk fails, so do the other pending chunks of its message. */
   reject(ops: readonly SendOp<MessageId>[], error: unknown): void {
     const { pending, leave } = this.#options;
     let messages = 0;
@@ -95,7 +94,7 @@ export class SendOutcomes {
     leave(messages, bytes);
   }
 
-  /** Messages that were let in could not become an entry. */
+  /** Rejects accepted messages that were never encoded into an entry. */
   refuse(rejects: readonly ((error: unknown) => void)[], memoryBytes: number, error: unknown): void {
     for (const reject of rejects) reject(error);
     this.#messagesFailed += rejects.length;

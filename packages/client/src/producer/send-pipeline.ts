@@ -20,17 +20,16 @@ import { SendTimeouts } from "./send-timeouts.ts";
 import { SequenceIds } from "./sequence-ids.ts";
 import { TransactionBatches } from "./transaction-batches.ts";
 
-/** How messages are collected, bounded and given up. */
 export interface SendPipelineOptions {
   readonly topic: string;
-  /** Of the topic, -1 for none: SEND_RECEIPT does not carry it. */
+  /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
   readonly encoder: SendFrameEncoder;
   readonly clock: Clock;
   readonly memory: Limiter;
   readonly schemas: Pick<MessageSchemas, "versionOf">;
   readonly maxPendingMessages: number;
-  /** Whether messages may come before the first {@link SendPipeline.onConnected}. Default false. */
+  /** Whether messages can be submitted before the first {@link SendPipeline.onConnected}. Default false. */
   readonly startsLater?: boolean | undefined;
   readonly sendTimeoutMs: number;
   readonly batchingEnabled: boolean;
@@ -40,10 +39,8 @@ export interface SendPipelineOptions {
 }
 
 /**
- * The way of messages from `send()` to their receipts: admission, batch, frame, pending queue, connection. It owns their
- * order and their promises, and the timer of the open batch.
- *
- * It does not know how a connection is found: the producer tells it when there is one and when it is gone.
+ * Takes messages from `send()` to their receipts: flow control, batching, encoding, pending queue, connection. Owns
+ * their order, their promises and the batch timer. The producer supplies the connection.
  */
 export class SendPipeline {
   readonly #options: SendPipelineOptions;
@@ -55,12 +52,11 @@ export class SendPipeline {
   readonly #timeouts: SendTimeouts;
   readonly #monotonicNow: () => number;
   readonly #now: () => number;
-  /** Where the answers of the broker go. */
   readonly answers: SendAnswers;
   readonly sequenceIds: SequenceIds = new SequenceIds();
   readonly statistics: ProducerStatisticsRecorder;
   #batch: Batcher;
-  /** Messages that wait for the first connection or for a schema to be registered, and those behind them. */
+  /** Holds messages, in order, until the first connect or until a schema is registered. */
   #early: EarlyMessages | undefined;
   #batchTimer: Timer | undefined;
 
@@ -120,13 +116,13 @@ export class SendPipeline {
     );
   }
 
-  /** Takes a message whose promise is in place. Without room it waits, or rejects if it must not wait. */
+  /** The message's `resolve` and `reject` must be set. If the queue is full, it blocks or is rejected. */
   submit(message: OutgoingMessage, waitsForRoom: boolean): void {
     if (this.#admission.tryEnter(message.sizeBytes)) {
       this.#accept(message);
     } else if (waitsForRoom) {
       message.startedAtMs = this.#options.clock.monotonicNow();
-      // A copy: the application may reuse its buffer meanwhile.
+      // Copied, because the caller may reuse its buffer.
       message.payload = Buffer.copyBytesFrom(message.payload);
       this.#admission.wait(message);
       this.#timeouts.arm();
@@ -135,7 +131,7 @@ export class SendPipeline {
     }
   }
 
-  /** As {@link submit}, for a message of a transaction that knows of the topic. */
+  /** Like {@link submit}. The topic must already be registered with the transaction. */
   submitInTransaction(message: OutgoingMessage, waitsForRoom: boolean): void {
     if (!(this.#batch instanceof TransactionBatches)) {
       this.#flushBatch();
@@ -166,20 +162,20 @@ export class SendPipeline {
     this.#pending.prepareResend(lastSequenceId);
   }
 
-  /** Changes the bound of messages without a receipt; 0 for none. */
+  /** @param limit 0 for no limit */
   setMaxPendingMessages(limit: number): void {
     this.#admission.setMaxPendingMessages(limit);
   }
 
-  /** Takes back a message that waits for room; false when it is let in already. Its promise is the caller's to settle. */
+  /** Removes a blocked message, or returns false if it was already accepted. The caller must settle its promise. */
   withdraw(message: OutgoingMessage): boolean {
     return this.#admission.withdraw(message);
   }
 
-  /** Publishes the open batch and calls back when everything submitted so far has an outcome. */
+  /** Sends the open batch and calls back once all messages submitted so far have settled. */
   flush(onSettled: () => void): void {
     const settle = (): void => {
-      // What was kept back once may be kept back again, for another schema.
+      // Released messages can be held again for another schema.
       if (this.#early?.oldestMs !== undefined) {
         this.#early.whenLeft(settle);
         return;
@@ -190,7 +186,7 @@ export class SendPipeline {
     this.#admission.afterWaiting(settle);
   }
 
-  /** There is a connection, with the producer attached: everything pending goes out again, oldest first. */
+  /** Resends all pending entries, oldest first. */
   onConnected(connection: Connection): void {
     this.#writer.attach(connection);
     const shrank = connection.maxMessageSizeBytes < this.#encoder.maxMessageSizeBytes;
@@ -202,17 +198,16 @@ export class SendPipeline {
     this.#releaseEarly();
   }
 
-  /** What fits into a batch has changed: the limit of the broker, or what the encryption takes. */
+  /** Call when the broker's size limit or the encryption overhead changes. */
   measureBatches(): void {
     this.#batch.maxContainerBytes = this.#encoder.maxContainerBytes;
   }
 
-  /** The connection is gone, or the producer is not attached to it any more. */
   onDisconnected(): void {
     this.#writer.detach();
   }
 
-  /** Rejects everything without an outcome and lets nothing out any more. The line of waiting messages too. */
+  /** Rejects all pending and blocked messages, and stops writing. */
   stop(error: unknown): void {
     this.#timeouts.stop();
     this.#writer.detach();
@@ -231,7 +226,7 @@ export class SendPipeline {
     for (const message of waiting) message.reject(error);
   }
 
-  /** Takes a message that has been let in. */
+  /** Handles a message that has passed flow control. */
   #accept(message: OutgoingMessage): void {
     if (this.#early !== undefined) {
       this.#early.add(message, this.#monotonicNow());
@@ -249,8 +244,8 @@ export class SendPipeline {
     }
     const sequenceId = message.sequenceId;
     const isRepeat = this.sequenceIds.use(sequenceId);
-    // A delay is kept for whole entries only; replication is decided per entry; and an entry that may be a duplicate
-    // must hold nothing that is not, or the broker drops both.
+    // Delivery delay and replication apply per entry. A possible duplicate must not share an entry either, or the
+    // broker would drop the new messages with it.
     const goesAlone =
       !batchingEnabled ||
       isRepeat ||
@@ -270,7 +265,7 @@ export class SendPipeline {
     else this.#armBatchTimer();
   }
 
-  /** Looks up the version of a message's own schema; keeps the message back, and all behind it, until it is known. */
+  /** Resolves a per-message schema's version. Holds this and later messages until it is known. */
   #waitsForVersion(message: OutgoingMessage, schema: SchemaInfo): boolean {
     const version = this.#options.schemas.versionOf(schema);
     if (version instanceof Uint8Array) {
@@ -288,7 +283,7 @@ export class SendPipeline {
     return true;
   }
 
-  /** @param refused a message of them that cannot be sent */
+  /** @param refused a held message to reject instead of sending */
   #releaseEarly(refused?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
     const early = this.#early;
     this.#early = undefined;
@@ -328,16 +323,15 @@ export class SendPipeline {
     }
     this.#timeouts.arm();
     this.#writer.write();
-    // Last, because it lets others in, which come behind these.
+    // Last, because this unblocks other messages, which must stay behind these batches.
     for (const [{ rejects, memoryBytes }, reason] of refused) this.#outcomes.refuse(rejects, memoryBytes, reason);
   }
 
-  /** A message that was let in cannot become an entry. */
   #refuse({ reject, sizeBytes }: OutgoingMessage, error: unknown): void {
     this.#outcomes.refuse([reject], sizeBytes, this.#toSendFailure(error));
   }
 
-  /** Entries made for a broker with a higher limit: this one would close the connection over each of them, again and again. */
+  /** Rejects entries encoded for a higher size limit. This broker would close the connection on every resend. */
   #dropOversize(): void {
     for (const op of this.#pending.takeUnwrittenIf((op) => !this.#encoder.fits(op.frame))) {
       this.#outcomes.reject([op], this.#encoder.tooBigError(entrySize(op.frame)));

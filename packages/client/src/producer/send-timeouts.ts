@@ -6,10 +6,9 @@ import type { EarlyMessages } from "./early-messages.ts";
 import type { PendingQueue } from "./pending-queue.ts";
 import type { SendOutcomes } from "./send-outcomes.ts";
 
-/** Where messages wait, and for how long they may. */
 export interface SendTimeoutsOptions {
   readonly clock: Clock;
-  /** Milliseconds from `send()` to the receipt; 0 for any time. */
+  /** 0 for no limit. */
   readonly sendTimeoutMs: number;
   readonly pending: PendingQueue<MessageId>;
   readonly early: () => EarlyMessages | undefined;
@@ -19,8 +18,8 @@ export interface SendTimeoutsOptions {
 }
 
 /**
- * Gives up messages that get no receipt in time, wherever they wait. One timer runs for the oldest; it is left to run out when
- * that message settles, and then looks for the next.
+ * Enforces the send timeout at every stage. A single timer runs for the oldest message. It is not cancelled when that
+ * message settles, but re-armed for the next one when it fires.
  */
 export class SendTimeouts {
   readonly #options: SendTimeoutsOptions;
@@ -31,7 +30,7 @@ export class SendTimeouts {
     this.#options = options;
   }
 
-  /** To be called when a message begins to wait somewhere. */
+  /** Call whenever a message is queued. */
   arm(): void {
     const { clock, sendTimeoutMs, pending, early, admission } = this.#options;
     if (this.#timer !== undefined || sendTimeoutMs === 0 || this.#isStopped) return;
@@ -41,7 +40,6 @@ export class SendTimeouts {
     this.#timer = clock.setTimeout(() => this.#onTimer(), delay);
   }
 
-  /** Gives nothing up any more. */
   stop(): void {
     this.#isStopped = true;
     this.#options.clock.clearTimeout(this.#timer);
@@ -52,8 +50,9 @@ export class SendTimeouts {
     const { clock, sendTimeoutMs, pending, early, admission, outcomes, errorContext } = this.#options;
     this.#timer = undefined;
     const latest = clock.monotonicNow() - sendTimeoutMs;
-    const error = (): TimeoutError => new TimeoutError(`no receipt came within ${sendTimeoutMs} ms`, errorContext());
-    // First, or the end of the pending ones would let these out.
+    const error = (): TimeoutError =>
+      new TimeoutError(`timed out after ${sendTimeoutMs} ms waiting for a send receipt`, errorContext());
+    // Remove these first, or rejecting the pending entries would unblock and send them.
     const waiting = admission.takeExpired(latest);
     for (let op = pending.takeExpired(latest); op !== undefined; op = pending.takeExpired(latest)) {
       outcomes.reject([op], error());

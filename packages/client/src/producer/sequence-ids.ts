@@ -3,7 +3,7 @@ import { InvalidMessageError } from "../errors.ts";
 
 const INT64_MAX = 9223372036854775807n;
 
-/** The sequence ids of one producer: which one is next, which were used, and which the broker has confirmed. */
+/** Tracks a producer's used and confirmed sequence ids. */
 export class SequenceIds {
   #highestUsed: Int64 = -1;
   #lastConfirmed: Int64 = -1;
@@ -17,7 +17,7 @@ export class SequenceIds {
     return this.#lastConfirmed;
   }
 
-  /** Goes on after this id: the one that the options or, with deduplication, the broker gave. */
+  /** Continues after the configured initial id or, with deduplication, the broker's last id. */
   startAfter(id: Int64): void {
     this.#highestUsed = id;
     this.#lastConfirmed = id;
@@ -34,19 +34,16 @@ export class SequenceIds {
     return id <= this.#highestRepeated || (this.areExplicit && id <= this.#lastAtBroker);
   }
 
-  /**
-   * The next id in turn: one above the highest so far.
-   *
-   * @throws InvalidMessageError after 2^63 - 1
-   */
+  /** Returns the highest used id plus one. @throws InvalidMessageError after 2^63 - 1 */
   next(): Int64 {
     const highest = this.#highestUsed;
     if (typeof highest === "number" && highest < Number.MAX_SAFE_INTEGER) return highest + 1;
-    if (BigInt(highest) >= INT64_MAX) throw new InvalidMessageError("no sequence id is left above 2^63 - 1");
+    if (BigInt(highest) >= INT64_MAX)
+      throw new InvalidMessageError("the sequence id has reached its maximum of 2^63 - 1");
     return toInt64(BigInt(highest) + 1n);
   }
 
-  /** Marks an id as used; says whether it repeats or undercuts one, so that the broker may take it for a duplicate. */
+  /** Marks an id as used. Returns true if the broker may treat it as a duplicate. */
   use(id: Int64): boolean {
     if (id > this.#highestUsed) this.#highestUsed = id;
     else if (id > this.#highestRepeated) this.#highestRepeated = id;

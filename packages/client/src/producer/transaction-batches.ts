@@ -4,16 +4,16 @@ import type { Batch, Batcher } from "./batch-container.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 
 /**
- * Keeps the messages of a transaction apart from all others, since an entry belongs to one transaction or to none. A producer
- * puts this around its batcher with its first message in a transaction, so that others pay nothing for it.
+ * Batches each transaction separately, because an entry belongs to at most one. It wraps the batcher on the first
+ * transactional send, so other producers pay no overhead.
  */
 export class TransactionBatches implements Batcher {
   readonly #batcher: Batcher;
   #isEmpty = true;
-  /** Of the messages that are collected; undefined outside of one. */
+  /** The open batch's transaction, if any. */
   #transaction: TxnIdBits | undefined;
 
-  /** @param batcher one that is empty */
+  /** @param batcher must be empty */
   constructor(batcher: Batcher) {
     this.#batcher = batcher;
   }

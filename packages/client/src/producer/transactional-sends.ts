@@ -3,24 +3,23 @@ import type { TransactionWork } from "../transaction/transaction-work.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { SendPipeline } from "./send-pipeline.ts";
 
-/** What the messages of transactions go through. */
 export interface TransactionalSendsOptions {
-  /** As the coordinators are to know it: with the partition. */
+  /** Includes the partition suffix, as the coordinator expects. */
   readonly topic: string;
   readonly pipeline: Pick<SendPipeline, "submitInTransaction" | "giveUp" | "flush">;
   readonly waitsForRoom: boolean;
 }
 
-/** What waits for the coordinator of one transaction. */
+/** A transaction's messages that are waiting for the coordinator. */
 interface Held {
   readonly messages: OutgoingMessage[];
-  /** Called when the messages have left. */
+  /** Called once the messages are released. */
   readonly marks: (() => void)[];
 }
 
 /**
- * The messages that one producer sends in transactions. The first ones of each wait here until the coordinator knows that the
- * transaction writes to the topic: a message that came there before would stay hidden, or be seen, for ever.
+ * Holds a transaction's messages until the coordinator has registered the topic. A message sent earlier could miss the
+ * commit or abort, and stay hidden or visible forever.
  */
 export class TransactionalSends {
   readonly #options: TransactionalSendsOptions;
@@ -30,7 +29,7 @@ export class TransactionalSends {
     this.#options = options;
   }
 
-  /** Takes a message whose promise is in place. @throws InvalidTransactionStatusError once the transaction has ended */
+  /** `resolve` and `reject` must be set. @throws InvalidTransactionStatusError if the transaction has ended */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
     const { topic, pipeline, waitsForRoom } = this.#options;
     if (work.refusal !== undefined) throw work.refusal;
@@ -49,7 +48,7 @@ export class TransactionalSends {
       pipeline.submitInTransaction(message, waitsForRoom);
       return;
     }
-    // The application may use its buffer again.
+    // Copied, because the caller may reuse its buffer.
     message.payload = Buffer.copyBytesFrom(message.payload);
     if (held !== undefined) {
       held.messages.push(message);
@@ -62,7 +61,7 @@ export class TransactionalSends {
     );
   }
 
-  /** Takes back a message that waits here; its promise is the caller's to settle. */
+  /** Removes a held message. The caller must settle its promise. */
   withdraw(message: OutgoingMessage): void {
     for (const { messages } of this.#held.values()) {
       const index = messages.indexOf(message);
@@ -70,7 +69,7 @@ export class TransactionalSends {
     }
   }
 
-  /** Calls back when the messages that wait here now are on their way or have ended. */
+  /** Calls back once the currently held messages have been submitted or rejected. */
   whenLeft(reached: () => void): void {
     let left = this.#held.size;
     if (left === 0) reached();
@@ -81,7 +80,7 @@ export class TransactionalSends {
     for (const { marks } of this.#held.values()) marks.push(onLeft);
   }
 
-  /** Rejects everything that waits here. */
+  /** Rejects all held messages. */
   stop(error: unknown): void {
     for (const work of this.#held.keys()) this.#release(work, ({ reject }) => reject(error));
   }

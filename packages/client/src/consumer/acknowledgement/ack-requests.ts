@@ -4,16 +4,14 @@ import { NotConnectedError, type PulsarErrorContext } from "../../errors.ts";
 import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { AckSender } from "./ack-tracker.ts";
 
-/** What {@link createAckSender} works with. */
 export interface AckRequests {
   readonly consumerId: number;
-  /** The connection that the consumer is attached to. */
   readonly connection: () => Connection | undefined;
   readonly totals: Pick<ConsumerTotals, "acksSent" | "acksFailed">;
   readonly errorContext: PulsarErrorContext;
 }
 
-/** Sends ACKs on whatever connection the consumer has at the moment, and counts them. */
+/** Sends ACKs on the consumer's current connection and counts them. */
 export function createAckSender({ consumerId, connection, totals, errorContext }: AckRequests): AckSender {
   return {
     isReady: () => connection()?.isOpen === true,
@@ -23,7 +21,7 @@ export function createAckSender({ consumerId, connection, totals, errorContext }
     },
     request: async (ack) => {
       const attachedTo = connection();
-      if (attachedTo === undefined) throw new NotConnectedError("not attached", errorContext);
+      if (attachedTo === undefined) throw new NotConnectedError("the consumer is not connected", errorContext);
       const count = ack.messageId?.length ?? 0;
       try {
         await attachedTo.request("ACK", { ...ack, consumerId }, errorContext);

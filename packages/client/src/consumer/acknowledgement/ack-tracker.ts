@@ -8,17 +8,16 @@ import { unobserved } from "../rejected.ts";
 import { type AckBody, type BatchAcks, PendingAcks } from "./pending-acks.ts";
 import { UnseenEntries } from "./unseen-entries.ts";
 
-/** The way to the broker. */
 export interface AckSender {
-  /** False while not attached: acknowledgements are kept until {@link AckTracker.flush} is called after that. */
+  /** False while disconnected. Acknowledgements are then buffered until a later {@link AckTracker.flush}. */
   isReady(): boolean;
-  /** Sends an ACK that nobody answers. */
+  /** Sends an ACK without requesting a response. */
   write(ack: AckBody): void;
   /** Sends an ACK with a request id and waits for ACK_RESPONSE. */
   request(ack: AckBody): Promise<void>;
 }
 
-/** How acknowledgements are grouped; see the consumer's options of the same names. */
+/** See the consumer options of the same names. */
 export interface AckTrackerOptions {
   readonly clock: Clock;
   readonly sender: AckSender;
@@ -26,35 +25,32 @@ export interface AckTrackerOptions {
   readonly maxAcknowledgmentGroupSize: number;
   readonly batchIndexAckEnabled: boolean;
   readonly ackReceiptEnabled: boolean;
-  /**
-   * Whether the topic keeps its messages. Those of a non-persistent one are gone once delivered and all have the same id:
-   * nothing is acknowledged or taken for a duplicate.
-   */
+  /** Non-persistent messages all share one id, so they are neither acknowledged nor deduplicated. */
   readonly isPersistent: boolean;
   /** Whether the subscription allows cumulative acknowledgements. */
   readonly isOrdered: boolean;
 }
 
-/** What the tracker must know of a received entry; shared by all messages of it. */
+/** Acknowledgement state shared by all messages of an entry. */
 export interface AckableEntry {
   readonly ledger: Int64;
   readonly entry: Int64;
-  /** Messages in the batch; 0 outside of one. */
+  /** 0 if the entry is not a batch. */
   readonly batchSize: number;
-  /** Belongs to the tracker: saves looking it up for each message. */
+  /** Cached by the tracker to avoid a lookup per message. */
   batchAcks: BatchAcks | undefined;
 }
 
-/** A group that was sent and whose receipt is waited for. */
+/** A sent group awaiting its receipt. */
 interface SentAcks {
   readonly acks: PendingAcks;
-  /** The subscription has moved since: sending it again would move it once more. */
+  /** A seek has happened since. Resending the group would move the cursor again. */
   isStale: boolean;
 }
 
 /**
- * Batches of which a part is acknowledged that are remembered at most. A batch whose rest went to another consumer of the
- * subscription is never finished here; without a bound those would pile up.
+ * Limit on tracked, partially acknowledged batches. A batch never completes here if its remainder goes to another
+ * consumer, so these would otherwise leak.
  */
 const MAX_OPEN_BATCHES = 10_000;
 
@@ -64,19 +60,19 @@ export const MAX_UNSENT = 100_000;
 const DONE: Promise<void> = Promise.resolve();
 
 /**
- * Groups acknowledgements: collects them for a short time or up to a number and sends them in one ACK, a whole batch as
- * one id. What is collected survives a lost connection and is sent after the next SUBSCRIBE; until it has been sent, its
- * redelivered duplicates are recognised. What has been sent is forgotten, so that a message that comes again, since the
- * ACK got lost with its connection, reaches the application again rather than never.
+ * Groups acknowledgements by time or count into one ACK. A complete batch is sent as one id.
+ *
+ * Unsent acknowledgements survive a reconnect, go out after the next SUBSCRIBE and filter duplicates until then. Sent
+ * ones are forgotten: if the ACK is lost, the redelivered message must reach the application.
  */
 export class AckTracker {
-  /** Present where cumulative acknowledgements are possible. */
+  /** Set if cumulative acknowledgements are possible. */
   readonly unseen: UnseenEntries | undefined;
   readonly #options: AckTrackerOptions;
-  /** Batches of which a part is acknowledged. */
+  /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap();
   readonly #unanswered: Set<SentAcks> = new Set();
-  /** Those that were asked for by themselves. */
+  /** Receipts of ungrouped ACKs. */
   readonly #requests: Set<Deferred<void>> = new Set();
   #pending: PendingAcks = new PendingAcks();
   #timer: Timer | undefined;
@@ -109,7 +105,7 @@ export class AckTracker {
     return this.#added();
   }
 
-  /** Acknowledges an entry with everything in it. */
+  /** Acknowledges a whole entry. */
   acknowledgeEntry(ledger: Int64, entry: Int64): Promise<void> {
     if (!this.#options.isPersistent) return DONE;
     this.unseen?.release(ledger, entry);
@@ -130,7 +126,7 @@ export class AckTracker {
     return this.#added();
   }
 
-  /** Acknowledges everything up to a message. Never sent for Shared and Key_Shared: a broker would ignore it. */
+  /** Not used for Shared and Key_Shared subscriptions, where the broker ignores it. */
   acknowledgeCumulative(entry: AckableEntry, batchIndex: number): Promise<void> {
     if (!this.#options.isPersistent) return DONE;
     const plan = this.unseen?.plan(entry, batchIndex);
@@ -157,8 +153,8 @@ export class AckTracker {
   }
 
   /**
-   * Sends an ACK by itself, at once, and waits for its receipt. Rejects with the broker's error, and with NotConnectedError when
-   * the consumer is not attached, or not any more: whether the acknowledgement counts is not known then.
+   * Sends an ungrouped ACK immediately and waits for its receipt. Rejects with the broker's error, or with
+   * NotConnectedError, in which case the outcome is unknown.
    */
   async request(ack: AckBody): Promise<void> {
     if (ack.messageId?.some((id) => id.ackSet !== undefined) === true) this.sendBatchIndexes();
@@ -188,12 +184,12 @@ export class AckTracker {
     this.flush();
   }
 
-  /** Whether an entry that has just arrived waits as a whole to be acknowledged: it is a duplicate. */
+  /** Whether an unsent acknowledgement covers the whole entry, which makes it a duplicate. */
   isAcknowledged(ledger: Int64, entry: Int64): boolean {
     return !this.#pending.isEmpty && this.#pending.covers(ledger, entry);
   }
 
-  /** What is acknowledged in a batch that has just arrived, also if it came before; undefined when nothing is. */
+  /** Returns the batch's acknowledgements, if any, including those from earlier deliveries. */
   openBatch(ledger: Int64, entry: Int64): BatchAcks | undefined {
     const batch = this.#openBatches.get(ledger, entry);
     const { cumulative } = this.#pending;
@@ -201,7 +197,7 @@ export class AckTracker {
     return batch;
   }
 
-  /** Sends what is collected, if attached; otherwise it is kept. */
+  /** Sends the pending acknowledgements, if connected. */
   flush(): void {
     const { sender, batchIndexAckEnabled, ackReceiptEnabled, clock } = this.#options;
     if (this.#pending.isEmpty || !sender.isReady()) return;
@@ -215,20 +211,21 @@ export class AckTracker {
   }
 
   /**
-   * Event: not attached any more, everything unacknowledged will come again. Only what still waits to be sent is
-   * remembered, so that a subscription moved back by an administrator is read again in full. What has no receipt yet may
-   * never get one, and is sent again.
+   * Requeues groups that have no receipt yet. Keeps only unsent state, so that a subscription reset by an administrator
+   * is read again in full.
    */
   onDisconnected(): void {
-    for (const receipt of this.#requests) receipt.reject(new NotConnectedError("disconnected before the receipt"));
+    for (const receipt of this.#requests)
+      receipt.reject(new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     for (const sent of this.#unanswered) {
-      if (!sent.isStale) this.#onRequestFailed(sent, new NotConnectedError("disconnected before the receipt"));
+      if (!sent.isStale)
+        this.#onRequestFailed(sent, new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     }
     const cumulative = this.#pending.cumulative?.batch;
     this.#openBatches.deleteWhere((batch) => !batch.isUnsent && batch !== cumulative);
   }
 
-  /** Forgets everything, as the subscription moves elsewhere: call {@link flush} before. */
+  /** Clears all state for a seek. Call {@link flush} first. */
   reset(): void {
     this.unseen?.clear();
     this.#openBatches.clear();
@@ -236,7 +233,7 @@ export class AckTracker {
     this.#drop();
   }
 
-  /** Sends what is collected and waits for the receipts. What could not be sent is redelivered by the broker. */
+  /** Flushes and waits for the receipts. The broker redelivers messages whose ACK could not be sent. */
   async close(): Promise<void> {
     this.flush();
     this.#isClosed = true;
@@ -258,7 +255,7 @@ export class AckTracker {
     });
     if (this.#options.ackReceiptEnabled && !dropped.isEmpty) {
       dropped.receipt.reject(
-        new AlreadyClosedError("the consumer was closed or moved before the acknowledgement was sent"),
+        new AlreadyClosedError("the consumer was closed or repositioned before the acknowledgement was sent"),
       );
     }
   }
@@ -267,7 +264,7 @@ export class AckTracker {
     if (entry.batchAcks !== undefined) return entry.batchAcks;
     let batch = this.openBatch(entry.ledger, entry.entry);
     if (batch === undefined) {
-      // Not what `ack_set` leaves out: that may be acknowledged in a transaction only, and come again when it is aborted.
+      // Ignore the broker's `ack_set`: it may include acknowledgements from a transaction that later aborts.
       batch = { ledger: entry.ledger, entry: entry.entry, set: AckSet.ofSize(entry.batchSize), isUnsent: false };
       if (this.#openBatches.size >= MAX_OPEN_BATCHES) this.#openBatches.deleteOldest();
       this.#openBatches.set(entry.ledger, entry.entry, batch);
@@ -283,7 +280,7 @@ export class AckTracker {
     });
   }
 
-  /** Something was added: sends the group when it is due, and gives the promise that belongs to it. */
+  /** Flushes the group or schedules a flush, and returns the group's promise. */
   #added(): Promise<void> {
     const { acknowledgmentGroupTimeMs, maxAcknowledgmentGroupSize, ackReceiptEnabled, clock } = this.#options;
     const settled = ackReceiptEnabled ? this.#pending.receipt.promise : DONE;

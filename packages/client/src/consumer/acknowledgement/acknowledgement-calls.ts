@@ -11,20 +11,16 @@ import { publishAcknowledged } from "./acknowledgement-diagnostics.ts";
 import type { Acknowledger } from "./acknowledger.ts";
 import type { TransactionalAcks } from "./transactional-acks.ts";
 
-/** Who does the work, and who is told of it. */
 export interface AcknowledgementCallsOptions<T> {
   readonly consumer: Pick<Consumer<T>, "topic" | "subscription" | "name">;
   readonly acknowledger: Acknowledger<T>;
   readonly transactionalAcks: TransactionalAcks<T>;
   readonly interception: ConsumerInterception<T> | undefined;
-  /** Why the consumer takes no acknowledgements any more. */
+  /** Returns the error to reject with once the consumer is closed. */
   readonly closedWith: () => PulsarError | undefined;
 }
 
-/**
- * The calls by which an application acknowledges: each goes to the subscription or into a transaction, and is told to
- * interceptors and diagnostics channels.
- */
+/** Routes acknowledgements to the subscription or a transaction, and notifies interceptors and diagnostics. */
 export class AcknowledgementCalls<T> {
   readonly #options: AcknowledgementCallsOptions<T>;
 
@@ -64,7 +60,7 @@ export class AcknowledgementCalls<T> {
     }
   }
 
-  /** @param isPossible false where the messages come again in any case, or never */
+  /** @param isPossible false if the messages will be redelivered anyway, or cannot be */
   negativeAcknowledge(
     messages: Acknowledgeable<T>,
     options: NegativeAcknowledgeOptions | undefined,

@@ -4,14 +4,13 @@ import type { AcknowledgedDiagnostics, ReceivedDiagnostics } from "../../diagnos
 import type { Message } from "../../message.ts";
 import type { Acknowledgeable, Consumer } from "../consumer.ts";
 
-/** What tells whose message it is. */
 export function diagnosedConsumer<T>(
   consumer: Pick<Consumer<T>, "topic" | "subscription" | "name">,
 ): Omit<ReceivedDiagnostics, "message"> {
   return { topic: consumer.topic, subscription: consumer.subscription, consumerName: consumer.name };
 }
 
-/** Publishes what the application acknowledged, positively or not, message by message. */
+/** Publishes one event per acknowledged or negatively acknowledged message. */
 export function publishAcknowledged<T>(
   channel: Channel,
   consumer: Pick<Consumer<T>, "topic" | "subscription" | "name">,

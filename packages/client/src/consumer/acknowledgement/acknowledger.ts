@@ -15,7 +15,6 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import { type AckableEntry, type AckTracker, MAX_UNSENT } from "./ack-tracker.ts";
 import type { CumulativePlan } from "./unseen-entries.ts";
 
-/** What an acknowledger works with. */
 export interface AcknowledgerOptions<T> {
   readonly source: EntrySource<T>;
   readonly consumerName: string;
@@ -24,24 +23,24 @@ export interface AcknowledgerOptions<T> {
   readonly chunks: ChunkCollector;
   readonly negativeAcks: NegativeAcks;
   readonly negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-  /** Present with an ack timeout. */
+  /** Set if there is an ack timeout. */
   readonly unacked: UnackedMessages | undefined;
-  /** Present with a dead letter policy. */
+  /** Set if there is a dead letter policy. */
   readonly deadLetters: Pick<DeadLetters<T>, "onAcknowledged" | "onAcknowledgedUpTo"> | undefined;
 }
 
-/** The place of a message in an entry. */
+/** The position of a message within an entry. */
 export interface Place {
   readonly entry: AckableEntry;
-  /** -1 outside of a batch. */
+  /** -1 if the entry is not a batch. */
   readonly batchIndex: number;
   /** All entries of a chunked message. */
   readonly chunks: readonly EntryPosition[] | undefined;
 }
 
 /**
- * Takes what users acknowledge, positively or not, in each form they may have it in: a message of this consumer, for
- * which its entry keeps the books; any other message or an id, which say as much as is written in them; or a list.
+ * Resolves messages, ids and lists to positions and acknowledges or negatively acknowledges them. This consumer's own
+ * messages use their entry's state. For any other message, only the id is known.
  */
 export class Acknowledger<T> {
   readonly #options: AcknowledgerOptions<T>;
@@ -56,7 +55,7 @@ export class Acknowledger<T> {
     const settled = new Set(messages.map((message) => this.#acknowledgeOne(message)));
     const [first] = settled;
     if (first !== undefined && settled.size === 1) return first;
-    // A group may have been sent amid the list.
+    // The list may span several groups.
     return unobserved(Promise.all(settled).then(() => {}));
   }
 
@@ -80,7 +79,7 @@ export class Acknowledger<T> {
   }
 
   /**
-   * Closes the books on messages that a transaction acknowledges instead, and says where they are.
+   * Stops tracking messages that a transaction will acknowledge, and returns their positions.
    *
    * @throws InvalidMessageError
    */
@@ -100,7 +99,7 @@ export class Acknowledger<T> {
     return places;
   }
 
-  /** As {@link handOver}, for a message and everything before it. @throws InvalidMessageError or NotAllowedError */
+  /** Cumulative form of {@link handOver}. @throws InvalidMessageError or NotAllowedError */
   handOverUpTo(message: Message<T> | MessageId): CumulativePlan {
     this.#requireOrder();
     const place = this.#placeOf(message);
@@ -109,7 +108,7 @@ export class Acknowledger<T> {
     return plan ?? { upTo: place, individual: [] };
   }
 
-  /** @param givenDelayMs in place of what the options say @throws InvalidMessageError */
+  /** @param givenDelayMs overrides the configured delay @throws InvalidMessageError */
   negativeAcknowledge(messages: Acknowledgeable<T>, givenDelayMs: number | undefined): void {
     const { negativeAcks, negativeAckRedeliveryBackoff: backoff, unacked } = this.#options;
     for (const message of isList(messages) ? messages : [messages]) {
@@ -117,7 +116,7 @@ export class Acknowledger<T> {
       const { entry, chunks } = this.#placeOf(message, false);
       const count = this.#ownEntry(message)?.redeliveryCount ?? 0;
       const delayMs = givenDelayMs ?? (backoff === undefined ? undefined : redeliveryDelayMs(backoff, count));
-      // The whole entry comes again: its other messages have no time of their own any more.
+      // The whole entry is redelivered, so cancel the ack timeouts of its other messages too.
       unacked?.delete(entry.ledger, entry.entry, -1);
       if (chunks === undefined) negativeAcks.add(entry.ledger, entry.entry, delayMs);
       else for (const chunk of chunks) negativeAcks.add(chunk.ledger, chunk.entry, delayMs);
@@ -155,7 +154,7 @@ export class Acknowledger<T> {
     return acks.acknowledgeEntry(ledger, entry);
   }
 
-  /** Nothing up to this message is to come again or to become a dead letter. */
+  /** Cancels redelivery and dead-lettering up to this message. */
   #closeBooksUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
     const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
     chunks.forgetUpTo(ledger, entry);
@@ -168,7 +167,7 @@ export class Acknowledger<T> {
   #requireOrder(): void {
     const { subscriptionType } = this.#options;
     if (isOrdered(subscriptionType)) return;
-    const text = `a ${subscriptionType} subscription has no order to acknowledge by: acknowledge messages one by one`;
+    const text = `cumulative acknowledgement is not supported on ${subscriptionType} subscriptions`;
     throw new NotAllowedError(text, this.#context());
   }
 
@@ -177,14 +176,14 @@ export class Acknowledger<T> {
     return entry !== undefined && entry.clusterEpoch !== entry.source.clusterEpoch;
   }
 
-  /** The entry of a message that this very consumer received. */
+  /** Returns the message's entry if this consumer received it. */
   #ownEntry(message: Message<T> | MessageId): ReceivedEntry<T> | undefined {
     if (typeof message !== "object" || message === null) return undefined;
     const entry = ReceivedMessage.entryOf(message as Message<T>);
     return entry?.source === this.#options.source ? entry : undefined;
   }
 
-  /** @param needsBatchSize whether an index is of no use without the size of its batch */
+  /** @param needsBatchSize whether to reject a batch index without a valid batch size */
   #placeOf(message: Message<T> | MessageId, needsBatchSize = true): Place {
     const id = this.#idOf(message);
     const { acks, chunks } = this.#options;
@@ -198,7 +197,7 @@ export class Acknowledger<T> {
       const batchAcks = acks.openBatch(ledger, entry);
       const size = batchAcks?.set.size ?? batchSize;
       if (needsBatchSize && batchIndex >= size) {
-        const text = `message id ${id.toString()} does not say how many messages its batch has, or too few`;
+        const text = `message id ${id.toString()} has a missing or invalid batch size`;
         throw new InvalidMessageError(text, this.#context());
       }
       return { entry: { ledger, entry, batchSize: size, batchAcks }, batchIndex, chunks: undefined };

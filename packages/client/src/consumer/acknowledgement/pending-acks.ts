@@ -9,36 +9,35 @@ import {
 import { Deferred } from "../../util/deferred.ts";
 import { EntryMap } from "../entry-map.ts";
 
-/** What this consumer has acknowledged inside one batch. */
+/** This consumer's acknowledgements within one batch. */
 export interface BatchAcks {
   readonly ledger: Int64;
   readonly entry: Int64;
   readonly set: AckSet;
-  /** The set holds acknowledgements that wait in a {@link PendingAcks}. */
+  /** Whether the batch is queued in a {@link PendingAcks}. */
   isUnsent: boolean;
 }
 
-/** A cumulative acknowledgement: everything up to a message. */
 export interface CumulativeAck {
   readonly ledger: Int64;
   readonly entry: Int64;
-  /** Last message that it covers in the batch; infinite for the whole entry. */
+  /** Last batch index covered, or Infinity for the whole entry. */
   readonly index: number;
-  /** The batch, when it covers a part of it only. */
+  /** Set if only part of the batch is covered. */
   readonly batch: BatchAcks | undefined;
 }
 
-/** An ACK without the ids that a consumer and its connection put in. */
+/** An ACK without the ids that the consumer and connection fill in. */
 export type AckBody = Omit<CommandAck, "consumerId" | "requestId">;
 
-/** Acknowledgements that have been asked for and not been sent. Whoever sends them takes the object and makes a new one. */
+/** A group of unsent acknowledgements. Each flush replaces the instance. */
 export class PendingAcks {
   readonly #entries: EntryMap<true> = new EntryMap();
   readonly #batches: BatchAcks[] = [];
   #cumulative: CumulativeAck | undefined;
   #receipt: Deferred<void> | undefined;
 
-  /** Entries to be acknowledged one by one. */
+  /** Number of individually acknowledged entries. */
   get size(): number {
     return this.#entries.size + this.#batches.length;
   }
@@ -51,13 +50,13 @@ export class PendingAcks {
     return this.#cumulative;
   }
 
-  /** Settles for everybody whose acknowledgement is in here; made when first asked for. */
+  /** Shared by all acknowledgements in the group. Created lazily. */
   get receipt(): Deferred<void> {
     this.#receipt ??= new Deferred<void>().ignoreRejection();
     return this.#receipt;
   }
 
-  /** Whether the whole entry is in here, by itself or under the cumulative one. */
+  /** Whether the whole entry is acknowledged, individually or cumulatively. */
   covers(ledger: Int64, entry: Int64): boolean {
     if (this.#entries.has(ledger, entry)) return true;
     const cumulative = this.#cumulative;
@@ -76,13 +75,13 @@ export class PendingAcks {
     this.#batches.push(batch);
   }
 
-  /** Keeps the further one of the cumulative acknowledgements. */
+  /** Keeps the highest cumulative acknowledgement. */
   addCumulative(ack: CumulativeAck): void {
     const present = this.#cumulative;
     if (present === undefined || compareCumulative(present, ack) < 0) this.#cumulative = ack;
   }
 
-  /** Takes back what could not be sent, without overtaking anything newer. */
+  /** Merges a group that failed to send, without overriding newer acknowledgements. */
   addAll(older: PendingAcks): void {
     older.#entries.forEach((_, ledger, entry) => {
       this.addEntry(ledger, entry);
@@ -97,17 +96,16 @@ export class PendingAcks {
     );
   }
 
-  /** Visits the batches that are acknowledged in part. */
+  /** Visits the partially acknowledged batches. */
   forEachBatch(visit: (batch: BatchAcks) => void): void {
     for (const batch of this.#batches) visit(batch);
     if (this.#cumulative?.batch !== undefined) visit(this.#cumulative.batch);
   }
 
   /**
-   * The commands that send all this: the cumulative one first, then one for the rest. Marks the batches as sent.
+   * Builds the cumulative ACK, then the individual one, and marks the batches as sent.
    *
-   * @param batchIndexAckEnabled whether a part of a batch may go out as an ack_set. If not, a cumulative acknowledgement
-   *   inside a batch covers the entries before it.
+   * @param batchIndexAckEnabled if false, a cumulative ACK inside a batch covers only the preceding entries
    */
   toCommands(batchIndexAckEnabled: boolean): AckBody[] {
     const commands: AckBody[] = [];
@@ -118,7 +116,7 @@ export class PendingAcks {
     const messageId: MessageIdData[] = [];
     for (const batch of this.#batches) {
       batch.isUnsent = false;
-      // Complete by now: the entry is among the whole ones.
+      // A completed batch is already in `#entries`.
       if (!batch.set.isEmpty) messageId.push(toId(batch.ledger, batch.entry, batch.set));
     }
     this.#entries.forEach((_, ledger, entry) => {
@@ -140,7 +138,7 @@ function toCumulativeId(ack: CumulativeAck, batchIndexAckEnabled: boolean): Mess
   if (batch === undefined) return toId(ledger, entry);
   batch.set.ackCumulative(index);
   if (batch.set.isEmpty) return toId(ledger, entry);
-  // The entry before may be -1: nothing of this ledger.
+  // The previous entry may be -1, which covers nothing in this ledger.
   return batchIndexAckEnabled ? toId(ledger, entry, batch.set) : toId(ledger, before(entry));
 }
 

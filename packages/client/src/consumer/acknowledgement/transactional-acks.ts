@@ -12,9 +12,8 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { AckTracker } from "./ack-tracker.ts";
 import type { Acknowledger, Place } from "./acknowledger.ts";
 
-/** What {@link TransactionalAcks} works with. */
 export interface TransactionalAcksOptions<T> {
-  /** As the coordinators are to know it: with the partition. */
+  /** Includes the partition suffix, as the coordinator expects. */
   readonly topic: string;
   readonly subscription: string;
   readonly subscriptionType: SubscriptionType;
@@ -24,15 +23,16 @@ export interface TransactionalAcksOptions<T> {
 }
 
 /**
- * Acknowledges in transactions: at once, with an answer of the broker for each call, since another transaction may have
- * acknowledged the message. When a transaction is aborted, what it had comes again: from a Shared or Key_Shared subscription by
- * itself, as far as the broker knows of it; what it does not know of, and all of the others', is asked for here.
+ * Sends transactional acknowledgements immediately and waits for each response, which may report a conflict.
+ *
+ * After an abort, the broker redelivers only on Shared and Key_Shared subscriptions, and only messages whose ACK it
+ * registered. This class requests redelivery of the rest.
  */
 export class TransactionalAcks<T> {
   readonly #options: TransactionalAcksOptions<T>;
-  /** What is to be asked for when a transaction is aborted. */
+  /** Entries to redeliver if the transaction aborts. */
   readonly #remembered: WeakMap<TransactionWork, EntryPosition[]> = new WeakMap();
-  /** What is acknowledged in each pending transaction: what is left of its entries. */
+  /** The ack sets of each pending transaction. */
   readonly #acknowledged: Map<TransactionWork, EntryMap<AckSet>> = new Map();
   #lastCumulative: TransactionWork | undefined;
 
@@ -41,11 +41,11 @@ export class TransactionalAcks<T> {
   }
 
   /**
-   * @throws InvalidMessageError, InvalidConfigurationError for what is no transaction, or TransactionConflictError for a message
-   *   that is acknowledged in one already
+   * @throws InvalidMessageError, InvalidConfigurationError for an invalid transaction, or TransactionConflictError if a
+   * transaction has already acknowledged the message
    */
   acknowledge(messages: Acknowledgeable<T>, transaction: Transaction): Promise<void> {
-    const work = workOf(transaction, "options of acknowledge");
+    const work = workOf(transaction, "acknowledge options");
     const places = this.#options.acknowledger.handOver(messages);
     if (places.length === 0 && work.refusal === undefined) return Promise.resolve();
     if (work.refusal === undefined) this.#requireOnce(work, places);
@@ -54,7 +54,7 @@ export class TransactionalAcks<T> {
 
   /** @throws as {@link acknowledge}, and NotAllowedError for Shared and Key_Shared */
   acknowledgeCumulative(message: Message<T> | MessageId, transaction: Transaction): Promise<void> {
-    const work = workOf(transaction, "options of acknowledgeCumulative");
+    const work = workOf(transaction, "acknowledgeCumulative options");
     const { upTo, individual } = this.#options.acknowledger.handOverUpTo(message);
     if (upTo !== undefined && individual.length === 0) {
       this.#lastCumulative = work;
@@ -103,7 +103,7 @@ export class TransactionalAcks<T> {
     return acknowledged;
   }
 
-  /** A batch may come again while it is worked on, and a broker overlooks that as long as a transaction has all of it. */
+  /** A batch can be redelivered mid-processing, and the broker misses the conflict if a transaction holds all of it. */
   #requireOnce(work: TransactionWork, places: readonly Place[]): void {
     for (const other of this.#acknowledged.keys()) if (!other.isPending) this.#acknowledged.delete(other);
     const own = this.#acknowledged.get(work) ?? new EntryMap<AckSet>();
@@ -111,15 +111,15 @@ export class TransactionalAcks<T> {
     const taken = new Set(places.filter((place) => !this.#take(own, place)));
     const [first] = taken;
     if (first === undefined) return;
-    // Nothing of the list is sent, and its transaction cannot be committed: the others are to come again.
+    // Nothing is sent and the transaction cannot commit, so the rest of the list needs redelivery.
     const others = places.filter((place) => !taken.has(place));
     if (others.length > 0) this.#remember(work, others.flatMap(toPositions));
     const { ledger, entry } = first.entry;
-    const message = `a message of entry ${ledger}:${entry} is acknowledged in a transaction already`;
+    const message = `a message in entry ${ledger}:${entry} is already acknowledged in a transaction`;
     throw new TransactionConflictError(message, { topic: this.#options.topic });
   }
 
-  /** Notes a message as acknowledged in a transaction; false when it is in one already. */
+  /** Claims a message for a transaction. Returns false if it is already claimed. */
   #take(own: EntryMap<AckSet>, { entry, batchIndex }: Place): boolean {
     const index = Math.max(0, batchIndex);
     for (const sets of this.#acknowledged.values()) {
@@ -138,7 +138,7 @@ export class TransactionalAcks<T> {
       this.#remembered.set(work, remembered);
       work.join(this, () => ({ onAborted: () => this.#options.redelivery.entries(remembered) }));
     }
-    // Where the order is kept, one is enough to have everything come again.
+    // On an ordered subscription, one entry is enough to redeliver everything.
     else if (!isOrdered(this.#options.subscriptionType)) present.push(...entries);
   }
 }
@@ -147,7 +147,7 @@ function toPositions({ entry, chunks }: Place): readonly EntryPosition[] {
   return chunks ?? [{ ledger: entry.ledger, entry: entry.entry }];
 }
 
-/** One id for each entry: of a batch with what is left of it. */
+/** Returns one id per entry, with an ack set for a partial batch. */
 function toIds(places: readonly Place[]): MessageIdData[] {
   const ids: MessageIdData[] = [];
   const batches = new EntryMap<AckSet>();

@@ -14,7 +14,7 @@ export interface CumulativePlan {
   readonly individual: readonly Place[];
 }
 
-/** An entry, and the messages of it that the application has received. */
+/** An entry and the batch indexes that the application has received. */
 interface Received extends Omit<Place, "batchIndex"> {
   readonly indexes: Set<number>;
 }
@@ -33,7 +33,7 @@ export class UnseenEntries {
   #overflow: EntryPosition | undefined;
   /** Unacknowledged messages that were received while an entry was unseen. */
   readonly #received: EntryMap<Received> = new EntryMap();
-  /** The last message that was received while none was, until a cumulative acknowledgement covers it. */
+  /** The last message received with no entry unseen. Cleared once cumulatively acknowledged. */
   #safeEntry: AckableEntry | undefined;
   #safeIndex = -1;
   /** Set once a transaction needed individual acknowledgements. It cannot mix the two kinds, so later ones use them too. */

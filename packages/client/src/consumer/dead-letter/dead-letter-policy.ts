@@ -2,13 +2,13 @@ import { TopicName } from "@pulsewire/protocol";
 import type { OptionReader } from "../../options/option-reader.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 
-/** Options of the producer of dead or retry letters that are the application's to choose. */
+/** Configurable options of the dead letter and retry letter producers. */
 export type LetterProducerOptions = Omit<
   ProducerOptions,
   "topic" | "schema" | "interceptors" | "messageRouter" | "initialSubscriptionName"
 >;
 
-/** What becomes of messages that cannot be processed, as in the Java client. */
+/** Controls what happens to messages that cannot be processed, as in the Java client. */
 export interface DeadLetterPolicy {
   /**
    * Redeliveries before a message becomes a dead letter, at least 1. Only redeliveries that a consumer requests are counted,
@@ -17,9 +17,9 @@ export interface DeadLetterPolicy {
    * the number of retries, which is stored in the message.
    */
   readonly maxRedeliverCount: number;
-  /** Topic of the dead letters. Default `<topic>-<subscription>-DLQ`; of a partitioned topic see the README. */
+  /** Default `<topic>-<subscription>-DLQ`. Without `retryEnable`, `<topic>` includes the partition suffix. */
   readonly deadLetterTopic?: string | undefined;
-  /** Topic of the messages that are to be consumed later. Default `<topic>-<subscription>-RETRY`. */
+  /** The topic that `reconsumeLater` publishes to. Default `<topic>-<subscription>-RETRY`. */
   readonly retryLetterTopic?: string | undefined;
   /**
    * Uses `<subscription>-RETRY` and `<subscription>-DLQ` in the first topic's namespace instead of the default names, each
@@ -31,19 +31,19 @@ export interface DeadLetterPolicy {
    * logs a warning: the broker deletes the messages of a topic that has neither a subscription nor retention.
    */
   readonly initialSubscriptionName?: string | undefined;
-  /** Options of the producer of dead letters, in place of its own: no batches, chunks where a message needs them. */
+  /** Options for the dead letter producer. By default, batching is off and chunking is on. */
   readonly deadLetterProducer?: LetterProducerOptions | undefined;
-  /** Options of the producer of retry letters, likewise. */
+  /** Options for the retry letter producer, with the same defaults. */
   readonly retryLetterProducer?: LetterProducerOptions | undefined;
 }
 
-/** Retries of a consumer that names no number of them, as in the Java client. */
+/** Matches the Java client. */
 export const DEFAULT_MAX_RECONSUME_TIMES = 16;
 
 /** The largest `maxRedeliverCount`, which in practice turns automatic dead letters off. */
 export const UNLIMITED_REDELIVERIES = 2_147_483_647;
 
-/** Reads such an option; undefined when it is absent. */
+/** Returns undefined if the option is not set. */
 export function readDeadLetterPolicy(read: OptionReader, name: string): DeadLetterPolicy | undefined {
   if (!read.has(name)) return undefined;
   const nested = read.nested(name);
@@ -63,17 +63,15 @@ export function readDeadLetterPolicy(read: OptionReader, name: string): DeadLett
   return Object.freeze(policy);
 }
 
-/** The default name of the topic of dead letters. */
 export function deadLetterTopicOf(topic: string, subscription: string): string {
   return `${topic}-${subscription}-DLQ`;
 }
 
-/** The default name of the topic of messages to be consumed later. */
 export function retryLetterTopicOf(topic: string, subscription: string): string {
   return `${topic}-${subscription}-RETRY`;
 }
 
-/** Whether a topic has the dead or retry letters of a subscription. @param topic its full name, or that of a partition */
+/** Whether a topic or partition, given by full name, is the subscription's dead letter or retry topic. */
 export function isLetterTopic(topic: string, subscription: string, policy: DeadLetterPolicy): boolean {
   const { partitionedTopic } = TopicName.parse(topic);
   const name = partitionedTopic.toString();

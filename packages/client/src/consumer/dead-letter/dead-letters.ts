@@ -14,37 +14,35 @@ import { LETTER_PROPERTIES, reconsumeTimesOf, toLetter } from "./letter.ts";
 import { LetterBox } from "./letter-box.ts";
 import { letterSchemaOf, payloadsOf } from "./letter-schema.ts";
 
-/** What {@link DeadLetters} works with. */
 export interface DeadLettersOptions<T> {
   readonly policy: DeadLetterPolicy;
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
-  /** Aborted when the consumer ends. */
+  /** Aborted when the consumer closes or fails. */
   readonly signal: AbortSignal;
-  /** Acknowledges a message whose letter is stored. */
+  /** Acknowledges a message once its dead letter is persisted. */
   readonly acknowledge: (message: Message<T>) => Promise<void>;
-  /** Has entries delivered again after a while, since their letters could not be stored. */
+  /** Schedules redelivery of entries whose dead letter failed to publish. */
   readonly redeliver: (entries: readonly EntryPosition[]) => void;
 }
 
-/** A message on the last delivery that it gets, in the hands of the application. */
+/** An entry's messages that the application holds on their final delivery, by batch index. */
 type LastDelivery<T> = Map<number, ReceivedMessage<T>>;
 
-/** Entries that were asked for again whose number is remembered at most. */
+/** Limit on entries with a locally tracked redelivery count. */
 const MAX_COUNTED = 10_000;
 
 /**
- * Sends messages on that this consumer does not get done with. A message that was delivered as often as the policy allows is
- * kept in mind; instead of being delivered once more it is published to the dead letter topic and, once it is stored
- * there, acknowledged. Where that fails it is delivered again after all: a message is never in neither topic.
+ * Applies the dead letter policy. After its final delivery, a message is published to the dead letter topic and then
+ * acknowledged. If publishing fails it is redelivered, so it is always in at least one of the two topics.
  */
 export class DeadLetters<T> {
   readonly #options: DeadLettersOptions<T>;
   readonly #maxRedeliverCount: number;
-  /** How often entries were asked for again, where the broker does not count that: on Exclusive and Failover. */
+  /** Redelivery counts for Exclusive and Failover subscriptions, where the broker does not keep them. */
   readonly #redeliveries: EntryMap<number> | undefined;
   readonly #last: EntryMap<LastDelivery<T>> = new EntryMap();
-  /** Messages whose letter is under way, by the text of their id: they may come again meanwhile. */
+  /** Dead letters being published, by message id. The original may be redelivered in the meantime. */
   readonly #underWay: Map<string, Promise<void>> = new Map();
   readonly #deadLetters: LetterBox;
   readonly #retryLetters: LetterBox;
@@ -59,8 +57,8 @@ export class DeadLetters<T> {
   }
 
   /**
-   * A message has arrived. True when it is withheld from the application: it was delivered too often already, and becomes a
-   * dead letter, or its letter is under way and decides whether it comes again.
+   * Returns true if an incoming message must not reach the application, because it exceeds the redelivery limit and is
+   * dead-lettered now, or because its dead letter is already in flight.
    */
   withholds(message: ReceivedMessage<T>): boolean {
     if (this.#underWay.size > 0 && this.#underWay.has(message.messageId.toString())) return true;
@@ -69,7 +67,7 @@ export class DeadLetters<T> {
     return true;
   }
 
-  /** The application took a message. */
+  /** Called when the application receives a message. */
   onTaken(message: ReceivedMessage<T>): void {
     if (this.#redeliveriesOf(message) < this.#maxRedeliverCount) return;
     const entry = ReceivedMessage.entryOf(message);
@@ -80,7 +78,7 @@ export class DeadLetters<T> {
     } else known.set(ReceivedMessage.batchIndexOf(message), message);
   }
 
-  /** A message was acknowledged. @param batchIndex -1 for the whole entry */
+  /** @param batchIndex -1 for the whole entry */
   onAcknowledged(ledger: Int64, entry: Int64, batchIndex: number): void {
     if (batchIndex < 0) this.#redeliveries?.delete(ledger, entry);
     const last = this.#last.get(ledger, entry);
@@ -89,7 +87,7 @@ export class DeadLetters<T> {
     if (batchIndex < 0 || last.size === 0) this.#last.delete(ledger, entry);
   }
 
-  /** A message was acknowledged with everything before it. @param batchIndex -1 for the whole entry */
+  /** @param batchIndex -1 for the whole entry */
   onAcknowledgedUpTo(ledger: Int64, entry: Int64, batchIndex: number): void {
     this.#last.deleteWhere((last, otherLedger, otherEntry) => {
       const order = compareInt64(otherLedger, ledger) || compareInt64(otherEntry, entry);
@@ -99,18 +97,18 @@ export class DeadLetters<T> {
     });
   }
 
-  /** Everything comes again: how often each was delivered shows then. */
+  /** Called before a full redelivery, which rebuilds this state. */
   clear(): void {
     this.#last.clear();
   }
 
-  /** The subscription has moved: what comes now begins anew. */
+  /** Also resets the redelivery counts, for a seek. */
   startAnew(): void {
     this.#last.clear();
     this.#redeliveries?.clear();
   }
 
-  /** Entries are to be delivered again. Buries those that had their last delivery and returns the others. */
+  /** Dead-letters the entries that have had their final delivery and returns the rest for redelivery. */
   instead(entries: readonly EntryPosition[]): readonly EntryPosition[] {
     const others = this.#last.size === 0 ? entries : this.#buryLast(entries);
     if (this.#redeliveries !== undefined) this.#count(this.#redeliveries, others);
@@ -118,8 +116,8 @@ export class DeadLetters<T> {
   }
 
   /**
-   * Publishes a message to be consumed later, or as a dead letter where that has happened too often; resolves once it is
-   * stored. Rejects with InvalidMessageError for anything but a received message, and as `send` does.
+   * Publishes a message to the retry topic, or to the dead letter topic once its retries are exhausted. Rejects like
+   * `send`, and with InvalidMessageError for anything but a received message.
    */
   async sendLater(message: Message<T>, delayMs: number, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#options.options;
@@ -136,7 +134,7 @@ export class DeadLetters<T> {
     else await this.#retryLetters.send({ ...letter, deliverAfterMs: delayMs }, message);
   }
 
-  /** Publishes a message as a dead letter now; resolves once it is stored. Rejects as {@link sendLater}. */
+  /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#options.options;
     const schema = await this.#schemaOf(message);
@@ -144,14 +142,13 @@ export class DeadLetters<T> {
     await this.#deadLetters.send(letter, message);
   }
 
-  /** Waits for the letters under way. @param drain false to give them up; their messages stay on the subscription */
+  /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */
   async close(drain: boolean): Promise<void> {
     this.#last.clear();
     if (drain) await Promise.all(this.#underWay.values());
     await Promise.all([this.#deadLetters.close(drain), this.#retryLetters.close(drain)]);
   }
 
-  /** Buries those that had their last delivery; returns the others. */
   #buryLast(entries: readonly EntryPosition[]): readonly EntryPosition[] {
     const buried: EntryMap<true> = new EntryMap();
     for (const { ledger, entry } of entries) {
@@ -195,18 +192,18 @@ export class DeadLetters<T> {
       await this.sendNow(message, {});
     } catch (error) {
       if (signal.aborted) return;
-      context.logger.warn("a dead letter could not be published", { topic, error: textOf(error) });
+      context.logger.warn("failed to publish a dead letter", { topic, error: textOf(error) });
       redeliver(positionsOf(message));
       return;
     }
     await acknowledge(message).catch((error: unknown) => {
-      context.logger.warn("a dead letter's message could not be acknowledged", { topic, error: textOf(error) });
+      context.logger.warn("failed to acknowledge a dead-lettered message", { topic, error: textOf(error) });
     });
   }
 
   async #schemaOf(message: Message<T>): Promise<Schema<Uint8Array> | undefined> {
     const { topic } = this.#options.options;
-    if (!isMessage(message)) throw new InvalidMessageError("expected a message that was received", { topic });
+    if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic });
     return letterSchemaOf(message, this.#options.context.lookup);
   }
 
@@ -240,7 +237,7 @@ export class DeadLetters<T> {
   }
 }
 
-/** All entries of a message: one, or those of its chunks. */
+/** Returns the message's entry, or one entry per chunk. */
 export function positionsOf<T>(message: ReceivedMessage<T>): readonly EntryPosition[] {
   const entry = ReceivedMessage.entryOf(message);
   return entry === undefined ? [] : (entry.chunks?.all ?? [{ ledger: entry.ledger, entry: entry.entry }]);

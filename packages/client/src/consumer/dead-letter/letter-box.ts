@@ -6,8 +6,8 @@ import { ReceivedMessage } from "../inbox/received-message.ts";
 import { LetterProducer, type LetterProducerSettings } from "./letter-producer.ts";
 
 /**
- * Publishes copies of messages to one topic. Unless the options of its producer choose an encryption, copies of encrypted
- * messages go by a producer of their own, which encrypts them for the same recipients.
+ * Publishes message copies to a dead letter or retry topic. Unless the options set encryption keys, a second producer
+ * re-encrypts encrypted messages for their original recipients.
  */
 export class LetterBox {
   readonly #producer: LetterProducer;
@@ -31,7 +31,7 @@ export class LetterBox {
     });
   }
 
-  /** Publishes the copy of a message; resolves with its receipt. Rejects as `createProducer` and `send` do. */
+  /** Resolves once the copy is persisted. Rejects like `createProducer` and `send`. */
   async send<T>(letter: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
     const { encryptionContext } = message;
     // Ciphertext that this consumer could not decrypt is unreadable without its original data keys.
@@ -40,7 +40,7 @@ export class LetterBox {
     else await this.#producer.send(letter);
   }
 
-  /** Closes the producers. @param drain whether letters without a receipt are still waited for */
+  /** @param drain whether to wait for pending sends */
   async close(drain: boolean): Promise<void> {
     await Promise.all([this.#producer.close(drain), this.#encrypting.close(drain)]);
   }

@@ -7,17 +7,16 @@ import type { Producer } from "../../producer/producer.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../producer/producer-options.ts";
 
-/** What a {@link LetterProducer} works with. */
 export interface LetterProducerSettings {
   readonly context: ClientContext;
   readonly options: ProducerOptions;
-  /** Aborted when the consumer ends: a producer that is being made then is given up. */
+  /** Cancels producer creation when the consumer closes or fails. */
   readonly signal: AbortSignal;
-  /** Encrypts each letter like the entry of its message. */
+  /** Encrypts each copy like its original entry. */
   readonly encryption?: LetterEncryption | undefined;
 }
 
-/** A producer that is made with the first letter it is to send, and once more where that failed. */
+/** A producer that is created on the first send and recreated after a failure. */
 export class LetterProducer {
   readonly #settings: LetterProducerSettings;
   #producer: Promise<Producer<Uint8Array>> | undefined;
@@ -27,20 +26,20 @@ export class LetterProducer {
   }
 
   /**
-   * Publishes a letter; resolves with its receipt. Rejects as `createProducer` and `send` do.
+   * Resolves once the copy is persisted. Rejects like `createProducer` and `send`.
    *
-   * @param original entry of the message, for the encryption
+   * @param original the original entry, used for encryption
    */
   async send(letter: ProducerMessage<Uint8Array>, original?: OriginalEntry): Promise<void> {
     const producer = await this.#made();
-    // E.g. its topic was terminated: the next letter may meet another one.
+    // For example, the topic was terminated. It may have been recreated by the next send.
     if (producer.state === "failed") this.#producer = undefined;
     const { encryption } = this.#settings;
     if (encryption === undefined || original === undefined) await producer.send(letter);
     else await encryption.encryptLike(original, () => producer.send(letter));
   }
 
-  /** Closes the producer. @param drain whether letters without a receipt are still waited for */
+  /** @param drain whether to wait for pending sends */
   async close(drain: boolean): Promise<void> {
     const producer = await this.#producer?.catch(() => undefined);
     await producer?.close({ drain });
@@ -62,7 +61,7 @@ export class LetterProducer {
     const name = parseTopic(resolved.topic);
     const { count } = await findPartitions(name, context, { signal });
     const place = { partitions: count, partitionIndex: name.partitionIndex };
-    // The consumer closes it: the client has never seen it.
+    // The consumer owns this producer. It is not registered with the client.
     const own = encryption === undefined ? resolved : { ...resolved, encryption };
     return createProducer({ ...own, topic: name.toString() }, { ...context, onClosed: () => {} }, place, signal);
   }

@@ -4,10 +4,10 @@ import type { LookupService } from "../../lookup/lookup-service.ts";
 import type { Message } from "../../message.ts";
 import type { Schema } from "../../schema/schema.ts";
 
-/** Payloads as they are, declared as what they were declared as. */
+/** Returns a schema that declares `info` but passes payloads through unchanged. */
 export function payloadsOf(info: SchemaInfo | undefined): Schema<Uint8Array> {
   return {
-    // What says that anything is read says nothing of what is written.
+    // AUTO_CONSUME is not a writer schema.
     info: info?.type === "AUTO_CONSUME" ? undefined : info,
     encode: (payload) => payload,
     decode: (payload) => payload,
@@ -15,8 +15,8 @@ export function payloadsOf(info: SchemaInfo | undefined): Schema<Uint8Array> {
 }
 
 /**
- * What the letter of a message is written with: what the message was, whatever the consumer reads it by. Undefined where
- * the producer did not say, or where it cannot be found out any more. Rejects with errors that may pass.
+ * Returns the message's writer schema, which may differ from the consumer's, or undefined if it has none or it cannot
+ * be found. Rejects only with retryable errors.
  */
 export async function letterSchemaOf<T>(
   { topic, schemaVersion }: Message<T>,

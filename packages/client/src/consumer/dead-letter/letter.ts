@@ -1,24 +1,24 @@
 import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 
-/** Properties that dead and retry letters carry beside those of the message, under the names of the Java client. */
+/** Properties added to dead and retry letters. The names match the Java client's. */
 export const LETTER_PROPERTIES = {
   realTopic: "REAL_TOPIC",
   realSubscription: "REAL_SUBSCRIPTION",
   originMessageId: "ORIGIN_MESSAGE_ID",
-  /** What older readers look for; the same value. */
+  /** Legacy name of `ORIGIN_MESSAGE_ID`. */
   oldOriginMessageId: "ORIGIN_MESSAGE_IDY_TIME",
   reconsumeTimes: "RECONSUMETIMES",
   delayTime: "DELAY_TIME",
 } as const;
 
-/** Where a message comes from. A letter that is made of a letter keeps what that one says. */
+/** A message's original location. It is preserved when a copy is republished. */
 export interface LetterOrigin {
   readonly topic: string;
   readonly subscription: string;
 }
 
-/** A copy of a message for another topic: payload, key, ordering key, event time and properties. */
+/** Copies a message's payload, key, ordering key, event time and properties for another topic. */
 export function toLetter<T>(
   message: Message<T>,
   origin: LetterOrigin,
@@ -27,7 +27,7 @@ export function toLetter<T>(
   const { key, keyBytes, orderingKey, eventTime } = message;
   return {
     value: message.isNull ? null : message.data,
-    // A key that was given as bytes shows as the text of its base64 form.
+    // For a binary key, `key` holds only its base64 encoding.
     key: keyBytes === undefined || keyBytes.equals(Buffer.from(key ?? "", "utf8")) ? key : keyBytes,
     orderingKey,
     eventTime,
@@ -35,7 +35,7 @@ export function toLetter<T>(
   };
 }
 
-/** How often a message has been sent to be consumed later. */
+/** Returns how many times a message has been retried. */
 export function reconsumeTimesOf<T>(message: Message<T>): number {
   const times = Number(message.properties[LETTER_PROPERTIES.reconsumeTimes] ?? 0);
   return Number.isSafeInteger(times) && times >= 0 ? times : 0;

@@ -8,17 +8,16 @@ import { rejected, unobserved } from "../rejected.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 
-/** What {@link ReconsumeLater} works with. */
 export interface ReconsumeLaterSettings<T> {
   readonly options: Pick<ResolvedConsumerOptions<T>, "retryEnable" | "subscriptionType">;
   readonly deadLetters: Pick<DeadLetters<T>, "sendLater" | "sendNow"> | undefined;
   readonly consumer: Pick<Consumer<T>, "acknowledge" | "acknowledgeCumulative" | "negativeAcknowledge">;
-  /** Why the consumer takes nothing any more. */
+  /** Returns the error to reject with once the consumer is closed. */
   readonly closedWith: () => PulsarError | undefined;
   readonly errorContext: PulsarErrorContext;
 }
 
-/** Publishes messages to be consumed later, or never, then acknowledges them. */
+/** Publishes messages to the retry or dead letter topic, then acknowledges them. */
 export class ReconsumeLater<T> {
   readonly #settings: ReconsumeLaterSettings<T>;
 
@@ -34,19 +33,19 @@ export class ReconsumeLater<T> {
   cumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
     const { consumer, errorContext, options: own } = this.#settings;
     if (!isOrdered(own.subscriptionType)) {
-      const text = `a ${own.subscriptionType} subscription has no order to acknowledge by`;
+      const text = `cumulative acknowledgement is not supported on ${own.subscriptionType} subscriptions`;
       return rejected(new NotAllowedError(text, errorContext));
     }
     return this.#run([message], delayMs, options, () => consumer.acknowledgeCumulative(message));
   }
 
-  /** Makes dead letters of messages. What could not be published is left as it was. */
+  /** Messages that fail to publish are left untouched. */
   never(messages: readonly Message<T>[], { properties = {}, signal }: ReconsumeLaterOptions = {}): Promise<void> {
     const { deadLetters, consumer, closedWith, errorContext } = this.#settings;
     const error = closedWith();
     if (error !== undefined) return rejected(error);
     if (deadLetters === undefined) {
-      return rejected(new NotAllowedError("deadLetter needs the option deadLetterPolicy", errorContext));
+      return rejected(new NotAllowedError("deadLetter() requires the deadLetterPolicy option", errorContext));
     }
     const send = async (message: Message<T>): Promise<void> => {
       await deadLetters.sendNow(message, properties);
@@ -55,7 +54,7 @@ export class ReconsumeLater<T> {
     return unobserved(untilAborted(signal, () => settleAll(messages.map(send))));
   }
 
-  /** What could not be published is acknowledged negatively. */
+  /** Messages that fail to publish are negatively acknowledged. */
   #run(
     messages: readonly Message<T>[],
     delayMs: number,
@@ -66,7 +65,7 @@ export class ReconsumeLater<T> {
     const error = closedWith();
     if (error !== undefined) return rejected(error);
     if (deadLetters === undefined || !options.retryEnable) {
-      return rejected(new NotAllowedError("reconsumeLater needs the option retryEnable", errorContext));
+      return rejected(new NotAllowedError("reconsumeLater() requires the retryEnable option", errorContext));
     }
     try {
       checkDelay("reconsumeLater", delayMs);
@@ -86,9 +85,9 @@ export class ReconsumeLater<T> {
   }
 }
 
-/** @param call what it was given to @throws InvalidConfigurationError for a delay that is none */
+/** @param call method name for the error message @throws InvalidConfigurationError for an invalid delay */
 export function checkDelay(call: string, delayMs: number): void {
   if (Number.isSafeInteger(delayMs) && delayMs >= 0) return;
-  const problem = { option: "delayMs", given: String(delayMs), expected: "milliseconds: an integer from 0" };
+  const problem = { option: "delayMs", given: String(delayMs), expected: "a non-negative integer" };
   throw new InvalidConfigurationError(call, [problem]);
 }

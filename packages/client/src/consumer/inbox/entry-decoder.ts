@@ -20,14 +20,12 @@ import type { ChunkPositions, EntrySource, ReceivedEntry } from "./received-entr
 import { ReceivedMessage } from "./received-message.ts";
 import { permitsOf, permitsOfBytes, toUndecryptable, toUnreadable, type UnreadableEntry } from "./unreadable-entry.ts";
 
-/** Where the messages of decoded entries go. */
 export interface EntrySink<T> {
-  /** Messages to be handed out, each holding its permit, and the number of permits of what is not handed out. */
+  /** Each message holds one permit. `permits` counts the entry's remaining permits, which can be released. */
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void;
   onUnreadable(entry: UnreadableEntry, chunks: ChunkPositions | undefined): void;
 }
 
-/** What a decoder works with. */
 export interface EntryDecoderOptions<T> {
   readonly source: EntrySource<T>;
   readonly acks: Pick<AckTracker, "isAcknowledged" | "openBatch" | "sendBatchIndexes" | "unseen">;
@@ -37,11 +35,11 @@ export interface EntryDecoderOptions<T> {
   readonly compression: CompressionRegistry;
   readonly decryption: EntryDecryption;
   readonly sink: EntrySink<T>;
-  /** Whether what comes before the start is acknowledged: a durable subscription would keep it for ever. */
+  /** Whether to acknowledge messages before the start position. A durable subscription would keep them forever. */
   readonly acknowledgesSkipped: boolean;
 }
 
-/** A MESSAGE frame: the command, and where its payload part lies. The memory belongs to the frame and may be kept. */
+/** A MESSAGE command and the range of its payload. The buffer is safe to retain. */
 export interface MessageFrame {
   readonly message: CommandMessage;
   readonly buffer: Uint8Array;
@@ -52,9 +50,10 @@ export interface MessageFrame {
 const NOTHING: readonly never[] = [];
 
 /**
- * Turns MESSAGE frames into messages: checksum, metadata, markers, duplicates, decryption, start position, chunks,
- * decompression, batch. Every permit of an entry ends up either with a message or in the count of those that come back;
- * only indexes that the broker's `ack_set` leaves out never had one. It never throws, whatever the bytes.
+ * Decodes MESSAGE frames: checksum, metadata, markers, duplicates, decryption, start position, chunks, decompression
+ * and batches. Never throws, even on malformed input.
+ *
+ * Each of an entry's permits is either held by a message or released. Indexes excluded by `ack_set` use no permit.
  */
 export class EntryDecoder<T> {
   readonly #options: EntryDecoderOptions<T>;
@@ -64,10 +63,10 @@ export class EntryDecoder<T> {
   }
 
   /**
-   * Decodes one frame and tells the sink.
+   * Decodes one frame into the sink.
    *
-   * @param loadFailure why the promise of the previous call rejected
-   * @returns a promise when the codec, a key or the writer's schema must be loaded first: call again once it has settled
+   * @param loadFailure the rejection of the previous call's promise
+   * @returns a promise if a codec, key or writer schema must load first. Call again once it settles.
    */
   decode(frame: MessageFrame, filter: StartFilter, loadFailure?: Error): Promise<unknown> | undefined {
     const { message, buffer, start, end } = frame;
@@ -79,7 +78,7 @@ export class EntryDecoder<T> {
       if (loadFailure !== undefined) throw loadFailure;
       const permits = permitsOf(entry.metadata, message.ackSet);
       if (this.#isLeftOut(message, entry.metadata, permits)) return undefined;
-      // A message's value is there at once when it is asked for: what it takes has to come first.
+      // `message.value` is synchronous, so the writer schema must be loaded before delivery.
       const loading = source.writers?.of(entry.metadata.schemaVersion)?.loading;
       if (loading !== undefined) return loading;
       const { encryptionKeys } = entry.metadata;
@@ -127,7 +126,7 @@ export class EntryDecoder<T> {
     sink.onUnreadable(unreadable, positions);
   }
 
-  /** Markers, and duplicates of what is being acknowledged. */
+  /** Skips markers, and duplicates that have a pending acknowledgement. */
   #isLeftOut(message: CommandMessage, metadata: MessageMetadata, permits: number): boolean {
     const { acks, discard, sink } = this.#options;
     const { ledgerId, entryId } = message.messageId;

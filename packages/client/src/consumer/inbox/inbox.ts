@@ -16,28 +16,26 @@ import { ReceiveQueue } from "./receive-queue.ts";
 import { ReceivedMessage } from "./received-message.ts";
 import { permitsOfBytes, type UnreadableEntry } from "./unreadable-entry.ts";
 
-/** What an inbox works with. */
 export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
   readonly acks: AckTracker;
   readonly clock: Clock;
   readonly queueSize: QueueSize;
-  /** Whether the topic keeps its messages: otherwise all have the same id, and none is left out for it. */
+  /** Non-persistent messages all share one id, so they cannot be filtered by position. */
   readonly isPersistent: boolean;
-  /** Whether a message is acknowledged, with those before it, at the moment it is handed out: as for a reader. */
+  /** Whether each message is cumulatively acknowledged on delivery, as for a reader. */
   readonly acknowledgesTaken: boolean;
-  /** Grants permits to the broker; only called with more than 0. */
+  /** Grants permits to the broker. Never called with 0. */
   readonly flow: (permits: number) => void;
   readonly redeliverAll: () => void;
   readonly onUnreadable: (entry: UnreadableEntry) => void;
-  /** Where messages are noted that are handed out, for the ack timeout. */
+  /** Tracks delivered messages for the ack timeout. */
   readonly unacked: UnackedMessages | undefined;
-  /** Present with a dead letter policy. */
+  /** Set if there is a dead letter policy. */
   readonly deadLetters: Pick<DeadLetters<T>, "withholds" | "onTaken"> | undefined;
-  /** Called when a message waits that nobody receives here. */
+  /** Called when a message is queued because no receive is pending. */
   readonly onQueued: (() => void) | undefined;
-  /** Told of each message that is taken while somebody subscribes to diagnostics. */
+  /** Called for each delivered message while the diagnostics channel has subscribers. */
   readonly onObserved: (message: ReceivedMessage<T>) => void;
-  /** Counts what is taken. */
   readonly totals: Pick<ConsumerTotals, "msgsReceived" | "bytesReceived">;
 }
 
@@ -45,9 +43,8 @@ export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
 const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
 
 /**
- * Everything between the connection and the application: frames of the present attachment are decoded in their order, the
- * messages queued, and each permit given back when its message is taken or dropped. It also knows how far the
- * application has come.
+ * Decodes incoming frames in order, queues their messages and releases a permit for each message that is received or
+ * dropped. Also tracks the application's read position.
  */
 export class Inbox<T> {
   readonly queue: ReceiveQueue<ReceivedMessage<T>>;
@@ -57,7 +54,7 @@ export class Inbox<T> {
   readonly #rewind: RewindCheck;
   /** Frames that wait for a codec, a key or room in the queue, and those behind them. */
   readonly #parked: RingQueue<MessageFrame> = new RingQueue();
-  /** Raised by each attachment and each drop of the parked frames: what was started before is stale. */
+  /** Incremented on each attach and drop, to invalidate asynchronous work in progress. */
   #generation = 0;
   #isAttached = false;
   #filter: StartFilter;
@@ -66,7 +63,7 @@ export class Inbox<T> {
   #decompressedBytes = 0;
   #waitsForRoom = false;
   #lastTaken: ReceivedMessage<T> | undefined;
-  /** The last entry that was decoded: each of its messages was queued or dropped. */
+  /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
 
   constructor(options: InboxOptions<T>, start: StartPosition) {
@@ -122,7 +119,7 @@ export class Inbox<T> {
     });
   }
 
-  /** Number of the last redelivery of everything; messages of earlier ones are dropped. */
+  /** The consumer epoch, incremented by each full redelivery. Messages from earlier epochs are dropped. */
   get epoch(): number {
     return this.#epoch;
   }
@@ -131,25 +128,22 @@ export class Inbox<T> {
     return this.#lastDecoded;
   }
 
-  /** Whether the start was reached: from then on the filter has nothing left to do on a durable subscription. */
+  /** Once the start position is reached, a durable subscription needs no more filtering. */
   get isStartReached(): boolean {
     return this.#filter.isReached;
   }
 
-  /**
-   * The last message that is behind the application: taken, or dropped with everything taken before it. Undefined when
-   * there is none since the start.
-   */
+  /** The last message the application has received, or that was dropped with nothing queued before it. */
   get passed(): MessageId | undefined {
     const taken = this.#lastTaken?.messageId;
     const last = this.#lastDecoded;
     if (last === undefined || this.queue.length > 0) return taken;
     const decoded = new MessageId(last.ledgerId, last.entryId);
-    // After a reconnect the broker may begin before what was taken, with the first chunk of a message.
+    // After a reconnect, the broker may restart earlier, at the first chunk of a message.
     return taken !== undefined && decoded.isBefore(new MessageId(taken.ledger, taken.entry)) ? taken : decoded;
   }
 
-  /** Where a subscription that the broker does not keep is to go on; undefined when nothing has arrived since the start. */
+  /** Where a non-durable subscription resumes. Undefined if nothing has arrived yet. */
   get resumePosition(): StartPosition | undefined {
     const next = this.queue.peek();
     if (next !== undefined) return { kind: "id", id: next.messageId, isInclusive: true };
@@ -157,7 +151,7 @@ export class Inbox<T> {
     return passed === undefined ? undefined : { kind: "id", id: passed, isInclusive: false };
   }
 
-  /** The oldest first chunk of the chunked messages that wait to be taken. */
+  /** The earliest first chunk of any queued message. */
   get oldestFirstChunk(): MessageId | undefined {
     let oldest: MessageId | undefined;
     this.queue.forEach((message) => {
@@ -167,36 +161,35 @@ export class Inbox<T> {
     return oldest;
   }
 
-  /** The subscription is attached. Returns the size of the first FLOW, 0 for none. */
+  /** Returns the permits for the first FLOW, or 0. */
   attach(maxMessageSizeBytes: number): number {
     this.#generation += 1;
     this.#isAttached = true;
     const { queueSize, isPersistent } = this.#options;
-    // What is not stored is dropped where no permit waits for it: a cautious start would lose the first burst.
+    // Non-persistent topics drop messages when there are no permits, so starting small would lose the first burst.
     if (isPersistent) queueSize.onAttached(maxMessageSizeBytes);
     this.#permits.resize(queueSize.messages);
     return this.#permits.restart(this.queue.waiting);
   }
 
-  /** The attachment is lost: what was fetched ahead will come again. */
+  /** Drops prefetched messages, which the broker will redeliver. */
   detach(): void {
     this.#isAttached = false;
     this.#drop();
   }
 
-  /** Asks for no more messages; those that were asked for still arrive. */
+  /** Stops granting permits. Messages already requested still arrive. */
   pause(): void {
     this.#permits.pause();
   }
 
-  /** Asks for messages again. */
   resume(): void {
-    // The next attachment begins with the whole queue anyway.
+    // The next SUBSCRIBE grants a full queue anyway.
     const permits = this.#permits.resume(this.#isAttached ? this.queue.waiting : 0);
     this.#flow(permits);
   }
 
-  /** The application waits for a message. */
+  /** Called when a receive starts waiting. */
   onWaiting(): void {
     const { queueSize } = this.#options;
     queueSize.onWaiting();
@@ -204,12 +197,12 @@ export class Inbox<T> {
     this.#flow(this.#permits.demand(this.queue.waiting));
   }
 
-  /** Filters by another start from now on, keeping what the application has taken. */
+  /** Changes the start filter but keeps the read position. */
   filterFrom(start: StartPosition): void {
     this.#filter = createFilter(start, this.#options);
   }
 
-  /** The subscription moves: forgets what has arrived and how far the application has come. */
+  /** Drops prefetched messages and the read position, for a seek. */
   moveTo(start: StartPosition): void {
     this.filterFrom(start);
     this.#lastTaken = undefined;
@@ -217,13 +210,13 @@ export class Inbox<T> {
     this.#giveBack(count);
   }
 
-  /** Drops what was fetched ahead and gives its permits back: the broker delivers it again, in a new epoch. */
+  /** Drops prefetched messages and releases their permits. The broker redelivers them in the new epoch. */
   startEpoch(epoch: number): void {
     this.#epoch = epoch;
     this.#giveBack(this.#drop());
   }
 
-  /** Drops queued messages of entries that the broker delivers again. */
+  /** Drops the queued messages of entries that will be redelivered. */
   dropEntries(entries: EntryMap<unknown>): void {
     if (this.queue.length === 0) return;
     const count = this.queue.removeWhere((message) => {
@@ -234,7 +227,7 @@ export class Inbox<T> {
     if (this.#waitsForRoom) this.#resumeIfEmpty();
   }
 
-  /** A MESSAGE of the present attachment. Once the queue is closed it stays on the subscription. */
+  /** Messages that arrive after close are ignored and stay on the subscription. */
   onMessage(message: CommandMessage, buffer: Uint8Array, start: number, end: number): void {
     if (this.queue.closedWith !== undefined) return;
     const { consumerEpoch: epoch, messageId } = message;
@@ -252,7 +245,7 @@ export class Inbox<T> {
     else if (!this.#decode(frame)) this.#parked.push(frame);
   }
 
-  /** Decodes a frame; false when it has to wait. */
+  /** Returns false if the frame must be parked. */
   #decode(frame: MessageFrame): boolean {
     if (this.queue.length === 0) this.#decompressedBytes = 0;
     this.#waitsForRoom = this.#decompressedBytes >= MAX_DECOMPRESSED_AHEAD_BYTES;
@@ -268,7 +261,7 @@ export class Inbox<T> {
       (error: unknown) => {
         if (this.#isOver(generation)) return;
         this.#parked.shift();
-        // Wrapped, so that no error of a loader counts as corruption.
+        // Wrapped so that a loader error is never mistaken for corruption.
         const failure = new Error(error instanceof Error ? error.message : String(error), { cause: error });
         void this.#decoder.decode(frame, this.#filter, failure);
         this.#lastDecoded = frame.message.messageId;
@@ -286,7 +279,7 @@ export class Inbox<T> {
     queueMicrotask(() => this.#resume(generation));
   }
 
-  /** Goes on with the parked frames until one waits again. */
+  /** Decodes parked frames until one has to wait. */
   #resume(generation: number): void {
     while (!this.#isOver(generation)) {
       const frame = this.#parked.peek();
@@ -296,12 +289,12 @@ export class Inbox<T> {
     }
   }
 
-  /** Whether what waited is not to be decoded any more. A close gives up what it waited for: that says nothing of the message. */
+  /** Closing aborts pending loads. That must not mark their messages as unreadable. */
   #isOver(generation: number): boolean {
     return generation !== this.#generation || this.queue.closedWith !== undefined;
   }
 
-  /** Drops everything that the application has not taken; returns the permits it held. */
+  /** Drops queued messages and parked frames, and returns the permits they held. */
   #drop(): number {
     this.#generation += 1;
     this.#lastDecoded = undefined;
@@ -315,7 +308,7 @@ export class Inbox<T> {
     return permits;
   }
 
-  /** Tells the size of an entry, before its messages are queued. */
+  /** Records an entry's size. Call before queueing its messages. */
   #measure(first: ReceivedMessage<T>, permits: number): void {
     const entry = ReceivedMessage.entryOf(first);
     if (entry === undefined) return;
@@ -325,7 +318,7 @@ export class Inbox<T> {
   }
 
   #giveBack(count: number): void {
-    // Without attachment there is nobody to grant them to, and the next one begins with the whole queue anyway.
+    // While disconnected, permits cannot be granted, and the next SUBSCRIBE grants a full queue anyway.
     if (count === 0 || !this.#isAttached) return;
     const permits = this.#permits.giveBack(count, this.queue.waiting);
     if (permits > 0) this.#options.flow(permits);

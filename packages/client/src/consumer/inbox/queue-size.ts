@@ -1,24 +1,22 @@
-/** Bounds of what is fetched ahead of the application. */
 export interface QueueSizeOptions {
-  /** Messages; 0 for none. */
+  /** In messages. 0 disables prefetching. */
   readonly receiverQueueSize: number;
   readonly receiverQueueSizeBytes: number;
   readonly autoScaledReceiverQueueSizeEnabled: boolean;
 }
 
-/** Smaller messages than before are believed little by little: an eighth of the difference with each entry. */
+/** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
 const TRUST = 1 / 8;
 
 /**
- * Decides how many messages are fetched ahead at the moment: no more than are allowed, and no more than fit into the bytes allowed.
- * A permit is for a message whatever its size, so it goes by those that came last; until one has come, by the largest that a
- * broker takes. A size that scales itself begins with one message and doubles whenever the application waits although the broker
- * has sent all that it might.
+ * Computes how many messages to prefetch within the count and byte limits. Permits ignore size, so it is estimated from
+ * recent messages, starting at the broker's maximum. An auto-scaled queue starts at 1 and doubles whenever the
+ * application waits after the broker has used all its permits.
  */
 export class QueueSize {
   readonly #options: QueueSizeOptions;
   #scaled: number;
-  /** Bytes of a message, as far as can be told; 0 before the first attachment. */
+  /** Estimated message size. 0 until first connected. */
   #messageBytes = 0;
   #hasSeenMessage = false;
   #isExhausted = false;
@@ -29,19 +27,18 @@ export class QueueSize {
     this.#scaled = autoScaledReceiverQueueSizeEnabled ? Math.min(1, receiverQueueSize) : receiverQueueSize;
   }
 
-  /** Messages to be fetched ahead now. */
+  /** The current number of messages to prefetch. */
   get messages(): number {
     const { receiverQueueSizeBytes } = this.#options;
     if (this.#messageBytes * this.#scaled <= receiverQueueSizeBytes) return this.#scaled;
     return Math.max(1, Math.floor(receiverQueueSizeBytes / this.#messageBytes));
   }
 
-  /** Event: the consumer is attached to a broker that takes messages up to this size. */
   onAttached(largestMessageBytes: number): void {
     if (!this.#hasSeenMessage) this.#messageBytes = largestMessageBytes;
   }
 
-  /** Event: an entry has come. @param isLast whether the broker has sent all that it might, with this */
+  /** @param isLast whether this entry used the broker's last permit */
   onEntry(bytes: number, messages: number, isLast: boolean): void {
     this.#isExhausted ||= isLast;
     const size = bytes / messages;
@@ -50,7 +47,7 @@ export class QueueSize {
     this.#hasSeenMessage = true;
   }
 
-  /** Event: the application waits for a message. */
+  /** Called when a receive starts waiting. */
   onWaiting(): void {
     if (!this.#isExhausted) return;
     this.#isExhausted = false;

@@ -3,13 +3,12 @@ import type { Clock, Timer } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { rejected } from "../rejected.ts";
 
-/** How long one receive waits. */
 export interface TakeOptions {
-  /** Milliseconds; for ever without it. */
+  /** Default: no timeout. */
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** What to reject with after the timeout; needed with `timeoutMs`. */
-  readonly onTimeout?: (() => PulsarError) | undefined;
+  /** Creates the timeout error. Required with `timeoutMs`. */
+  readonly onTimeout?: ((timeoutMs: number) => PulsarError) | undefined;
 }
 
 interface Waiter<M> {
@@ -21,10 +20,10 @@ interface Waiter<M> {
 }
 
 /**
- * Messages that have arrived and callers that wait for one; at any time at most one of the two is not empty. Callers are
- * served in the order in which they came. A caller that gave up is gone at once, so no message is ever handed to it.
+ * Matches messages with pending receives in FIFO order. At most one of the two is non-empty. A cancelled receive is
+ * removed synchronously, so it never consumes a message.
  *
- * It does not bound itself: the permits do. A broker may overshoot them by a batch, and nothing of that may be lost.
+ * Only permits bound the queue, because the broker may exceed them by a batch and none of it may be dropped.
  */
 export class ReceiveQueue<M> {
   readonly #clock: Clock;
@@ -36,9 +35,9 @@ export class ReceiveQueue<M> {
   #closedWith: PulsarError | undefined;
 
   /**
-   * @param onTaken called for each message at the moment it is handed out
-   * @param onWaiting called when a caller begins to wait
-   * @param onQueued called when a message has come that nobody waits for here
+   * @param onTaken called as each message is delivered
+   * @param onWaiting called when a receive starts waiting
+   * @param onQueued called when a message is queued because no receive is pending
    */
   constructor(clock: Clock, onTaken: (message: M) => void, onWaiting: () => void = () => {}, onQueued?: () => void) {
     this.#clock = clock;
@@ -47,32 +46,29 @@ export class ReceiveQueue<M> {
     this.#onQueued = onQueued;
   }
 
-  /** Messages that wait to be taken. */
   get length(): number {
     return this.#messages.length;
   }
 
-  /** Callers that wait for a message. */
+  /** Number of pending receives. */
   get waiting(): number {
     return this.#waiters.size;
   }
 
-  /** Why nothing can be taken any more; undefined while open. */
+  /** Undefined while open. */
   get closedWith(): PulsarError | undefined {
     return this.#closedWith;
   }
 
-  /** The message that would be taken next, left in its place. */
   peek(): M | undefined {
     return this.#messages.peek();
   }
 
-  /** Visits the messages that wait, in their order. */
   forEach(visit: (message: M) => void): void {
     for (let index = 0; index < this.#messages.length; index++) visit(this.#messages.at(index) as M);
   }
 
-  /** Adds a message, or hands it to whoever has waited longest. Dropped when closed. */
+  /** Resolves the oldest pending receive, or queues the message. Drops it if the queue is closed. */
   push(message: M): void {
     if (this.#waiters.size > 0) {
       for (const waiter of this.#waiters) {
@@ -87,16 +83,15 @@ export class ReceiveQueue<M> {
     if (this.#onQueued !== undefined) this.#onQueued();
   }
 
-  /** Takes the next message if there is one. */
   tryTake(): M | undefined {
     const message = this.#messages.shift();
     if (message !== undefined) this.#onTaken(message);
     return message;
   }
 
-  /** Takes the next message, waiting for it if need be. */
+  /** Takes the next message, waiting if necessary. */
   take(options: TakeOptions): Promise<M> {
-    const { signal } = options;
+    const { signal, timeoutMs } = options;
     if (this.#closedWith !== undefined) return rejected(this.#closedWith);
     if (signal?.aborted) return rejected(signal.reason);
     const message = this.tryTake();
@@ -106,24 +101,24 @@ export class ReceiveQueue<M> {
       const waiter: Waiter<M> = { resolve, reject, signal, onAbort, timer: undefined };
       this.#waiters.add(waiter);
       if (onAbort !== undefined) signal?.addEventListener("abort", onAbort);
-      if (options.timeoutMs !== undefined) {
-        waiter.timer = this.#clock.setTimeout(() => this.#giveUp(waiter, options.onTimeout?.()), options.timeoutMs);
+      if (timeoutMs !== undefined) {
+        waiter.timer = this.#clock.setTimeout(() => this.#giveUp(waiter, options.onTimeout?.(timeoutMs)), timeoutMs);
       }
     });
-    // A close may reject it before its caller comes to look.
+    // Avoids an unhandled rejection if the queue closes before the promise is awaited.
     taken.catch(() => {});
     this.#onWaiting();
     return taken;
   }
 
-  /** Throws the waiting messages away; returns how many there were. Callers go on waiting. */
+  /** Drops the queued messages and returns their count. Pending receives keep waiting. */
   clear(): number {
     const count = this.#messages.length;
     this.#messages.clear();
     return count;
   }
 
-  /** Throws away the messages that the test picks, keeping the order of the rest; returns how many there were. */
+  /** Drops matching messages, preserving order, and returns their count. */
   removeWhere(test: (message: M) => boolean): number {
     const before = this.#messages.length;
     for (let turn = 0; turn < before; turn++) {
@@ -133,7 +128,7 @@ export class ReceiveQueue<M> {
     return before - this.#messages.length;
   }
 
-  /** Rejects every caller, now and later, and throws the messages away. */
+  /** Rejects pending and future receives, and drops the queued messages. */
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.clear();

@@ -5,25 +5,25 @@ import type { AckableEntry } from "../acknowledgement/ack-tracker.ts";
 import type { BatchAcks } from "../acknowledgement/pending-acks.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 
-/** What the entries of one consumer have in common. */
+/** State shared by all entries of a consumer. */
 export interface EntrySource<T> {
   readonly topic: string;
-  /** -1 where the topic has no partitions. */
+  /** -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
   readonly schema: Schema<T>;
-  /** Present where the schema reads each message by the one that it was written with. */
+  /** Set if decoding needs each message's writer schema. */
   readonly writers: WriterSchemas<T> | undefined;
   /** Identifies the cluster that the consumer last attached to. */
   clusterEpoch: number;
 }
 
-/** Where the chunks of a message are that arrived as several entries. */
+/** The entries that make up a chunked message. */
 export interface ChunkPositions {
   readonly firstChunkMessageId: MessageId;
   readonly all: readonly EntryPosition[];
 }
 
-/** One entry that has arrived: what all its messages share, held once. */
+/** State shared by all messages of a received entry. */
 export interface ReceivedEntry<T> extends AckableEntry {
   readonly source: EntrySource<T>;
   readonly clusterEpoch: number;
@@ -34,9 +34,9 @@ export interface ReceivedEntry<T> extends AckableEntry {
   readonly redeliveryCount: number;
   readonly metadata: MessageMetadata;
   readonly brokerEntryMetadata: BrokerEntryMetadata | undefined;
-  /** The payload, or the container of the batch; decrypted and decompressed. */
+  /** The decrypted and decompressed message or batch. */
   readonly payload: Buffer;
-  /** What it was written with, where the consumer's schema asks for that. */
+  /** Set if decoding needs the writer schema. */
   readonly writer: WriterSchema<T> | undefined;
   /** Present when the entry is the last chunk of a message. */
   readonly chunks: ChunkPositions | undefined;

@@ -12,10 +12,10 @@ import type { ReceivedEntry } from "./received-entry.ts";
 
 const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
 
-/** Stands for a value that nobody has asked for yet; no schema can produce it. */
+/** A sentinel that no schema can produce. */
 const NOT_DECODED: unique symbol = Symbol("not decoded");
 
-/** A message of a received entry: a range of the entry's payload, and what the message says about itself. */
+/** A view of one message's payload and metadata within a received entry. */
 export class ReceivedMessage<T> implements Message<T> {
   readonly #entry: ReceivedEntry<T>;
   readonly #batchIndex: number;
@@ -27,9 +27,8 @@ export class ReceivedMessage<T> implements Message<T> {
   #messageId: MessageId | undefined = undefined;
 
   /**
-   * @param batchIndex place in the batch, -1 outside of one
-   * @param fields the entry's metadata outside of a batch
-   * @param start where the message's payload begins in the entry's
+   * @param batchIndex -1 if the entry is not a batch
+   * @param start offset into the entry's payload
    */
   constructor(
     entry: ReceivedEntry<T>,
@@ -45,17 +44,17 @@ export class ReceivedMessage<T> implements Message<T> {
     this.#end = end;
   }
 
-  /** The entry of a message that this copy of the package received; undefined for anything else. */
+  /** Returns undefined unless this copy of the package received the message. */
   static entryOf<T>(message: Message<T>): ReceivedEntry<T> | undefined {
     return ReceivedMessage.isReceived(message) ? message.#entry : undefined;
   }
 
-  /** Whether a message is one of this class, of this copy of the package. */
+  /** False for messages from another copy of the package. */
   static isReceived<T>(message: Message<T>): message is ReceivedMessage<T> {
     return #entry in message;
   }
 
-  /** Place of such a message in its batch, -1 outside of one. */
+  /** Returns -1 if the message is not part of a batch. */
   static batchIndexOf<T>(message: ReceivedMessage<T>): number {
     return message.#batchIndex;
   }
@@ -90,7 +89,7 @@ export class ReceivedMessage<T> implements Message<T> {
     return this.#entry.payload.subarray(this.#start, this.#end);
   }
 
-  /** Bytes of the payload. */
+  /** Payload size in bytes. */
   get size(): number {
     return this.#end - this.#start;
   }
@@ -128,12 +127,12 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get eventTime(): number | undefined {
     const { eventTime } = this.#fields;
-    // Clients that write the field always write 0 for none.
+    // Some clients write 0 for an unset event time.
     return eventTime === undefined || eventTime === 0 ? undefined : Number(eventTime);
   }
 
   get sequenceId(): bigint {
-    // A batch of a producer that numbers the entry only.
+    // Some producers set a sequence id only on the batch.
     return toBigInt(this.#fields.sequenceId ?? this.#entry.metadata.sequenceId);
   }
 
@@ -157,7 +156,7 @@ export class ReceivedMessage<T> implements Message<T> {
   get index(): bigint | undefined {
     const last = this.#entry.brokerEntryMetadata?.index;
     if (last === undefined) return undefined;
-    // The broker counts messages and gives the number of the entry's last one.
+    // The broker reports the index of the entry's last message.
     return this.#batchIndex < 0
       ? toBigInt(last)
       : toBigInt(last) - BigInt(this.#entry.batchSize - 1 - this.#batchIndex);
@@ -180,7 +179,7 @@ export class ReceivedMessage<T> implements Message<T> {
       }
       return this.isNull ? null : decoder.decode(this.data);
     } catch (cause) {
-      const message = `message ${this.messageId.toString()} does not fit the schema: ${reasonOf(cause)}`;
+      const message = `failed to decode message ${this.messageId.toString()} with the schema: ${reasonOf(cause)}`;
       throw new SchemaSerializationError(message, { topic: source.topic, cause });
     }
   }
@@ -195,6 +194,6 @@ function toBuffer(bytes: Uint8Array | undefined): Buffer | undefined {
 }
 
 function toRecord(properties: readonly KeyValue[]): Readonly<Record<string, string>> {
-  // Not by assignment: a property named __proto__ is a property like any other.
+  // Unlike assignment, this treats `__proto__` as an ordinary key.
   return Object.fromEntries(properties.map(({ key, value }) => [key, value]));
 }

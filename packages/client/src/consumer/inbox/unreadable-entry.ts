@@ -12,17 +12,16 @@ import {
 import type { OpenedEntry } from "../../crypto/entry-decryption.ts";
 import { ChecksumError, CryptoError, InvalidMessageError, type PulsarError } from "../../errors.ts";
 
-/** Why an entry cannot be read, and what the broker is told. */
 export interface UnreadableEntry {
   readonly ledger: Int64;
   readonly entry: Int64;
   readonly error: PulsarError;
   /**
-   * Reason for an ACK with `validation_error`, after which the entry never comes again. Undefined where another client,
-   * or this one with another configuration, could read it: then it stays unacknowledged.
+   * The `validation_error` to acknowledge the entry with, which removes it permanently. Undefined if another client or
+   * configuration could read it, in which case it stays unacknowledged.
    */
   readonly validationError: number | undefined;
-  /** Permits that the entry took and that come back. */
+  /** Permits to release. */
   readonly permits: number;
   readonly redeliveryCount: number;
 }
@@ -52,7 +51,7 @@ export function toUnreadable(message: CommandMessage, cause: unknown, permits: n
   return { ledger, entry, error, validationError, permits, redeliveryCount: message.redeliveryCount ?? 0 };
 }
 
-/** An entry that cannot be decrypted: acknowledged if it is to be discarded, else left for a consumer with the key. */
+/** The entry is acknowledged if the action is DISCARD, and otherwise left for a consumer that has the key. */
 export function toUndecryptable(
   message: CommandMessage,
   { reason, isDiscarded }: Extract<OpenedEntry, { readonly kind: "refused" }>,
@@ -65,24 +64,21 @@ export function toUndecryptable(
   return { ledger, entry, error, validationError, permits, redeliveryCount: message.redeliveryCount ?? 0 };
 }
 
-/**
- * Permits that the broker counted for an entry: one a message, without those that its `ack_set` says are acknowledged
- * already.
- */
+/** Returns the permits an entry used: one per message, except those acknowledged in its `ack_set`. */
 export function permitsOf(metadata: MessageMetadata, ackSet: readonly Int64[] | undefined): number {
   const { numMessagesInBatch } = metadata;
   if (numMessagesInBatch === undefined || numMessagesInBatch < 1) return 1;
   return ackSet === undefined ? numMessagesInBatch : countOnes(ackSet, numMessagesInBatch);
 }
 
-/** Permits of an entry that is not decoded, or cannot be: read from its metadata if that is readable, else one. */
+/** Returns the permits an undecoded entry used, or 1 if its metadata is unreadable. */
 export function permitsOfBytes(message: CommandMessage, buffer: Uint8Array, start: number, end: number): number {
   try {
     const part = readPayloadPart(buffer, start, end);
     const metadata = decodeMessageMetadata(buffer, part.metadataStart, part.metadataEnd);
     const permits = permitsOf(metadata, message.ackSet);
-    // A message of a batch takes at least six bytes before compression. A batch that claims more was counted by the
-    // broker as it claims, unless it was damaged on the way: the check then throws.
+    // An uncompressed batch needs at least six bytes per message. The broker charges even an implausible count, unless
+    // it was corrupted in transit, in which case the checksum fails.
     if (metadata.compression === undefined && permits > (end - start) / 6) verifyChecksum(buffer, part);
     return permits;
   } catch {

@@ -7,12 +7,11 @@ import type { ReceiveQueue } from "../inbox/receive-queue.ts";
 import { unobserved } from "../rejected.ts";
 import type { ConsumerInterceptor } from "./consumer-interceptor.ts";
 
-/** Why entries are asked for again. */
 export type RedeliveryReason = "negativeAck" | "ackTimeout";
 
 type MessageQueue<M> = Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
 
-/** Calls the interceptors of one consumer. Consumers without any never meet this class. */
+/** Runs a consumer's interceptors. */
 export class ConsumerInterception<T> {
   readonly #interceptors: readonly ConsumerInterceptor<T>[];
   readonly #consumer: Consumer<T>;
@@ -24,11 +23,7 @@ export class ConsumerInterception<T> {
     this.#logger = logger;
   }
 
-  /**
-   * Undefined where there are no interceptors.
-   *
-   * @param consumer as the application knows it
-   */
+  /** Returns undefined if there are no interceptors. @param consumer the user-facing consumer */
   static of<T>(
     interceptors: readonly ConsumerInterceptor<T>[],
     consumer: Consumer<T>,
@@ -37,7 +32,7 @@ export class ConsumerInterception<T> {
     return interceptors.length === 0 ? undefined : new ConsumerInterception(interceptors, consumer, logger);
   }
 
-  /** The same queue, whose messages have passed the interceptors when they are taken. */
+  /** Wraps a queue so that each message passes through `beforeConsume`. */
   around(queue: MessageQueue<Message<T>>): MessageQueue<Message<T>> {
     return {
       tryTake: () => {
@@ -51,7 +46,7 @@ export class ConsumerInterception<T> {
     };
   }
 
-  /** The application has acknowledged something; the promise tells how that ends. */
+  /** Notifies the interceptors once `acknowledged` settles. */
   onAcknowledged(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): void {
     const list = Array.isArray(messages) ? (messages as readonly (Message<T> | MessageId)[]) : [messages];
     const tell = (error: unknown): void => {
@@ -66,7 +61,6 @@ export class ConsumerInterception<T> {
     acknowledged.then(() => tell(undefined), tell);
   }
 
-  /** Entries are asked for again. */
   onRedelivery(messageIds: readonly MessageId[], reason: RedeliveryReason): void {
     this.#each((interceptor) => {
       if (reason === "negativeAck") return interceptor.onNegativeAcksSend?.(this.#consumer, messageIds);
@@ -86,7 +80,7 @@ export class ConsumerInterception<T> {
     return incoming;
   }
 
-  /** @param call gives what the interceptor returns: a promise, if it is asynchronous all the same */
+  /** @param call must return the hook's result, so that rejections from async hooks are caught */
   #each(call: (interceptor: ConsumerInterceptor<T>) => unknown): void {
     for (const interceptor of this.#interceptors) guarded(() => call(interceptor), this.#report);
   }

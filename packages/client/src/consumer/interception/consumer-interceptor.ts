@@ -3,26 +3,26 @@ import type { Message } from "../../message.ts";
 import type { Consumer } from "../consumer.ts";
 
 /**
- * Sees every message of a consumer on its way in and what becomes of it. What a method throws or rejects with is logged and
- * changes nothing. Several are called in the order of the list.
+ * Hooks into message delivery and acknowledgement. Interceptors run in array order. Errors and rejections are logged
+ * and otherwise ignored.
  */
 export interface ConsumerInterceptor<T> {
   /**
-   * Called right before the application gets a message, in whatever way. Gives it back, or another one in its place with the
-   * same `messageId`, by which that one can be acknowledged; `reconsumeLater` takes the message itself only.
+   * Called just before a message is delivered to the application. Returns the message, or a replacement with the same
+   * `messageId`. A replacement can be acknowledged, but `reconsumeLater` accepts only the original.
    */
   beforeConsume?(consumer: Consumer<T>, message: Message<T>): Message<T>;
   /**
-   * Called for each message that the application has acknowledged, when `acknowledge` has settled.
+   * Called for each message once `acknowledge` settles.
    *
-   * @param error undefined when it was acknowledged
+   * @param error undefined on success
    */
   onAcknowledge?(consumer: Consumer<T>, messageId: MessageId, error: unknown): void;
-  /** Likewise for `acknowledgeCumulative`. */
+  /** Called once `acknowledgeCumulative` settles. */
   onAcknowledgeCumulative?(consumer: Consumer<T>, messageId: MessageId, error: unknown): void;
-  /** Called when the delay of negative acknowledgements is over, with the ids of the entries that are asked for again. */
+  /** Called with the ids of the entries to redeliver when the negative acknowledgement delay expires. */
   onNegativeAcksSend?(consumer: Consumer<T>, messageIds: readonly MessageId[]): void;
-  /** Likewise when the ack timeout is over. */
+  /** Called with the ids of the entries to redeliver when the ack timeout expires. */
   onAckTimeoutSend?(consumer: Consumer<T>, messageIds: readonly MessageId[]): void;
   /** Called once when the consumer is closed by `close()`. */
   close?(): void;

@@ -6,100 +6,92 @@ import { ReceivedMessage } from "../inbox/received-message.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";
 
-/** One topic of the set. */
 interface Topic<T> {
-  /** By partition index, -1 for a topic without partitions. */
+  /** By partition index, which is -1 for a non-partitioned topic. */
   readonly partitions: Map<number, PartitionConsumer<T>>;
-  /** What it shows while it has no partitions. */
+  /** The state to report while the topic has no consumers. */
   pendingState: ConsumerState;
 }
 
-/** One consumer of the set. */
 interface Member<T> {
   readonly consumer: PartitionConsumer<T>;
   readonly topic: string;
   readonly partitionIndex: number;
 }
 
-// From the worst to the best.
 const WORST_FIRST: readonly ConsumerState[] = ["failed", "closed", "closing", "connecting", "reconnecting", "ready"];
 
 /**
- * The consumers of all partitions of some topics: knows which is whose, and finds the one that a message came from by the
- * topic in its id, or by the partition where there is only one topic to be meant.
+ * Indexes partition consumers by topic. Finds a message's consumer by the topic in its id, or by partition index if
+ * there is only one topic.
  */
 export class ConsumerSet<T> {
   readonly #topics: Map<string, Topic<T>> = new Map();
-  /** By the full name of the partition. */
+  /** By full partition name. */
   readonly #members: Map<string, Member<T>> = new Map();
-  /** What messages name as their source that came from a consumer which was removed. */
+  /** Entry sources of removed consumers. */
   readonly #formerSources: WeakSet<object> = new WeakSet();
   readonly #queue: FanInQueue<Message<T>>;
   readonly #errorContext: PulsarErrorContext;
 
-  /** @param queue draws from those in the set */
+  /** @param queue kept in sync with the set's members */
   constructor(queue: FanInQueue<Message<T>>, errorContext: PulsarErrorContext) {
     this.#queue = queue;
     this.#errorContext = errorContext;
   }
 
-  /** All of them, in the order in which they came. */
+  /** In insertion order. */
   get all(): PartitionConsumer<T>[] {
     return Array.from(this.#members.values(), ({ consumer }) => consumer);
   }
 
-  /** Whether each of them is attached. */
   get areAllReady(): boolean {
     for (const { consumer } of this.#members.values()) if (consumer.state !== "ready") return false;
     return true;
   }
 
-  /** Every topic that is known. */
   get topics(): string[] {
     return [...this.#topics.keys()];
   }
 
-  /** Every topic with its state, the worst of its partitions'. */
+  /** Each topic has the worst state of its partitions. */
   get states(): ReadonlyMap<string, ConsumerState> {
     return new Map(Array.from(this.#topics, ([name, topic]) => [name, stateOf(topic)]));
   }
 
-  /** The state of one topic; undefined when it is not known. */
   stateOf(topic: string): ConsumerState | undefined {
     const known = this.#topics.get(topic);
     return known === undefined ? undefined : stateOf(known);
   }
 
-  /** Whether a topic is known, also one without partitions. */
+  /** Also true for a known topic that has no consumers. */
   has(topic: string): boolean {
     return this.#topics.has(topic);
   }
 
-  /** The consumer of a partition, by its full name. */
+  /** Looks up a consumer by full partition name. */
   get(name: string): PartitionConsumer<T> | undefined {
     return this.#members.get(name)?.consumer;
   }
 
-  /** Consumers of a topic's partitions. */
   partitionsOf(topic: string): PartitionConsumer<T>[] {
     return [...(this.#topics.get(topic)?.partitions.values() ?? [])];
   }
 
-  /** Index behind the last partition of a topic that is consumed. Those before may have been given up. */
+  /** Returns the highest consumed partition index plus one. Lower indexes may have been removed. */
   nextPartitionOf(topic: string): number {
     let next = 0;
     for (const index of this.#topics.get(topic)?.partitions.keys() ?? []) next = Math.max(next, index + 1);
     return next;
   }
 
-  /** Makes a topic known, or says what one without partitions is at. */
+  /** Registers a topic and sets the state it reports while it has no consumers. */
   note(topic: string, pendingState: ConsumerState): void {
     const known = this.#topics.get(topic);
     if (known === undefined) this.#topics.set(topic, { partitions: new Map(), pendingState });
     else known.pendingState = pendingState;
   }
 
-  /** Adds a partition of a topic. */
   add(topic: string, partitionIndex: number, consumer: PartitionConsumer<T>): void {
     this.note(topic, "connecting");
     this.#topics.get(topic)?.partitions.set(partitionIndex, consumer);
@@ -107,7 +99,7 @@ export class ConsumerSet<T> {
     this.#queue.add(consumer);
   }
 
-  /** Removes a consumer; its topic stays known, and is returned. */
+  /** Removes a consumer and returns its topic, which stays registered. */
   remove(consumer: PartitionConsumer<T>): string | undefined {
     const member = this.#members.get(consumer.topic);
     if (member?.consumer !== consumer) return undefined;
@@ -118,7 +110,7 @@ export class ConsumerSet<T> {
     return member.topic;
   }
 
-  /** Forgets a topic; returns the consumers that it had. */
+  /** Removes a topic and returns its consumers. */
   forget(topic: string): PartitionConsumer<T>[] {
     const partitions = this.partitionsOf(topic);
     for (const consumer of partitions) this.remove(consumer);
@@ -126,7 +118,7 @@ export class ConsumerSet<T> {
     return partitions;
   }
 
-  /** The consumer that a message came from. @throws InvalidMessageError for what is of no partition in the set */
+  /** Returns a message's consumer. @throws InvalidMessageError if its partition is not in the set */
   ownerOf(message: Message<T> | MessageId): PartitionConsumer<T> {
     const receiver = this.#receiverOf(message);
     if (receiver !== undefined) return receiver;
@@ -138,19 +130,19 @@ export class ConsumerSet<T> {
     if (consumer !== undefined) return consumer;
     const reason =
       id.topic === undefined && this.#topics.size > 1
-        ? "does not say which of several topics it is of: give it one with withTopic()"
-        : `is of no partition that is consumed here${id.topic === undefined ? "" : `, but of ${id.topic}`}`;
+        ? "has no topic, which a multi-topic consumer requires: set it with withTopic()"
+        : `does not belong to any of this consumer's partitions${id.topic === undefined ? "" : ` (it is from ${id.topic})`}`;
     throw new InvalidMessageError(`message id ${id.toString()} ${reason}`, this.#errorContext);
   }
 
-  /** Whether a message came from a consumer that was removed, and its topic or partition is not consumed again. */
+  /** Whether a message's consumer was removed and has not been replaced. */
   isOfFormer(message: Message<T> | MessageId): boolean {
     if (typeof message !== "object" || message === null || MessageId.isMessageId(message)) return false;
     const source = ReceivedMessage.entryOf(message)?.source;
     return source !== undefined && this.#formerSources.has(source) && !this.#members.has(source.topic);
   }
 
-  /** Messages by the consumer that each came from. @throws InvalidMessageError like {@link ownerOf} */
+  /** Groups messages by consumer. @throws InvalidMessageError like {@link ownerOf} */
   byOwner(messages: readonly (Message<T> | MessageId)[]): Map<PartitionConsumer<T>, (Message<T> | MessageId)[]> {
     const parts = new Map<PartitionConsumer<T>, (Message<T> | MessageId)[]>();
     for (const message of messages) {
@@ -162,7 +154,7 @@ export class ConsumerSet<T> {
     return parts;
   }
 
-  /** The consumer that received a message, found without making its id. */
+  /** Fast path that avoids allocating a message id. */
   #receiverOf(message: Message<T> | MessageId): PartitionConsumer<T> | undefined {
     if (typeof message !== "object" || message === null || MessageId.isMessageId(message)) return undefined;
     const topic = ReceivedMessage.entryOf(message)?.source.topic;
@@ -178,7 +170,7 @@ export class ConsumerSet<T> {
   #named(topic: string, partitionIndex: number): PartitionConsumer<T> | undefined {
     const member = this.#members.get(topic);
     if (member !== undefined) return member.consumer;
-    // A name given by hand: short, or that of the whole topic.
+    // A user-supplied name may be short or lack the partition suffix.
     const name = fullName(topic);
     return this.#members.get(name)?.consumer ?? this.#topics.get(name)?.partitions.get(partitionIndex);
   }

@@ -3,76 +3,68 @@ import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { ReceiveQueue, type TakeOptions } from "../inbox/receive-queue.ts";
 
-/** One of the queues that are drawn from. */
 export interface MessageSource<M> {
   readonly queuedMessages: number;
-  /** Takes the next message if there is one. */
   tryReceive(): M | undefined;
 }
 
 /**
- * Draws from several queues in turn and holds no message itself: what is fetched ahead stays where its permits are counted
- * and where a redelivery or a seek drops it. Only queues that have something stand in line, so that none waits for another
- * and taking a message costs the same with two of them as with thousands.
+ * Reads from several queues round-robin. Messages stay in their source queue, which owns the permits and drops them on
+ * a redelivery or seek. Only non-empty queues are in the rotation, so none blocks another and a take is O(1).
  */
 export class FanInQueue<M> {
-  /** Every queue, and whether it stands in line. */
+  /** Maps each source to whether it is in the rotation. */
   readonly #sources: Map<MessageSource<M>, boolean> = new Map();
   readonly #line: RingQueue<MessageSource<M>> = new RingQueue();
-  /** Has the callers that wait, never a message. */
+  /** Holds pending receives only, never messages. */
   readonly #callers: ReceiveQueue<M>;
 
-  /** @param onWaiting called when a caller begins to wait */
+  /** @param onWaiting called when a receive starts waiting */
   constructor(clock: Clock, onWaiting?: () => void) {
     this.#callers = new ReceiveQueue(clock, () => {}, onWaiting);
   }
 
-  /** Messages that wait to be taken. */
   get length(): number {
     let total = 0;
     for (const { queuedMessages } of this.#sources.keys()) total += queuedMessages;
     return total;
   }
 
-  /** Why nothing can be taken any more; undefined while open. */
+  /** Undefined while open. */
   get closedWith(): PulsarError | undefined {
     return this.#callers.closedWith;
   }
 
-  /** Draws from one more queue. */
   add(source: MessageSource<M>): void {
     this.#sources.set(source, false);
     this.onAvailable(source);
   }
 
-  /** Does not draw from a queue any more. */
   remove(source: MessageSource<M>): void {
     this.#sources.delete(source);
   }
 
-  /** Takes the next message of the queue whose turn it is. */
   tryTake(): M | undefined {
     if (this.#callers.closedWith !== undefined) return undefined;
     for (let source = this.#line.shift(); source !== undefined; source = this.#line.shift()) {
-      // It was removed meanwhile.
       if (!this.#sources.has(source)) continue;
       const message = source.tryReceive();
       if (source.queuedMessages > 0) this.#line.push(source);
       else this.#sources.set(source, false);
-      // Without one, what it had was dropped.
+      // The source may have dropped its messages since it joined the rotation.
       if (message !== undefined) return message;
     }
     return undefined;
   }
 
-  /** Takes the next message, waiting for it if need be. */
+  /** Takes the next message, waiting if necessary. */
   take(options: TakeOptions): Promise<M> {
     const isRefused = this.#callers.closedWith !== undefined || options.signal?.aborted === true;
     const message = isRefused ? undefined : this.tryTake();
     return message === undefined ? this.#callers.take(options) : Promise.resolve(message);
   }
 
-  /** Event: a queue has a message. Ignored of one that is not drawn from (yet). */
+  /** Called when a source has a message. Unregistered sources are ignored. */
   onAvailable(source: MessageSource<M>): void {
     if (this.#sources.get(source) === false && source.queuedMessages > 0) {
       this.#sources.set(source, true);
@@ -85,7 +77,7 @@ export class FanInQueue<M> {
     }
   }
 
-  /** Rejects every caller, now and later. */
+  /** Rejects pending and future receives. */
   close(error: PulsarError): void {
     this.#callers.close(error);
   }

@@ -1,25 +1,23 @@
 import type { CallOptions } from "../../options/call-options.ts";
 import type { Consumer } from "../consumer.ts";
 
-/** How a topic is left. */
+/** Options for {@link MultiTopicsConsumer.removeTopic}. */
 export interface RemoveTopicOptions extends CallOptions {
-  /** Default false. Deletes its subscription too; rejects with the broker's error when that cannot be done. */
+  /** Also deletes the topic's subscription, and rejects with the broker's error if that fails. Default false. */
   readonly unsubscribe?: boolean | undefined;
 }
 
-/** A consumer of several topics, which may become more and fewer. */
+/** A consumer whose topics can be added and removed at runtime. */
 export interface MultiTopicsConsumer<T> extends Consumer<T> {
   /**
-   * Consumes one more topic, all its partitions, with the consumer's options; resolves when it is attached. Nothing happens
-   * for a topic that is consumed already; one that had failed is tried again. Rejects like `client.subscribe`, and the
-   * other topics go on.
+   * Subscribes to all partitions of another topic with the consumer's options. Does nothing if the topic is already
+   * consumed, and retries a failed one. Rejects like `client.subscribe`, without affecting the other topics.
    */
   addTopic(topic: string, call?: CallOptions): Promise<void>;
 
   /**
-   * Stops to consume a topic, after its acknowledgements are sent. What was fetched ahead is dropped and stays on the
-   * subscription; so does what was not acknowledged, which cannot be from here any more. Nothing happens for a topic that
-   * is not consumed.
+   * Flushes a topic's acknowledgements and stops consuming it. Prefetched and unacknowledged messages stay on the
+   * subscription, and this consumer can no longer acknowledge them. Does nothing if the topic is not consumed.
    */
   removeTopic(topic: string, options?: RemoveTopicOptions): Promise<void>;
 }

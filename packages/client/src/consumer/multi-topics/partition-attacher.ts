@@ -8,28 +8,27 @@ import type { ConsumerSet } from "./consumer-set.ts";
 import { type PartitionMaker, toPartitionOptions } from "./partition-maker.ts";
 import { openTogether } from "./together.ts";
 
-/** What partitions are attached with, and who is told of them. */
 export interface PartitionAttacherOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
   readonly maker: PartitionMaker<T>;
-  /** The consumer that the application has. */
+  /** The user-facing consumer. */
   readonly owner: Consumer<T>;
-  /** Where those that are attached go. */
+  /** Receives each consumer once it has subscribed. */
   readonly set: ConsumerSet<T>;
-  /** A partition has a message that may be drawn. */
+  /** Called when a partition queues a message. */
   readonly onAvailable: (partition: PartitionConsumer<T>) => void;
-  /** The state of a partition has changed, or the partitions have. */
+  /** Called when a partition is added, removed or changes state. */
   readonly onChange: (error: PulsarError | undefined) => void;
   readonly emit: <K extends keyof ConsumerEvents>(name: K, event: ConsumerEvents[K]) => void;
-  /** A partition that was attached has failed for good. */
+  /** Called when a subscribed partition fails permanently. */
   readonly onFailed: (topic: string, partition: PartitionConsumer<T>, error: PulsarError | undefined) => void;
 }
 
-/** Events of a partition that are the consumer's as they are. */
+/** Partition events that are re-emitted unchanged. */
 const FORWARDED = ["activeConsumerChange", "endOfTopic", "unreadableMessage", "chunksDiscarded"] as const;
 
-/** Makes consumers of partitions, attaches them, and hears what becomes of them. */
+/** Creates and subscribes partition consumers, and forwards their events. */
 export class PartitionAttacher<T> {
   readonly #with: PartitionAttacherOptions<T>;
   #isPaused: boolean;
@@ -39,22 +38,21 @@ export class PartitionAttacher<T> {
     this.#isPaused = options.options.startPaused;
   }
 
-  /** Those that are attached, and those that will be, ask for no more messages. */
+  /** Pauses current and future partitions. */
   pause(): void {
     this.#isPaused = true;
     for (const partition of this.#with.set.all) partition.pause();
   }
 
-  /** They ask for messages again. */
   resume(): void {
     this.#isPaused = false;
     for (const partition of this.#with.set.all) partition.resume();
   }
 
   /**
-   * Attaches to partitions, all or none; resolves with the topics that had none before.
+   * Subscribes to all of the partitions or none. Resolves with the topics that had no consumers before.
    *
-   * @param signal gives up, also what was just attached
+   * @param signal also closes the consumers that this call has already opened
    * @param isLater whether the partitions were created after the consumer subscribed
    */
   async attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
@@ -78,7 +76,7 @@ export class PartitionAttacher<T> {
     }
     const topics = additions.map(({ topic }) => topic).filter((topic) => set.partitionsOf(topic).length === 0);
     for (const { topic, partition, consumer } of added) {
-      // Whichever it was meanwhile.
+      // The paused state may have changed while subscribing.
       if (this.#isPaused) consumer.pause();
       else consumer.resume();
       set.add(topic, partition.partitionIndex, consumer);
@@ -87,12 +85,14 @@ export class PartitionAttacher<T> {
     return topics;
   }
 
-  /** @throws NotAllowedError for a topic together with one of its partitions by name */
+  /** @throws NotAllowedError if both a topic and one of its partitions are listed */
   #requireNew(additions: readonly TopicPartitions[]): void {
     const names = new Set<string>();
     for (const { topic: name } of additions.flatMap(({ partitions }) => partitions)) {
       if (names.has(name) || this.#with.set.get(name) !== undefined) {
-        throw new NotAllowedError("the partition is consumed already, as a part of another topic", { topic: name });
+        throw new NotAllowedError("cannot subscribe to both a partitioned topic and one of its partitions", {
+          topic: name,
+        });
       }
       names.add(name);
     }
@@ -103,7 +103,7 @@ export class PartitionAttacher<T> {
     const consumer: PartitionConsumer<T> = maker.create(
       {
         options: toPartitionOptions(options, addition, partition, this.#isPaused),
-        // The client is to forget the whole only.
+        // Only the parent consumer is registered with the client.
         context: { ...context, onClosed: () => {} },
         partitionIndex: partition.partitionIndex,
         owner,

@@ -2,15 +2,14 @@ import type { TopicPartition, TopicPartitions } from "../../partitions/topic-par
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { PartitionConsumer, type PartitionConsumerOptions } from "../partition-consumer.ts";
 
-/** How the consumer of one partition is made and attached: a reader has its own way. */
+/** Creates and opens partition consumers. Readers supply their own implementation. */
 export interface PartitionMaker<T> {
   /** @param isLater whether the partition was created after the consumer subscribed */
   create(options: PartitionConsumerOptions<T>, isLater: boolean): PartitionConsumer<T>;
-  /** Attaches it. Rejects as {@link PartitionConsumer.open}; whoever calls closes it then. */
+  /** Rejects like {@link PartitionConsumer.open}. The caller must then close the consumer. */
   open(consumer: PartitionConsumer<T>, signal: AbortSignal | undefined, isLater: boolean): Promise<void>;
 }
 
-/** The way of a consumer. */
 export function consumerMaker<T>(): PartitionMaker<T> {
   return {
     // Everything in a later partition was published after subscribe(). Latest would skip what arrived before its discovery.
@@ -22,7 +21,7 @@ export function consumerMaker<T>(): PartitionMaker<T> {
   };
 }
 
-/** What the options of a consumer are for one of its partitions. */
+/** Derives a partition's options from the parent consumer's. */
 export function toPartitionOptions<T>(
   options: ResolvedConsumerOptions<T>,
   { count }: Pick<TopicPartitions, "count">,
@@ -37,7 +36,7 @@ export function toPartitionOptions<T>(
     receiverQueueSize: Math.min(receiverQueueSize, share),
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
     startPaused,
-    // A topic that was found and is deleted before it is attached to must not come back by that.
+    // Subscribing must not recreate a topic that was deleted after the pattern matched it.
     forceTopicCreation: options.forceTopicCreation && options.selection.kind !== "pattern",
   };
 }

@@ -1,16 +1,15 @@
 import { anySignal } from "../../util/any-signal.ts";
 
-/** Something that can be attached, and closed again. */
 interface Openable {
   close(): Promise<void>;
 }
 
-/** Waits for all of them, then rejects with the first error there was. */
+/** Waits for all promises to settle, then rejects with the first error, if any. */
 export async function settleAll(promises: readonly Promise<unknown>[]): Promise<void> {
   for (const result of await Promise.allSettled(promises)) if (result.status === "rejected") throw result.reason;
 }
 
-/** True as soon as one of them is; false, or the first error there was, when all have said so. */
+/** Resolves to true as soon as any promise does. Otherwise waits for all, then yields false or the first error. */
 export function isAnyTrue(answers: readonly Promise<boolean>[]): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const onAnswer = (isTrue: boolean): void => {
@@ -21,11 +20,7 @@ export function isAnyTrue(answers: readonly Promise<boolean>[]): Promise<boolean
   });
 }
 
-/**
- * Opens all of them at the same time; when one cannot be opened, the others are given up and all are closed.
- *
- * @throws the error of the first that failed
- */
+/** Opens all concurrently. If one fails, aborts the rest, closes all and throws the first error. */
 export async function openTogether<C extends Openable>(
   all: readonly C[],
   open: (one: C, signal: AbortSignal) => Promise<void>,
@@ -37,7 +32,7 @@ export async function openTogether<C extends Openable>(
     try {
       await open(one, either);
     } catch (error) {
-      // The others reject with it too, if they were still under way.
+      // Pending opens reject with the same error.
       abort.abort(error);
       throw error;
     }

@@ -13,15 +13,15 @@ import { PartitionAttacher, type PartitionAttacherOptions } from "./partition-at
 import { settleAll } from "./together.ts";
 import { TopicGrowth } from "./topic-growth.ts";
 
-/** What the attachments work with. The set is filled and emptied by them only. */
+/** Only {@link TopicAttachments} and its attacher modify `set`. */
 export interface TopicAttachmentsOptions<T> extends Omit<PartitionAttacherOptions<T>, "onFailed"> {
-  /** No topic is left that could still be consumed. */
+  /** Called when every topic has failed. */
   readonly onLastFailed: (error: PulsarError) => void;
 }
 
 /**
- * Adds topics and partitions to a consumer and removes them: attaches, watches each topic for more partitions, and gives up
- * a topic whose partition has failed. A pattern adds and removes single partitions instead, as the broker lists them.
+ * Adds and removes a consumer's topics, watches them for new partitions, and fails a topic when one of its partitions
+ * fails. A pattern consumer instead adds and removes individual partitions as the broker lists them.
  */
 export class TopicAttachments<T> {
   readonly #with: TopicAttachmentsOptions<T>;
@@ -46,11 +46,11 @@ export class TopicAttachments<T> {
         await this.#attacher.attach([added], this.#either(signal), true);
       },
     });
-    // As many listeners as there are partitions being attached: no sign of a leak.
+    // Each subscribing partition adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
   }
 
-  /** Attaches to the first topics, all or none. */
+  /** Subscribes to all of the initial topics or none. */
   async addFirst(additions: readonly TopicPartitions[], signal: AbortSignal | undefined): Promise<void> {
     const { set } = this.#with;
     for (const { topic } of additions) set.note(topic, "connecting");
@@ -58,7 +58,6 @@ export class TopicAttachments<T> {
     for (const addition of additions) this.#watch(addition);
   }
 
-  /** Attaches to one more topic. */
   addTopic(topic: string, signal: AbortSignal | undefined): Promise<void> {
     let name: TopicName;
     try {
@@ -77,9 +76,9 @@ export class TopicAttachments<T> {
   }
 
   /**
-   * Attaches to a partition that a pattern has found. Never rejects: the topic shows it.
+   * Subscribes to a partition that matched the pattern. Resolves with the error instead of rejecting.
    *
-   * @param count partitions of its topic that are known
+   * @param count the topic's known partition count
    * @param isLater whether the partition was created after the consumer subscribed
    */
   async addPartition(
@@ -99,22 +98,22 @@ export class TopicAttachments<T> {
     return failure;
   }
 
-  /** Full names of the topics that are known, also of those that have failed. */
+  /** Full topic names, including failed topics. */
   get topics(): string[] {
     return this.#with.set.topics;
   }
 
-  /** Full names of the partitions that are consumed. */
+  /** Full names of the consumed partitions. */
   get partitionNames(): string[] {
     return this.#with.set.all.map(({ topic }) => topic);
   }
 
-  /** Whether a partition is consumed, by its full name. */
+  /** Whether the partition with this full name is consumed. */
   has(name: string): boolean {
     return this.#with.set.get(name) !== undefined;
   }
 
-  /** Detaches from a topic; with its subscription deleted, or as it is. */
+  /** Stops consuming a topic, and optionally deletes its subscription. */
   async removeTopic(topic: string, unsubscribes: boolean): Promise<void> {
     const { set, emit, onChange } = this.#with;
     const name = parseTopic(topic).toString();
@@ -134,7 +133,7 @@ export class TopicAttachments<T> {
     emit("topicRemoved", { topic: name });
   }
 
-  /** Detaches from a partition that a pattern does not find any more. */
+  /** Stops consuming a partition that pattern discovery no longer lists. */
   removePartition(topic: string, name: string): void {
     const { set } = this.#with;
     const partition = set.get(name);
@@ -145,7 +144,7 @@ export class TopicAttachments<T> {
     this.forgetIfEmpty(topic);
   }
 
-  /** Forgets a topic without partitions, e.g. one that had failed. */
+  /** Removes a topic that has no consumers, such as a failed one. */
   forgetIfEmpty(topic: string | undefined): void {
     const { set, emit, onChange } = this.#with;
     if (topic === undefined || !set.has(topic) || set.partitionsOf(topic).length > 0) return;
@@ -162,7 +161,7 @@ export class TopicAttachments<T> {
     this.#attacher.resume();
   }
 
-  /** Deletes the subscription of every topic. Where that succeeds, the partition is not consumed any more. */
+  /** Unsubscribes from every partition and removes those that succeed. */
   async unsubscribe(options: { readonly force?: boolean | undefined } | undefined): Promise<void> {
     const { set } = this.#with;
     const watched = this.#growth.topics;
@@ -176,7 +175,7 @@ export class TopicAttachments<T> {
     }
   }
 
-  /** Closes everything and gives up what is being attached. Never rejects. */
+  /** Closes all consumers and aborts pending subscribes. Never rejects. */
   async close(): Promise<void> {
     this.#ended.abort(new AlreadyClosedError("the consumer is closed", { topic: this.#with.options.topic }));
     await this.#growth.stopAll();
@@ -184,7 +183,7 @@ export class TopicAttachments<T> {
     await Promise.all(this.#with.set.all.map((partition) => partition.close()));
   }
 
-  /** One attempt at a time for each name: whoever comes meanwhile waits for that. */
+  /** Concurrent calls for the same name share one attempt. */
   #addOnce(name: string, add: () => Promise<void>): Promise<void> {
     const running = this.#adding.get(name);
     if (running !== undefined) return running;
@@ -193,12 +192,12 @@ export class TopicAttachments<T> {
     return adding;
   }
 
-  /** Attaches to a topic that the consumer did not begin with, or to a part of it. */
+  /** Subscribes to a topic or partition outside the initial topic list. */
   async #addLater(addition: TopicPartitions, signal: AbortSignal | undefined, isLater: boolean): Promise<void> {
     const { set, emit, onChange } = this.#with;
     const { topic } = addition;
     let isNew = false;
-    // One that had failed shows that until it is there.
+    // A failed topic stays "failed" until the retry succeeds.
     if (!set.has(topic)) set.note(topic, "connecting");
     try {
       isNew = (await this.#attacher.attach([addition], this.#either(signal), isLater)).length > 0;
@@ -229,17 +228,16 @@ export class TopicAttachments<T> {
     await settleAll(partitions.map(unsubscribe));
   }
 
-  /** A partition that was attached has failed for good. */
   #onFailed(topic: string, consumer: PartitionConsumer<T>, error: PulsarError | undefined): void {
     const { set, emit, onChange, onLastFailed } = this.#with;
     if (set.get(consumer.topic) !== consumer) return;
-    const reason = error ?? new AlreadyClosedError("the partition's consumer has failed", { topic: consumer.topic });
+    const reason = error ?? new AlreadyClosedError("the partition consumer failed", { topic: consumer.topic });
     if (this.#isOfPattern) {
       set.remove(consumer);
       this.#onNotAttached(topic, reason);
       return;
     }
-    // A part of a topic would be missing without a word: it is consumed as a whole or not at all.
+    // Fail the whole topic rather than silently skip one partition.
     const others = set.partitionsOf(topic);
     for (const partition of others) set.remove(partition);
     set.note(topic, "failed");
@@ -250,7 +248,7 @@ export class TopicAttachments<T> {
     else onChange(reason);
   }
 
-  /** A topic of a pattern, or a part of it, is not there (any more): the next look may find it again. */
+  /** Handles a missing or failed partition of a pattern consumer. The next poll may rediscover it. */
   #onNotAttached(topic: string, error: PulsarError): void {
     const { set, emit, onChange } = this.#with;
     const isGone = error.code === "TOPIC_NOT_FOUND";
@@ -272,5 +270,5 @@ export class TopicAttachments<T> {
 
 function toPulsarError(error: unknown, topic: string): PulsarError {
   if (PulsarError.isPulsarError(error)) return error;
-  return new UnknownServerError(`attaching failed: ${String(error)}`, { topic, cause: error });
+  return new UnknownServerError(`failed to subscribe: ${String(error)}`, { topic, cause: error });
 }

@@ -2,17 +2,16 @@ import type { ClientContext } from "../../client-context.ts";
 import { PartitionUpdates } from "../../partitions/partition-updates.ts";
 import { parseTopic, partitionsOf, type TopicPartitions } from "../../partitions/topic-partitions.ts";
 
-/** What growth is looked for with, and who is told. */
 export interface TopicGrowthOptions {
   readonly intervalMs: number;
   readonly context: ClientContext;
-  /** How many partitions of a topic are known already. */
+  /** Returns a topic's known partition count. */
   readonly known: (topic: string) => number;
-  /** Consumes those that were added. A rejection is logged, and the next look tries again. */
+  /** Subscribes to new partitions. A rejection is logged and retried on the next poll. */
   readonly onMore: (added: TopicPartitions, signal: AbortSignal) => Promise<void>;
 }
 
-/** Looks for partitions that are added to topics. */
+/** Polls topics for new partitions. */
 export class TopicGrowth {
   readonly #options: TopicGrowthOptions;
   readonly #updates: Map<string, PartitionUpdates> = new Map();
@@ -21,12 +20,10 @@ export class TopicGrowth {
     this.#options = options;
   }
 
-  /** Topics that are looked at. */
   get topics(): string[] {
     return [...this.#updates.keys()];
   }
 
-  /** Begins to look at a topic. */
   start(topic: string): void {
     const { intervalMs, context, known, onMore } = this.#options;
     const updates = new PartitionUpdates({
@@ -43,7 +40,7 @@ export class TopicGrowth {
     updates.start();
   }
 
-  /** Stops for one topic; resolves with whether it was looked at, when what was under way is given up. */
+  /** Cancels any poll in progress. Resolves with whether the topic was being watched. */
   async stop(topic: string): Promise<boolean> {
     const updates = this.#updates.get(topic);
     this.#updates.delete(topic);
@@ -51,7 +48,6 @@ export class TopicGrowth {
     return updates !== undefined;
   }
 
-  /** Stops for all. */
   async stopAll(): Promise<void> {
     await Promise.all(this.topics.map((topic) => this.stop(topic)));
   }

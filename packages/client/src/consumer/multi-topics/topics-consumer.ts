@@ -37,30 +37,29 @@ import type { PartitionMaker } from "./partition-maker.ts";
 import { isAnyTrue, settleAll } from "./together.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
 
-/** What a consumer of several partitions is made of. */
 export interface TopicsConsumerOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
   readonly maker: PartitionMaker<T>;
 }
 
-/** What has topics come and go. */
+/** Adds and removes topics in the background. */
 export interface TopicUpdates {
   start(): void;
-  /** Stops; resolves when what was under way is given up. May be started again. */
+  /** Resolves once work in progress is cancelled. Can be restarted. */
   stop(): Promise<void>;
 }
 
 /**
- * A consumer of all partitions of any number of topics: one consumer for each partition, with its own session, queue and
- * acknowledgements. It draws from their queues in turn and sends what concerns a message to the partition it came from;
- * which topics there are is the business of its {@link TopicAttachments}.
+ * Consumes multiple topics or partitions. Each partition has its own consumer, session, queue and acknowledgements.
+ * This class reads their queues round-robin and routes each acknowledgement to its partition. {@link TopicAttachments}
+ * manages the set of topics.
  */
 export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   readonly topic: string;
   readonly subscription: string;
   readonly name: string;
-  /** Internal: how topics are added and removed. */
+  /** Not part of the public API. */
   readonly attachments: TopicAttachments<T>;
   readonly #context: ClientContext;
   readonly #set: ConsumerSet<T>;
@@ -118,17 +117,17 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   }
 
   /**
-   * Opens the consumer; to be called once, before anything else. Nothing stays behind when it rejects.
+   * Call once, before any other method. Releases everything if it rejects.
    *
-   * @param attach attaches to the first topics, by way of the attachments
-   * @param updates has topics come and go from then on
+   * @param attach subscribes to the initial topics through `attachments`
+   * @param updates started once the consumer is open
    */
   async open(attach: () => Promise<void>, updates?: TopicUpdates): Promise<void> {
     try {
       await attach();
       if (this.#failure !== undefined) throw this.#failure;
     } catch (error) {
-      this.#queue.close(new AlreadyClosedError("the consumer was never attached", this.#errorContext));
+      this.#queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.#errorContext));
       await this.attachments.close();
       throw error;
     }
@@ -168,7 +167,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     return sumConsumerStatistics(partitions, this.#statistics.snapshot(0));
   }
 
-  /** Begins the next interval of the statistics. */
+  /** Starts the next statistics interval. */
   restartStatistics(): void {
     this.#statistics.restart();
     for (const partition of this.#set.all) partition.restartStatistics();
@@ -190,12 +189,12 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     return this.messages();
   }
 
-  /** Whether any partition has a message after what was received of it: asks the brokers unless the answer is known. */
+  /** Whether any partition has an unread message. Queries the brokers only if necessary. */
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) return rejected(closedWith);
     if (this.#queue.length > 0) return Promise.resolve(true);
-    // One that has no connection holds up nobody who can read from another.
+    // A disconnected partition must not delay the result when another has a message.
     return unobserved(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));
   }
 
@@ -223,7 +222,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
     const list = isList(messages) ? messages : [messages];
-    // A topic may be removed while its last messages are worked on: they stay on the subscription.
+    // A topic can be removed while its messages are being processed. They stay on the subscription.
     const present = list.filter((message) => !this.#set.isOfFormer(message));
     for (const [partition, own] of this.#set.byOwner(present)) {
       partition.negativeAcknowledge(own, options);
@@ -242,7 +241,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     return this.#publishEach(messages, (partition, own) => partition.deadLetter(own, options));
   }
 
-  /** Has the partitions publish copies of their messages. */
+  /** Republishes each message through its partition's consumer. */
   #publishEach(
     messages: Message<T> | readonly Message<T>[],
     publish: (partition: Consumer<T>, own: readonly Message<T>[]) => Promise<void>,
@@ -285,7 +284,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   }
 
   getLastMessageId(): Promise<MessageId> {
-    const message = "each partition has its own last message id: ask with getLastMessageIds()";
+    const message = "each partition has its own last message id: use getLastMessageIds()";
     return rejected(new NotSupportedError(message, this.#errorContext));
   }
 
@@ -316,7 +315,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   async #unsubscribe(force: boolean | undefined): Promise<void> {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
-    // What it finds meanwhile would be left subscribed.
+    // Otherwise a topic discovered in the meantime would stay subscribed.
     await this.#updates?.stop();
     try {
       await this.attachments.unsubscribe({ force });
@@ -358,7 +357,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     );
   }
 
-  /** Never rejects: neither does a partition's close. */
+  /** Never rejects. */
   async #close(): Promise<void> {
     if (this.#receiver.isListening) await this.#receiver.stop();
     this.#queue.close(new AlreadyClosedError("the consumer is closed", this.#errorContext));
@@ -371,7 +370,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     this.#context.onClosed(this);
   }
 
-  /** The last topic has failed: nothing can come any more. */
+  /** Called when the last topic fails. */
   #fail(error: PulsarError): void {
     if (this.#closing !== undefined || this.#failure !== undefined) return;
     this.#failure = error;

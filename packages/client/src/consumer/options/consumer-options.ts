@@ -13,19 +13,19 @@ import type { RegexSubscriptionMode } from "./topic-selection.ts";
 /** How the consumers of a subscription share its messages. */
 export type SubscriptionType = "Exclusive" | "Shared" | "Failover" | "Key_Shared";
 
-/** Where a subscription that does not exist yet starts. */
+/** Where a new subscription starts. */
 export type SubscriptionInitialPosition = "Latest" | "Earliest";
 
 /** Whether a subscription outlives its consumers. */
 export type SubscriptionMode = "Durable" | "NonDurable";
 
-/** Options of `client.subscribe`: of one topic, of several, or of all that match a pattern. */
+/** Options for `client.subscribe`, with one topic, a list of topics or a pattern. */
 export type ConsumerOptions<T = Uint8Array> =
   | TopicConsumerOptions<T>
   | MultiTopicsConsumerOptions<T>
   | PatternConsumerOptions<T>;
 
-/** Options of a consumer of one topic, partitioned or not. */
+/** Options for consuming one topic, partitioned or not. */
 export interface TopicConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
   /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
   readonly topic: string;
@@ -35,11 +35,11 @@ export interface TopicConsumerOptions<T = Uint8Array> extends ConsumerSettings<T
   readonly patternAutoDiscoveryPeriodMs?: undefined;
 }
 
-/** Options of a consumer of several topics. */
+/** Options for consuming multiple topics. */
 export interface MultiTopicsConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
   /**
-   * Topics to consume from, at least one and each once: partitioned or not, persistent or not, of any namespace. Each has
-   * a subscription of that name; when one cannot be had, none is kept.
+   * One or more distinct topics from any namespace. They may be partitioned or non-persistent. All use the same
+   * subscription name. If subscribing to one fails, the consumer is closed on all of them.
    */
   readonly topics: readonly string[];
   readonly topic?: undefined;
@@ -48,146 +48,150 @@ export interface MultiTopicsConsumerOptions<T = Uint8Array> extends ConsumerSett
   readonly patternAutoDiscoveryPeriodMs?: undefined;
 }
 
-/** Options of a consumer of all topics of a namespace that match a pattern, whenever they are made. */
+/** Options for consuming all current and future topics in a namespace that match a pattern. */
 export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
   /**
-   * What the names of the topics look like: `[domain://]tenant/namespace/topic`, or only `topic` for those of
-   * `public/default`. Tenant and namespace stand for themselves, the topic is a regular expression, and the whole name
-   * must match; of a partition that of its topic. A text is a JavaScript regular expression too. Its flags i, s, u and v
-   * are kept, others are refused.
+   * `[domain://]tenant/namespace/topic`, or just `topic` for `public/default`. Tenant and namespace are literal. The
+   * topic is a regular expression that must match the whole name, without any partition suffix. Strings also use
+   * JavaScript syntax. Only the flags i, s, u and v are allowed.
    *
-   * This client decides what matches. It also has the broker list and watch no other topics (PIP-145) where the pattern
-   * means the same there: without flags, look-around, back references, named groups and anchors inside, and with no more
-   * than 50 characters (the broker's `subscriptionPatternMaxLength`). Else it looks through all topics of the namespace,
-   * every `patternAutoDiscoveryPeriodMs`.
+   * The client does the matching. The broker also filters and watches topics (PIP-145) if the pattern has no flags,
+   * lookarounds, backreferences, named groups or inner anchors, and at most 50 characters (the broker's
+   * `subscriptionPatternMaxLength`). Otherwise the client lists the whole namespace every
+   * `patternAutoDiscoveryPeriodMs`.
    *
-   * A topic created after `subscribe()` is read from its first message, regardless of `subscriptionInitialPosition`. A deleted
-   * topic is dropped and not created again.
+   * A topic created after `subscribe()` is read from its first message, regardless of `subscriptionInitialPosition`. A
+   * deleted topic is dropped and not recreated.
    */
   readonly topicsPattern: RegExp | string;
   /**
-   * Which of them: `PersistentOnly`, `NonPersistentOnly` (those that are in use at the moment), or `AllTopics`. Default
-   * `PersistentOnly`, for a pattern that begins with `non-persistent://` `NonPersistentOnly`.
+   * `PersistentOnly`, `NonPersistentOnly` (those currently in use) or `AllTopics`. Default `PersistentOnly`, or
+   * `NonPersistentOnly` if the pattern starts with `non-persistent://`.
    */
   readonly regexSubscriptionMode?: RegexSubscriptionMode | undefined;
   /**
-   * Milliseconds between two looks for topics that came or went. Default 60 000, at least 1000. Persistent ones are
-   * noticed at once where the broker tells of them.
+   * Milliseconds between polls for created and deleted topics. Default 60 000, at least 1000. Persistent topics are
+   * discovered immediately if the broker supports topic list watchers.
    */
   readonly patternAutoDiscoveryPeriodMs?: number | undefined;
   readonly topic?: undefined;
   readonly topics?: undefined;
 }
 
-/** Options of every consumer. Names and defaults are those of the Java client unless said otherwise. */
+/** Options common to all consumers. Names and defaults match the Java client unless noted. */
 export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
-  /** Name of the subscription; created if it does not exist. */
+  /** Subscription name. The subscription is created if it does not exist. */
   readonly subscription: string;
   /** Default `Exclusive`: one consumer at a time. */
   readonly subscriptionType?: SubscriptionType | undefined;
-  /** Default `Latest`. Has no effect on a subscription that exists. */
+  /** Default `Latest`. Has no effect on an existing subscription. */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
-  /** Default `Durable`: the broker keeps what is not acknowledged. A `NonDurable` one ends with its last consumer. */
+  /** Default `Durable`: the broker retains unacknowledged messages. `NonDurable` ends with its last consumer. */
   readonly subscriptionMode?: SubscriptionMode | undefined;
-  /** Name in the broker's statistics; five random letters by default. */
+  /** Shown in the broker's statistics. Default: five random letters. */
   readonly consumerName?: string | undefined;
   /**
-   * Messages that are fetched ahead of the application. Default 1000. A batch may exceed it, as the broker sends whole
-   * entries. With 0 nothing is fetched before somebody waits in `receive`: a slow consumer then holds one entry only. Not
-   * 0 with several topics or partitions, each of which has a queue of that size.
+   * Number of messages to prefetch per topic or partition. Default 1000. A batch may exceed it, because the broker
+   * sends whole entries. 0 fetches only while a `receive` is pending, so a slow consumer holds at most one entry. Must
+   * be at least 1 for multiple topics or partitions.
    */
   readonly receiverQueueSize?: number | undefined;
   /**
-   * Bytes of messages fetched ahead, from all partitions of a topic together, as far as it can be foreseen: it goes by the size of
-   * those that came last. Default 64 MiB, at least 1.
+   * Approximate limit on prefetched bytes across a topic's partitions, estimated from recent message sizes. Default 64
+   * MiB, at least 1.
    */
   readonly receiverQueueSizeBytes?: number | undefined;
   /**
-   * Default false. Begins with one message fetched ahead, and doubles that up to `receiverQueueSize` when the application has to
-   * wait: consumers that get little hold little.
+   * Starts with a queue size of 1 and doubles it, up to `receiverQueueSize`, whenever the application has to wait.
+   * Saves memory on low-traffic consumers. Default false.
    */
   readonly autoScaledReceiverQueueSizeEnabled?: boolean | undefined;
-  /** Messages fetched ahead from all partitions of a topic, shared out evenly. Default 50 000, at least 1. */
+  /** Limit on prefetched messages, split evenly across a topic's partitions. Default 50 000, at least 1. */
   readonly maxTotalReceiverQueueSizeAcrossPartitions?: number | undefined;
   /** Default true: partitions added to the topic later are consumed too, from their first message. */
   readonly autoUpdatePartitions?: boolean | undefined;
-  /** Milliseconds between two looks for them. Default 60 000, at least 1. */
+  /** Milliseconds between checks for new partitions. Default 60 000, at least 1. */
   readonly autoUpdatePartitionsIntervalMs?: number | undefined;
-  /** How payloads become values; raw bytes by default. */
+  /** Decodes message payloads. Default: raw bytes. */
   readonly schema?: Schema<T> | undefined;
   /**
-   * Default true (Java: false): acknowledges single messages of a batch at the broker, so that the others alone come
-   * again. A broker without `acknowledgmentAtBatchIndexLevelEnabled` ignores that and keeps a batch until all of it is
-   * acknowledged; this client then still holds back what was acknowledged before, until it reconnects.
+   * Acknowledges individual messages of a batch, so that only the rest are redelivered. Default true (Java: false). A
+   * broker without `acknowledgmentAtBatchIndexLevelEnabled` keeps the batch until it is fully acknowledged. The client
+   * then filters out the acknowledged messages itself, until it reconnects.
    */
   readonly batchIndexAckEnabled?: boolean | undefined;
-  /** Milliseconds for which acknowledgements are collected before they are sent. Default 100; 0 sends each at once. */
+  /** Milliseconds to group acknowledgements before sending them. Default 100; 0 sends each immediately. */
   readonly acknowledgmentGroupTimeMs?: number | undefined;
-  /** Entries whose acknowledgements are collected at most. Default 1000, at least 1. */
+  /** Maximum number of entries in an acknowledgement group. Default 1000, at least 1. */
   readonly maxAcknowledgmentGroupSize?: number | undefined;
-  /** Default false: `acknowledge` resolves at once. With true it waits for the broker's answer. */
+  /** Makes `acknowledge` wait for the broker's confirmation instead of resolving immediately. Default false. */
   readonly ackReceiptEnabled?: boolean | undefined;
-  /** Milliseconds after which a negatively acknowledged message comes again. Default 60 000; less than 100 count as 100. */
+  /** Milliseconds until a negatively acknowledged message is redelivered. Default 60 000; raised to 100 if lower. */
   readonly negativeAckRedeliveryDelayMs?: number | undefined;
   /**
-   * That delay may be longer by up to 2 to the power of this many milliseconds, so that messages come again together. Default
-   * 8: 256 ms; from 0 to 30. Never by more than an eighth.
+   * Groups redeliveries by extending the negative acknowledgement delay by up to 2^n ms, but never by more than an
+   * eighth. Default 8 (256 ms), from 0 to 30.
    */
   readonly negativeAckPrecisionBitCnt?: number | undefined;
-  /** Lets that delay grow with each delivery of a message that the broker counts (Shared, Key_Shared). Off by default. */
+  /** Increases that delay with the broker's redelivery count (Shared and Key_Shared). Off by default. */
   readonly negativeAckRedeliveryBackoff?: RedeliveryBackoff | undefined;
   /**
-   * Milliseconds after which a message that was received and neither acknowledged nor negatively acknowledged comes again,
-   * as after a negative acknowledgement. Default 0: never; else at least 1000.
+   * Milliseconds until a received message that is neither acknowledged nor negatively acknowledged is redelivered.
+   * Default 0 (disabled), otherwise at least 1000.
    */
   readonly ackTimeoutMs?: number | undefined;
-  /** Milliseconds by which the ack timeout may be late. Default 1000; from 100 to `ackTimeoutMs`. */
+  /** Granularity of the ack timeout in milliseconds. Default 1000, from 100 to `ackTimeoutMs`. */
   readonly ackTimeoutTickMs?: number | undefined;
-  /** Lets the ack timeout grow with each delivery instead. Only with `ackTimeoutMs`. Off by default. */
+  /** Increases the ack timeout with each redelivery. Requires `ackTimeoutMs`. Off by default. */
   readonly ackTimeoutRedeliveryBackoff?: RedeliveryBackoff | undefined;
-  /** Sends messages that were delivered too often to another topic. Off by default: they come again without end. */
+  /** Moves messages to a dead letter topic after too many redeliveries. By default they are redelivered forever. */
   readonly deadLetterPolicy?: DeadLetterPolicy | undefined;
   /**
-   * Default false. Consumes the retry letter topic along with the topic, for `reconsumeLater`. Without a
-   * `deadLetterPolicy` messages are retried 16 times.
+   * Also subscribes to the retry letter topic, which enables `reconsumeLater`. Without a `deadLetterPolicy`, messages
+   * are retried 16 times. Default false.
    */
   readonly retryEnable?: boolean | undefined;
-  /** Gets every message, in place of `receive()` and the like, which are refused then. */
+  /** Called for every message. When set, `receive()`, `batchReceive()` and iteration are not allowed. */
   readonly messageListener?: MessageListener<T> | undefined;
   /**
-   * Calls of the listener that may be under way at the same time. Default 1: the order of the subscription holds. With more
-   * it holds for each key of a Key_Shared subscription (the ordering key, else the key).
+   * Maximum number of concurrent listener calls. Default 1, which preserves order. With more, a Key_Shared subscription
+   * still preserves order per key (the ordering key, if set).
    */
   readonly listenerConcurrency?: number | undefined;
-  /** When `batchReceive()` has enough. */
+  /** Limits that complete a `batchReceive()`. */
   readonly batchReceivePolicy?: BatchReceivePolicy | undefined;
-  /** See every message on its way in and what becomes of it. Default none. */
+  /** Hooks into message delivery and acknowledgement. Default none. */
   readonly interceptors?: readonly ConsumerInterceptor<T>[] | undefined;
-  /** Default false. True makes the consumer as after `pause()`. */
+  /** Starts the consumer paused, until `resume()`. Default false. */
   readonly startPaused?: boolean | undefined;
-  /** Shown in the broker's statistics of the consumer. */
+  /** Shown in the broker's consumer statistics. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /** Stored with the subscription when it is created. */
   readonly subscriptionProperties?: Readonly<Record<string, string>> | undefined;
-  /** Default 0, the highest. Shared: lower ones get messages when the others have no permits. Failover: who is active. */
+  /**
+   * Default 0, the highest. On Shared, lower-priority consumers get messages only when higher ones have no permits. On
+   * Failover, it determines the active consumer.
+   */
   readonly priorityLevel?: number | undefined;
   /** Default false. Reads the compacted topic: the last message of each key. Exclusive and Failover only. */
   readonly readCompacted?: boolean | undefined;
-  /** Default false. Keeps the subscription's position in step between clusters. */
+  /** Replicates the subscription's position across clusters. Default false. */
   readonly replicateSubscriptionState?: boolean | undefined;
-  /** Default false: `seek` to a message id goes on after that message. With true the message itself comes again. */
+  /** Makes `seek` to a message id deliver that message instead of starting after it. Default false. */
   readonly startMessageIdInclusive?: boolean | undefined;
-  /** How a Key_Shared subscription spreads its keys. The broker's ranges by default. */
+  /** How a Key_Shared subscription distributes keys. By default the broker assigns the hash ranges. */
   readonly keySharedPolicy?: KeySharedPolicy | undefined;
-  /** Where the private keys are that encrypted messages are read with. Without it there are none. */
+  /** Provides the private keys for decrypting messages. Default none. */
   readonly cryptoKeyReader?: CryptoKeyReader | undefined;
   /**
-   * What becomes of a message that cannot be decrypted. Default "FAIL": it is not handed out and stays on the subscription; it
-   * comes again after the ack timeout, a `redeliverUnacknowledgedMessages()` or a reconnect. "DISCARD" acknowledges it and
-   * drops it. "CONSUME" hands it out as it is, a batch as one message, with what it takes to decrypt it in its
-   * `encryptionContext`. The event `unreadableMessage` tells of what is not handed out.
+   * What to do with a message that cannot be decrypted. Undelivered messages emit `unreadableMessage`.
+   *
+   * - "FAIL" (default) leaves it on the subscription until an ack timeout, a reconnect or
+   *   `redeliverUnacknowledgedMessages()` redelivers it.
+   * - "DISCARD" acknowledges and drops it.
+   * - "CONSUME" delivers the ciphertext with its `encryptionContext`. A batch arrives as one message.
    */
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
-  /** Default true: a topic that does not exist is created if the broker's settings allow it. Never for a pattern. */
+  /** Creates a missing topic if the broker allows it. Default true. Ignored for patterns. */
   readonly forceTopicCreation?: boolean | undefined;
 }

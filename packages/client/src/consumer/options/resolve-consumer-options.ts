@@ -18,7 +18,7 @@ import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./cons
 import { readMessageLimits } from "./message-limits.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
 
-/** Options that may be absent: the broker then decides, or delays do not grow. */
+/** Options without a default. */
 type Optional =
   | "messageListener"
   | "deadLetterPolicy"
@@ -26,7 +26,7 @@ type Optional =
   | "negativeAckRedeliveryBackoff"
   | "ackTimeoutRedeliveryBackoff";
 
-/** The options with every default filled in. */
+/** Consumer options with defaults applied. */
 export type ResolvedConsumerOptions<T> = Readonly<
   {
     [K in Exclude<keyof ConsumerSettings<T>, Optional | "batchReceivePolicy" | "cryptoKeyReader">]-?: Exclude<
@@ -34,15 +34,15 @@ export type ResolvedConsumerOptions<T> = Readonly<
       undefined
     >;
   } & {
-    /** Of one topic its name as given, of several a name for all of them. */
+    /** The topic as given, or a generated name for multiple topics. */
     topic: string;
     selection: TopicSelection;
     messageListener: MessageListener<T> | undefined;
     batchReceivePolicy: ResolvedBatchReceivePolicy;
-    /** Always there with `retryEnable`. */
+    /** Always set with `retryEnable`. */
     deadLetterPolicy: DeadLetterPolicy | undefined;
     keySharedPolicy: KeySharedPolicy | undefined;
-    /** What the key reader has opened so far, for all partitions. Undefined without a key reader. */
+    /** Decrypted data keys, shared by all partitions. Undefined without a key reader. */
     dataKeys: DataKeys | undefined;
     negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
     ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
@@ -54,10 +54,10 @@ const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", 
 const NAME_LENGTH = 5;
 
 /**
- * Fills in the defaults.
+ * Validates the options and applies defaults.
  *
- * @param random picks the letters of a default name
- * @throws InvalidConfigurationError listing every option that cannot be used
+ * @param random used to generate default names
+ * @throws InvalidConfigurationError listing every invalid option
  */
 export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: Random): ResolvedConsumerOptions<T> {
   const read = new OptionReader("consumer options", options);
@@ -97,7 +97,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     messageListener: read.value("messageListener", undefined, isListener<T>, "a function"),
     listenerConcurrency: read.integer("listenerConcurrency", { default: 1, min: 1 }),
     batchReceivePolicy: readBatchReceivePolicy(read, "batchReceivePolicy"),
-    interceptors: [...read.value("interceptors", [], isInterceptors<T>, "a list of interceptors")],
+    interceptors: [...read.value("interceptors", [], isInterceptors<T>, "an array of interceptors")],
     startPaused: read.boolean("startPaused", false),
     properties: read.properties("properties"),
     subscriptionProperties: read.properties("subscriptionProperties"),
@@ -115,13 +115,13 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
   return Object.freeze(resolved);
 }
 
-/** A schema, or raw bytes where none is given: then T is Uint8Array. */
+/** Defaults to raw bytes, in which case T is Uint8Array. */
 export function readSchema<T>(read: OptionReader): SchemaType<T> {
   const fallback = Schema.bytes as SchemaType<unknown> as SchemaType<T>;
   return read.value("schema", fallback, isSchema<T>, "a Schema");
 }
 
-/** A name as the Java client makes them: a few random letters. */
+/** Returns a short random name, as the Java client does. */
 export function randomName(random: Random, length: number = NAME_LENGTH): string {
   return Array.from({ length }, () => String.fromCharCode(97 + Math.floor(random() * 26))).join("");
 }
@@ -146,14 +146,15 @@ function checkCombinations<T>(read: OptionReader, options: ResolvedConsumerOptio
     read.problem("readCompacted", true, `false for a ${subscriptionType} subscription`);
   }
   const { ackTimeoutMs, ackTimeoutTickMs, ackTimeoutRedeliveryBackoff } = options;
-  if (ackTimeoutMs > 0 && ackTimeoutMs < 1000) read.problem("ackTimeoutMs", ackTimeoutMs, "0 or an integer from 1000");
+  if (ackTimeoutMs > 0 && ackTimeoutMs < 1000)
+    read.problem("ackTimeoutMs", ackTimeoutMs, "0 or an integer of at least 1000");
   else if (ackTimeoutMs > 0 && ackTimeoutTickMs > ackTimeoutMs) {
     read.problem("ackTimeoutTickMs", ackTimeoutTickMs, "an integer from 100 to ackTimeoutMs");
   }
   if (ackTimeoutMs === 0 && ackTimeoutRedeliveryBackoff !== undefined) {
-    read.problem("ackTimeoutRedeliveryBackoff", ackTimeoutRedeliveryBackoff, "left out without ackTimeoutMs");
+    read.problem("ackTimeoutRedeliveryBackoff", ackTimeoutRedeliveryBackoff, "omitted unless ackTimeoutMs is set");
   }
   if (keySharedPolicy !== undefined && subscriptionType !== "Key_Shared") {
-    read.problem("keySharedPolicy", keySharedPolicy, `left out for a ${subscriptionType} subscription`);
+    read.problem("keySharedPolicy", keySharedPolicy, `omitted for ${subscriptionType} subscriptions`);
   }
 }

@@ -3,10 +3,9 @@ import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import type { OptionReader } from "../../options/option-reader.ts";
 import { PatternProblem, parseTopicsPattern, type TopicsPattern } from "../pattern/topics-pattern.ts";
 
-/** Which of the topics that match a pattern are consumed. */
+/** Whether a pattern matches persistent topics, non-persistent topics or both. */
 export type RegexSubscriptionMode = "PersistentOnly" | "NonPersistentOnly" | "AllTopics";
 
-/** What a consumer consumes. */
 export type TopicSelection =
   | { readonly kind: "topic"; readonly topic: string }
   | { readonly kind: "topics"; readonly topics: readonly string[] }
@@ -23,28 +22,29 @@ const MODES: Readonly<Record<RegexSubscriptionMode, TopicsModeName>> = {
   AllTopics: "ALL",
 };
 
-/** Reads `topic`, `topics` or `topicsPattern`, and what goes with the latter; each problem is the reader's. */
+/** Reads `topic`, `topics`, or `topicsPattern` and its related options. Reports problems to `read`. */
 export function readTopicSelection(read: OptionReader): TopicSelection {
   const given = (["topic", "topics", "topicsPattern"] as const).filter((name) => read.has(name));
   const [first = "topic", ...others] = given;
-  for (const name of others) read.problem(name, read.value(name, undefined, isAnything, ""), `left out with ${first}`);
+  for (const name of others)
+    read.problem(name, read.value(name, undefined, isAnything, ""), `omitted when ${first} is set`);
   if (first === "topicsPattern") return readPattern(read);
   for (const name of ["regexSubscriptionMode", "patternAutoDiscoveryPeriodMs"]) {
     const value = read.value(name, undefined, isAnything, "");
-    if (value !== undefined) read.problem(name, value, "left out without topicsPattern");
+    if (value !== undefined) read.problem(name, value, "omitted unless topicsPattern is set");
   }
   if (first === "topics") return { kind: "topics", topics: readTopics(read) };
   return { kind: "topic", topic: read.requiredText("topic") };
 }
 
-/** A list of topics without repetition, as for a consumer. */
+/** Reads a list of distinct topics. */
 export function readTopics(read: OptionReader): readonly string[] {
-  const expected = "an array of at least one topic name";
+  const expected = "a non-empty array of topic names";
   const topics = read.required("topics", [], isTopicList, expected);
   const names = new Set<string>();
   for (const topic of topics) {
     const name = fullName(topic);
-    if (names.has(name)) read.problem("topics", topic, "each topic once");
+    if (names.has(name)) read.problem("topics", topic, "free of duplicates");
     names.add(name);
   }
   return [...topics];
@@ -53,12 +53,12 @@ export function readTopics(read: OptionReader): readonly string[] {
 function readPattern(read: OptionReader): TopicSelection {
   const isText = (value: unknown): value is string | RegExp =>
     value instanceof RegExp || (typeof value === "string" && value !== "");
-  const given = read.required("topicsPattern", ".*", isText, "a regular expression or its text");
+  const given = read.required("topicsPattern", ".*", isText, "a RegExp or a non-empty string");
   const pattern = parse(read, given);
   const byDomain = pattern.domain === "non-persistent" ? "NonPersistentOnly" : "PersistentOnly";
   const mode = read.oneOf("regexSubscriptionMode", Object.keys(MODES) as RegexSubscriptionMode[], byDomain);
   if (pattern.domain !== undefined && mode !== byDomain && mode !== "AllTopics") {
-    read.problem("regexSubscriptionMode", mode, `one that has ${pattern.domain} topics, as topicsPattern says`);
+    read.problem("regexSubscriptionMode", mode, `a mode that includes the ${pattern.domain} topics of topicsPattern`);
   }
   return {
     kind: "pattern",
@@ -82,7 +82,7 @@ function fullName(topic: string): string {
   try {
     return TopicName.parse(topic).toString();
   } catch {
-    // The name is refused where it is used, with an error of its own.
+    // An invalid name is rejected later, with a more specific error.
     return topic;
   }
 }

@@ -8,7 +8,7 @@ import type { TopicSelection } from "../options/topic-selection.ts";
 import { PatternTopics } from "./pattern-topics.ts";
 import { TopicDiscovery } from "./topic-discovery.ts";
 
-/** Makes a consumer of all topics that match a pattern, now and later, and attaches it to those there are; maybe none. */
+/** Creates a pattern consumer and subscribes to the topics that currently match, if any. */
 export async function createPatternConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   selection: Extract<TopicSelection, { readonly kind: "pattern" }>,
@@ -19,7 +19,7 @@ export async function createPatternConsumer<T>(
   const topics = new PatternTopics(consumer.attachments);
   const { subscription, deadLetterPolicy: policy } = options;
   const { pattern } = selection;
-  // What it has put aside must not come back to it, whatever the pattern.
+  // Exclude the consumer's own dead letter and retry topics, even if they match.
   const isMeant = (topic: string): boolean =>
     pattern.matches(topic) && !(policy !== undefined && isLetterTopic(topic, subscription, policy));
   const discovery = new TopicDiscovery({

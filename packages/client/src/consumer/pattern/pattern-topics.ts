@@ -2,15 +2,15 @@ import { TopicName } from "@pulsewire/protocol";
 import type { PulsarError } from "../../errors.ts";
 import type { TopicAttachments } from "../multi-topics/topic-attachments.ts";
 
-/** Has a consumer consume exactly the topics and partitions that a pattern finds. */
+/** Keeps a consumer's topics and partitions in sync with those that match its pattern. */
 export class PatternTopics<T> {
   readonly #attachments: TopicAttachments<T>;
   #wanted: ReadonlySet<string> = new Set();
-  /** Of each topic how many partitions are wanted; 0 where it has none. */
+  /** Matching partitions per topic. 0 for a non-partitioned topic. */
   #partitionCounts: ReadonlyMap<string, number> = new Map();
-  /** Names that are being attached to, with their topics. */
+  /** Partitions being subscribed to, mapped to their topics. */
   readonly #adding: Map<string, string> = new Map();
-  /** Names that could not be attached to. */
+  /** Partitions that failed to subscribe. */
   readonly #failed: Set<string> = new Set();
   /** Names that have existed since subscribe(). They keep the initial position even if attaching succeeds only later. */
   #initial: Set<string> = new Set();
@@ -19,11 +19,7 @@ export class PatternTopics<T> {
     this.#attachments = attachments;
   }
 
-  /**
-   * Attaches to the first ones. One that cannot be attached to is tried again later and holds up nobody.
-   *
-   * @throws when that is so with every one of them
-   */
+  /** Subscribes to the initial matches. Failures are retried later. @throws if all of them fail */
   async addFirst(names: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
     this.#want(names);
     this.#initial = new Set(names);
@@ -33,7 +29,7 @@ export class PatternTopics<T> {
     if (first !== undefined && failures.every((failure) => failure !== undefined)) throw first;
   }
 
-  /** These are the names that match now. */
+  /** Applies the current set of matching names. */
   update(names: ReadonlySet<string>, triesFailedAgain: boolean): void {
     this.#want(names);
     for (const name of [...this.#attachments.partitionNames, ...this.#failed]) if (!names.has(name)) this.#remove(name);
@@ -56,7 +52,7 @@ export class PatternTopics<T> {
     this.#adding.delete(name);
     if (failure === undefined) this.#failed.delete(name);
     else this.#failed.add(name);
-    // It was deleted meanwhile.
+    // It may have been deleted while subscribing.
     if (!this.#wanted.has(name)) this.#remove(name);
     return failure?.code === "TOPIC_NOT_FOUND" ? undefined : failure;
   }

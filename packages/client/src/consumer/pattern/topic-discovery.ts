@@ -8,48 +8,47 @@ import type { TopicUpdates } from "../multi-topics/topics-consumer.ts";
 import { TopicListWatcher } from "./topic-list-watcher.ts";
 import type { TopicsPattern } from "./topics-pattern.ts";
 
-/** What is looked for, and who is told. */
 export interface TopicDiscoveryOptions {
   readonly pattern: TopicsPattern;
   readonly mode: TopicsModeName;
   readonly discoveryPeriodMs: number;
   readonly context: ClientContext;
   /**
-   * The full names that match now, partitions by their own.
+   * Receives the full names of the matching topics and partitions.
    *
-   * @param isLook whether a period has passed and the broker was asked: time to try again what did not work
+   * @param isLook true after a periodic poll, when failed topics should be retried
    */
   readonly onTopics: (names: ReadonlySet<string>, isLook: boolean) => void;
 }
 
-// How often a look is repeated that a watcher overtakes.
+// A poll is repeated if a watcher update arrives while it is in flight.
 const LOOKS = 3;
 
 /**
- * Finds the topics of a namespace that match a pattern: looks now and then, and where the broker can, is told at once. What
- * it is told may be incomplete, e.g. from a watcher that was not attached for a while, so that the looks have the last word.
+ * Discovers matching topics by polling and, if the broker supports it, with a watcher. Polls are authoritative, because
+ * a watcher can miss updates, e.g. while disconnected.
  */
 export class TopicDiscovery implements TopicUpdates {
   readonly #options: TopicDiscoveryOptions;
   #names: ReadonlySet<string> = new Set();
-  /** Raised by every change that a watcher tells of: a look that was under way is outdated then. */
+  /** Incremented by each watcher update, to invalidate a poll in flight. */
   #revision = 0;
   #abort: AbortController = new AbortController();
   #timer: Timer | undefined;
   #looking: Promise<void> = Promise.resolve();
   #watcher: TopicListWatcher | undefined;
-  /** False once a broker has said that it will not do it for this pattern. */
+  /** False once the broker has refused to watch this pattern. */
   #canWatch: boolean;
 
   constructor(options: TopicDiscoveryOptions) {
     const { mode, pattern, context } = options;
     this.#options = options;
-    // Watchers hear of persistent topics only.
+    // Watchers report only persistent topics.
     this.#canWatch =
       mode === "PERSISTENT" && pattern.brokerPattern !== undefined && context.serviceConnector !== undefined;
   }
 
-  /** Looks for the first time; errors that may pass are retried until the operation timeout. */
+  /** Lists the initial matches, retrying until the operation timeout. */
   async first(signal: AbortSignal): Promise<ReadonlySet<string>> {
     const { backoff, clock, random, operationTimeoutMs: timeoutMs } = this.#options.context;
     const names = await retry(() => this.#list(signal), { backoff, clock, random, timeoutMs, signal });
@@ -57,14 +56,14 @@ export class TopicDiscovery implements TopicUpdates {
     return this.#names;
   }
 
-  /** Goes on looking, first after one period, and watches. */
+  /** Starts the watcher and schedules the next poll. */
   start(): void {
     this.#abort = new AbortController();
     this.#schedule();
     this.#watch();
   }
 
-  /** Resolves when what was under way is given up. */
+  /** Resolves once work in progress is cancelled. */
   async stop(): Promise<void> {
     this.#abort.abort();
     this.#options.context.clock.clearTimeout(this.#timer);
@@ -99,11 +98,11 @@ export class TopicDiscovery implements TopicUpdates {
       onTopics(this.#names, true);
     } catch (error) {
       const { namespace } = pattern;
-      if (!signal.aborted) context.logger.warn("the topics of a pattern could not be listed", { namespace, error });
+      if (!signal.aborted) context.logger.warn("failed to list the topics for a pattern", { namespace, error });
     }
   }
 
-  /** What matches now; undefined when nothing has changed. */
+  /** Returns the current matches, or undefined if they are unchanged. */
   async #list(signal: AbortSignal): Promise<ReadonlySet<string> | undefined> {
     const { pattern, mode, context } = this.#options;
     const hash = topicListHash(this.#names);
@@ -150,17 +149,17 @@ export class TopicDiscovery implements TopicUpdates {
     if (this.#watcher !== watcher) return;
     this.#watcher = undefined;
     const code = PulsarError.isPulsarError(error) ? error.code : undefined;
-    // Else the next look tries again.
+    // Other errors are retried after the next poll.
     if (code === "NOT_SUPPORTED" || code === "NOT_ALLOWED") this.#canWatch = false;
     const { namespace } = this.#options.pattern;
-    this.#options.context.logger.debug("the topics of a pattern are not watched, but looked for", { namespace, error });
+    this.#options.context.logger.debug("topic list watcher failed, falling back to polling", { namespace, error });
   }
 
   #isMeant(topic: string): boolean {
     try {
       return this.#options.pattern.matches(TopicName.parse(topic).toString());
     } catch (error) {
-      this.#options.context.logger.warn("a broker lists a name that is none of a topic", { topic, error });
+      this.#options.context.logger.warn("the broker listed an invalid topic name", { topic, error });
       return false;
     }
   }

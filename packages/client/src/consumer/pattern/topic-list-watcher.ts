@@ -5,7 +5,6 @@ import type { PulsarError } from "../../errors.ts";
 import { Session } from "../../session/session.ts";
 import type { AttachAttempt, Attachment, TopicConnector } from "../../session/session-types.ts";
 
-/** What is watched, and who is told. */
 export interface TopicListWatcherOptions {
   readonly namespace: string;
   /** Without a domain. */
@@ -13,25 +12,22 @@ export interface TopicListWatcherOptions {
   readonly context: ClientContext;
   /** Connects to any broker. */
   readonly connector: TopicConnector;
-  /** `topicListHash` of the topics that are known; asked each time the watcher is attached. */
+  /** Returns the `topicListHash` of the known topics. Called on each attach. */
   readonly knownHash: () => string;
-  /** All topics that match, when they are not the known ones. */
+  /** Receives all matching topics if they differ from the known ones. */
   readonly onList: (topics: readonly string[]) => void;
-  /** Topics that came and went since. */
+  /** Receives incremental changes. */
   readonly onUpdate: (created: readonly string[], deleted: readonly string[]) => void;
-  /** It will hear nothing (more), e.g. NotSupportedError of a broker without watchers, or NotAllowedError for the pattern. */
+  /** Called on permanent failure, e.g. NotSupportedError without broker support or NotAllowedError for the pattern. */
   readonly onFailed: (error: unknown) => void;
 }
 
-/**
- * Has a broker tell of the persistent topics of a namespace that come and go (PIP-145). It outlives its connection: after a
- * loss it is attached to another, and hears what has changed meanwhile.
- */
+/** Watches a namespace for created and deleted persistent topics (PIP-145). Reconnects and catches up as needed. */
 export class TopicListWatcher implements Attachment {
   readonly #options: TopicListWatcherOptions;
   readonly #watcherId: number;
   readonly #session: Session;
-  /** The answer to WATCH_TOPIC_LIST and what came after it, until the session is ready. */
+  /** The WATCH_TOPIC_LIST response and later updates are buffered until the session is ready. */
   #answer: { readonly success: CommandWatchTopicListSuccess; readonly askedWith: string } | undefined;
   #early: CommandWatchTopicUpdate[] = [];
   #connection: Connection | undefined;
@@ -39,7 +35,7 @@ export class TopicListWatcher implements Attachment {
   constructor(options: TopicListWatcherOptions) {
     const { context, connector, namespace } = options;
     this.#options = options;
-    // Ids of watchers are apart from those of consumers: any that no other watcher of the client has will do.
+    // Watcher ids have their own namespace and only need to be unique within the client.
     this.#watcherId = context.nextConsumerId();
     this.#session = new Session({
       ...context,
@@ -50,12 +46,12 @@ export class TopicListWatcher implements Attachment {
     });
   }
 
-  /** Begins to watch; to be called once. */
+  /** Call once. */
   start(): void {
     this.#session.open().catch((error: unknown) => this.#options.onFailed(error));
   }
 
-  /** Never rejects. Nobody is told anything afterwards. */
+  /** Never rejects. No callbacks fire afterwards. */
   close(): Promise<void> {
     return this.#session.close();
   }
@@ -81,7 +77,7 @@ export class TopicListWatcher implements Attachment {
 
   onReady(): void {
     const answer = this.#answer;
-    // Without a change there is no list.
+    // The broker omits the list if the hash is unchanged.
     if (answer !== undefined && answer.success.topicsHash !== answer.askedWith) {
       this.#options.onList(answer.success.topic ?? []);
     }
@@ -105,7 +101,7 @@ export class TopicListWatcher implements Attachment {
       onTopicListUpdate: (update) => {
         if (this.#connection !== connection) return;
         this.#session.served();
-        // It may come together with the answer, which has the list that it changes.
+        // An update can arrive together with the response, whose list must be applied first.
         if (this.#session.connection === connection) this.#onUpdate(update);
         else this.#early.push(update);
       },

@@ -7,7 +7,7 @@ export interface LastMessageOptions extends RequestTarget {
   readonly partitionIndex: number;
 }
 
-/** Asks the broker for the last message of the topic, and remembers the answer for as long as it tells something. */
+/** Fetches and caches the topic's last message id. */
 export class LastMessage {
   readonly #options: LastMessageOptions;
   #known: CommandGetLastMessageIdResponse | undefined;
@@ -16,28 +16,28 @@ export class LastMessage {
     this.#options = options;
   }
 
-  /** Id of the last message; its entry id is -1 when the topic has none. */
+  /** The entry id is -1 if the topic is empty. */
   async getId(): Promise<MessageId> {
     const { partitionIndex, topic } = this.#options;
     return toLastMessageId(await this.request(), partitionIndex, topic);
   }
 
-  /** Whether the last message known is behind a position: then the broker need not be asked. */
+  /** Whether the cached id is already past a position, which saves a request. */
   isKnownAfter(passed: MessageId | undefined, start: StartPosition): boolean {
     return passed !== undefined && this.#known !== undefined && hasMessageAfter(this.#known, passed, start);
   }
 
-  /** Asks the broker; then {@link isAfter} compares with the answer. */
+  /** Updates the cached response that {@link isAfter} uses. */
   async refresh(): Promise<void> {
     this.#known = await this.request();
   }
 
-  /** Whether the topic has a message after a position, by the last answer. */
+  /** Whether the cached response shows a message after a position. */
   isAfter(passed: MessageId | undefined, start: StartPosition): boolean {
     return this.#known !== undefined && hasMessageAfter(this.#known, passed, start);
   }
 
-  /** Forgets the last answer: the subscription moved. */
+  /** Clears the cache after a seek. */
   forget(): void {
     this.#known = undefined;
   }
@@ -51,8 +51,8 @@ export class LastMessage {
 }
 
 /**
- * Where a subscription stands that has not been given any message yet. Undefined where the broker does not say: those before
- * protocol version 17, and any of a topic that is not stored.
+ * Returns the position of a subscription that has delivered nothing yet. Undefined before protocol version 17 and for
+ * non-persistent topics.
  */
 export async function findStart(
   connection: Connection,
@@ -71,20 +71,19 @@ export async function findStart(
   }
 }
 
-/** The last message id of GET_LAST_MESSAGE_ID_RESPONSE; its entry id is -1 when the topic has no message. */
 function toLastMessageId(response: CommandGetLastMessageIdResponse, partitionIndex: number, topic: string): MessageId {
   const { ledgerId, entryId, batchIndex = -1, batchSize = 0, firstChunkMessageId: first } = response.lastMessageId;
-  // Every client has its own way of leaving these out; a negative one is none.
+  // Implementations encode absent batch fields differently. Treat negative values as absent.
   const size = batchIndex >= 0 && batchSize <= 0 ? batchIndex + 1 : Math.max(0, batchSize);
   const firstChunk = first === undefined ? undefined : new MessageId(first.ledgerId, first.entryId, partitionIndex);
   return new MessageId(ledgerId, entryId, partitionIndex, Math.max(-1, batchIndex), size, firstChunk, topic);
 }
 
 /**
- * Whether the topic has a message after what a reader has read.
+ * Whether the topic has a message that the reader has not read.
  *
- * @param passed last message behind the reader; undefined before the first
- * @param start where the reader began or was sent by the last seek
+ * @param passed the last message read, if any
+ * @param start the start position or last seek target
  */
 function hasMessageAfter(
   response: CommandGetLastMessageIdResponse,
@@ -101,13 +100,13 @@ function hasMessageAfter(
       return isPast(last, start.id, start.isInclusive);
     case "latest":
     case "time":
-      // Only the broker knows which message that is: its cursor stands right before it.
+      // Only the broker knows the start message. Its cursor is just before it.
       return isAfterMarkDelete(last, response.consumerMarkDeletePosition);
   }
 }
 
 function isAfterMarkDelete(last: MessageId, markDelete: MessageIdData | undefined): boolean {
-  // Brokers before protocol version 17 do not say; the message published next will be found by the next call.
+  // Not reported before protocol version 17. A later call will find the next published message.
   if (markDelete === undefined) return false;
   const { ledgerId, entryId } = markDelete;
   return (compareInt64(last.ledger, ledgerId) || compareInt64(last.entry, entryId)) > 0;

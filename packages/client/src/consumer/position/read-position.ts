@@ -7,29 +7,25 @@ import { findStart, type LastMessage } from "./last-message.ts";
 import type { ResumePoint } from "./resume-point.ts";
 import type { StartPosition } from "./start-position.ts";
 
-/** What has arrived, and what the application has taken of it. */
 export type ReadInbox = Pick<
   Inbox<unknown>,
   "passed" | "isStartReached" | "resumePosition" | "oldestFirstChunk" | "filterFrom"
 > & { readonly queue: Pick<Inbox<unknown>["queue"], "closedWith" | "length"> };
 
-/** What a {@link ReadPosition} goes by. */
 export interface ReadPositionOptions {
   readonly consumerId: number;
   readonly inbox: ReadInbox;
   readonly chunks: Pick<ChunkCollector, "oldestFirstChunk">;
   readonly lastMessage: LastMessage;
   readonly resumePoint: ResumePoint;
-  /** Whether the broker keeps the subscription. */
   readonly isDurable: boolean;
-  /** Whether the topic keeps its messages. */
   readonly isPersistent: boolean;
   readonly errorContext: PulsarErrorContext;
 }
 
 const EARLIEST: StartPosition = { kind: "earliest" };
 
-/** How far the application has come in a topic: whether there is more, and where to go on after a lost connection. */
+/** Tracks the application's position in a topic, for `hasMessageAvailable` and for resuming after a reconnect. */
 export class ReadPosition {
   readonly #options: ReadPositionOptions;
 
@@ -37,14 +33,14 @@ export class ReadPosition {
     this.#options = options;
   }
 
-  /** Id of the last message of the topic. Rejects with NotSupportedError where none is kept. */
+  /** Rejects with NotSupportedError for a non-persistent topic. */
   async getLastMessageId(): Promise<MessageId> {
     const { isPersistent, lastMessage, errorContext } = this.#options;
     if (isPersistent) return lastMessage.getId();
-    throw new NotSupportedError("a non-persistent topic keeps no messages, so it has no last one", errorContext);
+    throw new NotSupportedError("a non-persistent topic has no last message id", errorContext);
   }
 
-  /** Whether a message comes after what was received: asks the broker unless the answer is known. */
+  /** Whether there is an unread message. Queries the broker only if necessary. */
   async hasMessageAvailable(): Promise<boolean> {
     const { inbox, isPersistent, lastMessage, resumePoint } = this.#options;
     const { queue } = inbox;
@@ -55,7 +51,7 @@ export class ReadPosition {
     return queue.length > 0 || lastMessage.isAfter(inbox.passed, resumePoint.start);
   }
 
-  /** A broker that forgets the subscription forgets what "latest" was: what is published meanwhile must not be missed. */
+  /** Pins "latest" to a position, so that a non-durable subscription misses nothing during a reconnect. */
   async onSubscribed(connection: Connection, request: RequestOptions): Promise<void> {
     const { consumerId, isDurable, isPersistent, resumePoint } = this.#options;
     if (isDurable || !isPersistent || !resumePoint.isRelative) return;
@@ -63,27 +59,27 @@ export class ReadPosition {
     if (start !== undefined) resumePoint.moveTo(start);
   }
 
-  /** To be called before anything that has arrived is dropped. @param isMoving whether the connection was lost by a seek */
+  /** Call before dropping prefetched messages. @param isMoving whether a seek caused the disconnect */
   onDisconnected(isMoving: boolean): void {
     const { inbox, isDurable, lastMessage } = this.#options;
     lastMessage.forget();
     if (!isDurable) this.#remember(isMoving);
-    // An administrator may move the subscription back before the start of a seek that is over.
+    // An administrator may reset the subscription to before the target of a completed seek.
     else if (inbox.isStartReached) inbox.filterFrom(EARLIEST);
   }
 
-  /** A seek has moved the subscription. */
+  /** Called after a seek. */
   moveTo(position: StartPosition): void {
     this.#options.resumePoint.moveTo(position);
     this.#options.lastMessage.forget();
   }
 
-  /** The broker forgets a non-durable subscription: the next one begins behind what the application has. */
+  /** The broker drops a non-durable subscription on disconnect, so record where to resume. */
   #remember(isMoving: boolean): void {
     const { inbox, chunks, resumePoint } = this.#options;
     const position = inbox.resumePosition;
     if (position === undefined) {
-      // The next subscription begins with everything where this one stood at a time. A seek keeps it.
+      // A timestamp position resubscribes from the earliest message and needs the filter. A seek keeps the cursor.
       if (!isMoving) inbox.filterFrom(resumePoint.start);
       return;
     }

@@ -4,8 +4,8 @@ import type { StartPosition } from "./start-position.ts";
 const EARLIEST: StartPosition = { kind: "earliest" };
 
 /**
- * Where a subscription that the broker does not keep begins, and begins again after a lost connection. A durable one has
- * its position at the broker and needs this only for what a seek leaves out.
+ * Where a non-durable subscription starts, and resumes after a reconnect. A durable one uses this only for filtering
+ * after a seek, because the broker stores its position.
  */
 export class ResumePoint {
   #start: StartPosition | undefined;
@@ -13,8 +13,8 @@ export class ResumePoint {
   #rollbackSec: number | undefined;
 
   /**
-   * @param start undefined leaves it to the subscription's initial position
-   * @param rollbackSec seconds before now at which it begins instead
+   * @param start undefined to use the subscription's initial position
+   * @param rollbackSec starts this many seconds in the past instead
    */
   constructor(start: StartPosition | undefined, rollbackSec: number | undefined) {
     this.#start = start;
@@ -22,27 +22,26 @@ export class ResumePoint {
     this.#rollbackSec = rollbackSec;
   }
 
-  /** What the filter goes by, and what was read is compared with. */
+  /** The position used for filtering and for `hasMessageAvailable`. */
   get start(): StartPosition {
     return this.#start ?? EARLIEST;
   }
 
-  /** What SUBSCRIBE names: the start, or the first chunk of a message that was not taken there. */
+  /** The position sent in SUBSCRIBE: `start`, or the earlier first chunk of an unread message. */
   get subscribeFrom(): StartPosition | undefined {
     return this.#subscribeFrom;
   }
 
-  /** Whether only the broker knows where that is: behind the last message, or at a time, of the moment it is asked. */
+  /** Whether the position depends on when the broker handles SUBSCRIBE. */
   get isRelative(): boolean {
     return this.#subscribeFrom === undefined || this.#subscribeFrom.kind === "latest";
   }
 
-  /** `start_message_rollback_duration_sec`, until there is something to go on from. */
+  /** `start_message_rollback_duration_sec`, until there is a position to resume from. */
   get rollbackSec(): number | undefined {
     return this.#rollbackSec;
   }
 
-  /** A seek has moved the subscription. */
   moveTo(position: StartPosition): void {
     this.#start = position;
     this.#subscribeFrom = position;
@@ -50,9 +49,9 @@ export class ResumePoint {
   }
 
   /**
-   * The connection is lost: the next SUBSCRIBE begins behind what the application has.
+   * Sets the position for the next SUBSCRIBE after a disconnect.
    *
-   * @param firstChunks of messages behind the position, which may begin before it
+   * @param firstChunks first chunks of unread messages, which may precede the position
    */
   resumeAt(position: StartPosition, firstChunks: readonly (MessageId | undefined)[]): void {
     this.moveTo(position);

@@ -7,7 +7,6 @@ import { sleep } from "../../util/sleep.ts";
 import type { SeekFunction, SeekTarget } from "../consumer.ts";
 import { type StartPosition, toStartPosition } from "./start-position.ts";
 
-/** What a seeker works with. */
 export interface SeekerOptions {
   readonly session: Session;
   readonly consumerId: number;
@@ -16,17 +15,17 @@ export interface SeekerOptions {
   readonly clock: Clock;
   readonly operationTimeoutMs: number;
   readonly startMessageIdInclusive: boolean;
-  /** Aborted when the consumer ends. */
+  /** Aborted when the consumer closes or fails. */
   readonly signal: AbortSignal;
-  /** Sends what must reach the subscription before it moves. */
+  /** Flushes anything that must reach the broker before the seek. */
   readonly prepare: () => void;
-  /** The subscription has moved: forget what came from the old place. */
+  /** Discards the state of the old position. */
   readonly moveTo: (position: StartPosition) => void;
-  /** The broker did not do, or did not confirm, what looked like the move. */
+  /** Called if the seek fails or is unconfirmed after `moveTo` has run. */
   readonly onRefused: () => void;
 }
 
-/** Milliseconds before a seek that met an unload is asked for again; doubled each time. */
+/** Initial delay before retrying a seek interrupted by a topic unload. Doubles on each retry. */
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 1000;
 
@@ -37,9 +36,8 @@ interface Attempt {
 }
 
 /**
- * Moves a subscription. A broker disconnects the consumers of a subscription that moves, and only then answers: so the
- * CLOSE_CONSUMER is taken for the move, and the seek is done when the answer is there and the consumer is attached again.
- * Several seeks run one after the other.
+ * Runs seeks one at a time. The broker disconnects consumers before it responds to SEEK, so CLOSE_CONSUMER is treated
+ * as the moment the cursor moves. A seek completes once the response arrives and the consumer has resubscribed.
  */
 export class Seeker {
   readonly #options: SeekerOptions;
@@ -50,7 +48,7 @@ export class Seeker {
     this.#options = options;
   }
 
-  /** Whether a seek is under way and the broker has closed the consumer for it. */
+  /** Whether the broker has closed the consumer for a seek in progress. */
   get isMoving(): boolean {
     return this.#attempt?.hasMoved === true;
   }
@@ -64,7 +62,7 @@ export class Seeker {
     await done;
   }
 
-  /** Event: the broker closed the consumer on a connection. True when that is part of a seek. */
+  /** Returns true if the close is part of a seek. */
   onClosedByBroker(connection: Connection): boolean {
     const attempt = this.#attempt;
     if (attempt?.connection !== connection) return false;
@@ -89,11 +87,11 @@ export class Seeker {
       } catch (error) {
         hasMoved ||= attempt.hasMoved;
         this.#attempt = undefined;
-        // Whether the broker has moved it is not known, and doing it twice does no harm.
+        // The outcome is unknown, but seeking is idempotent.
         if (isConnectionLoss(error) && clock.monotonicNow() < deadline) continue;
         if (isOfBroker(error) && clock.monotonicNow() + delayMs < deadline) {
           await sleep(delayMs, clock, signal);
-          // The topic was unloaded meanwhile, which may be told after the refusal.
+          // Retry if the topic was unloaded. The broker may report that after the error.
           if (attempt.hasMoved || session.connection !== connection) continue;
         }
         if (hasMoved) this.#options.onRefused();
@@ -112,7 +110,7 @@ export class Seeker {
   }
 }
 
-/** Whether it is the broker's word, and not that of a clock or of a consumer that is closed. */
+/** False for a local timeout or close. */
 function isOfBroker(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && error.code !== "TIMEOUT" && error.code !== "ALREADY_CLOSED";
 }
@@ -122,10 +120,10 @@ function isConnectionLoss(error: unknown): boolean {
 }
 
 /**
- * Where one topic or partition is to go.
+ * Resolves and validates the seek target of one topic or partition.
  *
- * @returns undefined where a function wants it left alone
- * @throws InvalidConfigurationError for a target that is none, or what the function throws
+ * @returns undefined if a seek function skips it
+ * @throws InvalidConfigurationError for an invalid target, or the function's error
  */
 export function chooseSeekTarget(target: SeekTarget | SeekFunction, topic: string): SeekTarget | undefined {
   const chosen = typeof target === "function" ? target(topic) : target;
@@ -140,7 +138,7 @@ function toPosition(target: SeekTarget | undefined, isInclusive: boolean): Start
     return { kind: "time", publishTime: timestamp };
   }
   const given = typeof timestamp === "number" ? `{ timestamp: ${timestamp} }` : `{ timestamp: a ${typeof timestamp} }`;
-  const expected = "a message id, { timestamp } in milliseconds since 1970, or a function that gives one";
+  const expected = "a message id, { timestamp } in milliseconds since the epoch, or a function that returns either";
   throw new InvalidConfigurationError("seek", [{ option: "target", given, expected }]);
 }
 
@@ -148,7 +146,7 @@ function toSeekBody(target: SeekTarget): Pick<CommandSeek, "messageId" | "messag
   return MessageId.isMessageId(target) ? { messageId: toSeekId(target) } : { messagePublishTime: target.timestamp };
 }
 
-/** A broker goes on at the entry; which messages of a batch are wanted it takes from the ack_set alone. */
+/** The broker seeks to an entry. Only `ack_set` selects messages within a batch. */
 function toSeekId(id: MessageId): MessageIdData {
   const { ledger, entry } = id.firstChunkMessageId ?? id;
   const position = { ledgerId: ledger, entryId: entry };

@@ -7,14 +7,14 @@ export type StartPosition =
   | { readonly kind: "id"; readonly id: MessageId; readonly isInclusive: boolean }
   | { readonly kind: "time"; readonly publishTime: number };
 
-/** The position that an id stands for; the ids `earliest` and `latest` are positions of their own. */
+/** `MessageId.earliest` and `MessageId.latest` map to their own kinds. */
 export function toStartPosition(id: MessageId, isInclusive: boolean): StartPosition {
   if (id.equals(MessageId.earliest)) return { kind: "earliest" };
   if (id.equals(MessageId.latest)) return { kind: "latest" };
   return { kind: "id", id, isInclusive };
 }
 
-/** `start_message_id` of a SUBSCRIBE. The broker begins with the whole entry, or before it: the rest is filtered here. */
+/** Builds `start_message_id`. The broker starts at or before that entry, and {@link StartFilter} drops the excess. */
 export function toStartMessageId(position: StartPosition): MessageIdData {
   switch (position.kind) {
     case "earliest":
@@ -30,11 +30,11 @@ export function toStartMessageId(position: StartPosition): MessageIdData {
   }
 }
 
-/** Whether a message with the id `last` comes after a position that was passed: is there anything to read? */
+/** Whether `last` is still unread for a reader positioned at `id`. */
 export function isPast(last: MessageId, id: MessageId, isInclusive: boolean): boolean {
   const order = compareInt64(last.ledger, id.ledger) || compareInt64(last.entry, id.entry);
   if (order !== 0) return order > 0;
-  // Without batch index the position is the whole entry.
+  // An id without a batch index stands for the whole entry.
   if (id.batchIndex < 0 || last.batchIndex < 0) return isInclusive;
   return isInclusive ? last.batchIndex >= id.batchIndex : last.batchIndex > id.batchIndex;
 }
@@ -45,14 +45,14 @@ function toPlainId(id: MessageId): MessageIdData {
 }
 
 /**
- * Leaves out what comes before a start position. The broker begins with the entry of the start, or with the one before it
- * where the start is inside a batch, so a part of what arrives is not wanted. A durable subscription begins with the entry
- * itself: when an earlier one arrives, somebody else has moved the subscription back, and the start holds no more.
+ * Skips messages before a start position. The broker starts at that entry, or one earlier for a position inside a
+ * batch. A durable subscription always starts at the entry itself, so an earlier one means that the cursor was reset
+ * externally, and filtering stops.
  */
 export class StartFilter {
   readonly #ledger: Int64;
   readonly #entry: Int64;
-  /** First index that is wanted of the start's own entry; infinite for none. */
+  /** First batch index to deliver from the start entry, or Infinity for none. */
   readonly #firstIndex: number;
   readonly #publishTime: number;
   readonly #isDurable: boolean;
@@ -68,14 +68,14 @@ export class StartFilter {
     this.#publishTime = position.kind === "time" ? position.publishTime : Number.NEGATIVE_INFINITY;
   }
 
-  /** True once an entry at or after the start has arrived, or the start does not hold any more. */
+  /** True once an entry at or after the start has arrived, or the cursor was reset. */
   get isReached(): boolean {
     return this.#isReached || this.#isMovedBack;
   }
 
-  /** First index that is wanted of an entry: 0 for all of it, infinite for nothing. */
+  /** Returns the first batch index to deliver: 0 for all, Infinity for none. */
   firstIndexOf(ledger: Int64, entry: Int64, publishTime: Int64): number {
-    // What was published with a slow clock may stand behind the first message of the time asked for: it is wanted.
+    // Stop checking times once the start is reached: clock skew can give later messages earlier publish times.
     if (!this.#isReached && publishTime < this.#publishTime) return Number.POSITIVE_INFINITY;
     const order = compareInt64(ledger, this.#ledger) || compareInt64(entry, this.#entry);
     if (order < 0 && !this.#isDurable) return Number.POSITIVE_INFINITY;

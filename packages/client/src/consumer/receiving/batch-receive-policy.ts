@@ -1,19 +1,17 @@
 import type { OptionReader } from "../../options/option-reader.ts";
 
-/** When `batchReceive()` has enough: as soon as one of the limits is reached. Names and defaults of the Java client. */
+/** `batchReceive()` resolves as soon as any of these limits is reached. Names and defaults match the Java client. */
 export interface BatchReceivePolicy {
-  /** Messages. Default -1: no limit. */
+  /** Maximum number of messages. Default -1: no limit. */
   readonly maxNumMessages?: number | undefined;
-  /** Bytes of payload; the message that reaches it is the last one. Default 10 MiB; -1 for no limit. */
+  /** Payload bytes. The message that reaches the limit is included. Default 10 MiB; -1 for no limit. */
   readonly maxNumBytes?: number | undefined;
-  /** Milliseconds from the call. Default 100; 0 for no limit, then one of the others must be there. */
+  /** Milliseconds from the call. Default 100; 0 disables the timeout and requires another limit. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** A {@link BatchReceivePolicy} with its defaults. */
 export type ResolvedBatchReceivePolicy = Readonly<Record<keyof BatchReceivePolicy, number>>;
 
-/** Reads such an option. */
 export function readBatchReceivePolicy(read: OptionReader, name: string): ResolvedBatchReceivePolicy {
   const nested = read.nested(name);
   const policy = {
@@ -23,7 +21,7 @@ export function readBatchReceivePolicy(read: OptionReader, name: string): Resolv
   };
   const { maxNumMessages, maxNumBytes, timeoutMs } = policy;
   if (maxNumMessages < 1 && maxNumBytes < 1 && timeoutMs === 0) {
-    nested.problem("timeoutMs", timeoutMs, "an integer from 1 without another limit");
+    nested.problem("timeoutMs", timeoutMs, "at least 1 unless maxNumMessages or maxNumBytes sets a limit");
   }
   nested.finish();
   return Object.freeze(policy);

@@ -5,12 +5,12 @@ import { untilAborted } from "../../util/until-aborted.ts";
 import type { ReceiveQueue } from "../inbox/receive-queue.ts";
 import type { ResolvedBatchReceivePolicy } from "./batch-receive-policy.ts";
 
-/** Draws batches from a queue. Several calls at a time are served one after the other, in their order. */
+/** Implements `batchReceive()`. Concurrent calls are served in order. */
 export class BatchReceiver<T, M extends Message<T>> {
   readonly #queue: Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
   readonly #policy: ResolvedBatchReceivePolicy;
   readonly #clock: Clock;
-  readonly #timeIsUp: TimeoutError = new TimeoutError("the time of a batch is up");
+  readonly #timeIsUp: TimeoutError = new TimeoutError("batch receive timed out");
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -24,14 +24,14 @@ export class BatchReceiver<T, M extends Message<T>> {
   }
 
   /**
-   * Messages until the policy is met, none if none came. An abort ends it with what was taken; without any it rejects with
-   * the signal's reason. Rejects when the queue is closed: what was taken comes again.
+   * Collects messages until the policy is met. On abort, resolves with a partial batch, or rejects if it is empty.
+   * Rejects if the queue closes, and the collected messages are redelivered.
    */
   receive(signal: AbortSignal | undefined): Promise<Message<T>[]> {
     const startedAtMs = this.#clock.monotonicNow();
     const before = this.#last;
     const batch = untilAborted(signal, () => before).then(() => this.#collect(startedAtMs, signal));
-    // Also those before it: a call that is aborted in the line lets nobody past them. Their messages are the callers' alone.
+    // Wait for `before` too, so that aborting a queued call keeps the order. Drop the results to avoid retaining them.
     this.#last = Promise.allSettled([before, batch]).then(() => {});
     return batch;
   }
@@ -51,7 +51,7 @@ export class BatchReceiver<T, M extends Message<T>> {
     }
   }
 
-  /** Waits for a message; undefined when the batch is to end with what it has. */
+  /** Waits for a message. Returns undefined to end the batch. */
   async #next(
     startedAtMs: number,
     timeoutMs: number,

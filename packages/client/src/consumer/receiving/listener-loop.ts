@@ -6,32 +6,30 @@ import type { SubscriptionType } from "../options/consumer-options.ts";
 import type { MessageListener } from "./message-listener.ts";
 import { callListener } from "./receiving-diagnostics.ts";
 
-/** What a {@link ListenerLoop} works with. */
 export interface ListenerLoopOptions<T, M extends Message<T>> {
   readonly queue: Pick<ReceiveQueue<M>, "tryTake" | "take">;
   readonly listener: MessageListener<T>;
-  /** Calls of the listener that may be under way at the same time. */
+  /** Maximum number of concurrent listener calls. */
   readonly concurrency: number;
   readonly subscriptionType: SubscriptionType;
   readonly consumer: Consumer<T>;
   readonly onError: (message: Message<T>, error: unknown) => void;
 }
 
-/** Which loop's listener runs: it may close its own consumer, which must not wait for it then. */
+/** The loop whose listener is running. A listener that closes its own consumer must not wait for itself. */
 const running: AsyncLocalStorage<object> = new AsyncLocalStorage();
 
 /**
- * Calls the listener with one message after the other, or with several at a time. On a Key_Shared subscription messages of
- * the same key follow one another all the same. What it holds are only messages whose turn has come: the others wait in
- * the queue, and pace the broker there.
+ * Calls the listener with bounded concurrency, preserving per-key order on Key_Shared subscriptions. Messages stay in
+ * the queue until a slot is free, which applies backpressure to the broker.
  */
 export class ListenerLoop<T, M extends Message<T>> {
   readonly #options: ListenerLoopOptions<T, M>;
   readonly #stop: AbortController = new AbortController();
-  /** Messages that wait for one of their key to be done with, by key, the one in the listener's hands not among them. */
+  /** Messages queued behind a running call with the same key. */
   readonly #waiting: Map<string, M[]> = new Map();
   readonly #hasKeyOrder: boolean;
-  /** Messages in hand: with the listener, or waiting for their key. */
+  /** Messages being processed or waiting for their key. */
   #held = 0;
   #taking: Promise<void> = Promise.resolve();
   #onFreed: (() => void) | undefined;
@@ -42,15 +40,12 @@ export class ListenerLoop<T, M extends Message<T>> {
     this.#hasKeyOrder = options.concurrency > 1 && options.subscriptionType === "Key_Shared";
   }
 
-  /** Begins; ends by itself when the queue is closed. */
+  /** Runs until stopped or the queue closes. */
   start(): void {
     this.#taking = this.#run();
   }
 
-  /**
-   * Takes no more messages; resolves when the listener is done with those in hand. A call by the listener itself does not
-   * wait for the listener.
-   */
+  /** Stops taking messages and waits for those in progress, unless called from the listener itself. */
   stop(): Promise<void> {
     this.#stop.abort();
     if (running.getStore() === this) return Promise.resolve();
@@ -59,7 +54,7 @@ export class ListenerLoop<T, M extends Message<T>> {
   }
 
   async #untilIdle(): Promise<void> {
-    // A message may have been handed out in this moment, and not be in hand yet.
+    // A message may have just left the queue without being counted in `#held` yet.
     await this.#taking;
     while (this.#held > 0) await this.#freed();
   }
@@ -73,14 +68,14 @@ export class ListenerLoop<T, M extends Message<T>> {
         continue;
       }
       const message = queue.tryTake() ?? (await queue.take({ signal }).catch(() => undefined));
-      // Closed or stopped: no message is taken by that.
+      // Closed or stopped. No message was consumed.
       if (message === undefined) return;
       this.#held += 1;
       this.#handle(message);
     }
   }
 
-  /** Resolves when a message in hand is done with. */
+  /** Resolves when the next listener call finishes. */
   #freed(): Promise<void> {
     return new Promise((resolve) => {
       const before = this.#onFreed;
@@ -113,7 +108,7 @@ export class ListenerLoop<T, M extends Message<T>> {
     });
   }
 
-  /** Calls the listener; a call that ends at once costs no promise. */
+  /** Avoids allocating a promise for a synchronous listener. */
   #call(message: M, then: () => void): void {
     const { listener, consumer, onError } = this.#options;
     let outcome: void | Promise<void>;
@@ -142,7 +137,7 @@ export class ListenerLoop<T, M extends Message<T>> {
   }
 }
 
-/** What the order of a message goes by; undefined when nothing does. */
+/** Returns the key that determines the message's order, if any. */
 function keyOf<T>({ orderingKey, key }: Message<T>): string | undefined {
   return orderingKey === undefined ? key : `o${orderingKey.toString("latin1")}`;
 }

@@ -3,18 +3,17 @@ import type { Message } from "../../message.ts";
 import type { ReceiveQueue } from "../inbox/receive-queue.ts";
 import { type DiagnosedReceiver, diagnosedReceive, isReceiveObserved } from "./receiving-diagnostics.ts";
 
-/** What is iterated over. */
 export interface MessageStream<T, M extends Message<T>> {
   readonly queue: Pick<ReceiveQueue<M>, "tryTake" | "take">;
   readonly signal: AbortSignal | undefined;
   readonly of: DiagnosedReceiver;
 }
 
-/** Iterates over a queue: a message that is there costs one settled promise, no wait. Ends at the close or the abort. */
+/** Iterates over a queue until close or abort. An already queued message costs only one resolved promise. */
 export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIterator<Message<T>> {
   readonly #stream: MessageStream<T, M>;
   readonly #stop: AbortController = new AbortController();
-  /** Ends a wait: the caller's signal or the end of the iteration. */
+  /** Aborted by the caller's signal or when the iteration ends. */
   readonly #signal: AbortSignal;
   #isDone = false;
 
@@ -45,7 +44,7 @@ export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIt
     return Promise.resolve({ done: false, value: message });
   }
 
-  /** Ends the iteration; a `next` that waits ends too, and takes no message with it. */
+  /** Also ends a pending `next()` without consuming a message. */
   return(): Promise<IteratorResult<Message<T>, undefined>> {
     this.#isDone = true;
     this.#stop.abort();
@@ -54,7 +53,7 @@ export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIt
 
   #waitForNext(): Promise<IteratorResult<Message<T>, undefined>> {
     const next = this.#wait();
-    // The consumer may fail before the loop comes to look.
+    // Avoids an unhandled rejection if the consumer fails before the promise is awaited.
     next.catch(() => {});
     return next;
   }

@@ -2,7 +2,7 @@ import type { Message } from "../../message.ts";
 import type { Consumer } from "../consumer.ts";
 
 /**
- * Gets every message of a consumer. It acknowledges them itself. What it throws, or rejects with, is told by the event
- * `listenerError`, and the message is negatively acknowledged; the next messages come all the same.
+ * Handles each message and is responsible for acknowledging it. If it throws or rejects, the consumer negatively
+ * acknowledges the message, emits `listenerError` and continues.
  */
 export type MessageListener<T> = (message: Message<T>, consumer: Consumer<T>) => void | Promise<void>;

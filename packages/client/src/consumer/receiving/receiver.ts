@@ -18,10 +18,8 @@ import { ListenerLoop } from "./listener-loop.ts";
 import { MessageIterator } from "./message-iterator.ts";
 import { type DiagnosedReceiver, diagnosedReceive, isReceiveObserved } from "./receiving-diagnostics.ts";
 
-/** Where messages are taken from. */
 export type MessageQueue<M> = Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
 
-/** What a {@link Receiver} works with. */
 export interface ReceiverOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: Pick<ClientContext, "clock" | "operationTimeoutMs">;
@@ -30,19 +28,18 @@ export interface ReceiverOptions<T> {
   readonly totals: Pick<ConsumerTotals, "receiveFailed">;
   readonly onListenerError: (event: ConsumerEvents["listenerError"]) => void;
   readonly errorContext: PulsarErrorContext;
-  /** Present with interceptors. */
   readonly interception: ConsumerInterception<T> | undefined;
 }
 
-/** Hands out what is in the queue of a consumer: one by one, in batches, as an iterator, or to the listener. */
+/** Delivers queued messages through `receive()`, `batchReceive()`, an iterator or the listener. */
 export class Receiver<T> {
   readonly #options: ReceiverOptions<T>;
   readonly #queue: MessageQueue<Message<T>>;
   readonly #batches: BatchReceiver<T, Message<T>>;
   readonly #listener: ListenerLoop<T, Message<T>> | undefined;
-  readonly #notReceived = (): PulsarError => {
+  readonly #createTimeoutError = (timeoutMs: number): PulsarError => {
     this.#options.totals.receiveFailed += 1;
-    return new TimeoutError("no message within the time allowed", this.#options.errorContext);
+    return new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`, this.#options.errorContext);
   };
 
   constructor(given: ReceiverOptions<T>) {
@@ -75,23 +72,23 @@ export class Receiver<T> {
     );
   }
 
-  /** @throws NotAllowedError with a listener */
+  /** @throws NotAllowedError if a listener is set */
   messages({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<Message<T>> {
     if (this.#listener !== undefined) throw this.#hasListener();
     return new MessageIterator<T, Message<T>>({ queue: this.#queue, signal, of: this.#diagnosed });
   }
 
-  /** Begins to call the listener, if there is one. */
+  /** Starts the listener, if any. */
   start(): void {
     this.#listener?.start();
   }
 
-  /** Whether a close has to {@link stop} it first. */
+  /** If true, call {@link stop} before closing. */
   get isListening(): boolean {
     return this.#listener !== undefined;
   }
 
-  /** Calls the listener no more, and waits for it no longer than the operation timeout. */
+  /** Stops the listener and waits up to the operation timeout for running calls. */
   async stop(): Promise<void> {
     const { clock, operationTimeoutMs } = this.#options.context;
     let onTimeout = (): void => {};
@@ -106,9 +103,9 @@ export class Receiver<T> {
   #take({ timeoutMs, signal }: ReceiveOptions): Promise<Message<T>> {
     if (timeoutMs !== undefined && (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs))) {
       const problem = { option: "timeoutMs", given: String(timeoutMs), expected: "a number of milliseconds" };
-      return rejected(new InvalidConfigurationError("options of receive", [problem]));
+      return rejected(new InvalidConfigurationError("receive options", [problem]));
     }
-    return this.#queue.take({ timeoutMs, signal, onTimeout: this.#notReceived });
+    return this.#queue.take({ timeoutMs, signal, onTimeout: this.#createTimeoutError });
   }
 
   get #diagnosed(): DiagnosedReceiver {
@@ -117,7 +114,7 @@ export class Receiver<T> {
   }
 
   #hasListener(): NotAllowedError {
-    return new NotAllowedError("messages go to the messageListener of this consumer", this.#options.errorContext);
+    return new NotAllowedError("cannot receive from a consumer that has a messageListener", this.#options.errorContext);
   }
 }
 

@@ -11,22 +11,17 @@ import { diagnosedConsumer } from "../acknowledgement/acknowledgement-diagnostic
 import type { Consumer } from "../consumer.ts";
 import type { MessageListener } from "./message-listener.ts";
 
-/** Whose receiving is told of. */
 export interface DiagnosedReceiver {
   readonly consumer: Pick<Consumer<never>, "topic" | "subscription" | "name">;
   readonly isDurable: boolean;
 }
 
-/** Whether anybody wants to be told of receives: asked before {@link diagnosedReceive}, which costs something. */
+/** Check this first to avoid the overhead of {@link diagnosedReceive}. */
 export function isReceiveObserved(): boolean {
   return receiveStart.hasSubscribers || receiveEnd.hasSubscribers;
 }
 
-/**
- * Tells of a receive.
- *
- * @param toMessages what it has handed out
- */
+/** Publishes start and end events around a receive. */
 export function diagnosedReceive<R>(
   { consumer, isDurable }: DiagnosedReceiver,
   isBatch: boolean,
@@ -43,7 +38,7 @@ export function diagnosedReceive<R>(
   return received;
 }
 
-/** Calls a listener, and tells of it if anybody wants to know. Throws and gives back what the listener does. */
+/** Calls the listener and publishes start and end events if there are subscribers. */
 export function callListener<T>(
   listener: MessageListener<T>,
   message: Message<T>,

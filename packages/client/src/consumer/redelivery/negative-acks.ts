@@ -2,29 +2,28 @@ import { compareInt64, type Int64 } from "@pulsewire/protocol";
 import type { Clock, Timer } from "../../util/clock.ts";
 import { EntryMap } from "../entry-map.ts";
 
-/** An entry of a topic, e.g. one to be delivered again; for a chunked message each chunk is one. */
+/** Identifies an entry in a topic. Each chunk of a message is its own entry. */
 export interface EntryPosition {
   readonly ledger: Int64;
   readonly entry: Int64;
 }
 
-/** Shortest delay, as in the Java client: below it a broker and a failing consumer would only spin. */
+/** Matches the Java client. A shorter delay would put a failing consumer in a tight redelivery loop. */
 const MIN_DELAY_MS = 100;
 
-/** What {@link NegativeAcks} work with. */
 export interface NegativeAcksOptions {
   readonly clock: Clock;
   /** Milliseconds from the negative acknowledgement to the redelivery. */
   readonly negativeAckRedeliveryDelayMs: number;
-  /** Lowest bits of a due time, in milliseconds, that do not count, so that entries share a command; fewer for short delays. */
+  /** Low bits of the due time to round off, so that entries share a command. Reduced for short delays. */
   readonly negativeAckPrecisionBitCnt: number;
   /** Called with the entries that are due. */
   readonly redeliver: (entries: readonly EntryPosition[]) => void;
 }
 
 /**
- * Remembers what was acknowledged negatively until its delay is over, then names it all in one go. A broker knows
- * nothing of a negative acknowledgement until then. One timer runs for the earliest due time, none when nothing waits.
+ * Holds negatively acknowledged entries until their delay expires, then requests redelivery in bulk. Nothing is sent to
+ * the broker before that. A single timer runs for the earliest due time.
  */
 export class NegativeAcks {
   readonly #clock: Clock;
@@ -33,7 +32,7 @@ export class NegativeAcks {
   readonly #redeliver: (entries: readonly EntryPosition[]) => void;
   /** Due time of each entry. */
   readonly #due: EntryMap<number> = new EntryMap();
-  /** Entries by due time, in no order: delays may differ. */
+  /** Entries by due time. Unsorted, because delays vary. */
   readonly #buckets: Map<number, EntryPosition[]> = new Map();
   #timer: Timer | undefined;
   /** When the timer fires. */
@@ -51,16 +50,11 @@ export class NegativeAcks {
     this.#redeliver = redeliver;
   }
 
-  /** Entries that wait for their time. */
   get size(): number {
     return this.#due.size;
   }
 
-  /**
-   * Adds an entry; one that waits already keeps its time, so a batch comes back once.
-   *
-   * @param delayMs instead of the usual delay
-   */
+  /** An already scheduled entry keeps its due time, so a batch is redelivered only once. */
   add(ledger: Int64, entry: Int64, delayMs: number = this.#delayMs): void {
     if (this.#due.has(ledger, entry)) return;
     const delay = Math.max(delayMs, MIN_DELAY_MS);
@@ -72,12 +66,12 @@ export class NegativeAcks {
     if (due < this.#armedFor) this.#arm();
   }
 
-  /** Forgets an entry, e.g. since it was acknowledged after all. */
+  /** Cancels an entry's redelivery. */
   delete(ledger: Int64, entry: Int64): void {
     if (this.#due.size > 0) this.#due.delete(ledger, entry);
   }
 
-  /** Forgets the entries before one, e.g. since all of them were acknowledged. @param isInclusive that one too */
+  /** Cancels redeliveries up to an entry, for a cumulative acknowledgement. */
   deleteUpTo(
     ledger: Int64,
     entry: Int64,
@@ -91,7 +85,6 @@ export class NegativeAcks {
     });
   }
 
-  /** Forgets everything: the broker redelivers by itself, or the consumer is closed. */
   clear(): void {
     this.#due.clear();
     this.#buckets.clear();
@@ -100,7 +93,7 @@ export class NegativeAcks {
     this.#armedFor = Number.POSITIVE_INFINITY;
   }
 
-  /** Sets the timer for the earliest of the due times. */
+  /** Sets the timer for the earliest due time. */
   #arm(): void {
     this.#clock.clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -117,7 +110,7 @@ export class NegativeAcks {
     for (const [due, bucket] of this.#buckets) {
       if (due > now) continue;
       this.#buckets.delete(due);
-      // An entry that was deleted and added again stands in two buckets; its own time decides.
+      // An entry that was deleted and re-added is in two buckets. Only its current due time counts.
       for (const position of bucket) {
         if (this.#due.get(position.ledger, position.entry) !== due) continue;
         this.#due.delete(position.ledger, position.entry);

@@ -1,19 +1,18 @@
 import type { OptionReader } from "../../options/option-reader.ts";
 
-/** How a delay grows with each delivery of the same message, as the Java client's MultiplierRedeliveryBackoff does it. */
+/** Exponential backoff for redeliveries, like the Java client's MultiplierRedeliveryBackoff. */
 export interface RedeliveryBackoff {
-  /** Milliseconds after the first delivery. Default 1000, at least 1. */
+  /** Delay after the first delivery, in milliseconds. Default 1000, at least 1. */
   readonly minDelayMs?: number | undefined;
-  /** Milliseconds that no delay exceeds. Default 60 000, at least `minDelayMs`. */
+  /** Maximum delay in milliseconds. Default 60 000, at least `minDelayMs`. */
   readonly maxDelayMs?: number | undefined;
-  /** What each further delivery multiplies the delay by. Default 2, a whole number of at least 1. */
+  /** Integer factor applied on each redelivery. Default 2, at least 1. */
   readonly multiplier?: number | undefined;
 }
 
-/** A {@link RedeliveryBackoff} with its defaults. */
 export type ResolvedRedeliveryBackoff = Readonly<Record<keyof RedeliveryBackoff, number>>;
 
-/** Reads such an option; undefined when it is absent. */
+/** Returns undefined if the option is not set. */
 export function readRedeliveryBackoff(read: OptionReader, name: string): ResolvedRedeliveryBackoff | undefined {
   const isGiven = read.has(name);
   const nested = read.nested(name);
@@ -24,7 +23,6 @@ export function readRedeliveryBackoff(read: OptionReader, name: string): Resolve
   return isGiven ? Object.freeze({ minDelayMs, maxDelayMs, multiplier }) : undefined;
 }
 
-/** Milliseconds for a message that was delivered so many times before. */
 export function redeliveryDelayMs(backoff: ResolvedRedeliveryBackoff, redeliveryCount: number): number {
   return Math.min(backoff.minDelayMs * backoff.multiplier ** redeliveryCount, backoff.maxDelayMs);
 }

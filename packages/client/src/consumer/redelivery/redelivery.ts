@@ -13,37 +13,33 @@ import { isOrdered } from "../subscription/subscribe-command.ts";
 import { type EntryPosition, NegativeAcks } from "./negative-acks.ts";
 import { UnackedMessages } from "./unacked-messages.ts";
 
-/** Entries that one command names at most, as in the Java client. */
+/** Entries per command, as in the Java client. */
 const MAX_ENTRIES = 1000;
 
-/** What a {@link Redelivery} works with. */
 export interface RedeliveryOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
   readonly consumerId: number;
   readonly acks: Pick<AckTracker, "flush">;
   readonly totals: Pick<ConsumerTotals, "redeliveriesRequested">;
-  /** Where to ask; undefined while everything comes again in any case, and where nothing ever does. */
+  /** Returns undefined while disconnected and for non-persistent topics, where a request is pointless. */
   readonly connection: () => Connection | undefined;
   readonly inbox: () => Pick<Inbox<T>, "epoch" | "startEpoch" | "dropEntries">;
   readonly acknowledge: (message: Message<T>) => Promise<void>;
-  /** Called with the entries that are asked for again after a while. */
+  /** Called when a negative acknowledgement or ack timeout triggers a redelivery. */
   readonly onRequested: ((entries: readonly EntryPosition[], reason: RedeliveryReason) => void) | undefined;
-  /** Called before everything is delivered again. */
+  /** Called before a full redelivery. */
   readonly onAll: () => void;
-  /** Aborted when the consumer ends. */
+  /** Aborted when the consumer closes or fails. */
   readonly signal: AbortSignal;
 }
 
-/**
- * Decides what comes again, and when: after a negative acknowledgement or an ack timeout, unless it has become a dead
- * letter.
- */
+/** Requests redelivery after negative acknowledgements and ack timeouts, subject to the dead letter policy. */
 export class Redelivery<T> {
   readonly negativeAcks: NegativeAcks;
-  /** Present with an ack timeout. */
+  /** Set if there is an ack timeout. */
   readonly unacked: UnackedMessages | undefined;
-  /** Present with a dead letter policy. */
+  /** Set if there is a dead letter policy. */
   readonly deadLetters: DeadLetters<T> | undefined;
   readonly #options: RedeliveryOptions<T>;
 
@@ -66,12 +62,12 @@ export class Redelivery<T> {
     this.deadLetters = new DeadLetters({ ...given, policy, redeliver: later });
   }
 
-  /** Has everything unacknowledged delivered again, now. */
+  /** Requests redelivery of all unacknowledged messages. */
   all(): void {
     const { options, consumerId, acks } = this.#options;
     const connection = this.#options.connection();
     if (connection === undefined) return;
-    // What is acknowledged must not come again.
+    // Flush first, so that acknowledged messages are not redelivered.
     acks.flush();
     this.forget();
     this.#options.onAll();
@@ -83,20 +79,20 @@ export class Redelivery<T> {
     inbox.startEpoch(epoch);
   }
 
-  /** The subscription has moved: what was delivered before does not count any more. */
+  /** Also resets the redelivery counts, after a seek or cluster switch. */
   startAnew(): void {
     this.forget();
     this.deadLetters?.startAnew();
   }
 
-  /** What is unacknowledged comes again by itself. */
+  /** Cancels scheduled redeliveries when the broker will redeliver everything anyway. */
   forget(): void {
     this.negativeAcks.clear();
     this.unacked?.clear();
     this.deadLetters?.clear();
   }
 
-  /** Has entries delivered again, now; where the order is kept, everything. @param reason told to interceptors */
+  /** Redelivers these entries, or everything on an ordered subscription. @param reason passed to interceptors */
   entries(all: readonly EntryPosition[], reason?: RedeliveryReason): void {
     const { options, consumerId, acks, totals } = this.#options;
     const connection = this.#options.connection();
@@ -120,7 +116,7 @@ export class Redelivery<T> {
   }
 }
 
-/** Asks for some entries, in as many commands as it takes. */
+/** Splits the entries across as many commands as needed. */
 function encodeRedeliver(consumerId: number, entries: readonly EntryPosition[]): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (let start = 0; start < entries.length; start += MAX_ENTRIES) {

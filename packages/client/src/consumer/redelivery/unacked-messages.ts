@@ -4,19 +4,17 @@ import { EntryMap } from "../entry-map.ts";
 import type { EntryPosition } from "./negative-acks.ts";
 import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "./redelivery-backoff.ts";
 
-/** What a tracker works with. */
 export interface UnackedMessagesOptions {
   readonly clock: Clock;
-  /** Milliseconds that a message may stay with the application, unless a back-off says it. */
+  /** Overridden by `ackTimeoutRedeliveryBackoff`. */
   readonly ackTimeoutMs: number;
-  /** Milliseconds between two looks at the messages. */
+  /** Interval between checks for expired messages. */
   readonly ackTimeoutTickMs: number;
   readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-  /** Called with the entries whose time is up. */
+  /** Called with the expired entries. */
   readonly redeliver: (entries: readonly EntryPosition[]) => void;
 }
 
-/** What must be known of an entry whose messages are handed out. */
 export interface TrackedEntry {
   readonly ledger: Int64;
   readonly entry: Int64;
@@ -27,13 +25,13 @@ export interface TrackedEntry {
 
 interface Tracked {
   readonly entry: TrackedEntry;
-  /** When the time of each message that the application has is up, by batch index. */
+  /** Deadline of each delivered message, by batch index. */
   readonly due: Map<number, number>;
 }
 
 /**
- * Messages that the application has and has not acknowledged, for the ack timeout. The time of a message begins when it is
- * handed out, not when it is fetched. One timer runs while there are any.
+ * Tracks the ack timeout, which starts when the application receives a message, not when it is prefetched. A single
+ * timer runs while any message is tracked.
  */
 export class UnackedMessages {
   readonly #options: UnackedMessagesOptions;
@@ -44,12 +42,11 @@ export class UnackedMessages {
     this.#options = options;
   }
 
-  /** Entries of which the application has unacknowledged messages. */
   get size(): number {
     return this.#entries.size;
   }
 
-  /** A message was handed out. @param batchIndex -1 outside of a batch */
+  /** @param batchIndex -1 if the entry is not a batch */
   add(entry: TrackedEntry, batchIndex: number): void {
     const { clock, ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = this.#options;
     const delayMs = backoff === undefined ? ackTimeoutMs : redeliveryDelayMs(backoff, entry.redeliveryCount);
@@ -62,7 +59,7 @@ export class UnackedMessages {
     this.#arm();
   }
 
-  /** A message was acknowledged. @param batchIndex -1 for the whole entry */
+  /** @param batchIndex -1 for the whole entry */
   delete(ledger: Int64, entry: Int64, batchIndex: number): void {
     const tracked = this.#entries.get(ledger, entry);
     if (tracked === undefined) return;
@@ -71,7 +68,7 @@ export class UnackedMessages {
     if (this.#entries.size === 0) this.clear();
   }
 
-  /** Everything up to a message was acknowledged. @param batchIndex -1 for the whole entry */
+  /** Handles a cumulative acknowledgement. @param batchIndex -1 for the whole entry */
   deleteUpTo(ledger: Int64, entry: Int64, batchIndex: number, isKept: (ledger: Int64, entry: Int64) => boolean): void {
     this.#entries.deleteWhere((tracked, otherLedger, otherEntry) => {
       const order = compareInt64(otherLedger, ledger) || compareInt64(otherEntry, entry);
@@ -82,7 +79,6 @@ export class UnackedMessages {
     if (this.#entries.size === 0) this.clear();
   }
 
-  /** Forgets everything: it comes again in any case, or the consumer is closed. */
   clear(): void {
     this.#entries.clear();
     this.#options.clock.clearTimeout(this.#timer);

@@ -6,11 +6,10 @@ import type { AttachAttempt, Attachment, Redirect } from "../../session/session-
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { type SubscribeState, toSubscribe } from "./subscribe-command.ts";
 
-/** What the attachment asks and tells its consumer. */
 export interface ConsumerAttachmentHost {
-  /** Asked right before each SUBSCRIBE. */
+  /** Called just before each SUBSCRIBE. */
   subscribeState(): SubscribeState;
-  /** The broker has taken the consumer in, which has no permits yet. Whatever this does is a part of attaching. */
+  /** Awaited as part of attaching, after SUBSCRIBE succeeds and before any permits are granted. */
   onSubscribed(connection: Connection, options: RequestOptions): Promise<void>;
   onReady(connection: Connection): void;
   onDisconnected(error: PulsarError): void;
@@ -22,7 +21,7 @@ export interface ConsumerAttachmentHost {
   onConnectionClosed(connection: Connection, error: PulsarError): void;
 }
 
-/** How a consumer is made known to a broker: SUBSCRIBE, CLOSE_CONSUMER, and the handler for what comes for its id. */
+/** Registers a consumer on a connection with SUBSCRIBE, and removes it with CLOSE_CONSUMER. */
 export class ConsumerAttachment<T> implements Attachment {
   readonly #options: ResolvedConsumerOptions<T>;
   readonly #consumerId: number;
@@ -55,7 +54,7 @@ export class ConsumerAttachment<T> implements Attachment {
     await connection.request("CLOSE_CONSUMER", { consumerId: this.#consumerId }, { topic, consumerName });
   }
 
-  /** Hears nothing more from a connection, without telling the broker. */
+  /** Removes the frame handler without notifying the broker. */
   unlink(connection: Connection): void {
     if (this.#attachedTo === connection) this.#attachedTo = undefined;
     connection.detachConsumer(this.#consumerId);
@@ -66,7 +65,7 @@ export class ConsumerAttachment<T> implements Attachment {
   }
 
   onDisconnected(error: PulsarError): void {
-    // The next broker may be another one: nothing from this connection concerns the consumer any more.
+    // The consumer may move to another broker, so stop listening on this connection.
     if (this.#attachedTo !== undefined) this.unlink(this.#attachedTo);
     this.#host.onDisconnected(error);
   }
@@ -76,7 +75,7 @@ export class ConsumerAttachment<T> implements Attachment {
   }
 }
 
-/** Hands on what one connection has for the consumer, together with the connection: a later one makes it stale. */
+/** Forwards events with their connection, so that the consumer can ignore stale ones. */
 class ConsumerLink implements ConsumerHandler {
   readonly #connection: Connection;
   readonly #host: ConsumerAttachmentHost;
@@ -88,7 +87,7 @@ class ConsumerLink implements ConsumerHandler {
     this.#host = host;
   }
 
-  /** The request to attach has succeeded. */
+  /** Called when SUBSCRIBE succeeds. */
   attached(): void {
     this.#isAttached = true;
   }
@@ -107,7 +106,7 @@ class ConsumerLink implements ConsumerHandler {
 
   onTopicMigrated(urls: BrokerUrls): void {
     this.#migratedTo = urls;
-    // The broker need not answer the request besides. Later a CLOSE_CONSUMER follows.
+    // The broker may never answer a pending SUBSCRIBE. An attached consumer gets a CLOSE_CONSUMER instead.
     if (!this.#isAttached) this.onClosedByBroker(undefined);
   }
 

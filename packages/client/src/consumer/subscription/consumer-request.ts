@@ -11,7 +11,7 @@ export interface RequestTarget {
   readonly consumerName: string;
   readonly clock: Clock;
   readonly operationTimeoutMs: number;
-  /** Aborted when the consumer ends. */
+  /** Aborted when the consumer closes or fails. */
   readonly signal: AbortSignal;
 }
 

@@ -1,32 +1,31 @@
-/** A range of key hashes with both ends included, within 0 and 65 535. */
+/** An inclusive range of key hashes between 0 and 65 535. */
 export interface StickyHashRange {
   readonly start: number;
   readonly end: number;
 }
 
-/** How a Key_Shared subscription spreads its keys over its consumers; all consumers of it must agree. */
+/** How a Key_Shared subscription distributes keys. All its consumers must use the same mode. */
 export type KeySharedPolicy =
   | {
-      /** The broker divides the hashes among the consumers and changes that as they come and go. */
+      /** The broker assigns hash ranges and rebalances them as consumers join and leave. */
       readonly mode: "AutoSplit";
-      /** Default false. Gives up the order of a key while consumers come and go. */
+      /** Relaxes per-key ordering while consumers join and leave. Default false. */
       readonly allowOutOfOrderDelivery?: boolean | undefined;
     }
   | {
-      /** Each consumer names its hashes. They must not overlap; keys of hashes that nobody has wait. */
+      /** Each consumer declares non-overlapping ranges. Messages in an unclaimed range stay in the backlog. */
       readonly mode: "Sticky";
       readonly ranges: readonly StickyHashRange[];
-      /** As above. */
+      /** Relaxes per-key ordering while consumers join and leave. Default false. */
       readonly allowOutOfOrderDelivery?: boolean | undefined;
     };
 
 const HIGHEST_HASH = 65_535;
 
-/** What a policy must be, for messages about one that is not. */
+/** Describes a valid policy in error messages. */
 export const KEY_SHARED_POLICY_RULE =
   'an object with mode "AutoSplit", or mode "Sticky" and ranges of { start, end } from 0 to 65535 that do not overlap';
 
-/** Whether a value given by a user is a policy. */
 export function isKeySharedPolicy(value: unknown): value is KeySharedPolicy {
   if (typeof value !== "object" || value === null) return false;
   const { mode, ranges, allowOutOfOrderDelivery: outOfOrder } = value as Readonly<Record<string, unknown>>;

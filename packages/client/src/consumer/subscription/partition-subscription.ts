@@ -34,43 +34,40 @@ import { type RequestTarget, requestWhenAttached } from "./consumer-request.ts";
 import { isOrdered, type SubscribeState } from "./subscribe-command.ts";
 import { Unsubscriber } from "./unsubscriber.ts";
 
-/** What is subscribed to, and where it begins. */
 export interface SubscriptionPlace<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
-  /** Of the topic, -1 for none. */
+  /** -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
-  /** Where a non-durable subscription begins; undefined leaves it to its initial position. */
+  /** Where a non-durable subscription starts. Defaults to its initial position. */
   readonly start?: StartPosition | undefined;
-  /** Seconds before now at which a non-durable subscription begins, instead of `start`. */
+  /** Starts a non-durable subscription this many seconds in the past, instead of at `start`. */
   readonly startMessageRollbackDurationSec?: number | undefined;
-  /** Default false. Acknowledges each message, with those before it, at the moment it is handed out. */
+  /** Acknowledges each message cumulatively on delivery. Default false. */
   readonly acknowledgesTaken?: boolean | undefined;
-  /** Called when a message has come that no receive of this consumer waits for. */
+  /** Called when a message is queued because no receive is pending. */
   readonly onAvailable?: (() => void) | undefined;
 }
 
-/** Whom a subscription tells. */
 export interface SubscriptionHost<T> {
   readonly totals: ConsumerTotals;
   readonly interception: ConsumerInterception<T> | undefined;
   readonly emitter: Pick<TypedEmitter<ConsumerEvents>, "emit">;
-  /** Acknowledges a message whose dead letter is stored. */
+  /** Acknowledges a message once its dead letter is persisted. */
   readonly acknowledge: (message: Message<T>) => Promise<void>;
-  /** Told of each message that is taken while somebody subscribes to diagnostics. */
+  /** Called for each delivered message while the diagnostics channel has subscribers. */
   readonly onObserved: InboxOptions<T>["onObserved"];
-  /** The broker has deleted it: there is nothing to be told to the broker any more. */
+  /** Called once the broker has deleted the subscription, so no CLOSE_CONSUMER is needed. */
   readonly onRemoved: () => Promise<void>;
-  /** It has failed for good, and everybody has been told. */
+  /** Called on permanent failure, after pending calls are rejected and the event is emitted. */
   readonly onFailed: () => void;
 }
 
 const EARLIEST: StartPosition = { kind: "earliest" };
 
 /**
- * What one consumer has of the subscription to a topic or partition. It joins a {@link Session}, which keeps it attached, with an
- * {@link Inbox}, which has the messages, and an {@link AckTracker}, which has the acknowledgements, and owns the order in which
- * they are told of a loss, a seek and the close.
+ * A consumer's subscription to one topic or partition. Coordinates its {@link Session}, {@link Inbox} and {@link
+ * AckTracker} across disconnects, seeks and close.
  */
 export class PartitionSubscription<T> {
   readonly source: EntrySource<T>;
@@ -89,9 +86,9 @@ export class PartitionSubscription<T> {
   readonly #seeker: Seeker;
   readonly #unsubscriber: Unsubscriber;
   readonly #resumePoint: ResumePoint;
-  /** Aborted when the consumer ends: what it has asked the broker is given up. */
+  /** Cancels pending requests when the consumer closes or fails. */
   readonly #ended: AbortController = new AbortController();
-  /** The connection it is attached to, also while it closes. */
+  /** The current connection. Stays set while closing. */
   #connection: Connection | undefined;
   #isActive = true;
   #hasReachedEndOfTopic = false;
@@ -110,7 +107,7 @@ export class PartitionSubscription<T> {
     this.source = { topic, partitionIndex, schema, writers, clusterEpoch: 0 };
     const connection = (): Connection | undefined => this.#connection;
     const requests = { consumerId: this.#consumerId, connection, totals, errorContext: this.#errorContext };
-    // Otherwise the topic does not keep its messages: they all have the same id, and none comes again.
+    // Non-persistent messages all share one id and are never redelivered.
     const isPersistent = !topic.startsWith("non-persistent://");
     const isDurable = options.subscriptionMode === "Durable";
     const sender = createAckSender(requests);
@@ -180,7 +177,7 @@ export class PartitionSubscription<T> {
     if (options.startPaused) this.inbox.pause();
     this.#attachment = this.#createAttachment();
     this.#session = new Session({ ...context, kind: "consumer", topic, attachment: this.#attachment });
-    // As many listeners as there are questions under way: no sign of a leak.
+    // Each pending request adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
     const target = {
       ...context,
@@ -212,7 +209,7 @@ export class PartitionSubscription<T> {
       startMessageIdInclusive: options.startMessageIdInclusive,
       prepare: () => this.acks.flush(),
       moveTo: (position) => this.#moveTo(position),
-      // Where the subscription stands now is the broker's to say.
+      // The cursor position is unknown, so accept whatever the broker sends.
       onRefused: () => this.inbox.filterFrom(EARLIEST),
     });
   }
@@ -221,7 +218,6 @@ export class PartitionSubscription<T> {
     return this.#session.state;
   }
 
-  /** Whether the broker has the consumer at the moment. */
   get isAttached(): boolean {
     return this.#connection !== undefined;
   }
@@ -234,12 +230,12 @@ export class PartitionSubscription<T> {
     return this.#hasReachedEndOfTopic;
   }
 
-  /** Attaches for the first time; to be called once, before anything else. Rejects as Session.open does. */
+  /** Subscribes. Call once, before any other method. Rejects like Session.open. */
   async open(signal: AbortSignal | undefined): Promise<void> {
     try {
       await this.#session.open(signal);
     } catch (error) {
-      this.inbox.queue.close(new AlreadyClosedError("the consumer was never attached", this.#errorContext));
+      this.inbox.queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.#errorContext));
       this.#release();
       throw error;
     }
@@ -252,17 +248,16 @@ export class PartitionSubscription<T> {
     );
   }
 
-  /** Moves it. See {@link Seeker.seek}. */
   seek(target: SeekTarget | SeekFunction): Promise<void> {
     return this.#seeker.seek(target);
   }
 
-  /** Has the broker delete it. Rejects with the broker's error; then nothing has changed. */
+  /** Deletes the subscription. On a broker error, rejects and changes nothing. */
   unsubscribe(force: boolean | undefined): Promise<void> {
     return this.#unsubscriber.unsubscribe(force);
   }
 
-  /** Sends what is to be sent and detaches. Never rejects. @param isRemoved there is nothing to tell the broker */
+  /** Flushes and detaches. Never rejects. @param isRemoved whether the broker has already removed the consumer */
   async close(isRemoved: boolean): Promise<void> {
     const error = new AlreadyClosedError("the consumer is closed", this.#errorContext);
     this.inbox.queue.close(error);
@@ -280,7 +275,7 @@ export class PartitionSubscription<T> {
     this.#release();
   }
 
-  /** Waits until nothing is left of one that has failed. Never rejects. */
+  /** Resolves once a failed subscription has been cleaned up. Never rejects. */
   untilUndone(): Promise<void> {
     return this.#session.close();
   }
@@ -289,7 +284,7 @@ export class PartitionSubscription<T> {
     return { topic: this.#options.topic, consumerName: this.#options.consumerName };
   }
 
-  /** Lets go of everything that could still fire. */
+  /** Cancels all timers and pending work. */
   #release(): void {
     this.#connection = undefined;
     this.inbox.detach();
@@ -345,7 +340,7 @@ export class PartitionSubscription<T> {
     }
     this.#connection = connection;
     const permits = this.inbox.attach(connection.maxMessageSizeBytes);
-    // Before the FLOW, so that less of what is acknowledged comes again.
+    // Flush before FLOW to reduce redelivery of acknowledged messages.
     this.acks.flush();
     if (permits > 0) this.#flow(permits);
     this.#host.emitter.emit("stateChange", { state: "ready" });
@@ -372,11 +367,11 @@ export class PartitionSubscription<T> {
 
   #onClosedByBroker(connection: Connection, redirect: Redirect | undefined): void {
     if (this.#unsubscriber.onClosedByBroker(connection, redirect)) return;
-    // The broker has no such consumer any more: nothing that is sent for it now would count.
+    // The broker has removed the consumer and would ignore further commands for it.
     const isCurrent = this.#connection === connection;
     if (isCurrent) this.#connection = undefined;
     const isSeek = this.#seeker.onClosedByBroker(connection);
-    // Also while closing, when the session does not tell: an ACK for an unknown consumer is never answered.
+    // The session reports no disconnect while closing, and an ACK for an unknown consumer is never answered.
     if (isCurrent) this.acks.onDisconnected();
     if (isSeek && redirect === undefined && this.#session.connection === connection) {
       this.#session.reconnect(new NotConnectedError("closed by the broker for a seek", this.#errorContext), true);
@@ -389,7 +384,7 @@ export class PartitionSubscription<T> {
     this.acks.reset();
     this.redelivery.startAnew();
     this.chunks.clear();
-    // The place for a time is found by the broker, which may go by its own clock.
+    // Do not filter by timestamp: the broker resolves it, possibly by its own clock.
     this.inbox.moveTo(position.kind === "time" ? EARLIEST : position);
   }
 
@@ -400,7 +395,7 @@ export class PartitionSubscription<T> {
   #onUnreadable({ ledger, entry, error, validationError }: UnreadableEntry): void {
     const isAcknowledged = validationError !== undefined;
     const { topic } = this.#options;
-    this.#context.logger.warn("a message cannot be read", { topic, error: error.message, isAcknowledged });
+    this.#context.logger.warn("failed to read a message", { topic, error: error.message, isAcknowledged });
     const messageId = new MessageId(ledger, entry, this.source.partitionIndex);
     this.#host.emitter.emit("unreadableMessage", { messageId, error, isAcknowledged });
   }

@@ -14,25 +14,24 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import { type StartPosition, toStartMessageId } from "../position/start-position.ts";
 import type { KeySharedPolicy } from "./key-shared-policy.ts";
 
-/** What a SUBSCRIBE says besides the options. */
+/** The SUBSCRIBE fields that do not come from the options. */
 export interface SubscribeState {
   readonly consumerId: number;
-  /** Name of the topic, of its partition where it has partitions. */
+  /** Includes the partition suffix, if any. */
   readonly topic: string;
-  /** Where a non-durable subscription begins; undefined leaves it to the broker. */
+  /** Where a non-durable subscription starts. If undefined, the broker decides. */
   readonly start: StartPosition | undefined;
-  /** Seconds before now at which a reader begins, instead of `start`. */
+  /** Starts a reader this many seconds in the past, instead of at `start`. */
   readonly startMessageRollbackDurationSec: number | undefined;
-  /** Number of the last redelivery of everything. */
+  /** Incremented by each full redelivery. */
   readonly consumerEpoch: number;
 }
 
-/** Whether a subscription type keeps the order for one consumer: then redelivery is of everything, and has an epoch. */
+/** Ordered subscriptions have one active consumer, always redeliver everything, and use consumer epochs. */
 export function isOrdered(type: SubscriptionType): boolean {
   return type === "Exclusive" || type === "Failover";
 }
 
-/** The body of a SUBSCRIBE. */
 export function toSubscribe<T>(
   options: ResolvedConsumerOptions<T>,
   state: SubscribeState,
@@ -59,12 +58,12 @@ export function toSubscribe<T>(
     startMessageRollbackDurationSec,
     keySharedMeta: toKeySharedMeta(options.keySharedPolicy),
     subscriptionProperties: toKeyValues(options.subscriptionProperties),
-    // Shared and Key_Shared have none: without the field, messages come without it too.
+    // Shared and Key_Shared have no epoch. Omitting it here also omits it from their messages.
     consumerEpoch: isOrdered(options.subscriptionType) ? state.consumerEpoch : undefined,
   };
 }
 
-/** Older brokers take whoever reads anything for a consumer without schema. */
+/** Older brokers expect an AUTO_CONSUME consumer to send no schema. */
 function isKnownTo(protocolVersion: number, { type }: SchemaInfo): boolean {
   return type !== "AUTO_CONSUME" || protocolVersion >= ProtocolVersion.v21;
 }

@@ -3,24 +3,22 @@ import type { PulsarErrorContext } from "../../errors.ts";
 import type { Session } from "../../session/session.ts";
 import type { Redirect } from "../../session/session-types.ts";
 
-/** What an {@link Unsubscriber} works with. */
 export interface UnsubscriberOptions {
   readonly session: Session;
   readonly consumerId: number;
   readonly operationTimeoutMs: number;
   readonly errorContext: PulsarErrorContext;
-  /** The broker has removed the consumer with its subscription. */
+  /** Called once the broker has removed the subscription and the consumer. */
   readonly onRemoved: () => Promise<void>;
 }
 
-/** An UNSUBSCRIBE under way. */
 interface Question {
   readonly connection: Connection;
-  /** The broker closed the consumer meanwhile; what that means shows when the answer comes. */
+  /** Set if the broker closed the consumer in the meantime. Handled once the response arrives. */
   closedWith: { readonly redirect: Redirect | undefined } | undefined;
 }
 
-/** Has the broker delete the subscription of a consumer. Of several calls at a time the first that succeeds does for all. */
+/** Deletes a subscription. Concurrent calls run in order, and the first success resolves the rest. */
 export class Unsubscriber {
   readonly #options: UnsubscriberOptions;
   #running: Promise<void> | undefined;
@@ -30,7 +28,7 @@ export class Unsubscriber {
     this.#options = options;
   }
 
-  /** Rejects with the broker's error; then nothing has changed. */
+  /** On a broker error, rejects and changes nothing. */
   async unsubscribe(force: boolean | undefined): Promise<void> {
     const running = this.#after(this.#running, force);
     this.#running = running;
@@ -41,7 +39,7 @@ export class Unsubscriber {
     }
   }
 
-  /** Event: the broker closed the consumer on a connection. True when the answer will tell what that means. */
+  /** Returns true if handling is deferred until the UNSUBSCRIBE response. */
   onClosedByBroker(connection: Connection, redirect: Redirect | undefined): boolean {
     if (this.#question?.connection !== connection) return false;
     this.#question.closedWith = { redirect };
