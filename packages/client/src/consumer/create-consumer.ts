@@ -95,8 +95,8 @@ async function createTopicsConsumer<T>(
   signal: AbortSignal,
 ): Promise<Consumer<T>> {
   const names = topics.map(parseTopic);
-  const how = { signal, autoCreate: options.forceTopicCreation };
-  const found = await Promise.all(names.map((name) => findPartitions(name, context, how)));
+  const request = { signal, autoCreate: options.forceTopicCreation };
+  const found = await Promise.all(names.map((name) => findPartitions(name, context, request)));
   const consumer = new TopicsConsumer({ options, context, maker: consumerMaker<T>() });
   const { attachments } = consumer;
   await consumer.open(() => attachments.addFirst(found, signal));

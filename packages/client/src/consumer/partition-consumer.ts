@@ -25,13 +25,13 @@ import type {
   UnsubscribeOptions,
 } from "./consumer.ts";
 import { ReconsumeLater } from "./dead-letter/reconsume-later.ts";
-import type { Inbox } from "./inbox/inbox.ts";
 import { ConsumerInterception } from "./interception/consumer-interception.ts";
+import type { ReceiverQueue } from "./receiver-queue/receiver-queue.ts";
 import { Receiver } from "./receiving/receiver.ts";
 import { unobserved } from "./rejected.ts";
-import { PartitionSubscription, type SubscriptionPlace } from "./subscription/partition-subscription.ts";
+import { PartitionSubscription, type SubscriptionTarget } from "./subscription/partition-subscription.ts";
 
-export interface PartitionConsumerOptions<T> extends SubscriptionPlace<T> {
+export interface PartitionConsumerOptions<T> extends SubscriptionTarget<T> {
   /** The user-facing parent consumer, if any. */
   readonly owner?: Consumer<T> | undefined;
 }
@@ -43,7 +43,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
   readonly name: string;
   readonly #context: ClientContext;
   readonly #partition: PartitionSubscription<T>;
-  readonly #queue: Inbox<T>["queue"];
+  readonly #queue: ReceiverQueue<T>["queue"];
   readonly #emitter: TypedEmitter<ConsumerEvents>;
   readonly #receiver: Receiver<T>;
   readonly #interception: ConsumerInterception<T> | undefined;
@@ -55,22 +55,22 @@ export class PartitionConsumer<T> implements Consumer<T> {
   readonly #acknowledgesTaken: boolean;
   #closing: Promise<void> | undefined;
 
-  constructor(maker: PartitionConsumerOptions<T>) {
-    const { options, context } = maker;
+  constructor(settings: PartitionConsumerOptions<T>) {
+    const { options, context } = settings;
     const { topic, consumerName } = options;
     const errorContext = { topic, consumerName };
     this.topic = topic;
     this.subscription = options.subscription;
     this.name = consumerName;
     this.#context = context;
-    this.#acknowledgesTaken = maker.acknowledgesTaken === true;
-    this.#owner = maker.owner;
+    this.#acknowledgesTaken = settings.acknowledgesTaken === true;
+    this.#owner = settings.owner;
     this.#emitter = new TypedEmitter(context.logger);
     this.#statistics = new ConsumerStatisticsRecorder(context.clock);
     const { totals } = this.#statistics;
-    const interception = ConsumerInterception.of(options.interceptors, maker.owner ?? this, context.logger);
+    const interception = ConsumerInterception.of(options.interceptors, settings.owner ?? this, context.logger);
     this.#interception = interception;
-    this.#partition = new PartitionSubscription(maker, {
+    this.#partition = new PartitionSubscription(settings, {
       totals,
       interception,
       emitter: this.#emitter,
@@ -79,9 +79,9 @@ export class PartitionConsumer<T> implements Consumer<T> {
       onRemoved: () => this.#close(true),
       onFailed: () => context.onClosed(this),
     });
-    const { source, acks, chunks, redelivery, inbox } = this.#partition;
+    const { source, acks, chunks, redelivery, receiverQueue } = this.#partition;
     const { negativeAcks, unacked, deadLetters } = redelivery;
-    const { queue } = inbox;
+    const { queue } = receiverQueue;
     this.#queue = queue;
     const closedWith = () => queue.closedWith;
     this.#receiver = new Receiver({
@@ -95,7 +95,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
       interception,
     });
     // With multiple partitions, the parent consumer runs the listener.
-    this.#callsListener = maker.onAvailable === undefined && this.#receiver.isListening;
+    this.#callsListener = settings.onAvailable === undefined && this.#receiver.isListening;
     const acknowledger = new Acknowledger({
       source,
       consumerName,
@@ -172,7 +172,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
 
   /** Called when a receive waits on any partition, so that an auto-scaled queue can grow. */
   onWaiting(): void {
-    this.#partition.inbox.onWaiting();
+    this.#partition.receiverQueue.onWaiting();
   }
 
   batchReceive(options?: { readonly signal?: AbortSignal | undefined }): Promise<Message<T>[]> {
@@ -207,7 +207,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
     options?: ReconsumeLaterOptions,
   ): Promise<void> {
     const list = Array.isArray(messages) ? (messages as readonly Message<T>[]) : [messages as Message<T>];
-    return this.#reconsumeLater.each(list, delayMs, options);
+    return this.#reconsumeLater.individual(list, delayMs, options);
   }
 
   reconsumeLaterCumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
@@ -216,15 +216,15 @@ export class PartitionConsumer<T> implements Consumer<T> {
 
   deadLetter(messages: Message<T> | readonly Message<T>[], options?: ReconsumeLaterOptions): Promise<void> {
     const list = Array.isArray(messages) ? (messages as readonly Message<T>[]) : [messages as Message<T>];
-    return this.#reconsumeLater.never(list, options);
+    return this.#reconsumeLater.deadLetter(list, options);
   }
 
   pause(): void {
-    this.#partition.inbox.pause();
+    this.#partition.receiverQueue.pause();
   }
 
   resume(): void {
-    this.#partition.inbox.resume();
+    this.#partition.receiverQueue.resume();
   }
 
   redeliverUnacknowledgedMessages(): void {
@@ -270,7 +270,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   #close(isRemoved: boolean): Promise<void> {
-    if (this.state === "failed") return this.#partition.untilUndone();
+    if (this.state === "failed") return this.#partition.closed();
     this.#closing ??= this.#end(isRemoved);
     return this.#closing;
   }

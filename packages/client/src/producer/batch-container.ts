@@ -44,7 +44,7 @@ export interface Batcher {
 type OpenBatch = { -readonly [K in keyof Batch]: Batch[K] };
 
 /** Estimated per-message overhead. Used only to size the initial buffer. */
-const GUESSED_OVERHEAD_BYTES = 16;
+const ESTIMATED_OVERHEAD_BYTES = 16;
 const SMALLEST_CAPACITY_BYTES = 1024;
 
 /**
@@ -114,7 +114,7 @@ export class BatchContainer implements Batcher {
     startedAtMs: () => number,
     publishTimeMs: () => number,
   ): OpenBatch {
-    const capacity = Math.max(this.#capacityBytes, message.payload.length + GUESSED_OVERHEAD_BYTES);
+    const capacity = Math.max(this.#capacityBytes, message.payload.length + ESTIMATED_OVERHEAD_BYTES);
     const open: OpenBatch = {
       writer: new BatchWriter(batchMemory.take(capacity)),
       first: message,

@@ -33,7 +33,7 @@ export class BatchMemory {
   }
 
   /** Returns a buffer to the pool. It must no longer be in use. */
-  giveBack(memory: Buffer): void {
+  release(memory: Buffer): void {
     const { length } = memory;
     if (length < SMALLEST_BYTES || length > LARGEST_BYTES) return;
     // Evict the oldest, which are least likely to fit the current batch size.

@@ -57,14 +57,14 @@ export class InterceptedProducer<T> implements Producer<T> {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;
     }
     const sent = this.#producer.send(outgoing, options);
-    const tell = (messageId: MessageId | undefined, error: unknown): void => {
+    const notify = (messageId: MessageId | undefined, error: unknown): void => {
       for (const interceptor of this.#interceptors) {
         this.#guard(() => interceptor.onSendAcknowledgement?.(this, outgoing, messageId, error));
       }
     };
     sent.then(
-      (messageId) => tell(messageId, undefined),
-      (error: unknown) => tell(undefined, error),
+      (messageId) => notify(messageId, undefined),
+      (error: unknown) => notify(undefined, error),
     );
     return sent;
   }

@@ -43,11 +43,11 @@ export class MessageSchemas {
   #register(info: SchemaInfo): Promise<Uint8Array> {
     const { topic, session, operationTimeoutMs: timeoutMs } = this.#options;
     const schema = schemaInfoToWire(info);
-    const ask = async (): Promise<Uint8Array> => {
+    const request = async (): Promise<Uint8Array> => {
       const connection = await session().whenReady({ timeoutMs });
       const { schemaVersion } = await connection.request("GET_OR_CREATE_SCHEMA", { topic, schema }, { topic });
       return schemaVersion === undefined ? NO_VERSION : Uint8Array.from(schemaVersion);
     };
-    return retry(ask, { ...this.#options, timeoutMs });
+    return retry(request, { ...this.#options, timeoutMs });
   }
 }

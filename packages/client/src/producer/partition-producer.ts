@@ -18,10 +18,10 @@ import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } fr
 import { ProducerAttachment } from "./producer-attachment.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
-import type { SendVerdict } from "./send-answers.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
 import type { SendReject, SendResolve } from "./send-op.ts";
 import { SendPipeline } from "./send-pipeline.ts";
+import type { SendResult } from "./send-responses.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
 
 export interface PartitionProducerOptions<T> {
@@ -32,7 +32,7 @@ export interface PartitionProducerOptions<T> {
   /** Undefined for no compression. */
   readonly codec: CompressionCodec | undefined;
   /** Whether `send()` may be called before {@link PartitionProducer.open} has resolved. Default false. */
-  readonly startsLater?: boolean | undefined;
+  readonly isLazy?: boolean | undefined;
 }
 
 /** While `open`, the producer reports the session's state. */
@@ -56,7 +56,7 @@ export class PartitionProducer<T> implements Producer<T> {
   readonly #schemas: MessageSchemas;
   readonly #emitter: TypedEmitter<ProducerEvents>;
   readonly #now: () => number;
-  readonly #waitsForRoom: boolean;
+  readonly #blockIfQueueFull: boolean;
   /** Created on the first transactional send. */
   #transactionalSends: TransactionalSends | undefined;
   #lifecycle: Lifecycle = { kind: "open" };
@@ -69,7 +69,7 @@ export class PartitionProducer<T> implements Producer<T> {
     this.#reject = reject;
   };
 
-  constructor({ options, context, partitionIndex, codec, startsLater }: PartitionProducerOptions<T>) {
+  constructor({ options, context, partitionIndex, codec, isLazy }: PartitionProducerOptions<T>) {
     const { topic, compressionLevel, encryption } = options;
     const { clock, logger, random, backoff, attemptPace, operationTimeoutMs, connector, memoryLimiter } = context;
     const producerId = context.nextProducerId();
@@ -77,7 +77,7 @@ export class PartitionProducer<T> implements Producer<T> {
     this.topic = topic;
     this.#options = options;
     this.#context = context;
-    this.#waitsForRoom = options.blockIfQueueFull;
+    this.#blockIfQueueFull = options.blockIfQueueFull;
     this.#now = () => clock.now();
     this.#emitter = new TypedEmitter(logger);
     this.#encoder = new SendFrameEncoder({ topic, producerId, codec, compressionLevel, chunkMaxBytes, encryption });
@@ -86,7 +86,7 @@ export class PartitionProducer<T> implements Producer<T> {
       topic,
       schemas: this.#schemas,
       partitionIndex,
-      startsLater,
+      isLazy,
       encoder: this.#encoder,
       clock,
       memory: memoryLimiter,
@@ -105,12 +105,13 @@ export class PartitionProducer<T> implements Producer<T> {
       onFailed: (error) => this.#onFailed(error),
       onSendReceipt: (connection, receipt) => {
         if (this.#session.connection !== connection) return;
-        const verdict = this.#pipeline.answers.onSendReceipt(receipt);
-        if (verdict.kind === "goOn") this.#session.served();
-        this.#obey(verdict);
+        const result = this.#pipeline.responses.onSendReceipt(receipt);
+        if (result.kind === "continue") this.#session.served();
+        this.#handleSendResult(result);
       },
       onSendError: (connection, error) => {
-        if (this.#session.connection === connection) this.#obey(this.#pipeline.answers.onSendError(error));
+        if (this.#session.connection === connection)
+          this.#handleSendResult(this.#pipeline.responses.onSendError(error));
       },
       onClosedByBroker: (connection, redirect) => this.#session.closedByBroker(connection, redirect),
       onConnectionClosed: (connection, error) => this.#session.connectionLost(connection, error),
@@ -207,7 +208,7 @@ export class PartitionProducer<T> implements Producer<T> {
     const promise = new Promise<MessageId>(this.#capture);
     outgoing.resolve = this.#resolve;
     outgoing.reject = this.#reject;
-    if (options === undefined) this.#pipeline.submit(outgoing, this.#waitsForRoom);
+    if (options === undefined) this.#pipeline.submit(outgoing, this.#blockIfQueueFull);
     else this.#submitWith(options, promise, outgoing);
     return promise;
   }
@@ -215,11 +216,11 @@ export class PartitionProducer<T> implements Producer<T> {
   #submitWith({ signal, transaction }: SendOptions, promise: Promise<MessageId>, message: OutgoingMessage): void {
     if (signal !== undefined) this.#rejectOnAbort(promise, message, signal);
     if (transaction === undefined) {
-      this.#pipeline.submit(message, this.#waitsForRoom);
+      this.#pipeline.submit(message, this.#blockIfQueueFull);
       return;
     }
-    const [pipeline, waitsForRoom] = [this.#pipeline, this.#waitsForRoom];
-    this.#transactionalSends ??= new TransactionalSends({ topic: this.topic, pipeline, waitsForRoom });
+    const [pipeline, blockIfQueueFull] = [this.#pipeline, this.#blockIfQueueFull];
+    this.#transactionalSends ??= new TransactionalSends({ topic: this.topic, pipeline, blockIfQueueFull });
     try {
       this.#transactionalSends.submit(message, promise, workOf(transaction, "send options"));
     } catch (error) {
@@ -297,7 +298,7 @@ export class PartitionProducer<T> implements Producer<T> {
     return new Promise((resolve) => {
       const flush = (): void => this.#pipeline.flush(resolve);
       if (this.#transactionalSends === undefined) flush();
-      else this.#transactionalSends.whenLeft(flush);
+      else this.#transactionalSends.whenDrained(flush);
     });
   }
 
@@ -341,18 +342,18 @@ export class PartitionProducer<T> implements Producer<T> {
     this.#context.onClosed(this);
   }
 
-  #obey(verdict: SendVerdict): void {
-    switch (verdict.kind) {
-      case "goOn":
+  #handleSendResult(result: SendResult): void {
+    switch (result.kind) {
+      case "continue":
         return;
       case "reconnect":
         // Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk.
-        if (verdict.hasChunks)
-          this.#session.connection?.close(new NotConnectedError(verdict.error.message, { cause: verdict.error }));
-        else this.#session.reconnect(verdict.error);
+        if (result.hasChunks)
+          this.#session.connection?.close(new NotConnectedError(result.error.message, { cause: result.error }));
+        else this.#session.reconnect(result.error);
         return;
       case "fail":
-        this.#session.fail(verdict.error);
+        this.#session.fail(result.error);
         return;
     }
   }

@@ -220,7 +220,7 @@ export class PartitionedProducer<T> implements Producer<T> {
     }
     const options = this.#partitionOptions(numPartitions);
     const [context, codec] = [this.#partitionContext, this.#codec];
-    const producer = createPartition({ options, context, codec, partitionIndex, startsLater: true });
+    const producer = createPartition({ options, context, codec, partitionIndex, isLazy: true });
     this.#add(partitionIndex, producer);
     producer.open().catch((error: unknown) => {
       // Its pending sends were rejected with this error. The next send retries.

@@ -59,7 +59,7 @@ export class PendingWriter {
   }
 
   /** Whether the entry has left the socket's write buffer. A receipt is no proof, because it could be forged. */
-  hasLeft(op: SendOp<MessageId>): boolean {
+  isFlushed(op: SendOp<MessageId>): boolean {
     return this.#connection !== undefined && this.#bytesWritten - op.writtenUpTo >= this.#connection.queuedBytes;
   }
 }

@@ -110,10 +110,10 @@ export class SendFrameEncoder {
   encodeBatch(batch: Batch): SendOp<MessageId> {
     const { resolves, rejects, firstSequenceId, lastSequenceId, startedAtMs, memoryBytes } = batch;
     const isBatch = resolves.length > 1;
-    const frame = isBatch ? this.#encodeContainer(batch) : this.#encodeLone(batch);
+    const frame = isBatch ? this.#encodeContainer(batch) : this.#encodeSingle(batch);
     const { memory } = batch.writer;
     const isInPlace = frame.buffer === memory.buffer;
-    if (!isInPlace) batchMemory.giveBack(memory);
+    if (!isInPlace) batchMemory.release(memory);
     this.#checkSize(entrySize(frame));
     return inTransaction(batch.first, {
       frame,
@@ -143,7 +143,7 @@ export class SendFrameEncoder {
     return new MessageTooBigError(message, { topic, producerName: this.producerName });
   }
 
-  #encodeLone(batch: Batch): Uint8Array {
+  #encodeSingle(batch: Batch): Uint8Array {
     // Use the copy at the end of the container, because the caller's buffer may have changed.
     const container = batch.writer.bytes();
     const payload = container.subarray(container.length - batch.first.payload.length);

@@ -12,7 +12,7 @@ export interface SendOutcomesOptions {
   /** Called for each receipt, with the number of messages that it completes. */
   readonly onReceipt: (op: SendOp<MessageId>, messages: number) => void;
   /** Releases the capacity of settled messages. Called last, because it unblocks other sends. */
-  readonly leave: (messages: number, bytes: number) => void;
+  readonly release: (messages: number, bytes: number) => void;
 }
 
 /** Settles the promises of entries removed from the pending queue, and counts the outcomes. */
@@ -49,7 +49,7 @@ export class SendOutcomes {
 
   /** Resolves an entry that was stored, or dropped as a duplicate (id -1:-1). */
   resolve(op: SendOp<MessageId>, id: MessageIdData | undefined): void {
-    const { partitionIndex, sequenceIds, pending, leave } = this.#options;
+    const { partitionIndex, sequenceIds, pending, release } = this.#options;
     const ledger = id?.ledgerId ?? -1;
     const entry = id?.entryId ?? -1;
     const { resolves, chunked } = op;
@@ -71,12 +71,12 @@ export class SendOutcomes {
     this.#messagesSent += size;
     this.#bytesSent += op.memoryBytes - size * MESSAGE_OVERHEAD_BYTES;
     pending.notifySettled();
-    leave(size, op.memoryBytes);
+    release(size, op.memoryBytes);
   }
 
   /** Rejects entries. If one chunk fails, so do the other pending chunks of its message. */
   reject(ops: readonly SendOp<MessageId>[], error: unknown): void {
-    const { pending, leave } = this.#options;
+    const { pending, release } = this.#options;
     let messages = 0;
     let bytes = 0;
     const fail = ({ rejects, memoryBytes }: SendOp<MessageId>): void => {
@@ -91,13 +91,13 @@ export class SendOutcomes {
     }
     this.#messagesFailed += messages;
     pending.notifySettled();
-    leave(messages, bytes);
+    release(messages, bytes);
   }
 
   /** Rejects accepted messages that were never encoded into an entry. */
   refuse(rejects: readonly ((error: unknown) => void)[], memoryBytes: number, error: unknown): void {
     for (const reject of rejects) reject(error);
     this.#messagesFailed += rejects.length;
-    this.#options.leave(rejects.length, memoryBytes);
+    this.#options.release(rejects.length, memoryBytes);
   }
 }

@@ -5,17 +5,17 @@ import { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import type { Clock, Timer } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
-import { Admission } from "./admission.ts";
 import type { Batch, Batcher } from "./batch-container.ts";
-import { EarlyMessages } from "./early-messages.ts";
+import { FlowControl } from "./flow-control.ts";
+import { HeldMessages } from "./held-messages.ts";
 import type { MessageSchemas } from "./message-schemas.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import { PendingQueue } from "./pending-queue.ts";
 import { PendingWriter } from "./pending-writer.ts";
-import { SendAnswers } from "./send-answers.ts";
 import { entrySize, type SendFrameEncoder } from "./send-frame.ts";
 import type { SendOp } from "./send-op.ts";
 import { SendOutcomes } from "./send-outcomes.ts";
+import { SendResponses } from "./send-responses.ts";
 import { SendTimeouts } from "./send-timeouts.ts";
 import { SequenceIds } from "./sequence-ids.ts";
 import { TransactionBatches } from "./transaction-batches.ts";
@@ -30,7 +30,7 @@ export interface SendPipelineOptions {
   readonly schemas: Pick<MessageSchemas, "versionOf">;
   readonly maxPendingMessages: number;
   /** Whether messages can be submitted before the first {@link SendPipeline.onConnected}. Default false. */
-  readonly startsLater?: boolean | undefined;
+  readonly isLazy?: boolean | undefined;
   readonly sendTimeoutMs: number;
   readonly batchingEnabled: boolean;
   readonly batcher: Batcher;
@@ -45,30 +45,30 @@ export interface SendPipelineOptions {
 export class SendPipeline {
   readonly #options: SendPipelineOptions;
   readonly #encoder: SendFrameEncoder;
-  readonly #admission: Admission;
+  readonly #flowControl: FlowControl;
   readonly #outcomes: SendOutcomes;
   readonly #pending: PendingQueue<MessageId> = new PendingQueue();
   readonly #writer: PendingWriter = new PendingWriter(this.#pending);
   readonly #timeouts: SendTimeouts;
   readonly #monotonicNow: () => number;
   readonly #now: () => number;
-  readonly answers: SendAnswers;
+  readonly responses: SendResponses;
   readonly sequenceIds: SequenceIds = new SequenceIds();
   readonly statistics: ProducerStatisticsRecorder;
   #batch: Batcher;
   /** Holds messages, in order, until the first connect or until a schema is registered. */
-  #early: EarlyMessages | undefined;
+  #held: HeldMessages | undefined;
   #batchTimer: Timer | undefined;
 
   constructor(options: SendPipelineOptions) {
     const { clock, memory, maxPendingMessages } = options;
     this.#options = options;
     this.#encoder = options.encoder;
-    this.#early = options.startsLater === true ? new EarlyMessages() : undefined;
+    this.#held = options.isLazy === true ? new HeldMessages() : undefined;
     this.#monotonicNow = () => clock.monotonicNow();
     this.#now = () => clock.now();
     this.#batch = options.batcher;
-    this.#admission = new Admission({
+    this.#flowControl = new FlowControl({
       memory,
       maxPendingMessages,
       accept: (message) => this.#accept(message),
@@ -81,25 +81,33 @@ export class SendPipeline {
       onReceipt: (op, messages) => {
         if (messages > 0) this.statistics.latency.record(clock.monotonicNow() - op.startedAtMs, messages);
       },
-      leave: (messages, bytes) => {
+      release: (messages, bytes) => {
         this.#writer.onSettled();
-        this.#admission.leave(messages, bytes);
+        this.#flowControl.release(messages, bytes);
       },
     });
-    const [pending, writer, admission, outcomes] = [this.#pending, this.#writer, this.#admission, this.#outcomes];
+    const [pending, writer, flowControl, outcomes] = [this.#pending, this.#writer, this.#flowControl, this.#outcomes];
     const errorContext = (): PulsarErrorContext => this.#context();
     this.#timeouts = new SendTimeouts({
       ...options,
       pending,
-      early: () => this.#early,
-      admission,
+      held: () => this.#held,
+      flowControl,
       outcomes,
       errorContext,
     });
-    const mayOvertake = (): boolean => this.#batch instanceof TransactionBatches;
+    const mayReorder = (): boolean => this.#batch instanceof TransactionBatches;
     const { sequenceIds } = this;
     const isPersistent = !options.topic.startsWith("non-persistent://");
-    this.answers = new SendAnswers({ pending, writer, outcomes, sequenceIds, isPersistent, mayOvertake, errorContext });
+    this.responses = new SendResponses({
+      pending,
+      writer,
+      outcomes,
+      sequenceIds,
+      isPersistent,
+      mayReorder,
+      errorContext,
+    });
     this.statistics = new ProducerStatisticsRecorder(
       clock,
       () => ({
@@ -109,49 +117,49 @@ export class SendPipeline {
         acksReceived: this.#outcomes.receipts,
       }),
       () => ({
-        pendingQueueSize: this.#admission.pendingMessages,
-        pendingQueueBytes: this.#admission.pendingBytes,
-        waitingMessages: this.#admission.waitingMessages,
+        pendingQueueSize: this.#flowControl.pendingMessages,
+        pendingQueueBytes: this.#flowControl.pendingBytes,
+        waitingMessages: this.#flowControl.waitingMessages,
       }),
     );
   }
 
   /** The message's `resolve` and `reject` must be set. If the queue is full, it blocks or is rejected. */
-  submit(message: OutgoingMessage, waitsForRoom: boolean): void {
-    if (this.#admission.tryEnter(message.sizeBytes)) {
+  submit(message: OutgoingMessage, blockIfQueueFull: boolean): void {
+    if (this.#flowControl.tryAcquire(message.sizeBytes)) {
       this.#accept(message);
-    } else if (waitsForRoom) {
+    } else if (blockIfQueueFull) {
       message.startedAtMs = this.#options.clock.monotonicNow();
       // Copied, because the caller may reuse its buffer.
       message.payload = Buffer.copyBytesFrom(message.payload);
-      this.#admission.wait(message);
+      this.#flowControl.wait(message);
       this.#timeouts.arm();
     } else {
-      message.reject(this.#admission.fullError(this.#context()));
+      message.reject(this.#flowControl.fullError(this.#context()));
     }
   }
 
   /** Like {@link submit}. The topic must already be registered with the transaction. */
-  submitInTransaction(message: OutgoingMessage, waitsForRoom: boolean): void {
+  submitInTransaction(message: OutgoingMessage, blockIfQueueFull: boolean): void {
     if (!(this.#batch instanceof TransactionBatches)) {
       this.#flushBatch();
       this.#batch = new TransactionBatches(this.#batch);
     }
-    this.submit(message, waitsForRoom);
+    this.submit(message, blockIfQueueFull);
   }
 
   /** Rejects a transaction's messages that are not in flight. `resends` keeps those written to an earlier connection. */
   giveUp(transaction: TxnIdBits, error: unknown, resends: boolean): void {
-    const isOfIt = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
-    for (const message of this.#admission.takeIf(isOfIt)) message.reject(error);
-    for (const { reject, sizeBytes } of this.#early?.takeIf(isOfIt) ?? []) {
+    const isInTransaction = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
+    for (const message of this.#flowControl.takeIf(isInTransaction)) message.reject(error);
+    for (const { reject, sizeBytes } of this.#held?.takeIf(isInTransaction) ?? []) {
       this.#outcomes.refuse([reject], sizeBytes, error);
     }
-    this.#early?.notifyLeft();
+    this.#held?.notifyDrained();
     this.#flushBatch();
     const isKept = (op: SendOp<MessageId>): boolean => resends && (op.chunked?.leading[0] ?? op).writes > 0;
     this.#outcomes.reject(
-      this.#pending.takeUnwrittenIf((op) => isOfIt(op) && !isKept(op)),
+      this.#pending.takeUnwrittenIf((op) => isInTransaction(op) && !isKept(op)),
       error,
     );
   }
@@ -164,26 +172,26 @@ export class SendPipeline {
 
   /** @param limit 0 for no limit */
   setMaxPendingMessages(limit: number): void {
-    this.#admission.setMaxPendingMessages(limit);
+    this.#flowControl.setMaxPendingMessages(limit);
   }
 
   /** Removes a blocked message, or returns false if it was already accepted. The caller must settle its promise. */
   withdraw(message: OutgoingMessage): boolean {
-    return this.#admission.withdraw(message);
+    return this.#flowControl.withdraw(message);
   }
 
   /** Sends the open batch and calls back once all messages submitted so far have settled. */
   flush(onSettled: () => void): void {
     const settle = (): void => {
       // Released messages can be held again for another schema.
-      if (this.#early?.oldestMs !== undefined) {
-        this.#early.whenLeft(settle);
+      if (this.#held?.oldestMs !== undefined) {
+        this.#held.whenDrained(settle);
         return;
       }
       this.#flushBatch();
       this.#pending.whenSettled(onSettled);
     };
-    this.#admission.afterWaiting(settle);
+    this.#flowControl.afterWaiting(settle);
   }
 
   /** Resends all pending entries, oldest first. */
@@ -195,7 +203,7 @@ export class SendPipeline {
     this.measureBatches();
     if (shrank) this.#dropOversize();
     this.#writer.write();
-    this.#releaseEarly();
+    this.#releaseHeld();
   }
 
   /** Call when the broker's size limit or the encryption overhead changes. */
@@ -212,15 +220,15 @@ export class SendPipeline {
     this.#timeouts.stop();
     this.#writer.detach();
     this.failPending(error);
-    this.#early = undefined;
+    this.#held = undefined;
   }
 
   /** Rejects every pending and waiting message. Call while disconnected; later messages are still accepted. */
   failPending(error: unknown): void {
-    const waiting = this.#admission.takeAll();
-    const early = this.#early;
-    for (const { reject, sizeBytes } of early?.takeAll() ?? []) this.#outcomes.refuse([reject], sizeBytes, error);
-    early?.notifyLeft();
+    const waiting = this.#flowControl.takeAll();
+    const held = this.#held;
+    for (const { reject, sizeBytes } of held?.takeAll() ?? []) this.#outcomes.refuse([reject], sizeBytes, error);
+    held?.notifyDrained();
     this.#flushBatch();
     this.#outcomes.reject(this.#pending.takeAll(), error);
     for (const message of waiting) message.reject(error);
@@ -228,8 +236,8 @@ export class SendPipeline {
 
   /** Handles a message that has passed flow control. */
   #accept(message: OutgoingMessage): void {
-    if (this.#early !== undefined) {
-      this.#early.add(message, this.#monotonicNow());
+    if (this.#held !== undefined) {
+      this.#held.add(message, this.#monotonicNow());
       this.#timeouts.arm();
       return;
     }
@@ -246,7 +254,7 @@ export class SendPipeline {
     const isRepeat = this.sequenceIds.use(sequenceId);
     // Delivery delay and replication apply per entry. A possible duplicate must not share an entry either, or the
     // broker would drop the new messages with it.
-    const goesAlone =
+    const isUnbatched =
       !batchingEnabled ||
       isRepeat ||
       message.payload.length >= batchingMaxBytes ||
@@ -254,9 +262,9 @@ export class SendPipeline {
       message.deliverAtTime !== undefined ||
       message.replicateTo !== undefined ||
       message.encryption !== undefined;
-    if (goesAlone) {
+    if (isUnbatched) {
       this.#flushBatch();
-      this.#sendAlone(message, sequenceId);
+      this.#sendUnbatched(message, sequenceId);
       return;
     }
     if (!this.#batch.accepts(message, sequenceId)) this.#flushBatch();
@@ -272,29 +280,29 @@ export class SendPipeline {
       message.schemaVersion = version;
       return false;
     }
-    const early = new EarlyMessages();
-    this.#early = early;
-    early.add(message, this.#monotonicNow());
+    const held = new HeldMessages();
+    this.#held = held;
+    held.add(message, this.#monotonicNow());
     this.#timeouts.arm();
     version.then(
-      () => this.#early === early && this.#releaseEarly(),
-      (error: unknown) => this.#early === early && this.#releaseEarly({ message, error }),
+      () => this.#held === held && this.#releaseHeld(),
+      (error: unknown) => this.#held === held && this.#releaseHeld({ message, error }),
     );
     return true;
   }
 
   /** @param refused a held message to reject instead of sending */
-  #releaseEarly(refused?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
-    const early = this.#early;
-    this.#early = undefined;
-    for (const message of early?.takeAll() ?? []) {
+  #releaseHeld(refused?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
+    const held = this.#held;
+    this.#held = undefined;
+    for (const message of held?.takeAll() ?? []) {
       if (message === refused?.message) this.#refuse(message, refused.error);
       else this.#accept(message);
     }
-    early?.notifyLeft();
+    held?.notifyDrained();
   }
 
-  #sendAlone(message: OutgoingMessage, sequenceId: Int64): void {
+  #sendUnbatched(message: OutgoingMessage, sequenceId: Int64): void {
     const startedAtMs = message.startedAtMs === 0 ? this.#monotonicNow() : message.startedAtMs;
     let ops: readonly SendOp<MessageId>[];
     try {

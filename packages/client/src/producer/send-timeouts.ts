@@ -1,8 +1,8 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { type PulsarErrorContext, TimeoutError } from "../errors.ts";
 import type { Clock, Timer } from "../util/clock.ts";
-import type { Admission } from "./admission.ts";
-import type { EarlyMessages } from "./early-messages.ts";
+import type { FlowControl } from "./flow-control.ts";
+import type { HeldMessages } from "./held-messages.ts";
 import type { PendingQueue } from "./pending-queue.ts";
 import type { SendOutcomes } from "./send-outcomes.ts";
 
@@ -11,8 +11,8 @@ export interface SendTimeoutsOptions {
   /** 0 for no limit. */
   readonly sendTimeoutMs: number;
   readonly pending: PendingQueue<MessageId>;
-  readonly early: () => EarlyMessages | undefined;
-  readonly admission: Admission;
+  readonly held: () => HeldMessages | undefined;
+  readonly flowControl: FlowControl;
   readonly outcomes: SendOutcomes;
   readonly errorContext: () => PulsarErrorContext;
 }
@@ -32,9 +32,9 @@ export class SendTimeouts {
 
   /** Call whenever a message is queued. */
   arm(): void {
-    const { clock, sendTimeoutMs, pending, early, admission } = this.#options;
+    const { clock, sendTimeoutMs, pending, held, flowControl } = this.#options;
     if (this.#timer !== undefined || sendTimeoutMs === 0 || this.#isStopped) return;
-    const oldest = pending.peek()?.startedAtMs ?? early()?.oldestMs ?? admission.oldestWaitingMs();
+    const oldest = pending.peek()?.startedAtMs ?? held()?.oldestMs ?? flowControl.oldestWaitingMs();
     if (oldest === undefined) return;
     const delay = Math.max(1, Math.ceil(oldest + sendTimeoutMs - clock.monotonicNow()));
     this.#timer = clock.setTimeout(() => this.#onTimer(), delay);
@@ -47,20 +47,20 @@ export class SendTimeouts {
   }
 
   #onTimer(): void {
-    const { clock, sendTimeoutMs, pending, early, admission, outcomes, errorContext } = this.#options;
+    const { clock, sendTimeoutMs, pending, held, flowControl, outcomes, errorContext } = this.#options;
     this.#timer = undefined;
     const latest = clock.monotonicNow() - sendTimeoutMs;
     const error = (): TimeoutError =>
       new TimeoutError(`timed out after ${sendTimeoutMs} ms waiting for a send receipt`, errorContext());
     // Remove these first, or rejecting the pending entries would unblock and send them.
-    const waiting = admission.takeExpired(latest);
+    const waiting = flowControl.takeExpired(latest);
     for (let op = pending.takeExpired(latest); op !== undefined; op = pending.takeExpired(latest)) {
       outcomes.reject([op], error());
     }
-    for (const { reject, sizeBytes } of early()?.takeExpired(latest) ?? []) {
+    for (const { reject, sizeBytes } of held()?.takeExpired(latest) ?? []) {
       outcomes.refuse([reject], sizeBytes, error());
     }
-    early()?.notifyLeft();
+    held()?.notifyDrained();
     for (const message of waiting) message.reject(error());
     this.arm();
   }

@@ -7,7 +7,7 @@ export interface TransactionalSendsOptions {
   /** Includes the partition suffix, as the coordinator expects. */
   readonly topic: string;
   readonly pipeline: Pick<SendPipeline, "submitInTransaction" | "giveUp" | "flush">;
-  readonly waitsForRoom: boolean;
+  readonly blockIfQueueFull: boolean;
 }
 
 /** A transaction's messages that are waiting for the coordinator. */
@@ -31,12 +31,12 @@ export class TransactionalSends {
 
   /** `resolve` and `reject` must be set. @throws InvalidTransactionStatusError if the transaction has ended */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
-    const { topic, pipeline, waitsForRoom } = this.#options;
+    const { topic, pipeline, blockIfQueueFull } = this.#options;
     if (work.refusal !== undefined) throw work.refusal;
     message.transaction = work.bits;
     work.track(sent);
     work.join(this, () => ({
-      flush: () => this.whenLeft(() => pipeline.flush(() => {})),
+      flush: () => this.whenDrained(() => pipeline.flush(() => {})),
       giveUp: (error, resends) => {
         this.#release(work, ({ reject }) => reject(error));
         pipeline.giveUp(work.bits, error, resends);
@@ -45,7 +45,7 @@ export class TransactionalSends {
     const held = this.#held.get(work);
     const enlisting = held === undefined ? work.enlistTopic(topic) : undefined;
     if (held === undefined && enlisting === undefined) {
-      pipeline.submitInTransaction(message, waitsForRoom);
+      pipeline.submitInTransaction(message, blockIfQueueFull);
       return;
     }
     // Copied, because the caller may reuse its buffer.
@@ -56,7 +56,7 @@ export class TransactionalSends {
     }
     this.#held.set(work, { messages: [message], marks: [] });
     enlisting?.then(
-      () => this.#release(work, (one) => pipeline.submitInTransaction(one, waitsForRoom)),
+      () => this.#release(work, (one) => pipeline.submitInTransaction(one, blockIfQueueFull)),
       (error: unknown) => this.#release(work, ({ reject }) => reject(error)),
     );
   }
@@ -70,14 +70,14 @@ export class TransactionalSends {
   }
 
   /** Calls back once the currently held messages have been submitted or rejected. */
-  whenLeft(reached: () => void): void {
+  whenDrained(reached: () => void): void {
     let left = this.#held.size;
     if (left === 0) reached();
-    const onLeft = (): void => {
+    const onDrained = (): void => {
       left -= 1;
       if (left === 0) reached();
     };
-    for (const { marks } of this.#held.values()) marks.push(onLeft);
+    for (const { marks } of this.#held.values()) marks.push(onDrained);
   }
 
   /** Rejects all held messages. */
@@ -85,11 +85,11 @@ export class TransactionalSends {
     for (const work of this.#held.keys()) this.#release(work, ({ reject }) => reject(error));
   }
 
-  #release(work: TransactionWork, dealWith: (message: OutgoingMessage) => void): void {
+  #release(work: TransactionWork, handle: (message: OutgoingMessage) => void): void {
     const held = this.#held.get(work);
     if (held === undefined) return;
     this.#held.delete(work);
-    for (const message of held.messages) dealWith(message);
+    for (const message of held.messages) handle(message);
     for (const reached of held.marks) reached();
   }
 }

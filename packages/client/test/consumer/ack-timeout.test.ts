@@ -6,9 +6,8 @@ function redelivered(broker: FakeConsumerBroker): (number | bigint)[] {
   return broker.connection.redeliveries.flatMap(({ messageIds = [] }) => messageIds.map((id) => id.entryId));
 }
 
-describe("the ack timeout", () => {
-  // B55
-  it("counts from the moment a message is received, and fires within a tick of it, once", async () => {
+describe("ack timeout", () => {
+  it("starts when a message is received and fires once, within one tick", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", ackTimeoutMs: 10_000 });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -23,7 +22,7 @@ describe("the ack timeout", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("spares what is acknowledged, by itself or cumulatively, and leaves no timer", async () => {
+  it("is cancelled by an individual or cumulative acknowledgement and leaves no timer", async () => {
     for (const isCumulative of [true, false]) {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe({ ackTimeoutMs: 1000 });
@@ -37,7 +36,7 @@ describe("the ack timeout", () => {
     }
   });
 
-  it("brings a batch back for the message that is not acknowledged", async () => {
+  it("redelivers a batch that has one unacknowledged message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", ackTimeoutMs: 1000 });
     broker.connection.deliver(batch(0, texts("a", 3)));
@@ -47,7 +46,7 @@ describe("the ack timeout", () => {
     expect(redelivered(broker)).toEqual([0]);
   });
 
-  it("names every chunk of a chunked message", async () => {
+  it("redelivers every chunk of a chunked message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", ackTimeoutMs: 1000 });
     broker.connection.deliver(chunk(0, "u", 0, ["a", "b"]), chunk(1, "u", 1, ["a", "b"]));
@@ -56,8 +55,7 @@ describe("the ack timeout", () => {
     expect(redelivered(broker)).toEqual([0, 1]);
   });
 
-  // B57
-  it("leaves a message to its negative acknowledgement", async () => {
+  it("is cancelled by a negative acknowledgement", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
       subscriptionType: "Shared",
@@ -72,7 +70,7 @@ describe("the ack timeout", () => {
     expect(redelivered(broker)).toEqual([0]);
   });
 
-  it("asks for everything on Exclusive, where the order must hold", async () => {
+  it("redelivers everything on Exclusive to preserve order", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ ackTimeoutMs: 1000 });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -82,7 +80,7 @@ describe("the ack timeout", () => {
     expect(consumer.queuedMessages).toBe(0);
   });
 
-  it("is forgotten when the connection is lost: everything comes again anyway", async () => {
+  it("is cancelled by a disconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", ackTimeoutMs: 1000 });
     broker.connection.deliver(single(0, "a"));
@@ -94,10 +92,10 @@ describe("the ack timeout", () => {
   });
 });
 
-describe("a redelivery back-off", () => {
+describe("redelivery backoff", () => {
   const backoff = { minDelayMs: 1000, maxDelayMs: 3000, multiplier: 2 };
 
-  it("lets the ack timeout grow with each delivery up to its end", async () => {
+  it("increases the ack timeout with each redelivery, up to the maximum", async () => {
     for (const [redeliveryCount, delayMs] of [
       [0, 1000],
       [1, 2000],
@@ -115,7 +113,7 @@ describe("a redelivery back-off", () => {
     }
   });
 
-  it("lets the delay of negative acknowledgements grow, the shorter one first", async () => {
+  it("increases the negative acknowledgement delay and redelivers in due order", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", negativeAckRedeliveryBackoff: backoff });
     broker.connection.deliver(single(0, "a", { redeliveryCount: 5 }), single(1, "b"));

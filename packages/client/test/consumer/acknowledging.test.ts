@@ -7,7 +7,7 @@ import { FakeConsumerBroker, nth, outcome, takeAll, values } from "./consumer-fi
 import { batch, chunk, single, texts } from "./entries.ts";
 
 describe("individual acknowledgement", () => {
-  it("is sent with others after the group time", async () => {
+  it("is grouped and sent after the group time", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -20,7 +20,7 @@ describe("individual acknowledgement", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("is sent when the group has its size", async () => {
+  it("is sent when the group is full", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ maxAcknowledgmentGroupSize: 2 });
     broker.connection.deliver(single(0, "a"), single(1, "b"), single(2, "c"));
@@ -28,7 +28,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0", "1:1"]);
   });
 
-  it("is sent at once without a group time", async () => {
+  it("is sent immediately when the group time is 0", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
     broker.connection.deliver(single(0, "a"));
@@ -36,7 +36,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("of a whole batch is one id", async () => {
+  it("sends one id for a complete batch", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 100)));
@@ -45,8 +45,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  // B51
-  it("of a part of a batch names what is left, as in the facts: 0, 3 and 9 of 10 are 502", async () => {
+  it("sends the remaining indexes of a partial batch as an ack_set", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 10)));
@@ -56,7 +55,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0[502]"]);
   });
 
-  it("of a part of a batch is kept back without batch index acknowledgement, until the batch is complete", async () => {
+  it("waits for a complete batch when batchIndexAckEnabled is false", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ batchIndexAckEnabled: false });
     broker.connection.deliver(batch(0, texts("a", 3)));
@@ -69,7 +68,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("takes ids, also of messages that this consumer never saw", async () => {
+  it("accepts ids of messages that this consumer never received", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     await consumer.acknowledge([
@@ -82,7 +81,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked.sort()).toEqual(["5:6", "5:7[1021]", "5:8"]);
   });
 
-  it("adds an id up with the messages of the same batch", async () => {
+  it("combines ids and messages from the same batch", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 2)));
@@ -93,7 +92,7 @@ describe("individual acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("rejects an id that does not say how large its batch is, and anything that is no message", async () => {
+  it("rejects an id without a batch size, and values that are not messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const id = MessageId.of({ ledgerId: 5, entryId: 7, batchIndex: 1 });
@@ -106,7 +105,7 @@ describe("individual acknowledgement", () => {
     });
   });
 
-  it("drops redelivered duplicates until it is sent, with their permits, and lets them pass afterwards", async () => {
+  it("drops duplicates and releases their permits only until it is sent", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 2 });
     broker.connection.deliver(single(0, "a"));
@@ -119,7 +118,7 @@ describe("individual acknowledgement", () => {
     expect(consumer.queuedMessages).toBe(1);
   });
 
-  it("names every chunk of a chunked message, by the message or by its id", async () => {
+  it("covers every chunk, given either the message or its id", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const parts = ["ab", "cd", "e"];
@@ -137,7 +136,7 @@ describe("individual acknowledgement", () => {
 });
 
 describe("cumulative acknowledgement", () => {
-  it("sends the furthest id only", async () => {
+  it("sends only the highest id", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"), single(1, "b"), single(2, "c"));
@@ -147,8 +146,7 @@ describe("cumulative acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["<=1:2"]);
   });
 
-  // B50
-  it("inside a batch names what is left: up to index 5 of 10 is 960", async () => {
+  it("sends the remaining indexes of a partial batch as an ack_set", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(4, texts("a", 10)));
@@ -157,8 +155,7 @@ describe("cumulative acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["<=1:4[960]"]);
   });
 
-  // B50
-  it("inside a batch acknowledges the entry before without batch index acknowledgement", async () => {
+  it("falls back to the previous entry inside a batch when batchIndexAckEnabled is false", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ batchIndexAckEnabled: false });
     broker.connection.deliver(batch(0, texts("a", 10)));
@@ -170,7 +167,7 @@ describe("cumulative acknowledgement", () => {
     expect(broker.connection.acked).toEqual(["<=1:-1", "<=1:0"]);
   });
 
-  it("completes a batch of which the rest was acknowledged one by one", async () => {
+  it("completes a batch whose remainder was acknowledged individually", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 3)));
@@ -181,7 +178,7 @@ describe("cumulative acknowledgement", () => {
     expect(broker.connection.acked).toContain("<=1:0");
   });
 
-  it.each(["Shared", "Key_Shared"] as const)("is refused on %s", async (subscriptionType) => {
+  it.each(["Shared", "Key_Shared"] as const)("is rejected on %s", async (subscriptionType) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType });
     broker.connection.deliver(single(0, "a"));
@@ -191,9 +188,8 @@ describe("cumulative acknowledgement", () => {
   });
 });
 
-describe("acknowledgements and the connection", () => {
-  // B53
-  it("are kept over a reconnect and sent before the first FLOW, their duplicates dropped meanwhile", async () => {
+describe("acknowledgements on disconnect and close", () => {
+  it("survive a reconnect and are sent before the first FLOW", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 4)), single(1, "b"), single(2, "c"));
@@ -207,8 +203,7 @@ describe("acknowledgements and the connection", () => {
     expect(connection.acked.sort()).toEqual(["1:0[14]", "1:1", "1:2"]);
   });
 
-  // B53
-  it("let a message pass that comes again after the ACK was lost with its connection", async () => {
+  it("do not filter a redelivered message whose ACK was lost", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"), batch(1, texts("b", 2)));
@@ -222,8 +217,7 @@ describe("acknowledgements and the connection", () => {
     expect(values(await takeAll(consumer))).toEqual(["a", "b0", "b1"]);
   });
 
-  // B54
-  it("are flushed by close(), and what was only fetched ahead is not acknowledged", async () => {
+  it("are flushed by close(), excluding prefetched messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -235,7 +229,7 @@ describe("acknowledgements and the connection", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("reject after the close", async () => {
+  it("reject after close()", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"));
@@ -247,7 +241,7 @@ describe("acknowledgements and the connection", () => {
 });
 
 describe("acknowledgement receipts", () => {
-  it("settle when the broker has answered, with its error if it has one", async () => {
+  it("settle with the broker's response or error", async () => {
     const broker = new FakeConsumerBroker();
     const answers: Deferred<object>[] = [];
     broker.prepare = (connection) => {
@@ -272,7 +266,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(failing)).toBe("X");
   });
 
-  it("are asked for again after a reconnect when none came", async () => {
+  it("are requested again after a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     let isAnswering = false;
     broker.prepare = (connection) => {
@@ -292,7 +286,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("resolved");
   });
 
-  it("are waited for by close()", async () => {
+  it("are awaited by close()", async () => {
     const broker = new FakeConsumerBroker();
     const answer = new Deferred<object>();
     broker.prepare = (connection) => connection.answers.set("ACK", () => answer.promise);
@@ -306,7 +300,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("resolved");
   });
 
-  it("reject with AlreadyClosedError when the consumer closes without a connection", async () => {
+  it("reject with AlreadyClosedError when the consumer closes while disconnected", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ ackReceiptEnabled: true });
     broker.connection.deliver(single(0, "a"));
@@ -316,7 +310,7 @@ describe("acknowledgement receipts", () => {
     await expect(acknowledged).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   });
 
-  it("are asked for again when the broker closes the consumer, since it never answers for one that it does not know", async () => {
+  it("are requested again after the broker closes the consumer", async () => {
     const broker = new FakeConsumerBroker();
     let isAnswering = false;
     broker.prepare = (connection) => {
@@ -333,7 +327,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("resolved");
   });
 
-  it("do not hold up close() when the broker has closed the consumer meanwhile", async () => {
+  it("do not block close() when the broker closes the consumer first", async () => {
     const broker = new FakeConsumerBroker();
     broker.prepare = (connection) => connection.answers.set("ACK", () => new Promise(() => {}));
     const consumer = await broker.subscribe({ ackReceiptEnabled: true });
@@ -346,7 +340,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("NOT_CONNECTED");
   });
 
-  it("are not asked for again after a seek: that would move the subscription once more", async () => {
+  it("are not requested again after a seek, which would move the cursor", async () => {
     const broker = new FakeConsumerBroker();
     broker.prepare = (connection) => connection.answers.set("ACK", () => new Promise(() => {}));
     const consumer = await broker.subscribe({ ackReceiptEnabled: true });
@@ -360,7 +354,7 @@ describe("acknowledgement receipts", () => {
     expect(await outcome(acknowledged)).toBe("NOT_CONNECTED");
   });
 
-  it("settle for a part of a batch whose other parts were given up by a seek", async () => {
+  it("settle for a batch whose earlier acknowledgements were dropped by a seek", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ ackReceiptEnabled: true });
     const answer = new Deferred<object>();
@@ -379,7 +373,7 @@ describe("acknowledgement receipts", () => {
     expect(broker.connection.acked).toEqual(["1:0[4]"]);
   });
 
-  it("that fail leave nothing behind that holds a batch back when it comes again", async () => {
+  it("do not filter a redelivered batch after they fail", async () => {
     const broker = new FakeConsumerBroker();
     let answer = (): unknown => new Promise(() => {});
     broker.prepare = (connection) => connection.answers.set("ACK", () => answer());

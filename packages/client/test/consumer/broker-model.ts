@@ -4,22 +4,22 @@ import type { Message } from "../../src/message.ts";
 import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 
-/** A message that the application has. */
+/** A message held by the application. */
 interface Held {
   readonly message: Message<string>;
-  /** Number of the delivery that it came with. */
+  /** Which delivery of its entry it came from. */
   readonly delivery: number;
 }
 
-/** A subscription as a faultless broker keeps it: it applies every ACK that was written and redelivers the rest. */
+/** Models a subscription on a correct broker, which applies every ACK and redelivers the rest. */
 export class BrokerModel {
   readonly broker = new FakeConsumerBroker();
   readonly isOrdered: boolean;
   readonly receiverQueueSize: number;
-  /** What is not acknowledged, by entry. */
+  /** Unacknowledged indexes by entry. */
   readonly #entries: Map<number, AckSet> = new Map();
   readonly #delivered: Set<number> = new Set();
-  /** How often each entry was delivered. */
+  /** Delivery count by entry. */
   readonly #deliveries: Map<number, number> = new Map();
   readonly #sizes: Map<number, number> = new Map();
   readonly #held: Held[] = [];
@@ -27,7 +27,7 @@ export class BrokerModel {
   #consumer: PartitionConsumer<string> | undefined;
   #acksSeen = 0;
   #redeliveriesSeen = 0;
-  /** Redeliveries of everything on the connections before. */
+  /** Number of full redeliveries on earlier connections. */
   #epochBefore = 0;
   #next = 0;
 
@@ -52,7 +52,7 @@ export class BrokerModel {
     return this.#consumer;
   }
 
-  /** Somebody publishes a message, or a batch. */
+  /** Publishes a batch, or a single message if `count` is 0. */
   publish(count: number): void {
     this.#entries.set(this.#next, AckSet.ofSize(Math.max(1, count)));
     this.#sizes.set(this.#next, count);
@@ -60,7 +60,7 @@ export class BrokerModel {
     this.dispatch();
   }
 
-  /** Sends what the permits allow, in order. */
+  /** Delivers entries in order while there are permits. */
   dispatch(): void {
     this.#applyCommands();
     const { connection } = this.broker;
@@ -80,17 +80,17 @@ export class BrokerModel {
     }
   }
 
-  /** The application takes a message. @throws when it had acknowledged that message before */
+  /** Receives a message. @throws if it was already acknowledged */
   async receive(): Promise<void> {
     if (this.consumer.queuedMessages === 0) return;
     const message = await this.consumer.receive();
     const key = message.messageId.toString();
-    if (this.#acknowledged.has(key)) throw new Error(`${key} came again after it was acknowledged`);
+    if (this.#acknowledged.has(key)) throw new Error(`${key} was redelivered after it was acknowledged`);
     this.#held.push({ message, delivery: this.#deliveryOf(Number(message.messageId.entryId)) });
     this.dispatch();
   }
 
-  /** The application acknowledges one of the messages that it holds. */
+  /** Acknowledges one of the held messages. */
   async acknowledge(pick: number, isCumulative: boolean): Promise<void> {
     const message = this.#held[pick % Math.max(1, this.#held.length)]?.message;
     if (message === undefined) return;
@@ -119,7 +119,7 @@ export class BrokerModel {
     this.dispatch();
   }
 
-  /** The connection is cut: the broker has what was written, and delivers everything else again. */
+  /** Drops the connection. The broker keeps the ACKs it received and redelivers the rest. */
   async cut(): Promise<void> {
     this.#applyCommands();
     this.#epochBefore += this.broker.connection.redeliveries.length;
@@ -131,7 +131,7 @@ export class BrokerModel {
     this.dispatch();
   }
 
-  /** Permits that the broker has and those that wait in the queue make up the queue size, but for less than half of it. */
+  /** Broker permits plus queued messages must be more than half the queue size, and at most all of it. */
   checkPermits(): void {
     const inUse = this.broker.connection.permits + this.consumer.queuedMessages;
     const threshold = Math.max(1, this.receiverQueueSize >> 1);
@@ -140,7 +140,7 @@ export class BrokerModel {
     }
   }
 
-  /** Reads and acknowledges everything. Returns what the broker still has. */
+  /** Receives and acknowledges everything. Returns the remaining backlog. */
   async drain(): Promise<number> {
     this.redeliver();
     for (let round = 0; round < 200 && this.#backlog > 0; round++) {
@@ -149,7 +149,7 @@ export class BrokerModel {
         await this.acknowledge(this.#held.length - 1, false);
       }
       await this.pass(100);
-      // What the application holds from before comes again only if asked for.
+      // Messages held from earlier steps are redelivered only on request.
       if (this.consumer.queuedMessages === 0 && this.#backlog > 0) this.redeliver();
     }
     await this.consumer.close();

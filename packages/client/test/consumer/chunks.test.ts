@@ -15,8 +15,7 @@ function setPositions(broker: FakeConsumerBroker, lastEntry: number, lastAcknowl
 }
 
 describe("chunked messages", () => {
-  // B65
-  it("of two producers that interleave are put together, with one permit each", async () => {
+  it("are reassembled when two producers interleave, and hold one permit each", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 2 });
     const { connection } = broker;
@@ -35,8 +34,7 @@ describe("chunked messages", () => {
     expect(broker.clock.pendingTimers).toBeLessThanOrEqual(1);
   });
 
-  // B65
-  it("that a producer sends again are taken once, and the first attempt is acknowledged", async () => {
+  it("are delivered once after a resend, and the first attempt is acknowledged", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -49,8 +47,7 @@ describe("chunked messages", () => {
     expect(connection.acked.sort()).toEqual(["1:0", "1:1", "1:2", "1:3", "1:4"]);
   });
 
-  // B65
-  it("that were incomplete when the connection was lost arrive once after it", async () => {
+  it("are delivered once after a disconnect between chunks", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(chunk(0, "u", 0, PARTS), chunk(1, "u", 1, PARTS));
@@ -62,7 +59,6 @@ describe("chunked messages", () => {
     expect(values(await takeAll(consumer))).toEqual(["abcde"]);
   });
 
-  // B66
   it("expire when the topic has no further chunk", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ expireTimeOfIncompleteChunkedMessageMs: 1000 });
@@ -83,8 +79,7 @@ describe("chunked messages", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  // B66
-  it.each([true, false])("beyond the limit push the oldest out, acknowledged only if asked: %s", async (auto) => {
+  it.each([true, false])("evict the oldest at the count limit (auto-ack: %s)", async (auto) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
       maxPendingChunkedMessages: 2,
@@ -99,7 +94,7 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(auto ? ["1:0", "1:1", "1:2"] : []);
   });
 
-  it("beyond the bytes allowed push the oldest out, which come again where consumers share", async () => {
+  it("evict the oldest at the byte limit, and redeliver it on Shared", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
       subscriptionType: "Shared",
@@ -239,7 +234,7 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("are released every time that Key_Shared withholds their rest", async () => {
+  it("are released whenever Key_Shared withholds their remaining chunks", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({ subscriptionType: "Key_Shared" });
     setPositions(broker, 2);
@@ -312,7 +307,7 @@ describe("chunked messages", () => {
     expect(broker.connection.acked).toEqual(["1:3"]);
   });
 
-  it("that contradict themselves are acknowledged and dropped", async () => {
+  it("are acknowledged and dropped if their metadata is inconsistent", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 2 });
     const { connection } = broker;
@@ -322,7 +317,7 @@ describe("chunked messages", () => {
     expect(connection.acked.sort()).toEqual(["1:0", "1:1"]);
   });
 
-  it("whose payload cannot be decompressed are refused with all their chunks", async () => {
+  it("have all chunks discarded if decompression fails", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 2 });
     const metadata = { metadata: { compression: 4, uncompressedSize: 100 } };

@@ -16,13 +16,13 @@ import { FakeConsumerConnection } from "./fake-consumer-connection.ts";
 
 export const TOPIC = "persistent://public/default/t";
 
-/** A broker as a consumer sees it: connections one after the other. */
+/** A fake broker that creates a new connection for each connect. */
 export class FakeConsumerBroker {
   readonly clock = new ManualClock();
   readonly connections: FakeConsumerConnection[] = [];
-  /** Run on each new connection before it is used. */
+  /** Runs on each new connection before it is used. */
   prepare: (connection: FakeConsumerConnection) => void = () => {};
-  /** What the next attempts to connect meet. */
+  /** If set, connection attempts fail with this error. */
   isDown: Error | undefined;
   closedConsumers = 0;
   readonly context: ClientContext;
@@ -41,8 +41,8 @@ export class FakeConsumerBroker {
       },
       connector: { connect: () => this.#connect() },
       lookup: {
-        lookup: () => Promise.reject(new Error("not asked")),
-        schema: () => Promise.reject(new Error("not asked")),
+        lookup: () => Promise.reject(new Error("unexpected call")),
+        schema: () => Promise.reject(new Error("unexpected call")),
         partitions: async () => 0,
         topicsOfNamespace: async () => [],
       },
@@ -76,14 +76,14 @@ export class FakeConsumerBroker {
     return await createReader(resolved, this.context, signal ?? new AbortController().signal);
   }
 
-  /** Lets the session's back-off pass, so that it connects again. */
+  /** Advances the clock until the consumer reconnects. */
   async reconnect(): Promise<FakeConsumerConnection> {
     const before = this.connections.length;
     for (let waitedMs = 0; waitedMs <= 60_000 && this.connections.length === before; waitedMs += 100) {
       await this.clock.advance(100);
     }
     await reactions();
-    if (this.connections.length === before) throw new Error("the consumer did not connect again");
+    if (this.connections.length === before) throw new Error("the consumer did not reconnect");
     return this.connection;
   }
 
@@ -96,19 +96,18 @@ export class FakeConsumerBroker {
   }
 }
 
-/** Takes everything that waits in the queue. */
+/** Receives all queued messages. */
 export async function takeAll(consumer: PartitionConsumer<string>): Promise<Message<string>[]> {
   const messages: Message<string>[] = [];
   while (consumer.queuedMessages > 0) messages.push(await consumer.receive());
   return messages;
 }
 
-/** The values of messages. */
 export function values(messages: readonly Message<string>[]): (string | null)[] {
   return messages.map((message) => message.value);
 }
 
-/** How a promise ended so far: its value, the code of its error, or "pending". */
+/** Returns a promise's value, its error code, or "pending". */
 export async function outcome(promise: Promise<unknown>): Promise<unknown> {
   let state: unknown = "pending";
   promise.then(
@@ -123,7 +122,7 @@ export async function outcome(promise: Promise<unknown>): Promise<unknown> {
   return state;
 }
 
-/** A message of a list that a test knows to be there. */
+/** Returns an element, or throws if it is missing. */
 export function nth<T>(list: readonly T[], index: number): T {
   const value = list.at(index);
   if (value === undefined) throw new Error(`nothing at ${index}`);

@@ -67,7 +67,7 @@ describe("consumer options", () => {
     expect(Object.isFrozen(options)).toBe(true);
   });
 
-  it("are of one topic, of several, or of a pattern", () => {
+  it("select one topic, several topics or a pattern", () => {
     const resolve = (options: Partial<ConsumerOptions>): unknown =>
       resolveConsumerOptions({ subscription: "s", ...options } as ConsumerOptions, () => 0);
     expect(resolve({ topics: ["b", "a"] })).toMatchObject({
@@ -111,7 +111,7 @@ describe("consumer options", () => {
       { topic: undefined, topicsPattern: "non-persistent://a/b/c", regexSubscriptionMode: "PersistentOnly" },
       ["regexSubscriptionMode"],
     ],
-  ])("of topics %o are refused for %o", (options, expected) => {
+  ])("reject the topic selection %o and report %o", (options, expected) => {
     expect(problemsOf({ ...GIVEN, ...options })).toEqual(expected);
   });
 
@@ -189,7 +189,7 @@ describe("consumer options", () => {
       { subscriptionType: "Key_Shared", keySharedPolicy: { mode: "Sticky", ranges: [{ start: 0, end: 65_536 }] } },
       ["keySharedPolicy"],
     ],
-  ])("%j have the problems %j", (options, expected) => {
+  ])("validate %j and report %j", (options, expected) => {
     expect(problemsOf({ ...GIVEN, ...options })).toEqual(expected);
   });
 });

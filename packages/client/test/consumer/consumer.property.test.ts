@@ -47,8 +47,8 @@ async function take(model: BrokerModel, action: Step): Promise<void> {
 
 const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
 
-describe("whatever happens", () => {
-  it("permits are conserved, nothing acknowledged comes again, and everything is acknowledged in the end", async () => {
+describe("consumer under random operations", () => {
+  it("conserves permits, never redelivers acknowledged messages and drains the backlog", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.boolean(),

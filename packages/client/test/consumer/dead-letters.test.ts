@@ -3,9 +3,9 @@ import { TimeoutError } from "../../src/errors.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single } from "./entries.ts";
 
-it("a message that comes again while its dead letter is under way is not handed out, or it would have two", async () => {
+it("withholds a redelivered message while its dead letter is in flight", async () => {
   const broker = new FakeConsumerBroker();
-  // The letter waits for what its message was written with.
+  // Blocks the dead letter on its schema lookup.
   Object.assign(broker.context.lookup, { schema: () => new Promise(() => {}) });
   const consumer = await broker.subscribe({
     deadLetterPolicy: { maxRedeliverCount: 1 },

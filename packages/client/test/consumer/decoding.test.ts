@@ -6,7 +6,7 @@ import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts";
 import { batch, damaged, type Entry, single, texts } from "./entries.ts";
 
-/** The payload part of an entry with broker entry metadata before it. */
+/** Prepends broker entry metadata to an entry's payload. */
 function withBrokerEntry(entry: Entry, index: number, keepsChecksum: boolean): Uint8Array {
   const head = encodeBrokerEntryMetadata({ brokerTimestamp: 1_700_000_000_123, index });
   const prefix = Buffer.alloc(6);
@@ -18,7 +18,7 @@ function withBrokerEntry(entry: Entry, index: number, keepsChecksum: boolean): U
 
 describe("entries", () => {
   it.each(["LZ4", "ZLIB", "SNAPPY", "ZSTD"] as const)(
-    "compressed with %s are read, batched and not",
+    "are decompressed with %s, batched or not",
     async (compression) => {
       await compressionRegistry.load(compression);
       const broker = new FakeConsumerBroker();
@@ -29,7 +29,7 @@ describe("entries", () => {
     },
   );
 
-  it("that wait for their codec keep their order with those behind them", async () => {
+  it("stay in order while a codec loads", async () => {
     const codec = await compressionRegistry.load("SNAPPY");
     const loaded = new Deferred<typeof codec>();
     compressionRegistry.registerLoader("SNAPPY", () => loaded.promise);
@@ -44,7 +44,7 @@ describe("entries", () => {
     expect(compressionRegistry.get("SNAPPY")).toBe(codec);
   });
 
-  it("that wait for their codec are dropped when the connection is lost", async () => {
+  it("are dropped if the connection is lost while a codec loads", async () => {
     const codec = await compressionRegistry.load("SNAPPY");
     const loaded = new Deferred<typeof codec>();
     compressionRegistry.registerLoader("SNAPPY", () => loaded.promise);
@@ -60,8 +60,7 @@ describe("entries", () => {
     expect(values(await takeAll(consumer))).toEqual(["c"]);
   });
 
-  // B46
-  it.each([true, false])("with broker entry metadata are read, checksum %s", async (keepsChecksum) => {
+  it.each([true, false])("are decoded with broker entry metadata (checksum: %s)", async (keepsChecksum) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const one = single(0, "a");
@@ -75,7 +74,7 @@ describe("entries", () => {
   });
 
   it.each([true, false])(
-    "with an ack_set give only what is in it, and acknowledge nothing else, with batchIndexAckEnabled %s",
+    "deliver and acknowledge only the indexes in their ack_set (batchIndexAckEnabled: %s)",
     async (batchIndexAckEnabled) => {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe({ batchIndexAckEnabled });
@@ -88,7 +87,7 @@ describe("entries", () => {
     },
   );
 
-  it("give a message again that an ack_set left out, as it was in a transaction that is aborted", async () => {
+  it("redeliver a message that returns to the ack_set after an aborted transaction", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 4)));
@@ -100,7 +99,7 @@ describe("entries", () => {
     expect(values(await takeAll(consumer))).toEqual(["a0", "a2", "a3"]);
   });
 
-  it("give nothing for a message that was compacted away, and acknowledge it", async () => {
+  it("skip and acknowledge compacted-out messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, ["a", "gone", "c"], { singles: [{}, { compactedOut: true }, {}] }));
@@ -111,7 +110,7 @@ describe("entries", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("with a marker are acknowledged and not handed out", async () => {
+  it("are acknowledged and not delivered if they are markers", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "commit", { metadata: { markerType: 21 } }));
@@ -123,29 +122,29 @@ describe("entries", () => {
 
 describe("unreadable entries", () => {
   const cases: readonly (readonly [string, Entry, string, number | undefined])[] = [
-    ["a false checksum", damaged(single(0, "x")), "CHECKSUM", 2],
-    ["a batch that is none", single(0, "x", { metadata: { numMessagesInBatch: 3 } }), "INVALID_MESSAGE", 3],
+    ["a bad checksum", damaged(single(0, "x")), "CHECKSUM", 2],
+    ["a malformed batch", single(0, "x", { metadata: { numMessagesInBatch: 3 } }), "INVALID_MESSAGE", 3],
     [
-      "damaged compression",
+      "corrupt compressed data",
       single(0, "\u0005\u0009\u0001", { metadata: { compression: 4, uncompressedSize: 5 } }),
       "INVALID_MESSAGE",
       1,
     ],
     [
-      "a size beyond the maximum",
+      "an excessive decompressed size",
       single(0, "x", { metadata: { compression: 1, uncompressedSize: 2 ** 30 } }),
       "INVALID_MESSAGE",
       undefined,
     ],
-    ["an unknown compression", single(0, "x", { metadata: { compression: 9 } }), "INVALID_MESSAGE", undefined],
+    ["an unknown codec", single(0, "x", { metadata: { compression: 9 } }), "INVALID_MESSAGE", undefined],
     [
-      "encryption without a key",
+      "no decryption key",
       single(0, "x", { metadata: { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] } }),
       "CRYPTO",
       undefined,
     ],
   ];
-  it.each(cases)("with %s are reported and stop nothing", async (_, entry, code, validationError) => {
+  it.each(cases)("with %s are reported and do not block later messages", async (_, entry, code, validationError) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const events: UnreadableMessage[] = [];
@@ -161,7 +160,7 @@ describe("unreadable entries", () => {
     );
   });
 
-  it("of arbitrary bytes never throw and keep the permits", async () => {
+  it("with random bytes neither throw nor leak permits", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 2 });
     let seed = 1;
@@ -180,7 +179,7 @@ describe("unreadable entries", () => {
 });
 
 describe("messages", () => {
-  it("have the fields of their batch entry or of their entry", async () => {
+  it("expose the same metadata whether batched or not", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const fields = {
@@ -227,7 +226,7 @@ describe("messages", () => {
     expect(two?.messageId.batchSize).toBe(2);
   });
 
-  it("tell a key of bytes, an empty key and no key apart", async () => {
+  it("distinguish binary, empty and absent keys", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const binary = Buffer.from([255, 0]);
@@ -251,7 +250,7 @@ describe("messages", () => {
     expect([empty?.isNull, empty?.value]).toEqual([false, ""]);
   });
 
-  it("are decoded when asked for, once, and the schema's error reaches the asker", async () => {
+  it("decode their value lazily and once, and throw schema errors on access", async () => {
     const broker = new FakeConsumerBroker();
     let calls = 0;
     const schema = {

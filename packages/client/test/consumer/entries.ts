@@ -15,13 +15,12 @@ import { seal, type WrappedDataKey } from "../../src/crypto/wrapped-data-key.ts"
 export interface Entry {
   readonly message: CommandMessage;
   readonly frame: Uint8Array;
-  /** Where the payload part begins in the frame. */
+  /** Offset of the payload in the frame. */
   readonly start: number;
-  /** Permits that the broker counts for it. */
+  /** Permits that the broker charges for it. */
   readonly charged: number;
 }
 
-/** What a test may say about an entry. */
 export interface EntryFields {
   readonly ledger?: number;
   readonly metadata?: Partial<MessageMetadata>;
@@ -37,12 +36,11 @@ export interface EntryFields {
 
 const METADATA: MessageMetadata = { producerName: "p", sequenceId: 0, publishTime: 1_700_000_000_000 };
 
-/** An entry with one message outside of a batch. */
+/** An unbatched entry. */
 export function single(entry: number, text: string, fields: EntryFields = {}): Entry {
   return frameOf(entry, Buffer.from(text), METADATA, 1, fields);
 }
 
-/** An entry with a batch. */
 export function batch(entry: number, texts: readonly string[], fields: EntryFields = {}): Entry {
   const writer = new BatchWriter();
   texts.forEach((text, index) => {
@@ -52,7 +50,7 @@ export function batch(entry: number, texts: readonly string[], fields: EntryFiel
   return frameOf(entry, writer.bytes(), metadata, texts.length, fields);
 }
 
-/** Texts of a batch: `a0` to `a9` for ("a", 10). */
+/** Returns `a0` to `a9` for ("a", 10). */
 export function texts(prefix: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${prefix}${index}`);
 }
@@ -75,7 +73,7 @@ export function chunk(
   return frameOf(entry, Buffer.from(parts[chunkId] ?? ""), metadata, 1, fields);
 }
 
-/** The same entry with a bit of its payload turned, so that the checksum does not hold. */
+/** Flips a payload bit so that the checksum fails. */
 export function damaged(entry: Entry): Entry {
   const frame = Buffer.from(entry.frame);
   frame[frame.length - 1] = (frame.at(-1) ?? 0) ^ 1;

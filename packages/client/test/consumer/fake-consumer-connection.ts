@@ -15,7 +15,7 @@ import type { Entry } from "./entries.ts";
 
 type Answer = (body: unknown, options: RequestOptions) => unknown;
 
-/** A connection that records what a consumer asks and sends, keeps the broker's count of permits, and delivers entries. */
+/** Records a consumer's commands, tracks its permits and delivers entries. */
 export class FakeConsumerConnection implements Connection {
   readonly id = 1;
   readonly remote = "broker:6650";
@@ -33,7 +33,7 @@ export class FakeConsumerConnection implements Connection {
   readonly redeliveries: CommandRedeliverUnacknowledgedMessages[] = [];
   /** Permits as the broker counts them. */
   permits = 0;
-  /** Overrides the answer to a type of request: what it returns or rejects with. */
+  /** Overrides the response to a request type. */
   readonly answers: Map<RequestType, Answer> = new Map();
   readonly #pending: Set<(error: Error) => void> = new Set();
   #handler: ConsumerHandler | undefined;
@@ -98,7 +98,7 @@ export class FakeConsumerConnection implements Connection {
   attachTopicListWatcher(): void {}
   detachTopicListWatcher(): void {}
 
-  /** The socket is gone. */
+  /** Simulates a lost socket. */
   close(error: NotConnectedError = new NotConnectedError("connection reset")): void {
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -108,12 +108,11 @@ export class FakeConsumerConnection implements Connection {
     handler?.onConnectionClosed(error);
   }
 
-  /** True while a consumer listens. */
   get hasConsumer(): boolean {
     return this.#handler !== undefined;
   }
 
-  /** MESSAGE; the permits are charged as a broker does it. */
+  /** Delivers MESSAGE frames and charges their permits. */
   deliver(...entries: readonly Entry[]): void {
     for (const { message, frame, start, charged } of entries) {
       this.permits -= charged;
@@ -121,13 +120,13 @@ export class FakeConsumerConnection implements Connection {
     }
   }
 
-  /** MESSAGE with raw bytes as payload part. */
+  /** Delivers a MESSAGE with a raw payload. */
   deliverBytes(message: CommandMessage, bytes: Uint8Array, charged: number): void {
     this.permits -= charged;
     this.#handler?.onMessage(message, bytes, 0, bytes.length);
   }
 
-  /** CLOSE_CONSUMER. */
+  /** Simulates CLOSE_CONSUMER from the broker. */
   closeConsumer(hint?: BrokerUrls): void {
     const handler = this.#handler;
     this.#handler = undefined;
@@ -142,7 +141,7 @@ export class FakeConsumerConnection implements Connection {
     this.#handler?.onReachedEndOfTopic();
   }
 
-  /** What was acknowledged so far as `ledger:entry`, with the words of an ack_set, `<=` for cumulative, `!` for unreadable. */
+  /** Acknowledged ids as `ledger:entry[ack_set]`, prefixed with `<=` if cumulative and `!` if unreadable. */
   get acked(): string[] {
     return this.acks.flatMap(({ ackType, messageId = [], validationError }) =>
       messageId.map((id) => `${validationError === undefined ? "" : "!"}${ackType === 1 ? "<=" : ""}${text(id)}`),

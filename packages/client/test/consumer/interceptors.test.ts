@@ -7,14 +7,14 @@ import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 import { TopicsFixture } from "./multi-topics/topics-fixture.ts";
 
-/** A message that says something else, and can be acknowledged all the same. */
+/** Returns a copy with a different value and the same id. */
 function renamed(message: Message<string>, suffix: string): Message<string> {
   const { messageId, topic, data, value } = message;
   return { ...message, messageId, topic, data, value: `${value}${suffix}` };
 }
 
-describe("interceptors of a consumer", () => {
-  it("see every message before the application, whichever way it gets it", async () => {
+describe("consumer interceptors", () => {
+  it("run before receive(), batchReceive() and iteration", async () => {
     const broker = new FakeConsumerBroker();
     const adding = (letter: string): ConsumerInterceptor<string> => ({
       beforeConsume: (_consumer, message) => renamed(message, letter),
@@ -38,7 +38,7 @@ describe("interceptors of a consumer", () => {
     expect(broker.connection.acked).toEqual(["<=1:0[32]"]);
   });
 
-  it("learn what is acknowledged, and what is asked for again and why", async () => {
+  it("are notified of acknowledgements, redeliveries and close", async () => {
     const broker = new FakeConsumerBroker();
     const told: string[] = [];
     const note =
@@ -69,8 +69,7 @@ describe("interceptors of a consumer", () => {
     expect(told).toEqual(["acknowledged 1:0:-1", "negative 1:1:-1", "timeout 1:2:-1", "closed"]);
   });
 
-  // B41
-  it("break nothing when they throw or reject", async () => {
+  it("do not affect the consumer when they throw or reject", async () => {
     const broker = new FakeConsumerBroker();
     const fail = (): never => {
       throw new Error("broken");
@@ -91,7 +90,7 @@ describe("interceptors of a consumer", () => {
     expect(await outcome(waiting)).toBe("ALREADY_CLOSED");
   });
 
-  it("are given the consumer of all partitions, and closed once with it", async () => {
+  it("receive the parent of a partitioned consumer and are closed once", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set("persistent://public/default/t", 2);
     const seen: unknown[] = [];

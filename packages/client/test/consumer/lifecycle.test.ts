@@ -6,7 +6,7 @@ import { FakeConsumerBroker, outcome, TOPIC } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
 describe("SUBSCRIBE", () => {
-  it("says what the options say", async () => {
+  it("carries the consumer options", async () => {
     const broker = new FakeConsumerBroker();
     await broker.subscribe({
       subscription: "sub",
@@ -40,7 +40,7 @@ describe("SUBSCRIBE", () => {
     });
   });
 
-  it("rejects subscribe() with a final error, and leaves nothing behind", async () => {
+  it("rejects subscribe() on a non-retryable error and cleans up", async () => {
     const broker = new FakeConsumerBroker();
     broker.prepare = (connection) => {
       connection.answers.set("SUBSCRIBE", () => Promise.reject(new ConsumerBusyError("taken")));
@@ -53,7 +53,7 @@ describe("SUBSCRIBE", () => {
 });
 
 describe("close", () => {
-  it("tells the broker once and resolves each call", async () => {
+  it("sends CLOSE_CONSUMER once and resolves every call", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     await Promise.all([consumer.close(), consumer.close(), consumer[Symbol.asyncDispose]()]);
@@ -63,7 +63,7 @@ describe("close", () => {
     expect(broker.closedConsumers).toBe(1);
   });
 
-  it("ignores messages that come after it", async () => {
+  it("ignores messages that arrive afterwards", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const closed = consumer.close();
@@ -73,8 +73,7 @@ describe("close", () => {
     expect(broker.connection.flows).toEqual([1000]);
   });
 
-  // B07
-  it("wins over a reconnect in back-off: nothing attaches afterwards", async () => {
+  it("cancels a reconnect during backoff", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.close();
@@ -84,8 +83,7 @@ describe("close", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  // B07
-  it("wins over a SUBSCRIBE under way: the late consumer is closed at the broker", async () => {
+  it("sends CLOSE_CONSUMER after an in-flight SUBSCRIBE", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const answer = new Deferred<object>();
@@ -99,7 +97,7 @@ describe("close", () => {
     expect(broker.connection.hasConsumer).toBe(false);
   });
 
-  it("resolves although the broker cannot be told", async () => {
+  it("resolves even if CLOSE_CONSUMER fails", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.answers.set("CLOSE_CONSUMER", () => Promise.reject(new TimeoutError("no answer")));
@@ -107,7 +105,7 @@ describe("close", () => {
     expect(consumer.state).toBe("closed");
   });
 
-  it("leaves no timer, whatever was going on", async () => {
+  it("clears all timers", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -120,8 +118,8 @@ describe("close", () => {
   });
 });
 
-describe("a call that is given up", () => {
-  it("rejects with the signal's reason, and the consumer goes on", async () => {
+describe("aborting a call", () => {
+  it("rejects with the signal's reason and leaves the consumer usable", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ retryEnable: false });
     for (const type of ["SEEK", "GET_LAST_MESSAGE_ID", "UNSUBSCRIBE"] as const) {
@@ -147,7 +145,7 @@ describe("a call that is given up", () => {
     expect((await consumer.receive()).value).toBe("a");
   });
 
-  it("of close() ends the wait, not the close", async () => {
+  it("stops waiting for close() without cancelling it", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const answer = new Deferred<object>();
@@ -175,7 +173,7 @@ describe("unsubscribe", () => {
     await expect(consumer.receive()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   });
 
-  it("does not subscribe again when the broker closes the consumer before it answers", async () => {
+  it("does not resubscribe when CLOSE_CONSUMER arrives before the response", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const answer = new Deferred<object>();
@@ -189,7 +187,7 @@ describe("unsubscribe", () => {
     expect(broker.connections).toHaveLength(1);
   });
 
-  it("may be called again meanwhile: the first success does for all, a refusal for itself only", async () => {
+  it("shares a success between concurrent calls, but not a failure", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const answers = [Promise.reject(new ConsumerBusyError("others are attached")), Promise.resolve({})];
@@ -200,7 +198,7 @@ describe("unsubscribe", () => {
     expect(await outcome(consumer.unsubscribe())).toBe("ALREADY_CLOSED");
   });
 
-  it("leaves the consumer as it was when the broker refuses", async () => {
+  it("leaves the consumer usable after a broker error", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.answers.set("UNSUBSCRIBE", () => Promise.reject(new ConsumerBusyError("others are attached")));

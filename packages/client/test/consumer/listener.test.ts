@@ -3,7 +3,7 @@ import { Deferred } from "../../src/util/deferred.ts";
 import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
-it("is waited for by a close in the same moment in which its message comes", async () => {
+it("close() waits for the listener when a message arrives in the same tick", async () => {
   const broker = new FakeConsumerBroker();
   const handled = new Deferred<void>();
   const values: (string | null)[] = [];

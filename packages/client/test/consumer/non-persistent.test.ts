@@ -5,7 +5,7 @@ import { single } from "./entries.ts";
 const topic = "non-persistent://public/default/t";
 
 it.each(["Shared", "Exclusive"] as const)(
-  "a %s consumer drops nothing for a message that will not come again",
+  "keeps queued messages after a negative acknowledgement or ack timeout on %s",
   async (subscriptionType) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
@@ -25,13 +25,13 @@ it.each(["Shared", "Exclusive"] as const)(
   },
 );
 
-it("a consumer asks for the whole queue at once: what finds no permit is lost", async () => {
+it("grants the whole queue up front, because messages without a permit are lost", async () => {
   const broker = new FakeConsumerBroker();
   await broker.subscribe({ topic, receiverQueueSize: 500 });
   expect(broker.connection.permits).toBe(500);
 });
 
-it("a reader goes on after a reconnect, though all messages have the id of the last one read", async () => {
+it("resumes a reader after a reconnect even though all messages share one id", async () => {
   const broker = new FakeConsumerBroker();
   const reader = await broker.read({ topic, startMessageId: "latest" });
   expect(broker.connection.log).toEqual(["SUBSCRIBE", "FLOW"]);

@@ -4,7 +4,7 @@ import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 
 describe("pausing", () => {
-  it("asks for no more, hands out what has arrived, and goes on where it stood", async () => {
+  it("withholds permits until resume(), but still delivers queued messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 4 });
     const { connection } = broker;
@@ -18,7 +18,7 @@ describe("pausing", () => {
     expect(connection.flows).toEqual([4, 4]);
   });
 
-  it("can be the beginning, and outlives a connection", async () => {
+  it("supports startPaused and survives a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 4, startPaused: true });
     broker.connection.close();
@@ -30,8 +30,7 @@ describe("pausing", () => {
 });
 
 describe("a consumer without a receiver queue", () => {
-  // B45
-  it("asks for a message when somebody waits for one, and for no more", async () => {
+  it("grants one permit per pending receive", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 0 });
     const { connection } = broker;
@@ -44,7 +43,7 @@ describe("a consumer without a receiver queue", () => {
     expect(connection.permits).toBe(0);
   });
 
-  it("hands a batch out one by one, and then asks for what the batch took too much and one", async () => {
+  it("delivers a whole batch, then makes up the overdrawn permits", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 0 });
     const { connection } = broker;
@@ -59,7 +58,7 @@ describe("a consumer without a receiver queue", () => {
     expect((await next).value).toBe("b");
   });
 
-  it("does not ask again for a caller that gave up, and asks again after a reconnect for one that waits", async () => {
+  it("reuses the permit of a timed-out receive, and grants it again after a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 0 });
     const gaveUp = consumer.receive({ timeoutMs: 10 }).catch((error: { code: string }) => error.code);
@@ -74,7 +73,7 @@ describe("a consumer without a receiver queue", () => {
     expect((await waits).value).toBe("a");
   });
 
-  it("asks anew in place of a message that was left out", async () => {
+  it("grants another permit for a skipped message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 0 });
     const { connection } = broker;

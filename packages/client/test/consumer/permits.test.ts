@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Permits } from "../../src/consumer/inbox/permits.ts";
+import { Permits } from "../../src/consumer/receiver-queue/permits.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, damaged, type Entry, single, texts } from "./entries.ts";
 
@@ -10,31 +10,31 @@ describe("Permits", () => {
     [3, 1],
     [10, 5],
     [1000, 500],
-  ])("of a queue of %i asks for a FLOW after %i", (queueSize, threshold) => {
+  ])("with a queue of %i requests a FLOW after %i", (queueSize, threshold) => {
     const permits = new Permits(queueSize);
     expect(permits.restart()).toBe(queueSize);
-    for (let count = 1; count < threshold; count++) expect(permits.giveBack(1)).toBe(0);
-    expect(permits.giveBack(1)).toBe(threshold);
-    expect(permits.giveBack(0)).toBe(0);
+    for (let count = 1; count < threshold; count++) expect(permits.release(1)).toBe(0);
+    expect(permits.release(1)).toBe(threshold);
+    expect(permits.release(0)).toBe(0);
   });
 
-  it("grants everything that came back together", () => {
+  it("grants all released permits together", () => {
     const permits = new Permits(10);
-    expect(permits.giveBack(4)).toBe(0);
-    expect(permits.giveBack(7)).toBe(11);
+    expect(permits.release(4)).toBe(0);
+    expect(permits.release(7)).toBe(11);
     expect(permits.returned).toBe(0);
   });
 
-  it("forgets what came back before a new SUBSCRIBE", () => {
+  it("discards released permits on a new SUBSCRIBE", () => {
     const permits = new Permits(10);
-    permits.giveBack(4);
+    permits.release(4);
     permits.restart();
-    expect(permits.giveBack(4)).toBe(0);
+    expect(permits.release(4)).toBe(0);
   });
 });
 
 describe("FLOW", () => {
-  it("grants the whole queue after SUBSCRIBE, then each half that was taken", async () => {
+  it("grants the whole queue after SUBSCRIBE, then half a queue at a time", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 10 });
     const { connection } = broker;
@@ -47,8 +47,7 @@ describe("FLOW", () => {
     expect(connection.flows).toEqual([10, 5]);
   });
 
-  // B38
-  it("lets a broker overshoot: everything arrives and nothing is dropped", async () => {
+  it("drops nothing when batches exceed the permits", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 10 });
     const { connection } = broker;
@@ -65,26 +64,26 @@ describe("FLOW", () => {
     expect(connection.permits).toBeGreaterThan(0);
   });
 
-  // B37
+  // A dropped entry that kept its permits would eventually stall the consumer.
   const dropped: readonly (readonly [string, (entry: number) => Entry])[] = [
-    ["a damaged message", (entry) => damaged(single(entry, "x"))],
-    ["a damaged batch", (entry) => damaged(batch(entry, texts("x", 3)))],
+    ["a corrupt message", (entry) => damaged(single(entry, "x"))],
+    ["a corrupt batch", (entry) => damaged(batch(entry, texts("x", 3)))],
     ["a marker", (entry) => single(entry, "x", { metadata: { markerType: 21 } })],
     [
       "an encrypted message",
       (entry) => single(entry, "x", { metadata: { encryptionKeys: [{ key: "k", value: Buffer.from("v") }] } }),
     ],
-    ["an unknown compression", (entry) => batch(entry, ["x", "y"], { metadata: { compression: 9 } })],
-    ["a batch that is none", (entry) => single(entry, "x", { metadata: { numMessagesInBatch: 4 }, charged: 4 })],
+    ["an unknown codec", (entry) => batch(entry, ["x", "y"], { metadata: { compression: 9 } })],
+    ["a malformed batch", (entry) => single(entry, "x", { metadata: { numMessagesInBatch: 4 }, charged: 4 })],
     [
       "a batch that claims far more than it holds",
       (entry) => single(entry, "x", { metadata: { numMessagesInBatch: 1000 }, charged: 1000 }),
     ],
-    ["a batch compacted away", (entry) => batch(entry, ["x"], { singles: [{ compactedOut: true }] })],
+    ["a compacted-out batch", (entry) => batch(entry, ["x"], { singles: [{ compactedOut: true }] })],
     ["an orphaned chunk", (entry) => chunk(entry, `u${entry}`, 1, ["x", "y"])],
-    ["a message of an old epoch", (entry) => batch(entry + 50, ["x", "y"], { consumerEpoch: 0 })],
+    ["a message from an old epoch", (entry) => batch(entry + 50, ["x", "y"], { consumerEpoch: 0 })],
   ];
-  it.each(dropped)("comes back for %s", async (_, entryOf) => {
+  it.each(dropped)("returns the permits of %s", async (_, entryOf) => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 4 });
     const { connection } = broker;
@@ -100,7 +99,7 @@ describe("FLOW", () => {
     expect(connection.permits).toBeLessThanOrEqual(4 + 2);
   });
 
-  it("does not come back for indexes that the broker's ack_set leaves out", async () => {
+  it("returns no permits for indexes excluded by the broker's ack_set", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 10, subscriptionType: "Shared" });
     const { connection } = broker;
@@ -115,8 +114,7 @@ describe("FLOW", () => {
     expect(connection.flows).toEqual([10, 5, 5]);
   });
 
-  // B09
-  it("starts anew after a reconnect: a half full queue is dropped and the whole queue granted", async () => {
+  it("drops queued messages and grants the whole queue after a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 10 });
     broker.connection.deliver(batch(0, texts("a", 10)));

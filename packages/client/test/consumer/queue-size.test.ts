@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { QueueSize } from "../../src/consumer/inbox/queue-size.ts";
+import { QueueSize } from "../../src/consumer/receiver-queue/queue-size.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
 const MIB = 1024 * 1024;
 
-describe("the bytes that are fetched ahead", () => {
-  it("bound the queue by the largest message of the broker first, then by those that came", () => {
+describe("receiverQueueSizeBytes", () => {
+  it("assumes the broker's maximum message size at first, then uses observed sizes", () => {
     const size = new QueueSize({
       receiverQueueSize: 1000,
       receiverQueueSizeBytes: 10 * MIB,
@@ -18,7 +18,7 @@ describe("the bytes that are fetched ahead", () => {
     expect(size.messages).toBe(1000);
     size.onEntry(MIB, 1, false);
     expect(size.messages).toBe(10);
-    // Smaller ones are believed little by little.
+    // The estimate falls gradually.
     size.onEntry(0, 1, false);
     expect(size.messages).toBe(11);
     for (let entry = 0; entry < 100; entry++) size.onEntry(0, 1, false);
@@ -29,7 +29,7 @@ describe("the bytes that are fetched ahead", () => {
     expect(size.messages).toBe(1);
   });
 
-  it("are asked for step by step: nothing floods a consumer that begins with large messages", async () => {
+  it("ramps up permits so that large messages cannot flood a new consumer", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 100, receiverQueueSizeBytes: 1000 });
     const { connection } = broker;
@@ -40,17 +40,17 @@ describe("the bytes that are fetched ahead", () => {
     for (let entry = 1; entry < 5; entry++) connection.deliver(single(entry, large));
     expect(connection.permits).toBe(0);
     await takeAll(consumer);
-    // The fifth waits for another one, so that not every message costs a FLOW.
+    // The fifth permit is below the FLOW threshold.
     expect(connection.permits).toBe(4);
-    // Larger ones: what was granted before still comes, and is made up for.
+    // Larger messages use up the permits already granted, and then the queue shrinks.
     for (let entry = 5; entry < 9; entry++) connection.deliver(single(entry, "x".repeat(500)));
     await takeAll(consumer);
     expect(connection.permits).toBe(2);
   });
 });
 
-describe("a queue that scales itself", () => {
-  it("doubles when the application waits although the broker has sent all that it might", () => {
+describe("auto-scaled receiver queue", () => {
+  it("doubles when the application waits after the broker has used all permits", () => {
     const size = new QueueSize({
       receiverQueueSize: 6,
       receiverQueueSizeBytes: 10 * MIB,
@@ -66,7 +66,7 @@ describe("a queue that scales itself", () => {
     expect(sizes).toEqual([1, 1, 2, 4, 6, 6]);
   });
 
-  it("begins with one message and grows for an application that takes more than it may hold", async () => {
+  it("starts at 1 and grows for a fast consumer", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 100, autoScaledReceiverQueueSizeEnabled: true });
     const { connection } = broker;
@@ -83,7 +83,7 @@ describe("a queue that scales itself", () => {
     expect(connection.permits).toBeLessThanOrEqual(100);
   });
 
-  it("stays small for an application that has all it wants", async () => {
+  it("stays small if the application never waits", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 100, autoScaledReceiverQueueSizeEnabled: true });
     const { connection } = broker;

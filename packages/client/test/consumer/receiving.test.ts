@@ -10,7 +10,7 @@ setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
 describe("batchReceive", () => {
-  it("keeps nothing of the batches that it has given", async () => {
+  it("does not retain returned batches", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ batchReceivePolicy: { maxNumMessages: 2, timeoutMs: 60_000 } });
     const receive = async (entry: number): Promise<WeakRef<object>> => {
@@ -33,7 +33,7 @@ describe("batchReceive", () => {
       .toBe(true);
   });
 
-  it("lets go of a call that is aborted while it waits for its turn, and takes nothing for it", async () => {
+  it("rejects an aborted queued call without consuming messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ batchReceivePolicy: { maxNumMessages: 2, timeoutMs: 60_000 } });
     const abort = new AbortController();
@@ -49,14 +49,14 @@ describe("batchReceive", () => {
 });
 
 describe("receive", () => {
-  it("gives the messages of entries and batches in order", async () => {
+  it("returns single and batched messages in order", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"), batch(1, ["b", "c"]), single(2, "d"));
     expect(values(await takeAll(consumer))).toEqual(["a", "b", "c", "d"]);
   });
 
-  it("serves waiting callers in the order of their calls", async () => {
+  it("serves pending calls in order", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const calls = [consumer.receive(), consumer.receive(), consumer.receive()];
@@ -75,7 +75,7 @@ describe("receive", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it.each([Number.NaN, "100", null])("refuses %s for a timeout", async (timeoutMs) => {
+  it.each([Number.NaN, "100", null])("rejects %s as a timeout", async (timeoutMs) => {
     const consumer = await new FakeConsumerBroker().subscribe();
     const call = consumer.receive({ timeoutMs: timeoutMs as number });
     await expect(call).rejects.toMatchObject({ code: "INVALID_CONFIGURATION", problems: [{ option: "timeoutMs" }] });
@@ -97,7 +97,7 @@ describe("receive", () => {
     expect(values(await takeAll(consumer))).toEqual(["b"]);
   });
 
-  it("rejects at once with the reason of a signal that is aborted already", async () => {
+  it("rejects immediately if the signal is already aborted", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"));
@@ -105,7 +105,6 @@ describe("receive", () => {
     expect(consumer.queuedMessages).toBe(1);
   });
 
-  // B03
   it("rejects pending calls with AlreadyClosedError when the consumer closes", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
@@ -118,7 +117,7 @@ describe("receive", () => {
 });
 
 describe("iteration", () => {
-  it("ends at the close, without an error", async () => {
+  it("ends without an error on close()", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const seen: (string | null)[] = [];
@@ -149,7 +148,7 @@ describe("iteration", () => {
     expect(consumer.queuedMessages).toBe(1);
   });
 
-  it("takes no message for a waiting next() when the iteration is ended", async () => {
+  it("consumes no message for a pending next() after return()", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const iterator = consumer.messages();
@@ -160,7 +159,7 @@ describe("iteration", () => {
     expect(consumer.queuedMessages).toBe(1);
   });
 
-  it("throws what the consumer failed with", async () => {
+  it("throws the consumer's failure", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const next = consumer.messages().next();
@@ -172,8 +171,7 @@ describe("iteration", () => {
     expect(broker.closedConsumers).toBe(1);
   });
 
-  // B06
-  it("may close the consumer from inside the loop", async () => {
+  it("allows closing the consumer from inside the loop", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(batch(0, texts("a", 5)));
@@ -187,7 +185,7 @@ describe("iteration", () => {
 });
 
 describe("events", () => {
-  it("come after the change, and a throwing listener stops nobody", async () => {
+  it("fire after the change, even if another listener throws", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Failover" });
     const seen: unknown[] = [];
@@ -203,7 +201,7 @@ describe("events", () => {
     expect(seen).toEqual([{ isActive: false }, false, { topic: consumer.topic }, true]);
   });
 
-  it("tell each change of state once", async () => {
+  it("report each state change once", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const states: string[] = [];

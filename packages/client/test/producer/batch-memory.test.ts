@@ -8,8 +8,8 @@ describe("the memory of batches", () => {
     expect(memory.take(20_000)).toBe(32_768);
     const first = Buffer.alloc(32_768);
     const second = Buffer.alloc(32_768);
-    memory.giveBack(first);
-    memory.giveBack(second);
+    memory.release(first);
+    memory.release(second);
     expect(memory.take(40_000)).toBe(49_152);
     expect(memory.take(20_000)).toBe(second);
     expect(memory.take(20_000)).toBe(first);
@@ -18,10 +18,10 @@ describe("the memory of batches", () => {
 
   it("is bounded: the oldest goes first, and what is small or huge is not kept", () => {
     const memory = new BatchMemory(100_000);
-    for (let count = 0; count < 10; count++) memory.giveBack(Buffer.alloc(32_768));
+    for (let count = 0; count < 10; count++) memory.release(Buffer.alloc(32_768));
     expect(memory.freeBytes).toBe(98_304);
-    memory.giveBack(Buffer.alloc(1000));
-    memory.giveBack(Buffer.alloc(600_000));
+    memory.release(Buffer.alloc(1000));
+    memory.release(Buffer.alloc(600_000));
     expect(memory.freeBytes).toBe(98_304);
     expect([memory.take(1000), memory.take(600_000)]).toEqual([1000, 600_000]);
   });

@@ -71,7 +71,7 @@ export class AckTracker {
   readonly #options: AckTrackerOptions;
   /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap();
-  readonly #unanswered: Set<SentAcks> = new Set();
+  readonly #inFlight: Set<SentAcks> = new Set();
   /** Receipts of ungrouped ACKs. */
   readonly #requests: Set<Deferred<void>> = new Set();
   #pending: PendingAcks = new PendingAcks();
@@ -133,9 +133,9 @@ export class AckTracker {
     if (plan === undefined) return this.#acknowledgeUpTo(entry, batchIndex);
     const { upTo, individual } = plan;
     const receipts = [upTo === undefined ? this.#settled() : this.#acknowledgeUpTo(upTo.entry, upTo.batchIndex)];
-    for (const place of individual) {
-      if (place.chunks === undefined) receipts.push(this.acknowledge(place.entry, place.batchIndex));
-      else receipts.push(this.acknowledgeChunks(place.chunks));
+    for (const location of individual) {
+      if (location.chunks === undefined) receipts.push(this.acknowledge(location.entry, location.batchIndex));
+      else receipts.push(this.acknowledgeChunks(location.chunks));
     }
     return unobserved(Promise.all(receipts).then(() => {}));
   }
@@ -217,7 +217,7 @@ export class AckTracker {
   onDisconnected(): void {
     for (const receipt of this.#requests)
       receipt.reject(new NotConnectedError("disconnected before the acknowledgement was confirmed"));
-    for (const sent of this.#unanswered) {
+    for (const sent of this.#inFlight) {
       if (!sent.isStale)
         this.#onRequestFailed(sent, new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     }
@@ -229,7 +229,7 @@ export class AckTracker {
   reset(): void {
     this.unseen?.clear();
     this.#openBatches.clear();
-    for (const sent of this.#unanswered) sent.isStale = true;
+    for (const sent of this.#inFlight) sent.isStale = true;
     this.#drop();
   }
 
@@ -237,8 +237,8 @@ export class AckTracker {
   async close(): Promise<void> {
     this.flush();
     this.#isClosed = true;
-    while (this.#unanswered.size + this.#requests.size > 0) {
-      const receipts = Array.from(this.#unanswered, ({ acks }) => acks.receipt);
+    while (this.#inFlight.size + this.#requests.size > 0) {
+      const receipts = Array.from(this.#inFlight, ({ acks }) => acks.receipt);
       await Promise.allSettled([...receipts, ...this.#requests].map(({ promise }) => promise));
     }
     this.#openBatches.clear();
@@ -300,17 +300,17 @@ export class AckTracker {
 
   #request(acks: PendingAcks, commands: readonly AckBody[]): void {
     const sent: SentAcks = { acks, isStale: false };
-    this.#unanswered.add(sent);
+    this.#inFlight.add(sent);
     Promise.all(commands.map((command) => this.#options.sender.request(command))).then(
       () => {
-        if (this.#unanswered.delete(sent)) acks.receipt.resolve();
+        if (this.#inFlight.delete(sent)) acks.receipt.resolve();
       },
       (error: unknown) => this.#onRequestFailed(sent, error),
     );
   }
 
   #onRequestFailed(sent: SentAcks, error: unknown): void {
-    if (!this.#unanswered.delete(sent)) return;
+    if (!this.#inFlight.delete(sent)) return;
     const { acks, isStale } = sent;
     if (this.#isClosed || isStale || !PulsarError.isPulsarError(error) || error.code !== "NOT_CONNECTED") {
       acks.receipt.reject(error);

@@ -29,7 +29,7 @@ export class AcknowledgementCalls<T> {
   }
 
   acknowledge(messages: Acknowledgeable<T>, options: AcknowledgeOptions | undefined): Promise<void> {
-    const refusal = this.#refusal(options);
+    const refusal = this.#rejectIfClosed(options);
     if (refusal !== undefined) return refusal;
     const { acknowledger, transactionalAcks } = this.#options;
     const transaction = options?.transaction;
@@ -38,14 +38,14 @@ export class AcknowledgementCalls<T> {
         transaction === undefined
           ? acknowledger.acknowledge(messages)
           : transactionalAcks.acknowledge(messages, transaction);
-      return this.#told(messages, acknowledged, false);
+      return this.#notify(messages, acknowledged, false);
     } catch (error) {
       return unobserved(refused(error, transaction));
     }
   }
 
   acknowledgeCumulative(message: Message<T> | MessageId, options: AcknowledgeOptions | undefined): Promise<void> {
-    const refusal = this.#refusal(options);
+    const refusal = this.#rejectIfClosed(options);
     if (refusal !== undefined) return refusal;
     const { acknowledger, transactionalAcks } = this.#options;
     const transaction = options?.transaction;
@@ -54,7 +54,7 @@ export class AcknowledgementCalls<T> {
         transaction === undefined
           ? acknowledger.acknowledgeCumulative(message)
           : transactionalAcks.acknowledgeCumulative(message, transaction);
-      return this.#told(message, acknowledged, true);
+      return this.#notify(message, acknowledged, true);
     } catch (error) {
       return unobserved(refused(error, transaction));
     }
@@ -75,12 +75,12 @@ export class AcknowledgementCalls<T> {
     }
   }
 
-  #refusal(options: AcknowledgeOptions | undefined): Promise<never> | undefined {
+  #rejectIfClosed(options: AcknowledgeOptions | undefined): Promise<never> | undefined {
     const closed = this.#options.closedWith();
     return closed === undefined ? undefined : unobserved(refused(closed, options?.transaction));
   }
 
-  #told(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): Promise<void> {
+  #notify(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): Promise<void> {
     const { consumer, interception } = this.#options;
     if (messageAcknowledged.hasSubscribers) publishAcknowledged(messageAcknowledged, consumer, messages, isCumulative);
     interception?.onAcknowledged(messages, acknowledged, isCumulative);

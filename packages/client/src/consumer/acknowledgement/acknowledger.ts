@@ -3,10 +3,10 @@ import { InvalidMessageError, NotAllowedError, NotConnectedError } from "../../e
 import type { Message } from "../../message.ts";
 import type { Acknowledgeable } from "../consumer.ts";
 import type { DeadLetters } from "../dead-letter/dead-letters.ts";
-import type { ChunkCollector } from "../inbox/chunk-collector.ts";
-import type { EntrySource, ReceivedEntry } from "../inbox/received-entry.ts";
-import { ReceivedMessage } from "../inbox/received-message.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
+import type { ChunkCollector } from "../receiver-queue/chunk-collector.ts";
+import type { EntrySource, ReceivedEntry } from "../receiver-queue/received-entry.ts";
+import { ReceivedMessage } from "../receiver-queue/received-message.ts";
 import type { EntryPosition, NegativeAcks } from "../redelivery/negative-acks.ts";
 import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "../redelivery/redelivery-backoff.ts";
 import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
@@ -30,7 +30,7 @@ export interface AcknowledgerOptions<T> {
 }
 
 /** The position of a message within an entry. */
-export interface Place {
+export interface MessageLocation {
   readonly entry: AckableEntry;
   /** -1 if the entry is not a batch. */
   readonly batchIndex: number;
@@ -68,13 +68,13 @@ export class Acknowledger<T> {
       const batchIndex = ReceivedMessage.batchIndexOf(message as ReceivedMessage<T>);
       return this.#acknowledgeUpTo(entry, batchIndex);
     }
-    const place = this.#placeOf(message);
-    return this.#acknowledgeUpTo(place.entry, place.batchIndex);
+    const location = this.#locate(message);
+    return this.#acknowledgeUpTo(location.entry, location.batchIndex);
   }
 
   #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
     const acknowledged = this.#options.acks.acknowledgeCumulative(entry, batchIndex);
-    this.#closeBooksUpTo(entry, batchIndex);
+    this.#untrackUpTo(entry, batchIndex);
     return acknowledged;
   }
 
@@ -83,10 +83,10 @@ export class Acknowledger<T> {
    *
    * @throws InvalidMessageError
    */
-  handOver(messages: Acknowledgeable<T>): Place[] {
+  transfer(messages: Acknowledgeable<T>): MessageLocation[] {
     const { chunks, negativeAcks, unacked, deadLetters } = this.#options;
-    const places = (isList(messages) ? messages : [messages]).map((message) => this.#placeOf(message));
-    for (const { entry, batchIndex, chunks: all } of places) {
+    const locations = (isList(messages) ? messages : [messages]).map((message) => this.#locate(message));
+    for (const { entry, batchIndex, chunks: all } of locations) {
       unacked?.delete(entry.ledger, entry.entry, batchIndex);
       deadLetters?.onAcknowledged(entry.ledger, entry.entry, batchIndex);
       if (batchIndex >= 0) continue;
@@ -96,16 +96,16 @@ export class Acknowledger<T> {
         this.#options.acks.unseen?.release(position.ledger, position.entry);
       }
     }
-    return places;
+    return locations;
   }
 
-  /** Cumulative form of {@link handOver}. @throws InvalidMessageError or NotAllowedError */
-  handOverUpTo(message: Message<T> | MessageId): CumulativePlan {
+  /** Cumulative form of {@link transfer}. @throws InvalidMessageError or NotAllowedError */
+  transferUpTo(message: Message<T> | MessageId): CumulativePlan {
     this.#requireOrder();
-    const place = this.#placeOf(message);
-    const plan = this.#options.acks.unseen?.plan(place.entry, place.batchIndex, true);
-    this.#closeBooksUpTo(place.entry, place.batchIndex);
-    return plan ?? { upTo: place, individual: [] };
+    const location = this.#locate(message);
+    const plan = this.#options.acks.unseen?.plan(location.entry, location.batchIndex, true);
+    this.#untrackUpTo(location.entry, location.batchIndex);
+    return plan ?? { upTo: location, individual: [] };
   }
 
   /** @param givenDelayMs overrides the configured delay @throws InvalidMessageError */
@@ -113,7 +113,7 @@ export class Acknowledger<T> {
     const { negativeAcks, negativeAckRedeliveryBackoff: backoff, unacked } = this.#options;
     for (const message of isList(messages) ? messages : [messages]) {
       if (this.#isFromOtherCluster(this.#ownEntry(message))) continue;
-      const { entry, chunks } = this.#placeOf(message, false);
+      const { entry, chunks } = this.#locate(message, false);
       const count = this.#ownEntry(message)?.redeliveryCount ?? 0;
       const delayMs = givenDelayMs ?? (backoff === undefined ? undefined : redeliveryDelayMs(backoff, count));
       // The whole entry is redelivered, so cancel the ack timeouts of its other messages too.
@@ -140,22 +140,22 @@ export class Acknowledger<T> {
         this.#context(),
       );
     }
-    const place = this.#placeOf(message);
-    unacked?.delete(place.entry.ledger, place.entry.entry, place.batchIndex);
-    deadLetters?.onAcknowledged(place.entry.ledger, place.entry.entry, place.batchIndex);
-    if (place.batchIndex >= 0) return acks.acknowledge(place.entry, place.batchIndex);
-    const { ledger, entry } = place.entry;
-    if (place.chunks !== undefined) {
+    const location = this.#locate(message);
+    unacked?.delete(location.entry.ledger, location.entry.entry, location.batchIndex);
+    deadLetters?.onAcknowledged(location.entry.ledger, location.entry.entry, location.batchIndex);
+    if (location.batchIndex >= 0) return acks.acknowledge(location.entry, location.batchIndex);
+    const { ledger, entry } = location.entry;
+    if (location.chunks !== undefined) {
       chunks.forget(ledger, entry);
-      for (const chunk of place.chunks) negativeAcks.delete(chunk.ledger, chunk.entry);
-      return acks.acknowledgeChunks(place.chunks);
+      for (const chunk of location.chunks) negativeAcks.delete(chunk.ledger, chunk.entry);
+      return acks.acknowledgeChunks(location.chunks);
     }
     negativeAcks.delete(ledger, entry);
     return acks.acknowledgeEntry(ledger, entry);
   }
 
   /** Cancels redelivery and dead-lettering up to this message. */
-  #closeBooksUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
+  #untrackUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
     const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
     chunks.forgetUpTo(ledger, entry);
     const isUnseen = (ledger: Int64, entry: Int64): boolean => acks.unseen?.has(ledger, entry) === true;
@@ -184,7 +184,7 @@ export class Acknowledger<T> {
   }
 
   /** @param needsBatchSize whether to reject a batch index without a valid batch size */
-  #placeOf(message: Message<T> | MessageId, needsBatchSize = true): Place {
+  #locate(message: Message<T> | MessageId, needsBatchSize = true): MessageLocation {
     const id = this.#idOf(message);
     const { acks, chunks } = this.#options;
     const { ledger, entry, batchIndex, batchSize, firstChunkMessageId } = id;

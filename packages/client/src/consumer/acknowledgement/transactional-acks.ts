@@ -10,14 +10,14 @@ import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import type { Redelivery } from "../redelivery/redelivery.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { AckTracker } from "./ack-tracker.ts";
-import type { Acknowledger, Place } from "./acknowledger.ts";
+import type { Acknowledger, MessageLocation } from "./acknowledger.ts";
 
 export interface TransactionalAcksOptions<T> {
   /** Includes the partition suffix, as the coordinator expects. */
   readonly topic: string;
   readonly subscription: string;
   readonly subscriptionType: SubscriptionType;
-  readonly acknowledger: Pick<Acknowledger<T>, "handOver" | "handOverUpTo">;
+  readonly acknowledger: Pick<Acknowledger<T>, "transfer" | "transferUpTo">;
   readonly acks: Pick<AckTracker, "request" | "flush">;
   readonly redelivery: Pick<Redelivery<T>, "entries">;
 }
@@ -31,7 +31,7 @@ export interface TransactionalAcksOptions<T> {
 export class TransactionalAcks<T> {
   readonly #options: TransactionalAcksOptions<T>;
   /** Entries to redeliver if the transaction aborts. */
-  readonly #remembered: WeakMap<TransactionWork, EntryPosition[]> = new WeakMap();
+  readonly #toRedeliver: WeakMap<TransactionWork, EntryPosition[]> = new WeakMap();
   /** The ack sets of each pending transaction. */
   readonly #acknowledged: Map<TransactionWork, EntryMap<AckSet>> = new Map();
   #lastCumulative: TransactionWork | undefined;
@@ -46,16 +46,16 @@ export class TransactionalAcks<T> {
    */
   acknowledge(messages: Acknowledgeable<T>, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "acknowledge options");
-    const places = this.#options.acknowledger.handOver(messages);
-    if (places.length === 0 && work.refusal === undefined) return Promise.resolve();
-    if (work.refusal === undefined) this.#requireOnce(work, places);
-    return this.#acknowledge(work, AckType.Individual, places);
+    const locations = this.#options.acknowledger.transfer(messages);
+    if (locations.length === 0 && work.refusal === undefined) return Promise.resolve();
+    if (work.refusal === undefined) this.#claimAll(work, locations);
+    return this.#acknowledge(work, AckType.Individual, locations);
   }
 
   /** @throws as {@link acknowledge}, and NotAllowedError for Shared and Key_Shared */
   acknowledgeCumulative(message: Message<T> | MessageId, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "acknowledgeCumulative options");
-    const { upTo, individual } = this.#options.acknowledger.handOverUpTo(message);
+    const { upTo, individual } = this.#options.acknowledger.transferUpTo(message);
     if (upTo !== undefined && individual.length === 0) {
       this.#lastCumulative = work;
       return this.#acknowledge(work, AckType.Cumulative, [upTo]);
@@ -65,15 +65,15 @@ export class TransactionalAcks<T> {
     }
     // While a cumulative acknowledgement is pending, Apache Pulsar commits no individual ones.
     const entries = individual.flatMap(toPositions);
-    if (work.refusal === undefined) this.#remember(work, entries);
+    if (work.refusal === undefined) this.#redeliverOnAbort(work, entries);
     else this.#options.redelivery.entries(entries);
     const text =
       "the cumulative acknowledgement would remove a message that was not received; abort the transaction and process the redelivered messages";
     throw new TransactionConflictError(text, { topic: this.#options.topic });
   }
 
-  #acknowledge(work: TransactionWork, ackType: number, places: readonly Place[]): Promise<void> {
-    const entries = places.flatMap(toPositions);
+  #acknowledge(work: TransactionWork, ackType: number, locations: readonly MessageLocation[]): Promise<void> {
+    const entries = locations.flatMap(toPositions);
     const { topic, subscription, subscriptionType, acks, redelivery } = this.#options;
     if (work.refusal !== undefined) {
       redelivery.entries(entries);
@@ -85,15 +85,15 @@ export class TransactionalAcks<T> {
     const acknowledge = async (): Promise<void> => {
       try {
         await work.enlistSubscription(topic, subscription);
-        await request(ackType === AckType.Cumulative ? places.map(toCumulativeId) : toIds(places));
-        if (isOrdered(subscriptionType)) this.#remember(work, entries);
+        await request(ackType === AckType.Cumulative ? locations.map(toCumulativeId) : toIds(locations));
+        if (isOrdered(subscriptionType)) this.#redeliverOnAbort(work, entries);
       } catch (error) {
         // A conflicting message belongs to the other transaction. For a list, the broker does not say which one it is.
         const isConflict = PulsarError.isPulsarError(error) && error.code === "TRANSACTION_CONFLICT";
-        if (!isConflict || places.length > 1) this.#remember(work, entries);
-        if (isConflict && places.length > 1 && !isOrdered(subscriptionType)) {
+        if (!isConflict || locations.length > 1) this.#redeliverOnAbort(work, entries);
+        if (isConflict && locations.length > 1 && !isOrdered(subscriptionType)) {
           // Apache Pulsar no longer counts the list as delivered, and redelivers only what the aborted transaction holds.
-          await Promise.allSettled(places.map((place) => request(toIds([place]))));
+          await Promise.allSettled(locations.map((location) => request(toIds([location]))));
         }
         throw error;
       }
@@ -104,23 +104,23 @@ export class TransactionalAcks<T> {
   }
 
   /** A batch can be redelivered mid-processing, and the broker misses the conflict if a transaction holds all of it. */
-  #requireOnce(work: TransactionWork, places: readonly Place[]): void {
+  #claimAll(work: TransactionWork, locations: readonly MessageLocation[]): void {
     for (const other of this.#acknowledged.keys()) if (!other.isPending) this.#acknowledged.delete(other);
     const own = this.#acknowledged.get(work) ?? new EntryMap<AckSet>();
     this.#acknowledged.set(work, own);
-    const taken = new Set(places.filter((place) => !this.#take(own, place)));
+    const taken = new Set(locations.filter((location) => !this.#claim(own, location)));
     const [first] = taken;
     if (first === undefined) return;
     // Nothing is sent and the transaction cannot commit, so the rest of the list needs redelivery.
-    const others = places.filter((place) => !taken.has(place));
-    if (others.length > 0) this.#remember(work, others.flatMap(toPositions));
+    const others = locations.filter((location) => !taken.has(location));
+    if (others.length > 0) this.#redeliverOnAbort(work, others.flatMap(toPositions));
     const { ledger, entry } = first.entry;
     const message = `a message in entry ${ledger}:${entry} is already acknowledged in a transaction`;
     throw new TransactionConflictError(message, { topic: this.#options.topic });
   }
 
   /** Claims a message for a transaction. Returns false if it is already claimed. */
-  #take(own: EntryMap<AckSet>, { entry, batchIndex }: Place): boolean {
+  #claim(own: EntryMap<AckSet>, { entry, batchIndex }: MessageLocation): boolean {
     const index = Math.max(0, batchIndex);
     for (const sets of this.#acknowledged.values()) {
       if (sets.get(entry.ledger, entry.entry)?.isUnacknowledged(index) === false) return false;
@@ -131,34 +131,34 @@ export class TransactionalAcks<T> {
     return true;
   }
 
-  #remember(work: TransactionWork, entries: readonly EntryPosition[]): void {
-    const present = this.#remembered.get(work);
+  #redeliverOnAbort(work: TransactionWork, entries: readonly EntryPosition[]): void {
+    const present = this.#toRedeliver.get(work);
     if (present === undefined) {
-      const remembered = [...entries];
-      this.#remembered.set(work, remembered);
-      work.join(this, () => ({ onAborted: () => this.#options.redelivery.entries(remembered) }));
+      const toRedeliver = [...entries];
+      this.#toRedeliver.set(work, toRedeliver);
+      work.join(this, () => ({ onAborted: () => this.#options.redelivery.entries(toRedeliver) }));
     }
     // On an ordered subscription, one entry is enough to redeliver everything.
     else if (!isOrdered(this.#options.subscriptionType)) present.push(...entries);
   }
 }
 
-function toPositions({ entry, chunks }: Place): readonly EntryPosition[] {
+function toPositions({ entry, chunks }: MessageLocation): readonly EntryPosition[] {
   return chunks ?? [{ ledger: entry.ledger, entry: entry.entry }];
 }
 
 /** Returns one id per entry, with an ack set for a partial batch. */
-function toIds(places: readonly Place[]): MessageIdData[] {
+function toIds(locations: readonly MessageLocation[]): MessageIdData[] {
   const ids: MessageIdData[] = [];
   const batches = new EntryMap<AckSet>();
-  for (const place of places) {
-    const { ledger, entry, batchSize } = place.entry;
-    if (place.batchIndex < 0) {
-      for (const position of toPositions(place)) ids.push({ ledgerId: position.ledger, entryId: position.entry });
+  for (const location of locations) {
+    const { ledger, entry, batchSize } = location.entry;
+    if (location.batchIndex < 0) {
+      for (const position of toPositions(location)) ids.push({ ledgerId: position.ledger, entryId: position.entry });
       continue;
     }
     const set = batches.get(ledger, entry) ?? AckSet.ofSize(batchSize);
-    set.ack(place.batchIndex);
+    set.ack(location.batchIndex);
     batches.set(ledger, entry, set);
   }
   batches.forEach((set, ledger, entry) => {
@@ -167,7 +167,7 @@ function toIds(places: readonly Place[]): MessageIdData[] {
   return ids;
 }
 
-function toCumulativeId({ entry, batchIndex }: Place): MessageIdData {
+function toCumulativeId({ entry, batchIndex }: MessageLocation): MessageIdData {
   if (batchIndex < 0) return { ledgerId: entry.ledger, entryId: entry.entry };
   const set = AckSet.ofSize(entry.batchSize);
   set.ackCumulative(batchIndex);

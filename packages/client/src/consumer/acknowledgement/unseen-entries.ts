@@ -1,21 +1,21 @@
 import type { Int64 } from "@pulsewire/protocol";
 import { compareEntries, EntryMap } from "../entry-map.ts";
-import type { ReceivedEntry } from "../inbox/received-entry.ts";
+import type { ReceivedEntry } from "../receiver-queue/received-entry.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import type { AckableEntry } from "./ack-tracker.ts";
-import type { Place } from "./acknowledger.ts";
+import type { MessageLocation } from "./acknowledger.ts";
 
 /** Bounds both maps. Exceeding it can cause redeliveries, never a loss. */
 const MAX_TRACKED = 100_000;
 
 /** The acknowledgements to send for one cumulative acknowledgement. */
 export interface CumulativePlan {
-  readonly upTo: Place | undefined;
-  readonly individual: readonly Place[];
+  readonly upTo: MessageLocation | undefined;
+  readonly individual: readonly MessageLocation[];
 }
 
 /** An entry and the batch indexes that the application has received. */
-interface Received extends Omit<Place, "batchIndex"> {
+interface Received extends Omit<MessageLocation, "batchIndex"> {
   readonly indexes: Set<number>;
 }
 
@@ -111,18 +111,18 @@ export class UnseenEntries {
     return this.#unseen.size === 0 && this.#overflow === undefined && !this.#tracksAll;
   }
 
-  #takeReceived(last: EntryPosition, lastIndex: number): Place[] {
-    const places: Place[] = [];
+  #takeReceived(last: EntryPosition, lastIndex: number): MessageLocation[] {
+    const locations: MessageLocation[] = [];
     this.#received.forEach(({ entry, chunks, indexes }) => {
       for (const batchIndex of indexes) {
         if (!covers(last, lastIndex, entry, batchIndex)) continue;
         indexes.delete(batchIndex);
-        places.push({ entry, batchIndex, chunks });
+        locations.push({ entry, batchIndex, chunks });
       }
       if (!covers(last, lastIndex, entry, entry.batchSize - 1)) return;
       for (const position of chunks ?? [entry]) this.release(position.ledger, position.entry);
     });
-    return places;
+    return locations;
   }
 
   #findEarliest(): EntryPosition | undefined {

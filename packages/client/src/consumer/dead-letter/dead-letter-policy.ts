@@ -72,7 +72,7 @@ export function retryLetterTopicOf(topic: string, subscription: string): string 
 }
 
 /** Whether a topic or partition, given by full name, is the subscription's dead letter or retry topic. */
-export function isLetterTopic(topic: string, subscription: string, policy: DeadLetterPolicy): boolean {
+export function isDeadLetterOrRetryTopic(topic: string, subscription: string, policy: DeadLetterPolicy): boolean {
   const { partitionedTopic } = TopicName.parse(topic);
   const name = partitionedTopic.toString();
   const given = [policy.deadLetterTopic, policy.retryLetterTopic].filter((other) => other !== undefined);

@@ -5,14 +5,14 @@ import type { Message } from "../../message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import type { Schema } from "../../schema/schema.ts";
 import { EntryMap } from "../entry-map.ts";
-import { ReceivedMessage } from "../inbox/received-message.ts";
 import { type ResolvedConsumerOptions, randomName } from "../options/resolve-consumer-options.ts";
+import { ReceivedMessage } from "../receiver-queue/received-message.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
+import { copyMessage, DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "./dead-letter-message.ts";
 import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
-import { LETTER_PROPERTIES, reconsumeTimesOf, toLetter } from "./letter.ts";
-import { LetterBox } from "./letter-box.ts";
-import { letterSchemaOf, payloadsOf } from "./letter-schema.ts";
+import { DeadLetterProducer } from "./dead-letter-producer.ts";
+import { passthroughSchema, writerSchemaOf } from "./dead-letter-schema.ts";
 
 export interface DeadLettersOptions<T> {
   readonly policy: DeadLetterPolicy;
@@ -43,17 +43,17 @@ export class DeadLetters<T> {
   readonly #redeliveries: EntryMap<number> | undefined;
   readonly #last: EntryMap<LastDelivery<T>> = new EntryMap();
   /** Dead letters being published, by message id. The original may be redelivered in the meantime. */
-  readonly #underWay: Map<string, Promise<void>> = new Map();
-  readonly #deadLetters: LetterBox;
-  readonly #retryLetters: LetterBox;
+  readonly #inFlight: Map<string, Promise<void>> = new Map();
+  readonly #deadLetters: DeadLetterProducer;
+  readonly #retryLetters: DeadLetterProducer;
 
   constructor(options: DeadLettersOptions<T>) {
     this.#options = options;
     const { policy } = options;
     this.#maxRedeliverCount = policy.maxRedeliverCount;
     this.#redeliveries = isOrdered(options.options.subscriptionType) ? new EntryMap() : undefined;
-    this.#deadLetters = this.#createBox(this.#deadLetterOptions(policy));
-    this.#retryLetters = this.#createBox(this.#retryLetterOptions(policy));
+    this.#deadLetters = this.#createProducer(this.#deadLetterOptions(policy));
+    this.#retryLetters = this.#createProducer(this.#retryLetterOptions(policy));
   }
 
   /**
@@ -61,9 +61,9 @@ export class DeadLetters<T> {
    * dead-lettered now, or because its dead letter is already in flight.
    */
   withholds(message: ReceivedMessage<T>): boolean {
-    if (this.#underWay.size > 0 && this.#underWay.has(message.messageId.toString())) return true;
+    if (this.#inFlight.size > 0 && this.#inFlight.has(message.messageId.toString())) return true;
     if (this.#redeliveriesOf(message) <= this.#maxRedeliverCount) return false;
-    this.#bury(message);
+    this.#deadLetter(message);
     return true;
   }
 
@@ -103,14 +103,14 @@ export class DeadLetters<T> {
   }
 
   /** Also resets the redelivery counts, for a seek. */
-  startAnew(): void {
+  reset(): void {
     this.#last.clear();
     this.#redeliveries?.clear();
   }
 
   /** Dead-letters the entries that have had their final delivery and returns the rest for redelivery. */
-  instead(entries: readonly EntryPosition[]): readonly EntryPosition[] {
-    const others = this.#last.size === 0 ? entries : this.#buryLast(entries);
+  divertExhausted(entries: readonly EntryPosition[]): readonly EntryPosition[] {
+    const others = this.#last.size === 0 ? entries : this.#deadLetterExhausted(entries);
     if (this.#redeliveries !== undefined) this.#count(this.#redeliveries, others);
     return others;
   }
@@ -124,43 +124,43 @@ export class DeadLetters<T> {
     const schema = await this.#schemaOf(message);
     const times = reconsumeTimesOf(message) + 1;
     const origin = { topic: TopicName.parse(message.topic).partitionedTopic.toString(), subscription };
-    const more = {
+    const extraProperties = {
       ...properties,
-      [LETTER_PROPERTIES.reconsumeTimes]: String(times),
-      [LETTER_PROPERTIES.delayTime]: String(delayMs),
+      [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(times),
+      [DEAD_LETTER_PROPERTIES.delayTime]: String(delayMs),
     };
-    const letter = { ...toLetter(message, origin, more), schema };
-    if (times > this.#maxRedeliverCount) await this.#deadLetters.send(letter, message);
-    else await this.#retryLetters.send({ ...letter, deliverAfterMs: delayMs }, message);
+    const copy = { ...copyMessage(message, origin, extraProperties), schema };
+    if (times > this.#maxRedeliverCount) await this.#deadLetters.send(copy, message);
+    else await this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message);
   }
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#options.options;
     const schema = await this.#schemaOf(message);
-    const letter = { ...toLetter(message, { topic: message.topic, subscription }, properties), schema };
-    await this.#deadLetters.send(letter, message);
+    const copy = { ...copyMessage(message, { topic: message.topic, subscription }, properties), schema };
+    await this.#deadLetters.send(copy, message);
   }
 
   /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */
   async close(drain: boolean): Promise<void> {
     this.#last.clear();
-    if (drain) await Promise.all(this.#underWay.values());
+    if (drain) await Promise.all(this.#inFlight.values());
     await Promise.all([this.#deadLetters.close(drain), this.#retryLetters.close(drain)]);
   }
 
-  #buryLast(entries: readonly EntryPosition[]): readonly EntryPosition[] {
-    const buried: EntryMap<true> = new EntryMap();
+  #deadLetterExhausted(entries: readonly EntryPosition[]): readonly EntryPosition[] {
+    const deadLettered: EntryMap<true> = new EntryMap();
     for (const { ledger, entry } of entries) {
       const last = this.#last.get(ledger, entry);
       if (last === undefined) continue;
       this.#last.delete(ledger, entry);
       for (const message of last.values()) {
-        this.#bury(message);
-        for (const position of positionsOf(message)) buried.set(position.ledger, position.entry, true);
+        this.#deadLetter(message);
+        for (const position of positionsOf(message)) deadLettered.set(position.ledger, position.entry, true);
       }
     }
-    return entries.filter(({ ledger, entry }) => !buried.has(ledger, entry));
+    return entries.filter(({ ledger, entry }) => !deadLettered.has(ledger, entry));
   }
 
   #count(redeliveries: EntryMap<number>, entries: readonly EntryPosition[]): void {
@@ -177,34 +177,34 @@ export class DeadLetters<T> {
     return entry === undefined ? 0 : (this.#redeliveries.get(entry.ledger, entry.entry) ?? 0);
   }
 
-  #bury(message: ReceivedMessage<T>): void {
+  #deadLetter(message: ReceivedMessage<T>): void {
     const id = message.messageId.toString();
-    if (this.#underWay.has(id)) return;
-    const done = this.#sendDead(message).finally(() => this.#underWay.delete(id));
-    this.#underWay.set(id, done);
+    if (this.#inFlight.has(id)) return;
+    const done = this.#publishAndAcknowledge(message).finally(() => this.#inFlight.delete(id));
+    this.#inFlight.set(id, done);
   }
 
   /** Never rejects. */
-  async #sendDead(message: ReceivedMessage<T>): Promise<void> {
+  async #publishAndAcknowledge(message: ReceivedMessage<T>): Promise<void> {
     const { acknowledge, redeliver, options, context, signal } = this.#options;
     const { topic } = options;
     try {
       await this.sendNow(message, {});
     } catch (error) {
       if (signal.aborted) return;
-      context.logger.warn("failed to publish a dead letter", { topic, error: textOf(error) });
+      context.logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });
       redeliver(positionsOf(message));
       return;
     }
     await acknowledge(message).catch((error: unknown) => {
-      context.logger.warn("failed to acknowledge a dead-lettered message", { topic, error: textOf(error) });
+      context.logger.warn("failed to acknowledge a dead-lettered message", { topic, error: describeError(error) });
     });
   }
 
   async #schemaOf(message: Message<T>): Promise<Schema<Uint8Array> | undefined> {
     const { topic } = this.#options.options;
     if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic });
-    return letterSchemaOf(message, this.#options.context.lookup);
+    return writerSchemaOf(message, this.#options.context.lookup);
   }
 
   #deadLetterOptions(policy: DeadLetterPolicy): ProducerOptions {
@@ -230,10 +230,13 @@ export class DeadLetters<T> {
     };
   }
 
-  #createBox(options: ProducerOptions): LetterBox {
+  #createProducer(options: ProducerOptions): DeadLetterProducer {
     const { context, signal } = this.#options;
     const { schema, dataKeys } = this.#options.options;
-    return new LetterBox({ context, signal, options: { ...options, schema: payloadsOf(schema.info) } }, dataKeys);
+    return new DeadLetterProducer(
+      { context, signal, options: { ...options, schema: passthroughSchema(schema.info) } },
+      dataKeys,
+    );
   }
 }
 
@@ -247,6 +250,6 @@ function isMessage<T>(value: Message<T>): boolean {
   return typeof value === "object" && value !== null && ReceivedMessage.entryOf(value) !== undefined;
 }
 
-function textOf(error: unknown): string {
+function describeError(error: unknown): string {
   return error instanceof PulsarError ? `${error.code}: ${error.message}` : String(error);
 }

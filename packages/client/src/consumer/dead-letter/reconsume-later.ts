@@ -2,7 +2,7 @@ import { InvalidConfigurationError, NotAllowedError, type PulsarError, type Puls
 import type { Message } from "../../message.ts";
 import { untilAborted } from "../../util/until-aborted.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
-import { settleAll } from "../multi-topics/together.ts";
+import { settleAll } from "../multi-topics/promises.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { rejected, unobserved } from "../rejected.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
@@ -25,7 +25,7 @@ export class ReconsumeLater<T> {
     this.#settings = settings;
   }
 
-  each(messages: readonly Message<T>[], delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
+  individual(messages: readonly Message<T>[], delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
     const { consumer } = this.#settings;
     return this.#run(messages, delayMs, options, (message) => consumer.acknowledge(message));
   }
@@ -40,7 +40,7 @@ export class ReconsumeLater<T> {
   }
 
   /** Messages that fail to publish are left untouched. */
-  never(messages: readonly Message<T>[], { properties = {}, signal }: ReconsumeLaterOptions = {}): Promise<void> {
+  deadLetter(messages: readonly Message<T>[], { properties = {}, signal }: ReconsumeLaterOptions = {}): Promise<void> {
     const { deadLetters, consumer, closedWith, errorContext } = this.#settings;
     const error = closedWith();
     if (error !== undefined) return rejected(error);

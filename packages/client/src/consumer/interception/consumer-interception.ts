@@ -3,13 +3,13 @@ import type { Message } from "../../message.ts";
 import { guarded } from "../../util/guarded.ts";
 import type { Logger } from "../../util/logger.ts";
 import type { Acknowledgeable, Consumer } from "../consumer.ts";
-import type { ReceiveQueue } from "../inbox/receive-queue.ts";
+import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import { unobserved } from "../rejected.ts";
 import type { ConsumerInterceptor } from "./consumer-interceptor.ts";
 
 export type RedeliveryReason = "negativeAck" | "ackTimeout";
 
-type MessageQueue<M> = Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
+type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
 /** Runs a consumer's interceptors. */
 export class ConsumerInterception<T> {
@@ -49,7 +49,7 @@ export class ConsumerInterception<T> {
   /** Notifies the interceptors once `acknowledged` settles. */
   onAcknowledged(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): void {
     const list = Array.isArray(messages) ? (messages as readonly (Message<T> | MessageId)[]) : [messages];
-    const tell = (error: unknown): void => {
+    const notify = (error: unknown): void => {
       for (const message of list as readonly (Message<T> | MessageId)[]) {
         const id = MessageId.isMessageId(message) ? message : message.messageId;
         this.#each((interceptor) => {
@@ -58,7 +58,7 @@ export class ConsumerInterception<T> {
         });
       }
     };
-    acknowledged.then(() => tell(undefined), tell);
+    acknowledged.then(() => notify(undefined), notify);
   }
 
   onRedelivery(messageIds: readonly MessageId[], reason: RedeliveryReason): void {

@@ -2,8 +2,8 @@ import { MessageId, TopicName } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarErrorContext } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ConsumerState } from "../consumer.ts";
-import { ReceivedMessage } from "../inbox/received-message.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
+import { ReceivedMessage } from "../receiver-queue/received-message.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";
 
 interface Topic<T> {
@@ -30,7 +30,7 @@ export class ConsumerSet<T> {
   /** By full partition name. */
   readonly #members: Map<string, Member<T>> = new Map();
   /** Entry sources of removed consumers. */
-  readonly #formerSources: WeakSet<object> = new WeakSet();
+  readonly #removedSources: WeakSet<object> = new WeakSet();
   readonly #queue: FanInQueue<Message<T>>;
   readonly #errorContext: PulsarErrorContext;
 
@@ -86,14 +86,14 @@ export class ConsumerSet<T> {
   }
 
   /** Registers a topic and sets the state it reports while it has no consumers. */
-  note(topic: string, pendingState: ConsumerState): void {
+  register(topic: string, pendingState: ConsumerState): void {
     const known = this.#topics.get(topic);
     if (known === undefined) this.#topics.set(topic, { partitions: new Map(), pendingState });
     else known.pendingState = pendingState;
   }
 
   add(topic: string, partitionIndex: number, consumer: PartitionConsumer<T>): void {
-    this.note(topic, "connecting");
+    this.register(topic, "connecting");
     this.#topics.get(topic)?.partitions.set(partitionIndex, consumer);
     this.#members.set(consumer.topic, { consumer, topic, partitionIndex });
     this.#queue.add(consumer);
@@ -104,7 +104,7 @@ export class ConsumerSet<T> {
     const member = this.#members.get(consumer.topic);
     if (member?.consumer !== consumer) return undefined;
     this.#members.delete(consumer.topic);
-    this.#formerSources.add(consumer.source);
+    this.#removedSources.add(consumer.source);
     this.#topics.get(member.topic)?.partitions.delete(member.partitionIndex);
     this.#queue.remove(consumer);
     return member.topic;
@@ -136,10 +136,10 @@ export class ConsumerSet<T> {
   }
 
   /** Whether a message's consumer was removed and has not been replaced. */
-  isOfFormer(message: Message<T> | MessageId): boolean {
+  isFromRemovedConsumer(message: Message<T> | MessageId): boolean {
     if (typeof message !== "object" || message === null || MessageId.isMessageId(message)) return false;
     const source = ReceivedMessage.entryOf(message)?.source;
-    return source !== undefined && this.#formerSources.has(source) && !this.#members.has(source.topic);
+    return source !== undefined && this.#removedSources.has(source) && !this.#members.has(source.topic);
   }
 
   /** Groups messages by consumer. @throws InvalidMessageError like {@link ownerOf} */

@@ -1,7 +1,7 @@
 import type { PulsarError } from "../../errors.ts";
 import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
-import { ReceiveQueue, type TakeOptions } from "../inbox/receive-queue.ts";
+import { AsyncQueue, type TakeOptions } from "../receiver-queue/async-queue.ts";
 
 export interface MessageSource<M> {
   readonly queuedMessages: number;
@@ -15,13 +15,13 @@ export interface MessageSource<M> {
 export class FanInQueue<M> {
   /** Maps each source to whether it is in the rotation. */
   readonly #sources: Map<MessageSource<M>, boolean> = new Map();
-  readonly #line: RingQueue<MessageSource<M>> = new RingQueue();
+  readonly #rotation: RingQueue<MessageSource<M>> = new RingQueue();
   /** Holds pending receives only, never messages. */
-  readonly #callers: ReceiveQueue<M>;
+  readonly #callers: AsyncQueue<M>;
 
   /** @param onWaiting called when a receive starts waiting */
   constructor(clock: Clock, onWaiting?: () => void) {
-    this.#callers = new ReceiveQueue(clock, () => {}, onWaiting);
+    this.#callers = new AsyncQueue(clock, () => {}, onWaiting);
   }
 
   get length(): number {
@@ -46,10 +46,10 @@ export class FanInQueue<M> {
 
   tryTake(): M | undefined {
     if (this.#callers.closedWith !== undefined) return undefined;
-    for (let source = this.#line.shift(); source !== undefined; source = this.#line.shift()) {
+    for (let source = this.#rotation.shift(); source !== undefined; source = this.#rotation.shift()) {
       if (!this.#sources.has(source)) continue;
       const message = source.tryReceive();
-      if (source.queuedMessages > 0) this.#line.push(source);
+      if (source.queuedMessages > 0) this.#rotation.push(source);
       else this.#sources.set(source, false);
       // The source may have dropped its messages since it joined the rotation.
       if (message !== undefined) return message;
@@ -68,7 +68,7 @@ export class FanInQueue<M> {
   onAvailable(source: MessageSource<M>): void {
     if (this.#sources.get(source) === false && source.queuedMessages > 0) {
       this.#sources.set(source, true);
-      this.#line.push(source);
+      this.#rotation.push(source);
     }
     while (this.#callers.waiting > 0) {
       const message = this.tryTake();

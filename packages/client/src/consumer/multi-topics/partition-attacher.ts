@@ -6,7 +6,7 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import type { ConsumerSet } from "./consumer-set.ts";
 import { type PartitionMaker, toPartitionOptions } from "./partition-maker.ts";
-import { openTogether } from "./together.ts";
+import { openAll } from "./promises.ts";
 
 export interface PartitionAttacherOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
@@ -30,23 +30,23 @@ const FORWARDED = ["activeConsumerChange", "endOfTopic", "unreadableMessage", "c
 
 /** Creates and subscribes partition consumers, and forwards their events. */
 export class PartitionAttacher<T> {
-  readonly #with: PartitionAttacherOptions<T>;
+  readonly #options: PartitionAttacherOptions<T>;
   #isPaused: boolean;
 
   constructor(options: PartitionAttacherOptions<T>) {
-    this.#with = options;
+    this.#options = options;
     this.#isPaused = options.options.startPaused;
   }
 
   /** Pauses current and future partitions. */
   pause(): void {
     this.#isPaused = true;
-    for (const partition of this.#with.set.all) partition.pause();
+    for (const partition of this.#options.set.all) partition.pause();
   }
 
   resume(): void {
     this.#isPaused = false;
-    for (const partition of this.#with.set.all) partition.resume();
+    for (const partition of this.#options.set.all) partition.resume();
   }
 
   /**
@@ -56,7 +56,7 @@ export class PartitionAttacher<T> {
    * @param isLater whether the partitions were created after the consumer subscribed
    */
   async attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
-    const { maker, set, onFailed } = this.#with;
+    const { maker, set, onFailed } = this.#options;
     this.#requireNew(additions);
     const added = additions.flatMap((addition) =>
       addition.partitions.map((partition) => ({
@@ -65,9 +65,9 @@ export class PartitionAttacher<T> {
         consumer: this.#create(addition, partition, isLater),
       })),
     );
-    await openTogether(
+    await openAll(
       added.map(({ consumer }) => consumer),
-      (consumer, either) => maker.open(consumer, either, isLater),
+      (consumer, combinedSignal) => maker.open(consumer, combinedSignal, isLater),
       signal,
     );
     if (signal.aborted) {
@@ -89,7 +89,7 @@ export class PartitionAttacher<T> {
   #requireNew(additions: readonly TopicPartitions[]): void {
     const names = new Set<string>();
     for (const { topic: name } of additions.flatMap(({ partitions }) => partitions)) {
-      if (names.has(name) || this.#with.set.get(name) !== undefined) {
+      if (names.has(name) || this.#options.set.get(name) !== undefined) {
         throw new NotAllowedError("cannot subscribe to both a partitioned topic and one of its partitions", {
           topic: name,
         });
@@ -99,7 +99,7 @@ export class PartitionAttacher<T> {
   }
 
   #create(addition: TopicPartitions, partition: TopicPartition, isLater: boolean): PartitionConsumer<T> {
-    const { options, context, maker, owner, onAvailable, emit, onChange, onFailed } = this.#with;
+    const { options, context, maker, owner, onAvailable, emit, onChange, onFailed } = this.#options;
     const consumer: PartitionConsumer<T> = maker.create(
       {
         options: toPartitionOptions(options, addition, partition, this.#isPaused),

@@ -10,8 +10,8 @@ import {
 import { anySignal } from "../../util/any-signal.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { PartitionAttacher, type PartitionAttacherOptions } from "./partition-attacher.ts";
-import { settleAll } from "./together.ts";
-import { TopicGrowth } from "./topic-growth.ts";
+import { PartitionDiscovery } from "./partition-discovery.ts";
+import { settleAll } from "./promises.ts";
 
 /** Only {@link TopicAttachments} and its attacher modify `set`. */
 export interface TopicAttachmentsOptions<T> extends Omit<PartitionAttacherOptions<T>, "onFailed"> {
@@ -24,26 +24,26 @@ export interface TopicAttachmentsOptions<T> extends Omit<PartitionAttacherOption
  * fails. A pattern consumer instead adds and removes individual partitions as the broker lists them.
  */
 export class TopicAttachments<T> {
-  readonly #with: TopicAttachmentsOptions<T>;
-  readonly #isOfPattern: boolean;
+  readonly #options: TopicAttachmentsOptions<T>;
+  readonly #isPattern: boolean;
   readonly #attacher: PartitionAttacher<T>;
-  readonly #growth: TopicGrowth;
+  readonly #discovery: PartitionDiscovery;
   readonly #adding: Map<string, Promise<void>> = new Map();
   readonly #ended: AbortController = new AbortController();
 
   constructor(options: TopicAttachmentsOptions<T>) {
-    this.#with = options;
-    this.#isOfPattern = options.options.selection.kind === "pattern";
+    this.#options = options;
+    this.#isPattern = options.options.selection.kind === "pattern";
     this.#attacher = new PartitionAttacher({
       ...options,
       onFailed: (topic, partition, error) => this.#onFailed(topic, partition, error),
     });
-    this.#growth = new TopicGrowth({
+    this.#discovery = new PartitionDiscovery({
       intervalMs: options.options.autoUpdatePartitionsIntervalMs,
       context: options.context,
       known: (topic) => options.set.nextPartitionOf(topic),
       onMore: async (added, signal) => {
-        await this.#attacher.attach([added], this.#either(signal), true);
+        await this.#attacher.attach([added], this.#linkSignal(signal), true);
       },
     });
     // Each subscribing partition adds a listener, so a high count is not a leak.
@@ -52,9 +52,9 @@ export class TopicAttachments<T> {
 
   /** Subscribes to all of the initial topics or none. */
   async addFirst(additions: readonly TopicPartitions[], signal: AbortSignal | undefined): Promise<void> {
-    const { set } = this.#with;
-    for (const { topic } of additions) set.note(topic, "connecting");
-    await this.#attacher.attach(additions, this.#either(signal), false);
+    const { set } = this.#options;
+    for (const { topic } of additions) set.register(topic, "connecting");
+    await this.#attacher.attach(additions, this.#linkSignal(signal), false);
     for (const addition of additions) this.#watch(addition);
   }
 
@@ -65,11 +65,11 @@ export class TopicAttachments<T> {
     } catch (error) {
       return Promise.reject(error as Error);
     }
-    if (this.#with.set.partitionsOf(name.toString()).length > 0) return Promise.resolve();
+    if (this.#options.set.partitionsOf(name.toString()).length > 0) return Promise.resolve();
     return this.#addOnce(name.toString(), async () => {
-      const { context, options } = this.#with;
-      const how = { signal: this.#either(signal), autoCreate: options.forceTopicCreation };
-      const addition = await findPartitions(name, context, how);
+      const { context, options } = this.#options;
+      const request = { signal: this.#linkSignal(signal), autoCreate: options.forceTopicCreation };
+      const addition = await findPartitions(name, context, request);
       await this.#addLater(addition, signal, false);
       this.#watch(addition);
     });
@@ -78,19 +78,19 @@ export class TopicAttachments<T> {
   /**
    * Subscribes to a partition that matched the pattern. Resolves with the error instead of rejecting.
    *
-   * @param count the topic's known partition count
-   * @param isLater whether the partition was created after the consumer subscribed
+   * @param request.count the topic's known partition count
+   * @param request.isLater whether the partition was created after the consumer subscribed
    */
   async addPartition(
     topic: string,
     partition: TopicPartition,
-    how: { readonly count: number; readonly isLater: boolean; readonly signal: AbortSignal | undefined },
+    request: { readonly count: number; readonly isLater: boolean; readonly signal: AbortSignal | undefined },
   ): Promise<PulsarError | undefined> {
     let failure: PulsarError | undefined;
     await this.#addOnce(partition.topic, async () => {
-      const addition = { topic, partitions: [partition], count: how.count };
+      const addition = { topic, partitions: [partition], count: request.count };
       try {
-        await this.#addLater(addition, how.signal, how.isLater);
+        await this.#addLater(addition, request.signal, request.isLater);
       } catch (error) {
         failure = toPulsarError(error, topic);
       }
@@ -100,30 +100,30 @@ export class TopicAttachments<T> {
 
   /** Full topic names, including failed topics. */
   get topics(): string[] {
-    return this.#with.set.topics;
+    return this.#options.set.topics;
   }
 
   /** Full names of the consumed partitions. */
   get partitionNames(): string[] {
-    return this.#with.set.all.map(({ topic }) => topic);
+    return this.#options.set.all.map(({ topic }) => topic);
   }
 
   /** Whether the partition with this full name is consumed. */
   has(name: string): boolean {
-    return this.#with.set.get(name) !== undefined;
+    return this.#options.set.get(name) !== undefined;
   }
 
   /** Stops consuming a topic, and optionally deletes its subscription. */
   async removeTopic(topic: string, unsubscribes: boolean): Promise<void> {
-    const { set, emit, onChange } = this.#with;
+    const { set, emit, onChange } = this.#options;
     const name = parseTopic(topic).toString();
     await this.#adding.get(name)?.catch(() => {});
     if (!set.has(name)) return;
-    const wasWatched = await this.#growth.stop(name);
+    const wasWatched = await this.#discovery.stop(name);
     try {
       if (unsubscribes) await this.#unsubscribe(set.partitionsOf(name), undefined);
     } catch (error) {
-      if (wasWatched && set.has(name)) this.#growth.start(name);
+      if (wasWatched && set.has(name)) this.#discovery.start(name);
       throw error;
     }
     if (!set.has(name)) return;
@@ -135,7 +135,7 @@ export class TopicAttachments<T> {
 
   /** Stops consuming a partition that pattern discovery no longer lists. */
   removePartition(topic: string, name: string): void {
-    const { set } = this.#with;
+    const { set } = this.#options;
     const partition = set.get(name);
     if (partition !== undefined) {
       set.remove(partition);
@@ -146,7 +146,7 @@ export class TopicAttachments<T> {
 
   /** Removes a topic that has no consumers, such as a failed one. */
   forgetIfEmpty(topic: string | undefined): void {
-    const { set, emit, onChange } = this.#with;
+    const { set, emit, onChange } = this.#options;
     if (topic === undefined || !set.has(topic) || set.partitionsOf(topic).length > 0) return;
     set.forget(topic);
     onChange(undefined);
@@ -163,24 +163,24 @@ export class TopicAttachments<T> {
 
   /** Unsubscribes from every partition and removes those that succeed. */
   async unsubscribe(options: { readonly force?: boolean | undefined } | undefined): Promise<void> {
-    const { set } = this.#with;
-    const watched = this.#growth.topics;
-    await this.#growth.stopAll();
+    const { set } = this.#options;
+    const watched = this.#discovery.topics;
+    await this.#discovery.stopAll();
     await Promise.allSettled(this.#adding.values());
     try {
       await this.#unsubscribe(set.all, options);
     } catch (error) {
-      for (const topic of watched) if (set.has(topic)) this.#growth.start(topic);
+      for (const topic of watched) if (set.has(topic)) this.#discovery.start(topic);
       throw error;
     }
   }
 
   /** Closes all consumers and aborts pending subscribes. Never rejects. */
   async close(): Promise<void> {
-    this.#ended.abort(new AlreadyClosedError("the consumer is closed", { topic: this.#with.options.topic }));
-    await this.#growth.stopAll();
+    this.#ended.abort(new AlreadyClosedError("the consumer is closed", { topic: this.#options.options.topic }));
+    await this.#discovery.stopAll();
     await Promise.allSettled(this.#adding.values());
-    await Promise.all(this.#with.set.all.map((partition) => partition.close()));
+    await Promise.all(this.#options.set.all.map((partition) => partition.close()));
   }
 
   /** Concurrent calls for the same name share one attempt. */
@@ -194,18 +194,18 @@ export class TopicAttachments<T> {
 
   /** Subscribes to a topic or partition outside the initial topic list. */
   async #addLater(addition: TopicPartitions, signal: AbortSignal | undefined, isLater: boolean): Promise<void> {
-    const { set, emit, onChange } = this.#with;
+    const { set, emit, onChange } = this.#options;
     const { topic } = addition;
     let isNew = false;
     // A failed topic stays "failed" until the retry succeeds.
-    if (!set.has(topic)) set.note(topic, "connecting");
+    if (!set.has(topic)) set.register(topic, "connecting");
     try {
-      isNew = (await this.#attacher.attach([addition], this.#either(signal), isLater)).length > 0;
+      isNew = (await this.#attacher.attach([addition], this.#linkSignal(signal), isLater)).length > 0;
     } catch (error) {
       const isKnown = set.stateOf(topic) === "failed";
       if (!isKnown && set.partitionsOf(topic).length === 0) set.forget(topic);
-      const isNews = this.#isOfPattern && !isKnown && !this.#ended.signal.aborted;
-      if (isNews) this.#onNotAttached(topic, toPulsarError(error, topic));
+      const shouldReport = this.#isPattern && !isKnown && !this.#ended.signal.aborted;
+      if (shouldReport) this.#onNotAttached(topic, toPulsarError(error, topic));
       throw error;
     }
     onChange(undefined);
@@ -213,14 +213,15 @@ export class TopicAttachments<T> {
   }
 
   #watch({ topic, count }: TopicPartitions): void {
-    if (count > 0 && this.#with.options.autoUpdatePartitions && !this.#ended.signal.aborted) this.#growth.start(topic);
+    if (count > 0 && this.#options.options.autoUpdatePartitions && !this.#ended.signal.aborted)
+      this.#discovery.start(topic);
   }
 
   async #unsubscribe(
     partitions: readonly PartitionConsumer<T>[],
     options: { readonly force?: boolean | undefined } | undefined,
   ): Promise<void> {
-    const { set } = this.#with;
+    const { set } = this.#options;
     const unsubscribe = async (partition: PartitionConsumer<T>): Promise<void> => {
       await partition.unsubscribe(options);
       this.forgetIfEmpty(set.remove(partition));
@@ -229,10 +230,10 @@ export class TopicAttachments<T> {
   }
 
   #onFailed(topic: string, consumer: PartitionConsumer<T>, error: PulsarError | undefined): void {
-    const { set, emit, onChange, onLastFailed } = this.#with;
+    const { set, emit, onChange, onLastFailed } = this.#options;
     if (set.get(consumer.topic) !== consumer) return;
     const reason = error ?? new AlreadyClosedError("the partition consumer failed", { topic: consumer.topic });
-    if (this.#isOfPattern) {
+    if (this.#isPattern) {
       set.remove(consumer);
       this.#onNotAttached(topic, reason);
       return;
@@ -240,8 +241,8 @@ export class TopicAttachments<T> {
     // Fail the whole topic rather than silently skip one partition.
     const others = set.partitionsOf(topic);
     for (const partition of others) set.remove(partition);
-    set.note(topic, "failed");
-    void this.#growth.stop(topic);
+    set.register(topic, "failed");
+    void this.#discovery.stop(topic);
     for (const partition of others) void partition.close();
     emit("topicFailed", { topic, error: reason });
     if ([...set.states.values()].every((state) => state === "failed")) onLastFailed(reason);
@@ -250,20 +251,20 @@ export class TopicAttachments<T> {
 
   /** Handles a missing or failed partition of a pattern consumer. The next poll may rediscover it. */
   #onNotAttached(topic: string, error: PulsarError): void {
-    const { set, emit, onChange } = this.#with;
+    const { set, emit, onChange } = this.#options;
     const isGone = error.code === "TOPIC_NOT_FOUND";
     const isEmpty = set.partitionsOf(topic).length === 0;
     if (isEmpty && isGone && set.has(topic)) {
       set.forget(topic);
       emit("topicRemoved", { topic });
     } else if (!isGone) {
-      if (isEmpty) set.note(topic, "failed");
+      if (isEmpty) set.register(topic, "failed");
       emit("topicFailed", { topic, error });
     }
     onChange(error);
   }
 
-  #either(signal: AbortSignal | undefined): AbortSignal {
+  #linkSignal(signal: AbortSignal | undefined): AbortSignal {
     return signal === undefined ? this.#ended.signal : anySignal(this.#ended.signal, signal);
   }
 }

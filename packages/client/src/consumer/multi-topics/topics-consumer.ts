@@ -34,7 +34,7 @@ import { ConsumerSet } from "./consumer-set.ts";
 import { FanInQueue } from "./fan-in-queue.ts";
 import type { MultiTopicsConsumer, RemoveTopicOptions } from "./multi-topics-consumer.ts";
 import type { PartitionMaker } from "./partition-maker.ts";
-import { isAnyTrue, settleAll } from "./together.ts";
+import { isAnyTrue, settleAll } from "./promises.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
 
 export interface TopicsConsumerOptions<T> {
@@ -223,7 +223,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
     const list = isList(messages) ? messages : [messages];
     // A topic can be removed while its messages are being processed. They stay on the subscription.
-    const present = list.filter((message) => !this.#set.isOfFormer(message));
+    const present = list.filter((message) => !this.#set.isFromRemovedConsumer(message));
     for (const [partition, own] of this.#set.byOwner(present)) {
       partition.negativeAcknowledge(own, options);
     }
@@ -346,9 +346,9 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   async #seek(target: SeekTarget | SeekFunction): Promise<void> {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
-    const isOfOne =
+    const targetsOnePartition =
       MessageId.isMessageId(target) && !target.equals(MessageId.earliest) && !target.equals(MessageId.latest);
-    const moves = (isOfOne ? [this.#set.ownerOf(target)] : this.#set.all).map((partition) => ({
+    const moves = (targetsOnePartition ? [this.#set.ownerOf(target)] : this.#set.all).map((partition) => ({
       partition,
       chosen: chooseSeekTarget(target, partition.topic),
     }));

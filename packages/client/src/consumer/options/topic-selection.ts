@@ -1,7 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import type { OptionReader } from "../../options/option-reader.ts";
-import { PatternProblem, parseTopicsPattern, type TopicsPattern } from "../pattern/topics-pattern.ts";
+import { InvalidPatternError, parseTopicsPattern, type TopicsPattern } from "../pattern/topics-pattern.ts";
 
 /** Whether a pattern matches persistent topics, non-persistent topics or both. */
 export type RegexSubscriptionMode = "PersistentOnly" | "NonPersistentOnly" | "AllTopics";
@@ -72,7 +72,7 @@ function parse(read: OptionReader, given: string | RegExp): TopicsPattern {
   try {
     return parseTopicsPattern(given);
   } catch (error) {
-    if (!(error instanceof PatternProblem)) throw error;
+    if (!(error instanceof InvalidPatternError)) throw error;
     read.problem("topicsPattern", String(given), error.message);
     return parseTopicsPattern(".*");
   }

@@ -1,6 +1,6 @@
 import type { ClientContext } from "../../client-context.ts";
 import type { Consumer } from "../consumer.ts";
-import { isLetterTopic } from "../dead-letter/dead-letter-policy.ts";
+import { isDeadLetterOrRetryTopic } from "../dead-letter/dead-letter-policy.ts";
 import { consumerMaker } from "../multi-topics/partition-maker.ts";
 import { TopicsConsumer } from "../multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
@@ -20,13 +20,13 @@ export async function createPatternConsumer<T>(
   const { subscription, deadLetterPolicy: policy } = options;
   const { pattern } = selection;
   // Exclude the consumer's own dead letter and retry topics, even if they match.
-  const isMeant = (topic: string): boolean =>
-    pattern.matches(topic) && !(policy !== undefined && isLetterTopic(topic, subscription, policy));
+  const isIncluded = (topic: string): boolean =>
+    pattern.matches(topic) && !(policy !== undefined && isDeadLetterOrRetryTopic(topic, subscription, policy));
   const discovery = new TopicDiscovery({
     ...selection,
-    pattern: { ...pattern, matches: isMeant },
+    pattern: { ...pattern, matches: isIncluded },
     context,
-    onTopics: (names, isLook) => topics.update(names, isLook),
+    onTopics: (names, isPoll) => topics.update(names, isPoll),
   });
   await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
   return consumer;

@@ -30,7 +30,7 @@ export class PatternTopics<T> {
   }
 
   /** Applies the current set of matching names. */
-  update(names: ReadonlySet<string>, triesFailedAgain: boolean): void {
+  update(names: ReadonlySet<string>, retriesFailed: boolean): void {
     this.#want(names);
     for (const name of [...this.#attachments.partitionNames, ...this.#failed]) if (!names.has(name)) this.#remove(name);
     const pending = new Set(this.#adding.values());
@@ -38,8 +38,8 @@ export class PatternTopics<T> {
       if (!this.#partitionCounts.has(topic) && !pending.has(topic)) this.#attachments.forgetIfEmpty(topic);
     }
     for (const name of names) {
-      const isUnderWay = this.#adding.has(name) || this.#attachments.has(name);
-      if (!isUnderWay && (triesFailedAgain || !this.#failed.has(name))) void this.#add(name, undefined);
+      const isActive = this.#adding.has(name) || this.#attachments.has(name);
+      if (!isActive && (retriesFailed || !this.#failed.has(name))) void this.#add(name, undefined);
     }
   }
 
@@ -47,8 +47,8 @@ export class PatternTopics<T> {
     const { partitionIndex, partitionedTopic } = TopicName.parse(name);
     const topic = partitionedTopic.toString();
     this.#adding.set(name, topic);
-    const how = { count: this.#partitionCounts.get(topic) ?? 0, isLater: !this.#initial.has(name), signal };
-    const failure = await this.#attachments.addPartition(topic, { topic: name, partitionIndex }, how);
+    const request = { count: this.#partitionCounts.get(topic) ?? 0, isLater: !this.#initial.has(name), signal };
+    const failure = await this.#attachments.addPartition(topic, { topic: name, partitionIndex }, request);
     this.#adding.delete(name);
     if (failure === undefined) this.#failed.delete(name);
     else this.#failed.add(name);

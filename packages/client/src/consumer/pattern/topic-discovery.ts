@@ -16,13 +16,13 @@ export interface TopicDiscoveryOptions {
   /**
    * Receives the full names of the matching topics and partitions.
    *
-   * @param isLook true after a periodic poll, when failed topics should be retried
+   * @param isPoll true after a periodic poll, when failed topics should be retried
    */
-  readonly onTopics: (names: ReadonlySet<string>, isLook: boolean) => void;
+  readonly onTopics: (names: ReadonlySet<string>, isPoll: boolean) => void;
 }
 
 // A poll is repeated if a watcher update arrives while it is in flight.
-const LOOKS = 3;
+const MAX_POLL_ATTEMPTS = 3;
 
 /**
  * Discovers matching topics by polling and, if the broker supports it, with a watcher. Polls are authoritative, because
@@ -35,7 +35,7 @@ export class TopicDiscovery implements TopicUpdates {
   #revision = 0;
   #abort: AbortController = new AbortController();
   #timer: Timer | undefined;
-  #looking: Promise<void> = Promise.resolve();
+  #polling: Promise<void> = Promise.resolve();
   #watcher: TopicListWatcher | undefined;
   /** False once the broker has refused to watch this pattern. */
   #canWatch: boolean;
@@ -69,14 +69,14 @@ export class TopicDiscovery implements TopicUpdates {
     this.#options.context.clock.clearTimeout(this.#timer);
     const watcher = this.#watcher;
     this.#watcher = undefined;
-    await Promise.all([this.#looking, watcher?.close()]);
+    await Promise.all([this.#polling, watcher?.close()]);
   }
 
   #schedule(): void {
     const { context, discoveryPeriodMs } = this.#options;
     const { signal } = this.#abort;
     this.#timer = context.clock.setTimeout(() => {
-      this.#looking = this.#look(signal).then(() => {
+      this.#polling = this.#poll(signal).then(() => {
         if (signal.aborted) return;
         this.#schedule();
         this.#watch();
@@ -84,10 +84,10 @@ export class TopicDiscovery implements TopicUpdates {
     }, discoveryPeriodMs);
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
+  async #poll(signal: AbortSignal): Promise<void> {
     const { pattern, context, onTopics } = this.#options;
     try {
-      for (let looks = 0; looks < LOOKS; looks++) {
+      for (let attempt = 0; attempt < MAX_POLL_ATTEMPTS; attempt++) {
         const revision = this.#revision;
         const names = await this.#list(signal);
         if (signal.aborted) return;
@@ -108,7 +108,7 @@ export class TopicDiscovery implements TopicUpdates {
     const hash = topicListHash(this.#names);
     const options = { mode, pattern: pattern.brokerPattern, hash, signal };
     const topics = await context.lookup.topicsOfNamespace(pattern.namespace, options);
-    return topics === undefined ? undefined : new Set(topics.filter((topic) => this.#isMeant(topic)));
+    return topics === undefined ? undefined : new Set(topics.filter((topic) => this.#matches(topic)));
   }
 
   #watch(): void {
@@ -125,12 +125,12 @@ export class TopicDiscovery implements TopicUpdates {
       onList: (topics) =>
         this.#onChange(
           watcher,
-          topics.filter((topic) => this.#isMeant(topic)),
+          topics.filter((topic) => this.#matches(topic)),
         ),
       onUpdate: (created, deleted) => {
         const gone = new Set(deleted);
         const kept = [...this.#names].filter((topic) => !gone.has(topic));
-        this.#onChange(watcher, [...kept, ...created.filter((topic) => this.#isMeant(topic))]);
+        this.#onChange(watcher, [...kept, ...created.filter((topic) => this.#matches(topic))]);
       },
       onFailed: (error) => this.#onWatcherFailed(watcher, error),
     });
@@ -155,7 +155,7 @@ export class TopicDiscovery implements TopicUpdates {
     this.#options.context.logger.debug("topic list watcher failed, falling back to polling", { namespace, error });
   }
 
-  #isMeant(topic: string): boolean {
+  #matches(topic: string): boolean {
     try {
       return this.#options.pattern.matches(TopicName.parse(topic).toString());
     } catch (error) {

@@ -28,8 +28,8 @@ export class TopicListWatcher implements Attachment {
   readonly #watcherId: number;
   readonly #session: Session;
   /** The WATCH_TOPIC_LIST response and later updates are buffered until the session is ready. */
-  #answer: { readonly success: CommandWatchTopicListSuccess; readonly askedWith: string } | undefined;
-  #early: CommandWatchTopicUpdate[] = [];
+  #response: { readonly success: CommandWatchTopicListSuccess; readonly requestHash: string } | undefined;
+  #buffered: CommandWatchTopicUpdate[] = [];
   #connection: Connection | undefined;
 
   constructor(options: TopicListWatcherOptions) {
@@ -59,13 +59,13 @@ export class TopicListWatcher implements Attachment {
   async attach(connection: Connection, { timeoutMs, signal }: AttachAttempt): Promise<void> {
     const { namespace, pattern: topicsPattern, knownHash } = this.#options;
     this.#connection = connection;
-    this.#answer = undefined;
-    this.#early = [];
+    this.#response = undefined;
+    this.#buffered = [];
     connection.attachTopicListWatcher(this.#watcherId, this.#createHandler(connection));
     const topicsHash = knownHash();
     const body = { watcherId: this.#watcherId, namespace, topicsPattern, topicsHash };
     const success = await connection.request("WATCH_TOPIC_LIST", body, { timeoutMs, signal, topic: namespace });
-    this.#answer = { success, askedWith: topicsHash };
+    this.#response = { success, requestHash: topicsHash };
   }
 
   async detach(connection: Connection): Promise<void> {
@@ -76,15 +76,15 @@ export class TopicListWatcher implements Attachment {
   }
 
   onReady(): void {
-    const answer = this.#answer;
+    const response = this.#response;
     // The broker omits the list if the hash is unchanged.
-    if (answer !== undefined && answer.success.topicsHash !== answer.askedWith) {
-      this.#options.onList(answer.success.topic ?? []);
+    if (response !== undefined && response.success.topicsHash !== response.requestHash) {
+      this.#options.onList(response.success.topic ?? []);
     }
-    const early = this.#early;
-    this.#answer = undefined;
-    this.#early = [];
-    for (const update of early) this.#onUpdate(update);
+    const buffered = this.#buffered;
+    this.#response = undefined;
+    this.#buffered = [];
+    for (const update of buffered) this.#onUpdate(update);
   }
 
   onDisconnected(): void {
@@ -103,7 +103,7 @@ export class TopicListWatcher implements Attachment {
         this.#session.served();
         // An update can arrive together with the response, whose list must be applied first.
         if (this.#session.connection === connection) this.#onUpdate(update);
-        else this.#early.push(update);
+        else this.#buffered.push(update);
       },
       onConnectionClosed: (error) => this.#session.connectionLost(connection, error),
     };

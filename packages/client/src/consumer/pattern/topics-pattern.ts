@@ -7,7 +7,7 @@ const DOMAIN = /^(persistent|non-persistent):\/\//;
 const DEFAULT_NAMESPACE = "public/default";
 
 /** The message completes "topicsPattern must be …". */
-export class PatternProblem extends Error {}
+export class InvalidPatternError extends Error {}
 
 /** Matches topic names within one namespace. */
 export interface TopicsPattern {
@@ -29,14 +29,14 @@ export interface TopicsPattern {
  */
 export function parseTopicsPattern(pattern: RegExp | string): TopicsPattern {
   const flags = typeof pattern === "string" ? "" : pattern.flags;
-  if (!FLAGS.test(flags)) throw new PatternProblem("a regular expression with no flags other than i, s, u and v");
+  if (!FLAGS.test(flags)) throw new InvalidPatternError("a regular expression with no flags other than i, s, u and v");
   const source = withoutAnchors(typeof pattern === "string" ? pattern : pattern.source.replaceAll("\\/", "/"));
   const domain = DOMAIN.exec(source)?.[1] as TopicsPattern["domain"];
   const rest = source.replace(DOMAIN, "");
   const parts = rest.split("/");
   const isShort = parts.length === 1 && domain === undefined;
   if (!isShort && parts.length < 3)
-    throw new PatternProblem("tenant/namespace/topic, or just the topic for public/default");
+    throw new InvalidPatternError("tenant/namespace/topic, or just the topic for public/default");
   const namespace = isShort ? DEFAULT_NAMESPACE : namespaceOf(parts);
   const full = isShort ? `${DEFAULT_NAMESPACE}/(?:${rest})` : rest;
   const expression = compile(`^(?:${full})$`, flags);
@@ -53,7 +53,7 @@ function compile(source: string, flags: string): RegExp {
     return new RegExp(source, flags);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new PatternProblem(`a valid regular expression (${reason})`, { cause });
+    throw new InvalidPatternError(`a valid regular expression (${reason})`, { cause });
   }
 }
 
@@ -61,7 +61,7 @@ function namespaceOf([tenant = "", namespace = ""]: readonly string[]): string {
   try {
     return NamespaceName.of(tenant, namespace).toString();
   } catch (cause) {
-    throw new PatternProblem("a pattern with a literal tenant and namespace", { cause });
+    throw new InvalidPatternError("a pattern with a literal tenant and namespace", { cause });
   }
 }
 

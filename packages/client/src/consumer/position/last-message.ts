@@ -23,8 +23,8 @@ export class LastMessage {
   }
 
   /** Whether the cached id is already past a position, which saves a request. */
-  isKnownAfter(passed: MessageId | undefined, start: StartPosition): boolean {
-    return passed !== undefined && this.#known !== undefined && hasMessageAfter(this.#known, passed, start);
+  isKnownAfter(lastRead: MessageId | undefined, start: StartPosition): boolean {
+    return lastRead !== undefined && this.#known !== undefined && hasMessageAfter(this.#known, lastRead, start);
   }
 
   /** Updates the cached response that {@link isAfter} uses. */
@@ -33,8 +33,8 @@ export class LastMessage {
   }
 
   /** Whether the cached response shows a message after a position. */
-  isAfter(passed: MessageId | undefined, start: StartPosition): boolean {
-    return this.#known !== undefined && hasMessageAfter(this.#known, passed, start);
+  isAfter(lastRead: MessageId | undefined, start: StartPosition): boolean {
+    return this.#known !== undefined && hasMessageAfter(this.#known, lastRead, start);
   }
 
   /** Clears the cache after a seek. */
@@ -82,17 +82,17 @@ function toLastMessageId(response: CommandGetLastMessageIdResponse, partitionInd
 /**
  * Whether the topic has a message that the reader has not read.
  *
- * @param passed the last message read, if any
+ * @param lastRead the last message read, if any
  * @param start the start position or last seek target
  */
 function hasMessageAfter(
   response: CommandGetLastMessageIdResponse,
-  passed: MessageId | undefined,
+  lastRead: MessageId | undefined,
   start: StartPosition,
 ): boolean {
   const last = toLastMessageId(response, -1, "");
   if (last.entry < 0) return false;
-  if (passed !== undefined) return isPast(last, passed, false);
+  if (lastRead !== undefined) return isPast(last, lastRead, false);
   switch (start.kind) {
     case "earliest":
       return true;

@@ -1,20 +1,20 @@
 import type { MessageId } from "@pulsewire/protocol";
 import type { Connection, RequestOptions } from "../../connection/connection.ts";
 import { NotSupportedError, type PulsarErrorContext } from "../../errors.ts";
-import type { ChunkCollector } from "../inbox/chunk-collector.ts";
-import type { Inbox } from "../inbox/inbox.ts";
+import type { ChunkCollector } from "../receiver-queue/chunk-collector.ts";
+import type { ReceiverQueue } from "../receiver-queue/receiver-queue.ts";
 import { findStart, type LastMessage } from "./last-message.ts";
 import type { ResumePoint } from "./resume-point.ts";
 import type { StartPosition } from "./start-position.ts";
 
-export type ReadInbox = Pick<
-  Inbox<unknown>,
-  "passed" | "isStartReached" | "resumePosition" | "oldestFirstChunk" | "filterFrom"
-> & { readonly queue: Pick<Inbox<unknown>["queue"], "closedWith" | "length"> };
+export type ReceiverQueueView = Pick<
+  ReceiverQueue<unknown>,
+  "lastRead" | "isStartReached" | "resumePosition" | "oldestFirstChunk" | "filterFrom"
+> & { readonly queue: Pick<ReceiverQueue<unknown>["queue"], "closedWith" | "length"> };
 
 export interface ReadPositionOptions {
   readonly consumerId: number;
-  readonly inbox: ReadInbox;
+  readonly receiverQueue: ReceiverQueueView;
   readonly chunks: Pick<ChunkCollector, "oldestFirstChunk">;
   readonly lastMessage: LastMessage;
   readonly resumePoint: ResumePoint;
@@ -42,13 +42,13 @@ export class ReadPosition {
 
   /** Whether there is an unread message. Queries the broker only if necessary. */
   async hasMessageAvailable(): Promise<boolean> {
-    const { inbox, isPersistent, lastMessage, resumePoint } = this.#options;
-    const { queue } = inbox;
+    const { receiverQueue, isPersistent, lastMessage, resumePoint } = this.#options;
+    const { queue } = receiverQueue;
     if (queue.closedWith !== undefined) throw queue.closedWith;
     if (!isPersistent) return queue.length > 0;
-    if (queue.length > 0 || lastMessage.isKnownAfter(inbox.passed, resumePoint.start)) return true;
+    if (queue.length > 0 || lastMessage.isKnownAfter(receiverQueue.lastRead, resumePoint.start)) return true;
     await lastMessage.refresh();
-    return queue.length > 0 || lastMessage.isAfter(inbox.passed, resumePoint.start);
+    return queue.length > 0 || lastMessage.isAfter(receiverQueue.lastRead, resumePoint.start);
   }
 
   /** Pins "latest" to a position, so that a non-durable subscription misses nothing during a reconnect. */
@@ -59,13 +59,13 @@ export class ReadPosition {
     if (start !== undefined) resumePoint.moveTo(start);
   }
 
-  /** Call before dropping prefetched messages. @param isMoving whether a seek caused the disconnect */
-  onDisconnected(isMoving: boolean): void {
-    const { inbox, isDurable, lastMessage } = this.#options;
+  /** Call before dropping prefetched messages. @param isSeeking whether a seek caused the disconnect */
+  onDisconnected(isSeeking: boolean): void {
+    const { receiverQueue, isDurable, lastMessage } = this.#options;
     lastMessage.forget();
-    if (!isDurable) this.#remember(isMoving);
+    if (!isDurable) this.#remember(isSeeking);
     // An administrator may reset the subscription to before the target of a completed seek.
-    else if (inbox.isStartReached) inbox.filterFrom(EARLIEST);
+    else if (receiverQueue.isStartReached) receiverQueue.filterFrom(EARLIEST);
   }
 
   /** Called after a seek. */
@@ -75,15 +75,15 @@ export class ReadPosition {
   }
 
   /** The broker drops a non-durable subscription on disconnect, so record where to resume. */
-  #remember(isMoving: boolean): void {
-    const { inbox, chunks, resumePoint } = this.#options;
-    const position = inbox.resumePosition;
+  #remember(isSeeking: boolean): void {
+    const { receiverQueue, chunks, resumePoint } = this.#options;
+    const position = receiverQueue.resumePosition;
     if (position === undefined) {
       // A timestamp position resubscribes from the earliest message and needs the filter. A seek keeps the cursor.
-      if (!isMoving) inbox.filterFrom(resumePoint.start);
+      if (!isSeeking) receiverQueue.filterFrom(resumePoint.start);
       return;
     }
-    resumePoint.resumeAt(position, [chunks.oldestFirstChunk, inbox.oldestFirstChunk]);
-    inbox.filterFrom(position);
+    resumePoint.resumeAt(position, [chunks.oldestFirstChunk, receiverQueue.oldestFirstChunk]);
+    receiverQueue.filterFrom(position);
   }
 }

@@ -22,7 +22,7 @@ export interface SeekerOptions {
   /** Discards the state of the old position. */
   readonly moveTo: (position: StartPosition) => void;
   /** Called if the seek fails or is unconfirmed after `moveTo` has run. */
-  readonly onRefused: () => void;
+  readonly onSeekFailed: () => void;
 }
 
 /** Initial delay before retrying a seek interrupted by a topic unload. Doubles on each retry. */
@@ -49,7 +49,7 @@ export class Seeker {
   }
 
   /** Whether the broker has closed the consumer for a seek in progress. */
-  get isMoving(): boolean {
+  get isSeeking(): boolean {
     return this.#attempt?.hasMoved === true;
   }
 
@@ -89,12 +89,12 @@ export class Seeker {
         this.#attempt = undefined;
         // The outcome is unknown, but seeking is idempotent.
         if (isConnectionLoss(error) && clock.monotonicNow() < deadline) continue;
-        if (isOfBroker(error) && clock.monotonicNow() + delayMs < deadline) {
+        if (isBrokerError(error) && clock.monotonicNow() + delayMs < deadline) {
           await sleep(delayMs, clock, signal);
           // Retry if the topic was unloaded. The broker may report that after the error.
           if (attempt.hasMoved || session.connection !== connection) continue;
         }
-        if (hasMoved) this.#options.onRefused();
+        if (hasMoved) this.#options.onSeekFailed();
         throw error;
       }
       this.#attempt = undefined;
@@ -111,7 +111,7 @@ export class Seeker {
 }
 
 /** False for a local timeout or close. */
-function isOfBroker(error: unknown): boolean {
+function isBrokerError(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && error.code !== "TIMEOUT" && error.code !== "ALREADY_CLOSED";
 }
 

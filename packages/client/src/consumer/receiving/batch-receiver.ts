@@ -2,19 +2,19 @@ import { type PulsarError, TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Clock } from "../../util/clock.ts";
 import { untilAborted } from "../../util/until-aborted.ts";
-import type { ReceiveQueue } from "../inbox/receive-queue.ts";
+import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import type { ResolvedBatchReceivePolicy } from "./batch-receive-policy.ts";
 
 /** Implements `batchReceive()`. Concurrent calls are served in order. */
 export class BatchReceiver<T, M extends Message<T>> {
-  readonly #queue: Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
+  readonly #queue: Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
   readonly #policy: ResolvedBatchReceivePolicy;
   readonly #clock: Clock;
-  readonly #timeIsUp: TimeoutError = new TimeoutError("batch receive timed out");
+  readonly #timeoutError: TimeoutError = new TimeoutError("batch receive timed out");
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(
-    queue: Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">,
+    queue: Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">,
     policy: ResolvedBatchReceivePolicy,
     clock: Clock,
   ) {
@@ -60,13 +60,13 @@ export class BatchReceiver<T, M extends Message<T>> {
   ): Promise<M | undefined> {
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) throw closedWith;
-    const onTimeout = (): PulsarError => this.#timeIsUp;
+    const onTimeout = (): PulsarError => this.#timeoutError;
     const leftMs = startedAtMs + timeoutMs - this.#clock.monotonicNow();
     if (timeoutMs > 0 && leftMs <= 0) return undefined;
     try {
       return await this.#queue.take({ timeoutMs: timeoutMs > 0 ? leftMs : undefined, signal, onTimeout });
     } catch (error) {
-      if (error === this.#timeIsUp || (hasAny && signal?.aborted === true)) return undefined;
+      if (error === this.#timeoutError || (hasAny && signal?.aborted === true)) return undefined;
       throw error;
     }
   }

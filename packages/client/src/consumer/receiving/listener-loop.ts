@@ -1,13 +1,13 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Message } from "../../message.ts";
 import type { Consumer } from "../consumer.ts";
-import type { ReceiveQueue } from "../inbox/receive-queue.ts";
 import type { SubscriptionType } from "../options/consumer-options.ts";
+import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import type { MessageListener } from "./message-listener.ts";
 import { callListener } from "./receiving-diagnostics.ts";
 
 export interface ListenerLoopOptions<T, M extends Message<T>> {
-  readonly queue: Pick<ReceiveQueue<M>, "tryTake" | "take">;
+  readonly queue: Pick<AsyncQueue<M>, "tryTake" | "take">;
   readonly listener: MessageListener<T>;
   /** Maximum number of concurrent listener calls. */
   readonly concurrency: number;

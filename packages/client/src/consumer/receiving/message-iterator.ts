@@ -1,10 +1,10 @@
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { ReceiveQueue } from "../inbox/receive-queue.ts";
+import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import { type DiagnosedReceiver, diagnosedReceive, isReceiveObserved } from "./receiving-diagnostics.ts";
 
 export interface MessageStream<T, M extends Message<T>> {
-  readonly queue: Pick<ReceiveQueue<M>, "tryTake" | "take">;
+  readonly queue: Pick<AsyncQueue<M>, "tryTake" | "take">;
   readonly signal: AbortSignal | undefined;
   readonly of: DiagnosedReceiver;
 }

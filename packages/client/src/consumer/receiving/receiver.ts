@@ -9,16 +9,16 @@ import {
 import type { Message } from "../../message.ts";
 import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { Consumer, ConsumerEvents, ReceiveOptions } from "../consumer.ts";
-import type { ReceiveQueue } from "../inbox/receive-queue.ts";
 import type { ConsumerInterception } from "../interception/consumer-interception.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import { rejected, unobserved } from "../rejected.ts";
 import { BatchReceiver } from "./batch-receiver.ts";
 import { ListenerLoop } from "./listener-loop.ts";
 import { MessageIterator } from "./message-iterator.ts";
 import { type DiagnosedReceiver, diagnosedReceive, isReceiveObserved } from "./receiving-diagnostics.ts";
 
-export type MessageQueue<M> = Pick<ReceiveQueue<M>, "tryTake" | "take" | "closedWith">;
+export type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
 export interface ReceiverOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
@@ -51,7 +51,7 @@ export class Receiver<T> {
   }
 
   receive(options: ReceiveOptions = {}): Promise<Message<T>> {
-    if (this.#listener !== undefined) return rejected(this.#hasListener());
+    if (this.#listener !== undefined) return rejected(this.#listenerError());
     if (!isReceiveObserved()) return this.#take(options);
     return diagnosedReceive(
       this.#diagnosed,
@@ -62,7 +62,7 @@ export class Receiver<T> {
   }
 
   batchReceive({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<Message<T>[]> {
-    if (this.#listener !== undefined) return rejected(this.#hasListener());
+    if (this.#listener !== undefined) return rejected(this.#listenerError());
     if (!isReceiveObserved()) return unobserved(this.#batches.receive(signal));
     return diagnosedReceive(
       this.#diagnosed,
@@ -74,7 +74,7 @@ export class Receiver<T> {
 
   /** @throws NotAllowedError if a listener is set */
   messages({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<Message<T>> {
-    if (this.#listener !== undefined) throw this.#hasListener();
+    if (this.#listener !== undefined) throw this.#listenerError();
     return new MessageIterator<T, Message<T>>({ queue: this.#queue, signal, of: this.#diagnosed });
   }
 
@@ -92,11 +92,11 @@ export class Receiver<T> {
   async stop(): Promise<void> {
     const { clock, operationTimeoutMs } = this.#options.context;
     let onTimeout = (): void => {};
-    const isLate = new Promise<void>((resolve) => {
+    const timedOut = new Promise<void>((resolve) => {
       onTimeout = resolve;
     });
     const timer = clock.setTimeout(onTimeout, operationTimeoutMs);
-    await Promise.race([this.#listener?.stop(), isLate]);
+    await Promise.race([this.#listener?.stop(), timedOut]);
     clock.clearTimeout(timer);
   }
 
@@ -113,7 +113,7 @@ export class Receiver<T> {
     return { consumer, isDurable: options.subscriptionMode === "Durable" };
   }
 
-  #hasListener(): NotAllowedError {
+  #listenerError(): NotAllowedError {
     return new NotAllowedError("cannot receive from a consumer that has a messageListener", this.#options.errorContext);
   }
 }

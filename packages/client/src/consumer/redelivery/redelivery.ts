@@ -6,9 +6,9 @@ import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import { DeadLetters } from "../dead-letter/dead-letters.ts";
 import { EntryMap } from "../entry-map.ts";
-import type { Inbox } from "../inbox/inbox.ts";
 import type { RedeliveryReason } from "../interception/consumer-interception.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+import type { ReceiverQueue } from "../receiver-queue/receiver-queue.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import { type EntryPosition, NegativeAcks } from "./negative-acks.ts";
 import { UnackedMessages } from "./unacked-messages.ts";
@@ -24,7 +24,7 @@ export interface RedeliveryOptions<T> {
   readonly totals: Pick<ConsumerTotals, "redeliveriesRequested">;
   /** Returns undefined while disconnected and for non-persistent topics, where a request is pointless. */
   readonly connection: () => Connection | undefined;
-  readonly inbox: () => Pick<Inbox<T>, "epoch" | "startEpoch" | "dropEntries">;
+  readonly receiverQueue: () => Pick<ReceiverQueue<T>, "epoch" | "startEpoch" | "dropEntries">;
   readonly acknowledge: (message: Message<T>) => Promise<void>;
   /** Called when a negative acknowledgement or ack timeout triggers a redelivery. */
   readonly onRequested: ((entries: readonly EntryPosition[], reason: RedeliveryReason) => void) | undefined;
@@ -71,18 +71,18 @@ export class Redelivery<T> {
     acks.flush();
     this.forget();
     this.#options.onAll();
-    const inbox = this.#options.inbox();
+    const receiverQueue = this.#options.receiverQueue();
     const isCounted = isOrdered(options.subscriptionType);
-    const epoch = isCounted ? inbox.epoch + 1 : inbox.epoch;
+    const epoch = isCounted ? receiverQueue.epoch + 1 : receiverQueue.epoch;
     const consumerEpoch = isCounted ? epoch : undefined;
     connection.write(encodeCommand("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId, consumerEpoch }));
-    inbox.startEpoch(epoch);
+    receiverQueue.startEpoch(epoch);
   }
 
   /** Also resets the redelivery counts, after a seek or cluster switch. */
-  startAnew(): void {
+  reset(): void {
     this.forget();
-    this.deadLetters?.startAnew();
+    this.deadLetters?.reset();
   }
 
   /** Cancels scheduled redeliveries when the broker will redeliver everything anyway. */
@@ -97,7 +97,7 @@ export class Redelivery<T> {
     const { options, consumerId, acks, totals } = this.#options;
     const connection = this.#options.connection();
     if (connection === undefined) return;
-    const entries = this.deadLetters?.instead(all) ?? all;
+    const entries = this.deadLetters?.divertExhausted(all) ?? all;
     if (entries.length === 0) return;
     totals.redeliveriesRequested += entries.length;
     if (reason !== undefined) this.#options.onRequested?.(entries, reason);
@@ -111,7 +111,7 @@ export class Redelivery<T> {
       named.set(ledger, entry, true);
       this.unacked?.delete(ledger, entry, -1);
     }
-    this.#options.inbox().dropEntries(named);
+    this.#options.receiverQueue().dropEntries(named);
     for (const frame of encodeRedeliver(consumerId, entries)) connection.write(frame);
   }
 }

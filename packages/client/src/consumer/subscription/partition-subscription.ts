@@ -15,11 +15,6 @@ import { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import { createDiscard } from "../acknowledgement/discard.ts";
 import { type BrokerConsumerStats, toBrokerConsumerStats } from "../broker-consumer-stats.ts";
 import type { ConsumerEvents, ConsumerState, SeekFunction, SeekTarget } from "../consumer.ts";
-import { ChunkCollector } from "../inbox/chunk-collector.ts";
-import { Inbox, type InboxOptions } from "../inbox/inbox.ts";
-import { QueueSize } from "../inbox/queue-size.ts";
-import type { EntrySource } from "../inbox/received-entry.ts";
-import type { UnreadableEntry } from "../inbox/unreadable-entry.ts";
 import type { ConsumerInterception } from "../interception/consumer-interception.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { LastMessage } from "../position/last-message.ts";
@@ -27,6 +22,11 @@ import { ReadPosition } from "../position/read-position.ts";
 import { ResumePoint } from "../position/resume-point.ts";
 import { Seeker } from "../position/seek.ts";
 import type { StartPosition } from "../position/start-position.ts";
+import { ChunkCollector } from "../receiver-queue/chunk-collector.ts";
+import { QueueSize } from "../receiver-queue/queue-size.ts";
+import type { EntrySource } from "../receiver-queue/received-entry.ts";
+import { ReceiverQueue, type ReceiverQueueOptions } from "../receiver-queue/receiver-queue.ts";
+import type { UnreadableEntry } from "../receiver-queue/unreadable-entry.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import { Redelivery } from "../redelivery/redelivery.ts";
 import { ConsumerAttachment } from "./consumer-attachment.ts";
@@ -34,7 +34,7 @@ import { type RequestTarget, requestWhenAttached } from "./consumer-request.ts";
 import { isOrdered, type SubscribeState } from "./subscribe-command.ts";
 import { Unsubscriber } from "./unsubscriber.ts";
 
-export interface SubscriptionPlace<T> {
+export interface SubscriptionTarget<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
   /** -1 for a non-partitioned topic. */
@@ -56,7 +56,7 @@ export interface SubscriptionHost<T> {
   /** Acknowledges a message once its dead letter is persisted. */
   readonly acknowledge: (message: Message<T>) => Promise<void>;
   /** Called for each delivered message while the diagnostics channel has subscribers. */
-  readonly onObserved: InboxOptions<T>["onObserved"];
+  readonly onObserved: ReceiverQueueOptions<T>["onObserved"];
   /** Called once the broker has deleted the subscription, so no CLOSE_CONSUMER is needed. */
   readonly onRemoved: () => Promise<void>;
   /** Called on permanent failure, after pending calls are rejected and the event is emitted. */
@@ -66,14 +66,14 @@ export interface SubscriptionHost<T> {
 const EARLIEST: StartPosition = { kind: "earliest" };
 
 /**
- * A consumer's subscription to one topic or partition. Coordinates its {@link Session}, {@link Inbox} and {@link
+ * A consumer's subscription to one topic or partition. Coordinates its {@link Session}, {@link ReceiverQueue} and {@link
  * AckTracker} across disconnects, seeks and close.
  */
 export class PartitionSubscription<T> {
   readonly source: EntrySource<T>;
   readonly acks: AckTracker;
   readonly chunks: ChunkCollector;
-  readonly inbox: Inbox<T>;
+  readonly receiverQueue: ReceiverQueue<T>;
   readonly redelivery: Redelivery<T>;
   readonly position: ReadPosition;
   readonly #options: ResolvedConsumerOptions<T>;
@@ -93,8 +93,8 @@ export class PartitionSubscription<T> {
   #isActive = true;
   #hasReachedEndOfTopic = false;
 
-  constructor(place: SubscriptionPlace<T>, host: SubscriptionHost<T>) {
-    const { options, context, partitionIndex } = place;
+  constructor(settings: SubscriptionTarget<T>, host: SubscriptionHost<T>) {
+    const { options, context, partitionIndex } = settings;
     const { topic, consumerName, schema } = options;
     const { clock } = context;
     const { totals, interception } = host;
@@ -102,7 +102,7 @@ export class PartitionSubscription<T> {
     this.#context = context;
     this.#host = host;
     this.#consumerId = context.nextConsumerId();
-    this.#resumePoint = new ResumePoint(place.start, place.startMessageRollbackDurationSec);
+    this.#resumePoint = new ResumePoint(settings.start, settings.startMessageRollbackDurationSec);
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.#ended.signal });
     this.source = { topic, partitionIndex, schema, writers, clusterEpoch: 0 };
     const connection = (): Connection | undefined => this.#connection;
@@ -123,7 +123,7 @@ export class PartitionSubscription<T> {
       acks: this.acks,
       totals,
       connection: () => (isPersistent ? this.#connection : undefined),
-      inbox: () => this.inbox,
+      receiverQueue: () => this.receiverQueue,
       acknowledge: (message) => discard("deadLetter", { message }),
       onRequested:
         interception &&
@@ -137,10 +137,10 @@ export class PartitionSubscription<T> {
       source: this.source,
       clock,
       discard,
-      negativeAcks: place.acknowledgesTaken === true ? undefined : negativeAcks,
-      askBroker: async () => (isPersistent ? lastMessage.request().catch(() => undefined) : undefined),
-      askBacklog: async () => (await this.brokerStats().catch(() => undefined))?.msgBacklog,
-      lastDecoded: () => this.inbox.lastDecoded,
+      negativeAcks: settings.acknowledgesTaken === true ? undefined : negativeAcks,
+      fetchLastMessageId: async () => (isPersistent ? lastMessage.request().catch(() => undefined) : undefined),
+      fetchBacklog: async () => (await this.brokerStats().catch(() => undefined))?.msgBacklog,
+      lastDecoded: () => this.receiverQueue.lastDecoded,
       onDiscarded: (event) => {
         const { reason, isAcknowledged } = event;
         if (reason !== "restarted" && reason !== "gap") {
@@ -149,7 +149,7 @@ export class PartitionSubscription<T> {
         host.emitter.emit("chunksDiscarded", event);
       },
     });
-    this.inbox = new Inbox(
+    this.receiverQueue = new ReceiverQueue(
       {
         source: this.source,
         acks: this.acks,
@@ -160,7 +160,7 @@ export class PartitionSubscription<T> {
         decryption: new EntryDecryption({ ...options, patience: { ...context, signal: this.#ended.signal } }),
         acknowledgesSkipped: isDurable,
         isPersistent,
-        acknowledgesTaken: place.acknowledgesTaken === true,
+        acknowledgesTaken: settings.acknowledgesTaken === true,
         clock,
         queueSize: new QueueSize(options),
         flow: (permits) => this.#flow(permits),
@@ -170,11 +170,11 @@ export class PartitionSubscription<T> {
         deadLetters,
         totals,
         onObserved: host.onObserved,
-        onQueued: place.onAvailable,
+        onQueued: settings.onAvailable,
       },
       this.#resumePoint.start,
     );
-    if (options.startPaused) this.inbox.pause();
+    if (options.startPaused) this.receiverQueue.pause();
     this.#attachment = this.#createAttachment();
     this.#session = new Session({ ...context, kind: "consumer", topic, attachment: this.#attachment });
     // Each pending request adds a listener, so a high count is not a leak.
@@ -191,7 +191,7 @@ export class PartitionSubscription<T> {
     const lastMessage: LastMessage = new LastMessage({ ...target, partitionIndex });
     this.position = new ReadPosition({
       consumerId: this.#consumerId,
-      inbox: this.inbox,
+      receiverQueue: this.receiverQueue,
       chunks: this.chunks,
       lastMessage,
       resumePoint: this.#resumePoint,
@@ -210,7 +210,7 @@ export class PartitionSubscription<T> {
       prepare: () => this.acks.flush(),
       moveTo: (position) => this.#moveTo(position),
       // The cursor position is unknown, so accept whatever the broker sends.
-      onRefused: () => this.inbox.filterFrom(EARLIEST),
+      onSeekFailed: () => this.receiverQueue.filterFrom(EARLIEST),
     });
   }
 
@@ -235,7 +235,7 @@ export class PartitionSubscription<T> {
     try {
       await this.#session.open(signal);
     } catch (error) {
-      this.inbox.queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.#errorContext));
+      this.receiverQueue.queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.#errorContext));
       this.#release();
       throw error;
     }
@@ -260,7 +260,7 @@ export class PartitionSubscription<T> {
   /** Flushes and detaches. Never rejects. @param isRemoved whether the broker has already removed the consumer */
   async close(isRemoved: boolean): Promise<void> {
     const error = new AlreadyClosedError("the consumer is closed", this.#errorContext);
-    this.inbox.queue.close(error);
+    this.receiverQueue.queue.close(error);
     this.#ended.abort(error);
     this.#host.emitter.emit("stateChange", { state: "closing" });
     await this.#session.close(async (connection) => {
@@ -276,7 +276,7 @@ export class PartitionSubscription<T> {
   }
 
   /** Resolves once a failed subscription has been cleaned up. Never rejects. */
-  untilUndone(): Promise<void> {
+  closed(): Promise<void> {
     return this.#session.close();
   }
 
@@ -287,7 +287,7 @@ export class PartitionSubscription<T> {
   /** Cancels all timers and pending work. */
   #release(): void {
     this.#connection = undefined;
-    this.inbox.detach();
+    this.receiverQueue.detach();
     this.redelivery.forget();
     this.chunks.clear();
     void this.redelivery.deadLetters?.close(false);
@@ -305,7 +305,7 @@ export class PartitionSubscription<T> {
       onMessage: (connection, message, buffer, start, end) => {
         if (this.#connection !== connection) return;
         this.#session.served();
-        this.inbox.onMessage(message, buffer, start, end);
+        this.receiverQueue.onMessage(message, buffer, start, end);
       },
       onActiveConsumerChange: (isActive) => {
         this.#isActive = isActive;
@@ -326,7 +326,7 @@ export class PartitionSubscription<T> {
       topic: this.#options.topic,
       start: this.#resumePoint.subscribeFrom,
       startMessageRollbackDurationSec: this.#resumePoint.rollbackSec,
-      consumerEpoch: this.inbox.epoch,
+      consumerEpoch: this.receiverQueue.epoch,
     };
   }
 
@@ -335,11 +335,11 @@ export class PartitionSubscription<T> {
     if (clusterEpoch !== this.source.clusterEpoch) {
       this.source.clusterEpoch = clusterEpoch;
       this.acks.reset();
-      this.redelivery.startAnew();
+      this.redelivery.reset();
       this.chunks.forgetPositions();
     }
     this.#connection = connection;
-    const permits = this.inbox.attach(connection.maxMessageSizeBytes);
+    const permits = this.receiverQueue.attach(connection.maxMessageSizeBytes);
     // Flush before FLOW to reduce redelivery of acknowledged messages.
     this.acks.flush();
     if (permits > 0) this.#flow(permits);
@@ -348,8 +348,8 @@ export class PartitionSubscription<T> {
 
   #onDisconnected(error: PulsarError): void {
     this.#connection = undefined;
-    this.position.onDisconnected(this.#seeker.isMoving);
-    this.inbox.detach();
+    this.position.onDisconnected(this.#seeker.isSeeking);
+    this.receiverQueue.detach();
     this.acks.onDisconnected();
     this.redelivery.forget();
     this.chunks.clear();
@@ -358,7 +358,7 @@ export class PartitionSubscription<T> {
   }
 
   #onFailed(error: PulsarError): void {
-    this.inbox.queue.close(error);
+    this.receiverQueue.queue.close(error);
     this.#ended.abort(error);
     this.#release();
     this.#host.emitter.emit("stateChange", { state: "failed", error });
@@ -382,10 +382,10 @@ export class PartitionSubscription<T> {
     this.position.moveTo(position);
     this.#hasReachedEndOfTopic = false;
     this.acks.reset();
-    this.redelivery.startAnew();
+    this.redelivery.reset();
     this.chunks.clear();
     // Do not filter by timestamp: the broker resolves it, possibly by its own clock.
-    this.inbox.moveTo(position.kind === "time" ? EARLIEST : position);
+    this.receiverQueue.moveTo(position.kind === "time" ? EARLIEST : position);
   }
 
   #flow(messagePermits: number): void {

@@ -51,7 +51,7 @@ export function toSubscribe<T>(
     startMessageId: isDurable || start === undefined ? undefined : toStartMessageId(start),
     metadata: toKeyValues(options.properties),
     readCompacted: options.readCompacted,
-    schema: info === undefined || !isKnownTo(protocolVersion, info) ? undefined : schemaInfoToWire(info),
+    schema: info === undefined || !isSchemaSupported(protocolVersion, info) ? undefined : schemaInfoToWire(info),
     initialPosition: InitialPosition[options.subscriptionInitialPosition],
     replicateSubscriptionState: options.replicateSubscriptionState,
     forceTopicCreation: options.forceTopicCreation,
@@ -64,7 +64,7 @@ export function toSubscribe<T>(
 }
 
 /** Older brokers expect an AUTO_CONSUME consumer to send no schema. */
-function isKnownTo(protocolVersion: number, { type }: SchemaInfo): boolean {
+function isSchemaSupported(protocolVersion: number, { type }: SchemaInfo): boolean {
   return type !== "AUTO_CONSUME" || protocolVersion >= ProtocolVersion.v21;
 }
 

@@ -12,7 +12,7 @@ export interface UnsubscriberOptions {
   readonly onRemoved: () => Promise<void>;
 }
 
-interface Question {
+interface PendingUnsubscribe {
   readonly connection: Connection;
   /** Set if the broker closed the consumer in the meantime. Handled once the response arrives. */
   closedWith: { readonly redirect: Redirect | undefined } | undefined;
@@ -22,7 +22,7 @@ interface Question {
 export class Unsubscriber {
   readonly #options: UnsubscriberOptions;
   #running: Promise<void> | undefined;
-  #question: Question | undefined;
+  #pending: PendingUnsubscribe | undefined;
 
   constructor(options: UnsubscriberOptions) {
     this.#options = options;
@@ -41,8 +41,8 @@ export class Unsubscriber {
 
   /** Returns true if handling is deferred until the UNSUBSCRIBE response. */
   onClosedByBroker(connection: Connection, redirect: Redirect | undefined): boolean {
-    if (this.#question?.connection !== connection) return false;
-    this.#question.closedWith = { redirect };
+    if (this.#pending?.connection !== connection) return false;
+    this.#pending.closedWith = { redirect };
     return true;
   }
 
@@ -51,19 +51,19 @@ export class Unsubscriber {
       () => true,
       () => false,
     );
-    if (isRemoved !== true) await this.#ask(force);
+    if (isRemoved !== true) await this.#request(force);
   }
 
-  async #ask(force: boolean | undefined): Promise<void> {
+  async #request(force: boolean | undefined): Promise<void> {
     const { session, consumerId, operationTimeoutMs, errorContext, onRemoved } = this.#options;
     const connection = await session.whenReady({ timeoutMs: operationTimeoutMs });
-    const question: Question = { connection, closedWith: undefined };
-    this.#question = question;
+    const pending: PendingUnsubscribe = { connection, closedWith: undefined };
+    this.#pending = pending;
     try {
       await connection.request("UNSUBSCRIBE", { consumerId, force }, errorContext);
     } catch (error) {
-      this.#question = undefined;
-      if (question.closedWith !== undefined) session.closedByBroker(connection, question.closedWith.redirect);
+      this.#pending = undefined;
+      if (pending.closedWith !== undefined) session.closedByBroker(connection, pending.closedWith.redirect);
       throw error;
     }
     await onRemoved();

@@ -17,7 +17,7 @@ class Source implements MessageSource<string> {
     return this.messages.shift();
   }
 
-  /** Adds messages and tells the queue of each, as a consumer does. */
+  /** Adds messages and notifies the queue, as a consumer does. */
   deliver(queue: FanInQueue<string>, ...messages: readonly string[]): void {
     for (const message of messages) {
       this.messages.push(message);
@@ -32,7 +32,7 @@ function takeAll(queue: FanInQueue<string>): string[] {
   return taken;
 }
 
-it("takes one message of each queue in turn, in the order in which they had something", () => {
+it("reads sources round-robin, in the order they became non-empty", () => {
   const queue = new FanInQueue<string>(new ManualClock());
   const [a, b, c] = [new Source(), new Source(), new Source()];
   for (const source of [a, b, c]) queue.add(source);
@@ -45,7 +45,7 @@ it("takes one message of each queue in turn, in the order in which they had some
   expect(takeAll(queue)).toEqual(["c3"]);
 });
 
-it("asks no queue that has nothing", () => {
+it("does not poll empty sources", () => {
   const queue = new FanInQueue<string>(new ManualClock());
   const idle = Array.from({ length: 1000 }, () => new Source());
   for (const source of idle) queue.add(source);
@@ -56,7 +56,7 @@ it("asks no queue that has nothing", () => {
   expect(idle.every(({ asked }) => asked === 0)).toBe(true);
 });
 
-it("goes on when what a queue had was dropped", () => {
+it("skips a source whose messages were dropped", () => {
   const queue = new FanInQueue<string>(new ManualClock());
   const [a, b] = [new Source(), new Source()];
   queue.add(a);
@@ -69,7 +69,7 @@ it("goes on when what a queue had was dropped", () => {
   expect(takeAll(queue)).toEqual(["a2"]);
 });
 
-it("draws from a queue from when it is added until it is removed, with what it has by then", async () => {
+it("reads a source only while it is registered, including messages queued earlier", async () => {
   const queue = new FanInQueue<string>(new ManualClock());
   const source = new Source();
   source.deliver(queue, "early");
@@ -86,7 +86,7 @@ it("draws from a queue from when it is added until it is removed, with what it h
   expect(takeAll(queue)).toEqual(["late", "later"]);
 });
 
-it("gives nothing after the close", async () => {
+it("returns no messages after close()", async () => {
   const queue = new FanInQueue<string>(new ManualClock());
   const source = new Source();
   queue.add(source);

@@ -22,8 +22,8 @@ async function open(options: Partial<TopicConsumerOptions<string>> = {}, count =
   return { fixture, consumer, partition: (index) => fixture.of(`t-partition-${index}`) };
 }
 
-describe("a consumer of a partitioned topic", () => {
-  it("subscribes to each partition and shares the total queue out among them", async () => {
+describe("partitioned consumer", () => {
+  it("subscribes to each partition and splits the total queue size between them", async () => {
     const { fixture, consumer } = await open({ maxTotalReceiverQueueSizeAcrossPartitions: 30 }, 3);
     expect(fixture.all.map(({ connection }) => connection.subscribes[0]?.topic)).toEqual(
       [0, 1, 2].map((index) => full(`t-partition-${index}`)),
@@ -33,7 +33,7 @@ describe("a consumer of a partitioned topic", () => {
     expect([...consumer.topics]).toEqual([[full("t"), "ready"]]);
   });
 
-  it("has queues that scale themselves grow with an application that waits for more", async () => {
+  it("grows auto-scaled queues when the application waits", async () => {
     const { consumer, partition } = await open({ receiverQueueSize: 100, autoScaledReceiverQueueSizeEnabled: true });
     expect(partition(0).permits).toBe(1);
     for (let entry = 0; entry < 20; entry++) {
@@ -43,11 +43,11 @@ describe("a consumer of a partitioned topic", () => {
       while (consumer.queuedMessages > 0) await consumer.receive();
     }
     expect(partition(0).permits).toBeGreaterThan(50);
-    // Nothing has come from there.
+    // This partition was idle.
     expect(partition(1).permits).toBe(1);
   });
 
-  it("takes from the partitions in turn, and passes over those that have nothing", async () => {
+  it("reads partitions round-robin and skips empty ones", async () => {
     const { consumer, partition } = await open();
     partition(0).deliver(single(0, "a0"), single(1, "a1"), single(2, "a2"));
     partition(1).deliver(single(0, "b0"));
@@ -57,7 +57,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(received).toEqual(["a0", "b0", "a1", "a2"]);
   });
 
-  it("hands messages to callers that wait, in their order, and loses none to one that gave up", async () => {
+  it("serves pending receives in order and loses no message to an aborted one", async () => {
     const { consumer, partition } = await open();
     const abort = new AbortController();
     const gaveUp = consumer.receive({ signal: abort.signal });
@@ -70,8 +70,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(await outcome(gaveUp)).toBe(abort.signal.reason);
   });
 
-  // B69
-  it("sends acknowledgements to the partition of a message, also of an id read from bytes", async () => {
+  it("routes acknowledgements by partition, including deserialized ids", async () => {
     const { consumer, partition } = await open({ acknowledgmentGroupTimeMs: 0 });
     partition(0).deliver(single(5, "a"));
     partition(1).deliver(single(6, "b"));
@@ -83,7 +82,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(await outcome(consumer.acknowledge(new MessageId(1, 7, 9)))).toBe("INVALID_MESSAGE");
   });
 
-  it("consumes partitions that are added later, paused like the others", async () => {
+  it("subscribes to new partitions and keeps them paused until resume()", async () => {
     const { fixture, consumer, partition } = await open({ autoUpdatePartitionsIntervalMs: 1000 });
     consumer.pause();
     fixture.partitions.set(full("t"), 3);
@@ -96,7 +95,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("asks a partition for messages that was being attached while the others were resumed", async () => {
+  it("resumes a partition that was still subscribing during resume()", async () => {
     const { fixture, consumer, partition } = await open({ autoUpdatePartitionsIntervalMs: 1000 });
     consumer.pause();
     fixture.partitions.set(full("t"), 3);
@@ -106,7 +105,7 @@ describe("a consumer of a partitioned topic", () => {
     await consumer.close();
   });
 
-  it("seeks by id in the partition of the id, by time in all, and by a function where that says so", async () => {
+  it("seeks one partition by id, all by timestamp, and selected ones by function", async () => {
     const { fixture, consumer } = await open();
     const sought = (): unknown[] =>
       fixture.all.flatMap(({ topic, connection }) =>
@@ -125,16 +124,14 @@ describe("a consumer of a partitioned topic", () => {
     expect(sought()).toHaveLength(4);
   });
 
-  // B45
-  it("refuses to do without a queue, before anything is attached", async () => {
+  it("rejects receiverQueueSize 0 before subscribing", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("t"), 2);
     expect(await outcome(fixture.subscribe({ topic: "t", receiverQueueSize: 0 }))).toBe("NOT_SUPPORTED");
     expect(fixture.all).toEqual([]);
   });
 
-  // B55
-  it("has an ack timeout ask the partition of the message once, and only for what was received", async () => {
+  it("redelivers only received messages after an ack timeout, once and on their partition", async () => {
     const { fixture, consumer, partition } = await open({ subscriptionType: "Shared", ackTimeoutMs: 1000 });
     partition(0).deliver(single(0, "received"), single(1, "waiting"));
     await consumer.receive();
@@ -146,8 +143,7 @@ describe("a consumer of a partitioned topic", () => {
     await consumer.close();
   });
 
-  // B57
-  it("forgets the ack timeout of a message that is negatively acknowledged", async () => {
+  it("cancels the ack timeout of a negatively acknowledged message", async () => {
     const { fixture, consumer, partition } = await open({
       subscriptionType: "Shared",
       ackTimeoutMs: 1000,
@@ -164,8 +160,7 @@ describe("a consumer of a partitioned topic", () => {
     await consumer.close();
   });
 
-  // B70
-  it("goes on with the other partitions while one has no connection", async () => {
+  it("keeps consuming while one partition is disconnected", async () => {
     const { fixture, consumer, partition } = await open();
     fixture.broker.isDown = new Error("down");
     partition(0).close();
@@ -176,7 +171,7 @@ describe("a consumer of a partitioned topic", () => {
     await consumer.close();
   });
 
-  it("fails as a whole when one of its partitions fails, and closes the others", async () => {
+  it("fails and closes all partitions when one fails", async () => {
     const { fixture, consumer, partition } = await open();
     const events = noteEvents(consumer);
     const waits = consumer.receive();
@@ -192,7 +187,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("leaves no partition attached when one is refused", async () => {
+  it("closes all partitions when one fails to subscribe", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("t"), 3);
     fixture.forbid("t-partition-1", new ConsumerBusyError("taken"));
@@ -201,7 +196,7 @@ describe("a consumer of a partitioned topic", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("closes every partition, rejects whoever waits, and tells its client once", async () => {
+  it("closes every partition, rejects pending receives and notifies the client once", async () => {
     const { fixture, consumer } = await open();
     const waits = consumer.receive();
     await consumer.close();

@@ -28,14 +28,14 @@ const step = fc.oneof(
   { weight: 4, arbitrary: fc.record({ kind: fc.constant("pass"), ms: fc.constantFrom(1, 100, PERIOD_MS) }) },
 ) as fc.Arbitrary<Step>;
 
-/** A consumer of several topics, on a cluster that may refuse consumers, or leave them without an answer for a while. */
+/** A multi-topic consumer on a cluster that may reject or stall requests. */
 class Scenario {
   readonly fixture = new TopicsFixture();
   readonly #refused: Set<string> = new Set();
   readonly #held: Set<string> = new Set();
   readonly #waiting: Set<() => void> = new Set();
   readonly #calls: Promise<unknown>[] = [];
-  /** Topics of which partitions may be gone: where their subscription was deleted, and not that of the others. */
+  /** Topics that may have been only partially unsubscribed. */
   readonly #partial: Set<string> = new Set();
   #entry = 0;
   consumer: MultiTopicsConsumer<string> | undefined;
@@ -107,14 +107,14 @@ class Scenario {
     await reactions();
   }
 
-  /** Everything works again, for long enough that every attempt is made; then every call has settled. */
+  /** Clears all faults and waits for every retry and call to finish. */
   async calm(): Promise<void> {
     for (const of of NAMES) this.#allow(full(of));
     for (let rounds = 0; rounds < 4; rounds++) await this.fixture.clock.advance(60_000);
     await Promise.all(this.#calls);
   }
 
-  /** Short names of the partitions that should be attached; of those that may be gone the ones that are. */
+  /** Short names of the partitions that should be attached. Partially unsubscribed topics may lack some. */
   expected(consumer: MultiTopicsConsumer<string>): string[] {
     const { attached } = this.fixture;
     const topics = TOPICS.filter((short) => consumer.topics.get(full(short)) === "ready");
@@ -143,8 +143,8 @@ class Scenario {
 
 const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
 
-describe("whatever happens to its topics", () => {
-  it("a consumer has all partitions of those that it shows, no others, and leaves nothing behind", async () => {
+describe("multi-topic consumer under random faults", () => {
+  it("consumes exactly the partitions of its reported topics and cleans up on close", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 40 }), async (steps) => {
         const scenario = new Scenario();

@@ -17,8 +17,8 @@ async function open(
   return { fixture, consumer };
 }
 
-describe("a consumer of several topics", () => {
-  it("goes on when a message fails whose topic was removed meanwhile", async () => {
+describe("multi-topic consumer", () => {
+  it("continues when the listener fails on a message from a removed topic", async () => {
     const fixture = new TopicsFixture();
     const failure = new Deferred<void>();
     const handled: string[] = [];
@@ -39,7 +39,7 @@ describe("a consumer of several topics", () => {
     expect([handled, failed]).toEqual([["late", "next"], [full("a")]]);
   });
 
-  it("takes a negative acknowledgement for a topic that was removed: the message stays on the subscription", async () => {
+  it("ignores a negative acknowledgement for a removed topic", async () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
     fixture.of("a").deliver(single(0, "x"));
     const message = await consumer.receive();
@@ -48,7 +48,7 @@ describe("a consumer of several topics", () => {
     consumer.negativeAcknowledge([message]);
   });
 
-  it("has one subscription on each, partitioned or not, and says where a message is from", async () => {
+  it("subscribes to every topic and partition, and reports each message's topic", async () => {
     const { fixture, consumer } = await open();
     expect(fixture.attached).toEqual(["a", "b-partition-0", "b-partition-1"]);
     expect([...consumer.topics]).toEqual([
@@ -60,7 +60,7 @@ describe("a consumer of several topics", () => {
     expect((await consumer.receive()).topic).toBe(full("b-partition-1"));
   });
 
-  it("shares the total queue out within each topic", async () => {
+  it("splits the total queue size within each topic", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("b"), 2);
     const options = { maxTotalReceiverQueueSizeAcrossPartitions: 30 };
@@ -69,7 +69,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.of("b-partition-0").flows).toEqual([15]);
   });
 
-  it("keeps no topic when one is refused or has no proper name", async () => {
+  it("closes all topics when one is rejected or has an invalid name", async () => {
     const fixture = new TopicsFixture();
     fixture.forbid("b", new ConsumerBusyError("taken"));
     expect(await outcome(fixture.subscribeTopics(["a", "b", "c"]))).toBe("CONSUMER_BUSY");
@@ -78,7 +78,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("warns of no leak when many topics are attached to at the same time", async () => {
+  it("emits no listener leak warning when subscribing to many topics at once", async () => {
     const warnings: Error[] = [];
     const onWarning = (warning: Error): number => warnings.push(warning);
     process.on("warning", onWarning);
@@ -98,7 +98,7 @@ describe("a consumer of several topics", () => {
     await consumer.close();
   });
 
-  it("refuses a topic together with one of its partitions", async () => {
+  it("rejects a topic together with one of its partitions", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("b"), 2);
     expect(await outcome(fixture.subscribeTopics(["b", "b-partition-1"]))).toBe("NOT_ALLOWED");
@@ -109,7 +109,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.attached).toEqual([]);
   });
 
-  it("sends acknowledgements to the topic of a message, cumulative ones to no other", async () => {
+  it("routes individual and cumulative acknowledgements only to the message's topic", async () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
     fixture.of("a").deliver(single(1, "a1"), single(2, "a2"));
     fixture.of("b").deliver(single(1, "b1"));
@@ -121,8 +121,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.of("b").acked).toEqual(["1:1"]);
   });
 
-  // B69
-  it("knows the topic of an id by its name, short or full, and refuses one that could be of any", async () => {
+  it("resolves ids by short or full topic name, and rejects ambiguous or unknown ones", async () => {
     const { fixture, consumer } = await open();
     const id = (topic: string | undefined, partition = -1): MessageId =>
       MessageId.fromBytes(new MessageId(1, 7, partition).toBytes()).withTopic(topic);
@@ -139,7 +138,7 @@ describe("a consumer of several topics", () => {
     expect(await outcome(consumer.acknowledge({} as never))).toBe("INVALID_MESSAGE");
   });
 
-  it("adds topics and removes them at run time", async () => {
+  it("adds and removes topics at runtime", async () => {
     const { fixture, consumer } = await open({ a: 0 });
     const events = noteEvents(consumer);
     fixture.partitions.set(full("b"), 2);
@@ -164,7 +163,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("goes on without a topic that cannot be added", async () => {
+  it("continues after addTopic() fails", async () => {
     const { fixture, consumer } = await open({ a: 0 });
     fixture.forbid("b", new AuthorizationError("no"));
     expect(await outcome(consumer.addTopic("b"))).toBe("AUTHORIZATION");
@@ -173,7 +172,7 @@ describe("a consumer of several topics", () => {
     expect(consumer.state).toBe("ready");
   });
 
-  it("looks for more partitions of each topic, also of one that was added", async () => {
+  it("discovers new partitions of both initial and added topics", async () => {
     const fixture = new TopicsFixture();
     for (const topic of ["a", "b"]) fixture.partitions.set(full(topic), 1);
     const consumer = await fixture.subscribeTopics(["a"], { autoUpdatePartitionsIntervalMs: 1000 });
@@ -188,7 +187,7 @@ describe("a consumer of several topics", () => {
     await consumer.close();
   });
 
-  it("goes on without a topic that fails later, tells of it, and takes it up again when asked to", async () => {
+  it("emits topicFailed, continues, and retries the topic on addTopic()", async () => {
     const { fixture, consumer } = await open();
     const events = noteEvents(consumer);
     const { prepare } = fixture;
@@ -210,7 +209,7 @@ describe("a consumer of several topics", () => {
     expect(consumer.topics.get(full("b"))).toBe("ready");
   });
 
-  it("fails with its last topic", async () => {
+  it("fails when its last topic fails", async () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
     const waits = consumer.receive();
     for (const topic of ["a", "b"]) {
@@ -224,7 +223,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.broker.closedConsumers).toBe(1);
   });
 
-  it("unsubscribes from every topic, and keeps what refuses", async () => {
+  it("keeps only the topics that fail to unsubscribe", async () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
     const events = noteEvents(consumer);
     fixture.of("b").answers.set("UNSUBSCRIBE", () => Promise.reject(new BrokerMetadataError("others are attached")));
@@ -239,7 +238,7 @@ describe("a consumer of several topics", () => {
     expect(await outcome(consumer.unsubscribe())).toBe("ALREADY_CLOSED");
   });
 
-  it("goes on with the partitions of a topic that cannot be unsubscribed from, and with those that are added", async () => {
+  it("keeps consuming and discovering partitions after a partial unsubscribe", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("b"), 2);
     const consumer = await fixture.subscribeTopics(["b"], { autoUpdatePartitionsIntervalMs: 1000 });
@@ -257,7 +256,7 @@ describe("a consumer of several topics", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("gives up what it is attaching to when it is closed", async () => {
+  it("aborts a pending addTopic() on close()", async () => {
     const { fixture, consumer } = await open({ a: 0 });
     fixture.prepare = (_topic, connection) => connection.answers.set("SUBSCRIBE", () => new Promise(() => {}));
     const adding = consumer.addTopic("b");

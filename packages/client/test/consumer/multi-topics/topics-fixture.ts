@@ -12,25 +12,25 @@ import { FakeConsumerConnection } from "../fake-consumer-connection.ts";
 
 const NAMESPACE = "persistent://public/default/";
 
-/** Full name of a topic of the default namespace. */
+/** Returns the full name of a topic in the default namespace. */
 export function full(topic: string): string {
   return `${NAMESPACE}${topic}`;
 }
 
-/** A cluster as a consumer of several topics sees it: a connection for each topic or partition, and lists of topics. */
+/** A fake cluster with topic listings and one connection per topic or partition. */
 export class TopicsFixture {
   readonly broker = new FakeConsumerBroker();
-  /** Partitions by full name of a topic; those that are not here have none. */
+  /** Partition counts by full topic name. Other topics are non-partitioned. */
   readonly partitions: Map<string, number> = new Map();
-  /** Full names that a list of the namespace has. */
+  /** Full names returned by a namespace listing. */
   topics: string[] = [];
-  /** How lists were asked for. */
+  /** The options of each listing request. */
   readonly listings: TopicsOfNamespaceOptions[] = [];
-  /** Run while a list is on its way. */
+  /** Runs while a listing is in flight. */
   onListed: () => void = () => {};
-  /** Why lists fail. */
+  /** If set, listings fail with this error. */
   listingError: Error | undefined;
-  /** Run on each new connection, with the full name of what it is for. */
+  /** Runs on each new connection, with its full topic name. */
   prepare: (topic: string, connection: FakeConsumerConnection) => void = () => {};
   readonly all: { readonly topic: string; readonly connection: FakeConsumerConnection }[] = [];
   context: ClientContext;
@@ -42,8 +42,8 @@ export class TopicsFixture {
       nextConsumerId: () => id++,
       connector: { connect: async (topic) => this.#connect(topic) },
       lookup: {
-        lookup: () => Promise.reject(new Error("not asked")),
-        schema: () => Promise.reject(new Error("not asked")),
+        lookup: () => Promise.reject(new Error("unexpected call")),
+        schema: () => Promise.reject(new Error("unexpected call")),
         partitions: async (topic) => this.partitions.get(topic) ?? 0,
         topicsOfNamespace: async (_namespace, options) => {
           this.listings.push(options);
@@ -61,7 +61,7 @@ export class TopicsFixture {
     return this.broker.clock;
   }
 
-  /** Makes a consumer, of one topic `t` unless the options say otherwise. */
+  /** Subscribes to the topic `t` by default. */
   subscribe(
     options: Partial<ConsumerOptions<string>> = { topic: "t" },
     signal?: AbortSignal,
@@ -74,7 +74,6 @@ export class TopicsFixture {
     );
   }
 
-  /** Makes a consumer of several topics. */
   async subscribeTopics(
     topics: readonly string[],
     options: Partial<ConsumerOptions<string>> = {},
@@ -82,20 +81,20 @@ export class TopicsFixture {
     return (await this.subscribe({ topics, ...options } as ConsumerOptions<string>)) as MultiTopicsConsumer<string>;
   }
 
-  /** The newest connection of a topic or partition of the default namespace. */
+  /** Returns the latest connection for a topic or partition in the default namespace. */
   of(topic: string): FakeConsumerConnection {
     const newest = this.all.findLast(({ topic: name }) => name === full(topic));
     if (newest === undefined) throw new Error(`nothing has connected to ${topic} yet`);
     return newest.connection;
   }
 
-  /** Short names of what has a consumer now. */
+  /** Short names of the topics and partitions that have a consumer. */
   get attached(): string[] {
     const attached = this.all.filter(({ connection }) => connection.hasConsumer);
     return attached.map(({ topic }) => topic.replace(NAMESPACE, "")).sort();
   }
 
-  /** Has a topic refuse consumers that must not create it, as one that does not exist. */
+  /** Makes SUBSCRIBE fail for a topic. */
   forbid(topic: string, error: Error = new TopicNotFoundError("no such topic")): void {
     const { prepare } = this;
     this.prepare = (name, connection) => {
@@ -113,7 +112,7 @@ export class TopicsFixture {
   }
 }
 
-/** Notes the events of a consumer as text. */
+/** Records a consumer's events as strings. */
 export function noteEvents(consumer: Consumer<string>): string[] {
   const events: string[] = [];
   const short = (topic: string): string => topic.replace(NAMESPACE, "");

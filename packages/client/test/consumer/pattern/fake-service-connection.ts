@@ -4,13 +4,13 @@ import type { TopicListHandler } from "../../../src/connection/connection.ts";
 import { type NotConnectedError, NotSupportedError } from "../../../src/errors.ts";
 import { FakeConsumerConnection } from "../fake-consumer-connection.ts";
 
-/** A connection of a broker that watches topic lists, and answers as it does. */
+/** A fake connection that supports topic list watchers. */
 export class FakeServiceConnection extends FakeConsumerConnection {
   override readonly features: { readonly supportsTopicWatchers: boolean };
   readonly watches: CommandWatchTopicList[] = [];
   #watcher: TopicListHandler | undefined;
 
-  /** @param topics full names that the watcher finds */
+  /** @param topics returns the full names that the watcher reports */
   constructor(topics: () => readonly string[], supportsTopicWatchers = true) {
     super();
     this.features = { supportsTopicWatchers };
@@ -35,7 +35,7 @@ export class FakeServiceConnection extends FakeConsumerConnection {
     return this.#watcher !== undefined;
   }
 
-  /** WATCH_TOPIC_UPDATE. */
+  /** Delivers a WATCH_TOPIC_UPDATE. */
   tell(newTopics: readonly string[], deletedTopics: readonly string[] = []): void {
     this.#watcher?.onTopicListUpdate({ watcherId: 0, newTopics, deletedTopics, topicsHash: "" });
   }

@@ -14,8 +14,8 @@ import { single } from "../entries.ts";
 import { full, noteEvents } from "../multi-topics/topics-fixture.ts";
 import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
 
-describe("a consumer of a pattern", () => {
-  it("has the topics that match, by their partitions, and never creates one", async () => {
+describe("pattern consumer", () => {
+  it("subscribes to matching topics and partitions without creating any", async () => {
     const fixture = new PatternFixture(["t-a", "t-p-partition-0", "t-p-partition-2", "other"]);
     const consumer = await fixture.pattern();
     expect(fixture.attached).toEqual(["t-a", "t-p-partition-0", "t-p-partition-2"]);
@@ -28,7 +28,7 @@ describe("a consumer of a pattern", () => {
     expect((await consumer.receive()).messageId.partitionIndex).toBe(2);
   });
 
-  it("asks the broker to filter, and says what it knows already", async () => {
+  it("sends the broker a portable pattern and the hash of the known topics", async () => {
     const fixture = new PatternFixture(["t-a", "other"], false);
     const consumer = await fixture.pattern({ regexSubscriptionMode: "AllTopics" });
     await fixture.clock.advance(PERIOD_MS);
@@ -43,7 +43,7 @@ describe("a consumer of a pattern", () => {
     expect(own.attached).toEqual(["T-b", "t-a"]);
   });
 
-  it("hears of topics that come and go, at once", async () => {
+  it("adds and removes topics as soon as the watcher reports them", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"]);
     const consumer = await fixture.pattern();
     const events = noteEvents(consumer);
@@ -65,7 +65,7 @@ describe("a consumer of a pattern", () => {
     expect(consumer.topics.size).toBe(0);
   });
 
-  it("tells once of a topic whose partitions come, fail and come again one by one", async () => {
+  it("emits one event per topic when its partitions fail and recover", async () => {
     const fixture = new PatternFixture();
     const { prepare } = fixture;
     const consumer = await fixture.pattern();
@@ -87,7 +87,7 @@ describe("a consumer of a pattern", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("takes what the watcher found when it was attached, and what it told of together with that", async () => {
+  it("applies the watcher's initial list before an update that arrives with it", async () => {
     const fixture = new PatternFixture(["t-a"]);
     fixture.prepareService = (service) => {
       const answer = service.answers.get("WATCH_TOPIC_LIST");
@@ -103,7 +103,7 @@ describe("a consumer of a pattern", () => {
     expect(fixture.attached).toEqual(["t-c", "t-d"]);
   });
 
-  it("watches again after a lost connection, and hears what happened meanwhile", async () => {
+  it("restores the watcher after a reconnect and catches up", async () => {
     const fixture = new PatternFixture(["t-a"]);
     const consumer = await fixture.pattern();
     await reactions();
@@ -119,9 +119,9 @@ describe("a consumer of a pattern", () => {
   });
 
   it.each([
-    ["that has no watchers", false],
-    ["that refuses the pattern", true],
-  ])("looks now and then with a broker %s, and asks it for no watcher again", async (_kind, watches) => {
+    ["does not support watchers", false],
+    ["rejects the pattern", true],
+  ])("falls back to polling permanently if the broker %s", async (_kind, watches) => {
     const fixture = new PatternFixture(["t-a"], watches);
     fixture.prepareService = (service) =>
       service.answers.set("WATCH_TOPIC_LIST", () => Promise.reject(new NotAllowedError("too long")));
@@ -137,7 +137,7 @@ describe("a consumer of a pattern", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("looks all the same with a watcher, which may have missed something", async () => {
+  it("polls even with a watcher, to catch missed updates", async () => {
     const fixture = new PatternFixture(["t-a"]);
     const consumer = await fixture.pattern({ patternAutoDiscoveryPeriodMs: 1000 });
     fixture.topics = [full("t-b")];
@@ -146,7 +146,7 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("drops a list that a watcher has overtaken, and looks again", async () => {
+  it("repeats a poll that raced with a watcher update", async () => {
     const fixture = new PatternFixture(["t-a"]);
     const consumer = await fixture.pattern();
     await reactions();
@@ -161,7 +161,7 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("goes on with what it has when a list cannot be had, and tries again", async () => {
+  it("keeps its topics when a poll fails, and retries", async () => {
     const fixture = new PatternFixture(["t-a"], false);
     const consumer = await fixture.pattern();
     fixture.listingError = new ServiceNotReadyError("later");
@@ -174,15 +174,14 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("rejects when the first list is refused, and leaves nothing behind", async () => {
+  it("rejects and cleans up when the first listing fails", async () => {
     const fixture = new PatternFixture();
     fixture.listingError = new AuthorizationError("no");
     expect(await outcome(fixture.pattern())).toBe("AUTHORIZATION");
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  // B67
-  it("goes on without a topic that refuses it, and tries that again with each look", async () => {
+  it("continues when one topic fails to subscribe, and retries it on each poll", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const { prepare } = fixture;
     fixture.forbid("t-a", new AuthorizationError("no"));
@@ -199,15 +198,14 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("rejects when every topic refuses it", async () => {
+  it("rejects when every topic fails to subscribe", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"]);
     for (const topic of ["t-a", "t-b"]) fixture.forbid(topic, new ConsumerBusyError("taken"));
     expect(await outcome(fixture.pattern())).toBe("CONSUMER_BUSY");
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  // B19
-  it("leaves a topic that is gone when its consumer comes back, and takes it up when it is listed again", async () => {
+  it("drops a topic that is missing on reconnect, and resubscribes when it returns", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const { prepare } = fixture;
     const consumer = await fixture.pattern();
@@ -225,7 +223,7 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("forgets a topic that failed and was deleted then", async () => {
+  it("removes a failed topic once it is deleted", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const consumer = await fixture.pattern();
     const events = noteEvents(consumer);
@@ -240,7 +238,7 @@ describe("a consumer of a pattern", () => {
     await consumer.close();
   });
 
-  it("does not keep a topic that is deleted while it is being attached to", async () => {
+  it("drops a topic that is deleted while subscribing", async () => {
     const fixture = new PatternFixture(["t-a"]);
     const consumer = await fixture.pattern();
     await reactions();
@@ -256,7 +254,7 @@ describe("a consumer of a pattern", () => {
     expect([...consumer.topics.keys()]).toEqual([full("t-a")]);
   });
 
-  it("unsubscribes from every topic, and looks for no other meanwhile", async () => {
+  it("stops discovery while unsubscribing from every topic", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"]);
     const consumer = await fixture.pattern();
     await reactions();

@@ -3,10 +3,10 @@ import type { PatternConsumerOptions } from "../../../src/consumer/options/consu
 import { full, TopicsFixture } from "../multi-topics/topics-fixture.ts";
 import { FakeServiceConnection } from "./fake-service-connection.ts";
 
-/** Milliseconds between two looks for topics. */
+/** The default discovery period. */
 export const PERIOD_MS = 60_000;
 
-/** A cluster as a consumer of a pattern sees it: with a broker that lists its topics and watches them. */
+/** A fake cluster that can list and watch topics. */
 export class PatternFixture extends TopicsFixture {
   readonly services: FakeServiceConnection[] = [];
   prepareService: (service: FakeServiceConnection) => void = () => {};
@@ -25,7 +25,7 @@ export class PatternFixture extends TopicsFixture {
 
   get service(): FakeServiceConnection {
     const newest = this.services.at(-1);
-    if (newest === undefined) throw new Error("nothing was watched yet");
+    if (newest === undefined) throw new Error("no watcher has connected yet");
     return newest;
   }
 
@@ -33,7 +33,7 @@ export class PatternFixture extends TopicsFixture {
     return this.subscribe({ topicsPattern: "t-.*", ...options } as PatternConsumerOptions<string>);
   }
 
-  /** The broker's topics become these, and its watcher hears what has changed. */
+  /** Replaces the broker's topics and notifies the watcher. */
   change(topics: readonly string[]): void {
     const before = this.topics;
     this.topics = topics.map(full);

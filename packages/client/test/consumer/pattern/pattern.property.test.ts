@@ -24,12 +24,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 ) as fc.Arbitrary<Step>;
 
-/** A broker whose topics come and go, and who may refuse consumers, or leave them without an answer for a while. */
+/** A cluster that creates and deletes topics, and may reject or stall requests. */
 class UnsteadyCluster {
   readonly fixture = new PatternFixture();
   readonly #refused: Set<string> = new Set();
   readonly #held: Set<string> = new Set();
-  /** Consumers that wait for an answer, by what is done to have them go on. */
+  /** Callbacks that resume stalled requests. */
   readonly #waiting: Set<() => void> = new Set();
 
   constructor() {
@@ -76,7 +76,7 @@ class UnsteadyCluster {
     await reactions();
   }
 
-  /** Everything works again, for long enough that every attempt is made. */
+  /** Clears all faults and waits for every retry. */
   async calm(): Promise<void> {
     this.fixture.listingError = undefined;
     for (const topic of NAMES) this.#allow(full(topic));
@@ -103,8 +103,8 @@ class UnsteadyCluster {
 
 const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
 
-describe("however topics come and go", () => {
-  it("a consumer of a pattern has those that match in the end, each once, and leaves nothing behind", async () => {
+describe("pattern consumer under random topic changes", () => {
+  it("converges on one consumer per matching topic and cleans up on close", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 40 }), async (steps) => {
         const cluster = new UnsteadyCluster();

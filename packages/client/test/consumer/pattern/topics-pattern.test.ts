@@ -9,7 +9,7 @@ const matching = (pattern: RegExp | string, topics: readonly string[]): string[]
 
 const T = "persistent://public/default/";
 
-describe("a pattern of topics", () => {
+describe("parseTopicsPattern", () => {
   it.each<[RegExp | string, string, string | undefined]>([
     ["persistent://a/b/orders-.*", "a/b", "persistent"],
     ["non-persistent://a/b/.*", "a/b", "non-persistent"],
@@ -17,11 +17,11 @@ describe("a pattern of topics", () => {
     ["orders-.*", "public/default", undefined],
     [/^persistent:\/\/a\/b-1\/x.*$/, "a/b-1", "persistent"],
     [/a\/b\/[x/]+/, "a/b", undefined],
-  ])("%s is of one namespace", (pattern, namespace, domain) => {
+  ])("extracts the namespace and domain of %s", (pattern, namespace, domain) => {
     expect(parseTopicsPattern(pattern)).toMatchObject({ namespace, domain });
   });
 
-  it("must match the whole name, of a partition that of its topic, whatever the domain", () => {
+  it("matches the whole name, ignoring the domain and partition suffix", () => {
     const topics = [`${T}a`, `${T}a-partition-3`, `${T}ab`, `${T}xa`, "persistent://public/other/a", `non-${T}a`];
     const expected = [`${T}a`, `${T}a-partition-3`, `non-${T}a`];
     for (const pattern of ["a", `${T}a`, "public/default/a", `^${T}a$`, /^a$/, /persistent:\/\/public\/default\/a/]) {
@@ -31,25 +31,25 @@ describe("a pattern of topics", () => {
     expect(matching("a-partition-3", topics)).toEqual([]);
   });
 
-  it("keeps the flags of a regular expression, and refuses those of a search", () => {
+  it("keeps matching flags and rejects search flags", () => {
     expect(matching(/A/i, [`${T}a`])).toEqual([`${T}a`]);
     expect(matching(/.{1}/u, [`${T}😀`])).toEqual([`${T}😀`]);
     for (const flag of ["g", "m", "y", "d"]) {
-      expect(() => parseTopicsPattern(new RegExp("a", flag))).toThrow("no other flags than i, s, u and v");
+      expect(() => parseTopicsPattern(new RegExp("a", flag))).toThrow("no flags other than i, s, u and v");
     }
   });
 
   it.each([
-    ["a/.*/c", "word for word"],
-    [".*/b/c", "word for word"],
+    ["a/.*/c", "literal tenant and namespace"],
+    [".*/b/c", "literal tenant and namespace"],
     ["a/b", "tenant/namespace/topic"],
     ["persistent://c", "tenant/namespace/topic"],
-    ["a/b/(c", "can be compiled"],
-  ])("refuses %s", (pattern, reason) => {
+    ["a/b/(c", "a valid regular expression"],
+  ])("rejects %s", (pattern, reason) => {
     expect(() => parseTopicsPattern(pattern)).toThrow(reason);
   });
 
-  it("is given to the broker without its domain, if it means the same there", () => {
+  it("returns a broker pattern without the domain, and only if it is portable", () => {
     expect(parseTopicsPattern(`^${T}orders-\\d+$`).brokerPattern).toBe("public/default/orders-\\d+");
     expect(parseTopicsPattern("a|b").brokerPattern).toBe("public/default/(?:a|b)");
     expect(parseTopicsPattern(/a/i).brokerPattern).toBeUndefined();
@@ -59,9 +59,9 @@ describe("a pattern of topics", () => {
   });
 });
 
-describe("a portable pattern", () => {
+describe("isPortablePattern", () => {
   it.each(["a/b/c", ".*", "x+?", "[a-z0-9_.-]+", "[^/]+", "(?:a|b)(c)?", "\\d{2,3}", "a\\.b\\-c", "\\w{4}", "[\\d.]"])(
-    "may have %s",
+    "accepts %s",
     (source) => expect(isPortablePattern(source)).toBe(true),
   );
 
@@ -78,5 +78,5 @@ describe("a portable pattern", () => {
     "[a&&b]",
     "\\p{L}",
     "a{,2}",
-  ])("may not have %s", (source) => expect(isPortablePattern(source)).toBe(false));
+  ])("rejects %s", (source) => expect(isPortablePattern(source)).toBe(false));
 });

@@ -2,23 +2,23 @@ import type { DataKeys } from "../../crypto/data-keys.ts";
 import { LetterEncryption } from "../../crypto/letter-encryption.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
-import { ReceivedMessage } from "../inbox/received-message.ts";
-import { LetterProducer, type LetterProducerSettings } from "./letter-producer.ts";
+import { ReceivedMessage } from "../receiver-queue/received-message.ts";
+import { LazyProducer, type LazyProducerSettings } from "./lazy-producer.ts";
 
 /**
  * Publishes message copies to a dead letter or retry topic. Unless the options set encryption keys, a second producer
  * re-encrypts encrypted messages for their original recipients.
  */
-export class LetterBox {
-  readonly #producer: LetterProducer;
-  readonly #encrypting: LetterProducer;
+export class DeadLetterProducer {
+  readonly #producer: LazyProducer;
+  readonly #encrypting: LazyProducer;
   readonly #hasOwnKeys: boolean;
 
-  constructor(settings: LetterProducerSettings, dataKeys: DataKeys | undefined) {
+  constructor(settings: LazyProducerSettings, dataKeys: DataKeys | undefined) {
     const { options } = settings;
-    this.#producer = new LetterProducer(settings);
+    this.#producer = new LazyProducer(settings);
     this.#hasOwnKeys = options.encryptionKeys !== undefined;
-    this.#encrypting = new LetterProducer({
+    this.#encrypting = new LazyProducer({
       ...settings,
       encryption: new LetterEncryption(dataKeys),
       options: {
@@ -32,12 +32,12 @@ export class LetterBox {
   }
 
   /** Resolves once the copy is persisted. Rejects like `createProducer` and `send`. */
-  async send<T>(letter: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
+  async send<T>(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
     const { encryptionContext } = message;
     // Ciphertext that this consumer could not decrypt is unreadable without its original data keys.
     const keepsKeys = encryptionContext !== undefined && (encryptionContext.isDecryptionFailed || !this.#hasOwnKeys);
-    if (keepsKeys) await this.#encrypting.send(letter, ReceivedMessage.entryOf(message));
-    else await this.#producer.send(letter);
+    if (keepsKeys) await this.#encrypting.send(copy, ReceivedMessage.entryOf(message));
+    else await this.#producer.send(copy);
   }
 
   /** @param drain whether to wait for pending sends */

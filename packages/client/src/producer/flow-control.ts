@@ -15,7 +15,7 @@ interface Acquisition {
   readonly entry: Waiting;
 }
 
-export interface AdmissionOptions {
+export interface FlowControlOptions {
   /** 0 for no limit. */
   readonly maxPendingMessages: number;
   /** The memory limit shared by the client's producers. */
@@ -30,19 +30,19 @@ export interface AdmissionOptions {
  * Limits a producer's pending messages and bytes, and queues blocked sends.
  *
  * No message overtakes a blocked one, so messages are published in `send()` order. Every accepted message must be
- * passed to {@link leave} exactly once, whatever its outcome. Blocked messages hold no capacity.
+ * passed to {@link release} exactly once, whatever its outcome. Blocked messages hold no capacity.
  */
-export class Admission {
-  readonly #options: AdmissionOptions;
+export class FlowControl {
+  readonly #options: FlowControlOptions;
   #maxPendingMessages: number;
   readonly #waiting: RingQueue<Waiting> = new RingQueue();
   #acquisition: Acquisition | undefined;
-  #isServing = false;
+  #isDraining = false;
   #marks = 0;
   #pendingMessages = 0;
   #pendingBytes = 0;
 
-  constructor(options: AdmissionOptions) {
+  constructor(options: FlowControlOptions) {
     this.#options = options;
     this.#maxPendingMessages = options.maxPendingMessages;
   }
@@ -50,7 +50,7 @@ export class Admission {
   /** Lowering the limit does not affect messages already accepted. */
   setMaxPendingMessages(limit: number): void {
     this.#maxPendingMessages = limit;
-    if (this.#waiting.length > 0) this.#serve();
+    if (this.#waiting.length > 0) this.#drain();
   }
 
   /** Messages that are accepted but not yet settled. */
@@ -69,7 +69,7 @@ export class Admission {
   }
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
-  tryEnter(bytes: number): boolean {
+  tryAcquire(bytes: number): boolean {
     if (this.#waiting.length > 0 || !this.#hasSlot() || !this.#options.memory.tryAcquire(bytes)) return false;
     this.#pendingMessages += 1;
     this.#pendingBytes += bytes;
@@ -92,7 +92,7 @@ export class Admission {
 
   wait(message: OutgoingMessage): void {
     this.#waiting.push({ kind: "message", message });
-    this.#serve();
+    this.#drain();
   }
 
   /** Calls back once every currently blocked message is accepted or withdrawn. */
@@ -112,7 +112,7 @@ export class Admission {
       const entry = this.#waiting.at(index);
       if (entry?.kind !== "message" || entry.message !== message) continue;
       this.#remove(entry);
-      this.#serve();
+      this.#drain();
       return true;
     }
     return false;
@@ -127,7 +127,7 @@ export class Admission {
       return true;
     });
     if (this.#acquisition !== undefined && taken.includes(this.#acquisition.entry)) this.#cancelAcquisition();
-    this.#serve();
+    this.#drain();
     return messages;
   }
 
@@ -152,7 +152,7 @@ export class Admission {
       if (next.kind === "mark") this.#reach(next.reached);
     }
     // The new head may need its own memory reservation.
-    this.#serve();
+    this.#drain();
     return expired;
   }
 
@@ -168,11 +168,11 @@ export class Admission {
   }
 
   /** Releases the capacity of settled messages and unblocks waiting ones. */
-  leave(messages: number, bytes: number): void {
+  release(messages: number, bytes: number): void {
     this.#pendingMessages -= messages;
     this.#pendingBytes -= bytes;
     this.#options.memory.release(bytes);
-    if (this.#waiting.length > 0) this.#serve();
+    if (this.#waiting.length > 0) this.#drain();
   }
 
   #hasSlot(): boolean {
@@ -180,10 +180,10 @@ export class Admission {
     return maxPendingMessages === 0 || this.#pendingMessages < maxPendingMessages;
   }
 
-  #serve(): void {
+  #drain(): void {
     // Accepting a message can settle others and re-enter this method. The outer loop handles them.
-    if (this.#isServing) return;
-    this.#isServing = true;
+    if (this.#isDraining) return;
+    this.#isDraining = true;
     try {
       for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
         if (next.kind === "mark") {
@@ -202,10 +202,10 @@ export class Admission {
           if (this.#marks > 0) this.#options.onFlushBlocked();
           return;
         }
-        this.#letIn(next.message);
+        this.#accept(next.message);
       }
     } finally {
-      this.#isServing = false;
+      this.#isDraining = false;
     }
   }
 
@@ -220,14 +220,14 @@ export class Admission {
           return;
         }
         this.#acquisition = undefined;
-        if (entry.kind === "message") this.#letIn(entry.message);
-        this.#serve();
+        if (entry.kind === "message") this.#accept(entry.message);
+        this.#drain();
       },
       () => {},
     );
   }
 
-  #letIn(message: OutgoingMessage): void {
+  #accept(message: OutgoingMessage): void {
     this.#waiting.shift();
     this.#pendingMessages += 1;
     this.#pendingBytes += message.sizeBytes;

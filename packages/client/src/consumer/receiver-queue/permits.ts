@@ -45,7 +45,7 @@ export class Permits {
     return this.#grant();
   }
 
-  giveBack(count: number, waiting = 0): number {
+  release(count: number, waiting = 0): number {
     this.#returned += count;
     return this.#queueSize === 0 ? this.demand(waiting) : this.#grant();
   }

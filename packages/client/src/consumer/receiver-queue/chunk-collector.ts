@@ -28,9 +28,9 @@ export interface ChunkCollectorOptions {
   /** Undefined for a reader, which cannot go back. */
   readonly negativeAcks: NegativeAcks | undefined;
   /** Asks for the end of the topic and the subscription's position. Resolves to undefined on failure. */
-  readonly askBroker: () => Promise<CommandGetLastMessageIdResponse | undefined>;
+  readonly fetchLastMessageId: () => Promise<CommandGetLastMessageIdResponse | undefined>;
   /** Asks for the number of unacknowledged entries. Resolves to undefined on failure. */
-  readonly askBacklog: () => Promise<number | undefined>;
+  readonly fetchBacklog: () => Promise<number | undefined>;
   /** The last entry that the consumer has decoded. */
   readonly lastDecoded: () => MessageIdData | undefined;
   readonly onDiscarded: (event: ChunksDiscarded) => void;
@@ -293,7 +293,7 @@ export class ChunkCollector {
 
   /** On a shared subscription, another consumer may hold the missing chunk unless all earlier entries are acknowledged. */
   async #checkOrphans({ uuid, messageIds }: DiscardedChunks): Promise<void> {
-    const acknowledged = (await this.#options.askBroker())?.consumerMarkDeletePosition;
+    const acknowledged = (await this.#options.fetchLastMessageId())?.consumerMarkDeletePosition;
     if (acknowledged === undefined) return;
     const isNext = (id: MessageId, index: number): boolean =>
       id.ledger === acknowledged.ledgerId && id.entryId === BigInt(acknowledged.entryId) + BigInt(index + 1);
@@ -320,9 +320,9 @@ export class ChunkCollector {
 
   /** Acknowledges overdue messages if the backlog holds nothing else, or the consumer has read past any further chunk. */
   async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
-    const { askBroker, askBacklog, lastDecoded } = this.#options;
+    const { fetchLastMessageId, fetchBacklog, lastDecoded } = this.#options;
     const [heldBefore, decodedBefore] = [this.#heldChunks, lastDecoded()];
-    const [backlog, answer] = await Promise.all([askBacklog(), askBroker()]);
+    const [backlog, answer] = await Promise.all([fetchBacklog(), fetchLastMessageId()]);
     const decoded = lastDecoded();
     if (backlog === undefined || answer === undefined || decoded === undefined) return;
     const otherEntries = backlog - Math.min(heldBefore, this.#heldChunks);

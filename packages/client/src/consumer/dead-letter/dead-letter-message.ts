@@ -2,7 +2,7 @@ import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 
 /** Properties added to dead and retry letters. The names match the Java client's. */
-export const LETTER_PROPERTIES = {
+export const DEAD_LETTER_PROPERTIES = {
   realTopic: "REAL_TOPIC",
   realSubscription: "REAL_SUBSCRIPTION",
   originMessageId: "ORIGIN_MESSAGE_ID",
@@ -13,16 +13,16 @@ export const LETTER_PROPERTIES = {
 } as const;
 
 /** A message's original location. It is preserved when a copy is republished. */
-export interface LetterOrigin {
+export interface MessageOrigin {
   readonly topic: string;
   readonly subscription: string;
 }
 
 /** Copies a message's payload, key, ordering key, event time and properties for another topic. */
-export function toLetter<T>(
+export function copyMessage<T>(
   message: Message<T>,
-  origin: LetterOrigin,
-  more: Readonly<Record<string, string>> = {},
+  origin: MessageOrigin,
+  extraProperties: Readonly<Record<string, string>> = {},
 ): ProducerMessage<Uint8Array> {
   const { key, keyBytes, orderingKey, eventTime } = message;
   return {
@@ -31,24 +31,24 @@ export function toLetter<T>(
     key: keyBytes === undefined || keyBytes.equals(Buffer.from(key ?? "", "utf8")) ? key : keyBytes,
     orderingKey,
     eventTime,
-    properties: { ...originOf(message, origin), ...message.properties, ...more },
+    properties: { ...originOf(message, origin), ...message.properties, ...extraProperties },
   };
 }
 
 /** Returns how many times a message has been retried. */
 export function reconsumeTimesOf<T>(message: Message<T>): number {
-  const times = Number(message.properties[LETTER_PROPERTIES.reconsumeTimes] ?? 0);
+  const times = Number(message.properties[DEAD_LETTER_PROPERTIES.reconsumeTimes] ?? 0);
   return Number.isSafeInteger(times) && times >= 0 ? times : 0;
 }
 
-function originOf<T>({ messageId }: Message<T>, { topic, subscription }: LetterOrigin): Record<string, string> {
+function originOf<T>({ messageId }: Message<T>, { topic, subscription }: MessageOrigin): Record<string, string> {
   const { ledgerId, entryId, partitionIndex, batchIndex } = messageId;
   const place = `${ledgerId}:${entryId}:${partitionIndex}`;
   const id = batchIndex >= 0 ? `${place}:${batchIndex}` : place;
   return {
-    [LETTER_PROPERTIES.realTopic]: topic,
-    [LETTER_PROPERTIES.realSubscription]: subscription,
-    [LETTER_PROPERTIES.originMessageId]: id,
-    [LETTER_PROPERTIES.oldOriginMessageId]: id,
+    [DEAD_LETTER_PROPERTIES.realTopic]: topic,
+    [DEAD_LETTER_PROPERTIES.realSubscription]: subscription,
+    [DEAD_LETTER_PROPERTIES.originMessageId]: id,
+    [DEAD_LETTER_PROPERTIES.oldOriginMessageId]: id,
   };
 }

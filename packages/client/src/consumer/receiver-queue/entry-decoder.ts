@@ -77,7 +77,7 @@ export class EntryDecoder<T> {
       entry = decodeEntry(buffer, start, end);
       if (loadFailure !== undefined) throw loadFailure;
       const permits = permitsOf(entry.metadata, message.ackSet);
-      if (this.#isLeftOut(message, entry.metadata, permits)) return undefined;
+      if (this.#shouldSkip(message, entry.metadata, permits)) return undefined;
       // `message.value` is synchronous, so the writer schema must be loaded before delivery.
       const loading = source.writers?.of(entry.metadata.schemaVersion)?.loading;
       if (loading !== undefined) return loading;
@@ -127,7 +127,7 @@ export class EntryDecoder<T> {
   }
 
   /** Skips markers, and duplicates that have a pending acknowledgement. */
-  #isLeftOut(message: CommandMessage, metadata: MessageMetadata, permits: number): boolean {
+  #shouldSkip(message: CommandMessage, metadata: MessageMetadata, permits: number): boolean {
     const { acks, discard, sink } = this.#options;
     const { ledgerId, entryId } = message.messageId;
     if (metadata.markerType !== undefined) {

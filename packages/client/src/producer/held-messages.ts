@@ -5,7 +5,7 @@ import type { OutgoingMessage } from "./outgoing-message.ts";
  * Accepted messages that cannot be encoded until the broker supplies the producer name and last sequence id, or a
  * schema version. They count towards all limits.
  */
-export class EarlyMessages {
+export class HeldMessages {
   readonly #messages: RingQueue<OutgoingMessage> = new RingQueue();
   #marks: (() => void)[] = [];
 
@@ -22,7 +22,7 @@ export class EarlyMessages {
   }
 
   /** Calls back once the current messages have been released or rejected. */
-  whenLeft(reached: () => void): void {
+  whenDrained(reached: () => void): void {
     if (this.#messages.length === 0) reached();
     else this.#marks.push(reached);
   }
@@ -48,7 +48,7 @@ export class EarlyMessages {
   }
 
   /** Call after handling removed messages. */
-  notifyLeft(): void {
+  notifyDrained(): void {
     if (this.#messages.length > 0) return;
     const marks = this.#marks;
     this.#marks = [];

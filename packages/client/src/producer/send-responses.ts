@@ -11,49 +11,49 @@ import type { SendOutcomes } from "./send-outcomes.ts";
 import type { SequenceIds } from "./sequence-ids.ts";
 
 /** The action a producer must take after a SEND response. */
-export type SendVerdict =
-  | { readonly kind: "goOn" }
+export type SendResult =
+  | { readonly kind: "continue" }
   | { readonly kind: "reconnect"; readonly error: PulsarError; readonly hasChunks: boolean }
   | { readonly kind: "fail"; readonly error: PulsarError };
 
-export interface SendAnswersOptions {
+export interface SendResponsesOptions {
   readonly pending: PendingQueue<MessageId>;
   readonly writer: PendingWriter;
   readonly outcomes: SendOutcomes;
   readonly sequenceIds: SequenceIds;
   readonly isPersistent: boolean;
   /** Whether receipts can arrive out of order, which is possible once transactions are used. */
-  readonly mayOvertake: () => boolean;
+  readonly mayReorder: () => boolean;
   readonly errorContext: () => PulsarErrorContext;
 }
 
-const GO_ON: SendVerdict = { kind: "goOn" };
+const CONTINUE: SendResult = { kind: "continue" };
 
 /** Matches each SEND_RECEIPT and SEND_ERROR to a pending entry and settles it. */
-export class SendAnswers {
-  readonly #options: SendAnswersOptions;
+export class SendResponses {
+  readonly #options: SendResponsesOptions;
 
-  constructor(options: SendAnswersOptions) {
+  constructor(options: SendResponsesOptions) {
     this.#options = options;
   }
 
   /** The broker stored an entry, or dropped it as a duplicate (id -1:-1). */
-  onSendReceipt(receipt: CommandSendReceipt): SendVerdict {
-    const { pending, mayOvertake, errorContext } = this.#options;
+  onSendReceipt(receipt: CommandSendReceipt): SendResult {
+    const { pending, mayReorder, errorContext } = this.#options;
     const match = pending.takeReceipted(receipt.sequenceId);
     switch (match.kind) {
       case "settled":
         this.#resolve(match.op, receipt.messageId);
         if (match.op.chunked !== undefined) this.#resolveDuplicateChunks(match.op, receipt);
-        return GO_ON;
+        return CONTINUE;
       case "stale":
-        return GO_ON;
+        return CONTINUE;
       case "ahead": {
         // Apache Pulsar handles transactional sends on a separate path, so receipts can be reordered.
-        const overtaking = mayOvertake() ? pending.takeWritten(receipt.sequenceId) : undefined;
+        const overtaking = mayReorder() ? pending.takeWritten(receipt.sequenceId) : undefined;
         if (overtaking !== undefined) {
           this.#resolve(overtaking, receipt.messageId);
-          return GO_ON;
+          return CONTINUE;
         }
         const message = `the receipt for sequence id ${receipt.sequenceId} arrived out of order`;
         return {
@@ -65,19 +65,19 @@ export class SendAnswers {
     }
   }
 
-  onSendError(sendError: CommandSendError): SendVerdict {
+  onSendError(sendError: CommandSendError): SendResult {
     const { pending, writer, outcomes, errorContext } = this.#options;
     const error = fromServerError(sendError.error, sendError.message, errorContext());
     switch (sendErrorAction(sendError.error)) {
       case "failEntry": {
         const op = pending.takeWritten(sendError.sequenceId);
         if (op !== undefined) outcomes.reject([op], error);
-        return GO_ON;
+        return CONTINUE;
       }
       case "verifyAndResend": {
         const oldest = pending.peek();
         // The entry was already abandoned, and the error does not affect the others.
-        if (oldest === undefined || sendError.sequenceId < oldest.sequenceId) return GO_ON;
+        if (oldest === undefined || sendError.sequenceId < oldest.sequenceId) return CONTINUE;
         const op = pending.findWritten(sendError.sequenceId);
         if (op !== undefined) op.wasRejected = true;
         // Chunks share a sequence id, so the receipts of the later ones would be mistaken for this one's.
@@ -87,7 +87,7 @@ export class SendAnswers {
         }
         pending.rewind();
         writer.write();
-        return GO_ON;
+        return CONTINUE;
       }
       case "failProducer":
         return { kind: "fail", error };
@@ -109,7 +109,7 @@ export class SendAnswers {
 
   #resolve(op: SendOp<MessageId>, id: MessageIdData | undefined): void {
     const { writer, outcomes } = this.#options;
-    if (op.memory !== undefined && op.writes === 1 && writer.hasLeft(op)) batchMemory.giveBack(op.memory);
+    if (op.memory !== undefined && op.writes === 1 && writer.isFlushed(op)) batchMemory.release(op.memory);
     const isStored = id !== undefined && id.entryId >= 0;
     if (isStored && op.mayBeInTransactionTwice) {
       const message = "the connection was lost before the receipt, so the message may be in its transaction twice";

@@ -9,14 +9,14 @@ import type { EntryMap } from "../entry-map.ts";
 import { StartFilter, type StartPosition } from "../position/start-position.ts";
 import { RewindCheck } from "../redelivery/rewind-check.ts";
 import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
+import { AsyncQueue } from "./async-queue.ts";
 import { EntryDecoder, type EntryDecoderOptions, type MessageFrame } from "./entry-decoder.ts";
 import { Permits } from "./permits.ts";
 import type { QueueSize } from "./queue-size.ts";
-import { ReceiveQueue } from "./receive-queue.ts";
 import { ReceivedMessage } from "./received-message.ts";
 import { permitsOfBytes, type UnreadableEntry } from "./unreadable-entry.ts";
 
-export interface InboxOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
+export interface ReceiverQueueOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
   readonly acks: AckTracker;
   readonly clock: Clock;
   readonly queueSize: QueueSize;
@@ -46,9 +46,9 @@ const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
  * Decodes incoming frames in order, queues their messages and releases a permit for each message that is received or
  * dropped. Also tracks the application's read position.
  */
-export class Inbox<T> {
-  readonly queue: ReceiveQueue<ReceivedMessage<T>>;
-  readonly #options: InboxOptions<T>;
+export class ReceiverQueue<T> {
+  readonly queue: AsyncQueue<ReceivedMessage<T>>;
+  readonly #options: ReceiverQueueOptions<T>;
   readonly #decoder: EntryDecoder<T>;
   readonly #permits: Permits;
   readonly #rewind: RewindCheck;
@@ -66,14 +66,14 @@ export class Inbox<T> {
   /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
 
-  constructor(options: InboxOptions<T>, start: StartPosition) {
+  constructor(options: ReceiverQueueOptions<T>, start: StartPosition) {
     this.#options = options;
     this.#filter = createFilter(start, options);
     const { acks, unacked, deadLetters, totals, queueSize } = options;
     this.#permits = new Permits(queueSize.messages);
     const hasPermits = (): boolean => this.#permits.inUse > this.queue.length && this.#parked.length === 0;
     this.#rewind = new RewindCheck(options.clock, hasPermits, options.redeliverAll);
-    this.queue = new ReceiveQueue(
+    this.queue = new AsyncQueue(
       options.clock,
       (message) => {
         this.#lastTaken = message;
@@ -88,7 +88,7 @@ export class Inbox<T> {
           unacked?.add(entry, batchIndex);
         }
         if (deadLetters !== undefined) deadLetters.onTaken(message);
-        this.#giveBack(1);
+        this.#releasePermits(1);
         if (this.#waitsForRoom) this.#resumeIfEmpty();
       },
       () => this.onWaiting(),
@@ -107,13 +107,13 @@ export class Inbox<T> {
               for (const position of positionsOf(message)) acks.unseen?.add(position);
             } else this.queue.push(message);
           }
-          this.#giveBack(permits + withheld);
+          this.#releasePermits(permits + withheld);
           this.#flow(this.#permits.resize(queueSize.messages));
         },
         onUnreadable: (entry, chunks) => {
           options.onUnreadable(entry);
           if (entry.validationError === undefined) unacked?.add({ ...entry, chunks }, -1);
-          this.#giveBack(entry.permits);
+          this.#releasePermits(entry.permits);
         },
       },
     });
@@ -134,7 +134,7 @@ export class Inbox<T> {
   }
 
   /** The last message the application has received, or that was dropped with nothing queued before it. */
-  get passed(): MessageId | undefined {
+  get lastRead(): MessageId | undefined {
     const taken = this.#lastTaken?.messageId;
     const last = this.#lastDecoded;
     if (last === undefined || this.queue.length > 0) return taken;
@@ -147,8 +147,8 @@ export class Inbox<T> {
   get resumePosition(): StartPosition | undefined {
     const next = this.queue.peek();
     if (next !== undefined) return { kind: "id", id: next.messageId, isInclusive: true };
-    const { passed } = this;
-    return passed === undefined ? undefined : { kind: "id", id: passed, isInclusive: false };
+    const { lastRead } = this;
+    return lastRead === undefined ? undefined : { kind: "id", id: lastRead, isInclusive: false };
   }
 
   /** The earliest first chunk of any queued message. */
@@ -207,13 +207,13 @@ export class Inbox<T> {
     this.filterFrom(start);
     this.#lastTaken = undefined;
     const count = this.#drop();
-    this.#giveBack(count);
+    this.#releasePermits(count);
   }
 
   /** Drops prefetched messages and releases their permits. The broker redelivers them in the new epoch. */
   startEpoch(epoch: number): void {
     this.#epoch = epoch;
-    this.#giveBack(this.#drop());
+    this.#releasePermits(this.#drop());
   }
 
   /** Drops the queued messages of entries that will be redelivered. */
@@ -223,7 +223,7 @@ export class Inbox<T> {
       const entry = ReceivedMessage.entryOf(message);
       return entry !== undefined && entries.has(entry.ledger, entry.entry);
     });
-    this.#giveBack(count);
+    this.#releasePermits(count);
     if (this.#waitsForRoom) this.#resumeIfEmpty();
   }
 
@@ -236,7 +236,7 @@ export class Inbox<T> {
       else this.#rewind.check(messageId);
       // The check may have started a new epoch.
       if (epoch < this.#epoch) {
-        this.#giveBack(permitsOfBytes(message, buffer, start, end));
+        this.#releasePermits(permitsOfBytes(message, buffer, start, end));
         return;
       }
     }
@@ -259,7 +259,7 @@ export class Inbox<T> {
     loading.then(
       () => this.#resume(generation),
       (error: unknown) => {
-        if (this.#isOver(generation)) return;
+        if (this.#isStale(generation)) return;
         this.#parked.shift();
         // Wrapped so that a loader error is never mistaken for corruption.
         const failure = new Error(error instanceof Error ? error.message : String(error), { cause: error });
@@ -281,7 +281,7 @@ export class Inbox<T> {
 
   /** Decodes parked frames until one has to wait. */
   #resume(generation: number): void {
-    while (!this.#isOver(generation)) {
+    while (!this.#isStale(generation)) {
       const frame = this.#parked.peek();
       if (frame === undefined) this.#options.decryption.forgetFailures();
       if (frame === undefined || !this.#decode(frame)) return;
@@ -290,7 +290,7 @@ export class Inbox<T> {
   }
 
   /** Closing aborts pending loads. That must not mark their messages as unreadable. */
-  #isOver(generation: number): boolean {
+  #isStale(generation: number): boolean {
     return generation !== this.#generation || this.queue.closedWith !== undefined;
   }
 
@@ -317,10 +317,10 @@ export class Inbox<T> {
     this.#options.queueSize.onEntry(entry.payload.length, Math.max(1, entry.batchSize), isLast);
   }
 
-  #giveBack(count: number): void {
+  #releasePermits(count: number): void {
     // While disconnected, permits cannot be granted, and the next SUBSCRIBE grants a full queue anyway.
     if (count === 0 || !this.#isAttached) return;
-    const permits = this.#permits.giveBack(count, this.queue.waiting);
+    const permits = this.#permits.release(count, this.queue.waiting);
     if (permits > 0) this.#options.flow(permits);
   }
 
@@ -331,7 +331,7 @@ export class Inbox<T> {
 
 function createFilter(
   start: StartPosition,
-  { acknowledgesSkipped, isPersistent }: Pick<InboxOptions<unknown>, "acknowledgesSkipped" | "isPersistent">,
+  { acknowledgesSkipped, isPersistent }: Pick<ReceiverQueueOptions<unknown>, "acknowledgesSkipped" | "isPersistent">,
 ): StartFilter {
   return new StartFilter(isPersistent ? start : { kind: "earliest" }, acknowledgesSkipped);
 }

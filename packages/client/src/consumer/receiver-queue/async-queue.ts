@@ -25,7 +25,7 @@ interface Waiter<M> {
  *
  * Only permits bound the queue, because the broker may exceed them by a batch and none of it may be dropped.
  */
-export class ReceiveQueue<M> {
+export class AsyncQueue<M> {
   readonly #clock: Clock;
   readonly #onTaken: (message: M) => void;
   readonly #onWaiting: () => void;
@@ -97,12 +97,12 @@ export class ReceiveQueue<M> {
     const message = this.tryTake();
     if (message !== undefined) return Promise.resolve(message);
     const taken = new Promise<M>((resolve, reject) => {
-      const onAbort = signal === undefined ? undefined : (): void => this.#giveUp(waiter, signal.reason);
+      const onAbort = signal === undefined ? undefined : (): void => this.#reject(waiter, signal.reason);
       const waiter: Waiter<M> = { resolve, reject, signal, onAbort, timer: undefined };
       this.#waiters.add(waiter);
       if (onAbort !== undefined) signal?.addEventListener("abort", onAbort);
       if (timeoutMs !== undefined) {
-        waiter.timer = this.#clock.setTimeout(() => this.#giveUp(waiter, options.onTimeout?.(timeoutMs)), timeoutMs);
+        waiter.timer = this.#clock.setTimeout(() => this.#reject(waiter, options.onTimeout?.(timeoutMs)), timeoutMs);
       }
     });
     // Avoids an unhandled rejection if the queue closes before the promise is awaited.
@@ -132,10 +132,10 @@ export class ReceiveQueue<M> {
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.clear();
-    for (const waiter of this.#waiters) this.#giveUp(waiter, error);
+    for (const waiter of this.#waiters) this.#reject(waiter, error);
   }
 
-  #giveUp(waiter: Waiter<M>, error: unknown): void {
+  #reject(waiter: Waiter<M>, error: unknown): void {
     this.#release(waiter);
     waiter.reject(error);
   }

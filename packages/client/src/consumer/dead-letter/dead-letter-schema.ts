@@ -5,7 +5,7 @@ import type { Message } from "../../message.ts";
 import type { Schema } from "../../schema/schema.ts";
 
 /** Returns a schema that declares `info` but passes payloads through unchanged. */
-export function payloadsOf(info: SchemaInfo | undefined): Schema<Uint8Array> {
+export function passthroughSchema(info: SchemaInfo | undefined): Schema<Uint8Array> {
   return {
     // AUTO_CONSUME is not a writer schema.
     info: info?.type === "AUTO_CONSUME" ? undefined : info,
@@ -18,14 +18,14 @@ export function payloadsOf(info: SchemaInfo | undefined): Schema<Uint8Array> {
  * Returns the message's writer schema, which may differ from the consumer's, or undefined if it has none or it cannot
  * be found. Rejects only with retryable errors.
  */
-export async function letterSchemaOf<T>(
+export async function writerSchemaOf<T>(
   { topic, schemaVersion }: Message<T>,
   lookup: Pick<LookupService, "schema">,
 ): Promise<Schema<Uint8Array> | undefined> {
   if (schemaVersion === undefined || schemaVersion.length === 0) return undefined;
   try {
     const written = await lookup.schema(topic, schemaVersion);
-    return written === undefined ? undefined : payloadsOf(written.info);
+    return written === undefined ? undefined : passthroughSchema(written.info);
   } catch (error) {
     if (PulsarError.isPulsarError(error) && error.retryable) throw error;
     return undefined;

@@ -7,7 +7,7 @@ import type { Producer } from "../../producer/producer.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../producer/producer-options.ts";
 
-export interface LetterProducerSettings {
+export interface LazyProducerSettings {
   readonly context: ClientContext;
   readonly options: ProducerOptions;
   /** Cancels producer creation when the consumer closes or fails. */
@@ -17,11 +17,11 @@ export interface LetterProducerSettings {
 }
 
 /** A producer that is created on the first send and recreated after a failure. */
-export class LetterProducer {
-  readonly #settings: LetterProducerSettings;
+export class LazyProducer {
+  readonly #settings: LazyProducerSettings;
   #producer: Promise<Producer<Uint8Array>> | undefined;
 
-  constructor(settings: LetterProducerSettings) {
+  constructor(settings: LazyProducerSettings) {
     this.#settings = settings;
   }
 
@@ -30,13 +30,13 @@ export class LetterProducer {
    *
    * @param original the original entry, used for encryption
    */
-  async send(letter: ProducerMessage<Uint8Array>, original?: OriginalEntry): Promise<void> {
-    const producer = await this.#made();
+  async send(copy: ProducerMessage<Uint8Array>, original?: OriginalEntry): Promise<void> {
+    const producer = await this.#getProducer();
     // For example, the topic was terminated. It may have been recreated by the next send.
     if (producer.state === "failed") this.#producer = undefined;
     const { encryption } = this.#settings;
-    if (encryption === undefined || original === undefined) await producer.send(letter);
-    else await encryption.encryptLike(original, () => producer.send(letter));
+    if (encryption === undefined || original === undefined) await producer.send(copy);
+    else await encryption.encryptLike(original, () => producer.send(copy));
   }
 
   /** @param drain whether to wait for pending sends */
@@ -45,14 +45,14 @@ export class LetterProducer {
     await producer?.close({ drain });
   }
 
-  #made(): Promise<Producer<Uint8Array>> {
+  #getProducer(): Promise<Producer<Uint8Array>> {
     if (this.#producer !== undefined) return this.#producer;
-    const made = this.#create();
-    this.#producer = made;
-    made.catch(() => {
-      if (this.#producer === made) this.#producer = undefined;
+    const created = this.#create();
+    this.#producer = created;
+    created.catch(() => {
+      if (this.#producer === created) this.#producer = undefined;
     });
-    return made;
+    return created;
   }
 
   async #create(): Promise<Producer<Uint8Array>> {

@@ -6,7 +6,7 @@ export interface QueueSizeOptions {
 }
 
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
-const TRUST = 1 / 8;
+const SMOOTHING_FACTOR = 1 / 8;
 
 /**
  * Computes how many messages to prefetch within the count and byte limits. Permits ignore size, so it is estimated from
@@ -43,7 +43,7 @@ export class QueueSize {
     this.#isExhausted ||= isLast;
     const size = bytes / messages;
     const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
-    this.#messageBytes = isLarger ? size : this.#messageBytes + (size - this.#messageBytes) * TRUST;
+    this.#messageBytes = isLarger ? size : this.#messageBytes + (size - this.#messageBytes) * SMOOTHING_FACTOR;
     this.#hasSeenMessage = true;
   }
 

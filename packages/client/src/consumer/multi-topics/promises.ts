@@ -10,27 +10,27 @@ export async function settleAll(promises: readonly Promise<unknown>[]): Promise<
 }
 
 /** Resolves to true as soon as any promise does. Otherwise waits for all, then yields false or the first error. */
-export function isAnyTrue(answers: readonly Promise<boolean>[]): Promise<boolean> {
+export function isAnyTrue(results: readonly Promise<boolean>[]): Promise<boolean> {
   return new Promise((resolve, reject) => {
-    const onAnswer = (isTrue: boolean): void => {
+    const onResult = (isTrue: boolean): void => {
       if (isTrue) resolve(true);
     };
-    for (const answer of answers) answer.then(onAnswer, () => {});
-    settleAll(answers).then(() => resolve(false), reject);
+    for (const result of results) result.then(onResult, () => {});
+    settleAll(results).then(() => resolve(false), reject);
   });
 }
 
 /** Opens all concurrently. If one fails, aborts the rest, closes all and throws the first error. */
-export async function openTogether<C extends Openable>(
+export async function openAll<C extends Openable>(
   all: readonly C[],
-  open: (one: C, signal: AbortSignal) => Promise<void>,
+  open: (item: C, signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
 ): Promise<void> {
   const abort = new AbortController();
-  const either = anySignal(abort.signal, signal);
-  const openOne = async (one: C): Promise<void> => {
+  const combinedSignal = anySignal(abort.signal, signal);
+  const openOne = async (item: C): Promise<void> => {
     try {
-      await open(one, either);
+      await open(item, combinedSignal);
     } catch (error) {
       // Pending opens reject with the same error.
       abort.abort(error);
@@ -39,6 +39,6 @@ export async function openTogether<C extends Openable>(
   };
   const results = await Promise.allSettled(all.map(openOne));
   if (!results.some(({ status }) => status === "rejected")) return;
-  await Promise.allSettled(all.map((one) => one.close()));
+  await Promise.allSettled(all.map((item) => item.close()));
   throw abort.signal.reason;
 }

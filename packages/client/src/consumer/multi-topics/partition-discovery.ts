@@ -2,7 +2,7 @@ import type { ClientContext } from "../../client-context.ts";
 import { PartitionUpdates } from "../../partitions/partition-updates.ts";
 import { parseTopic, partitionsOf, type TopicPartitions } from "../../partitions/topic-partitions.ts";
 
-export interface TopicGrowthOptions {
+export interface PartitionDiscoveryOptions {
   readonly intervalMs: number;
   readonly context: ClientContext;
   /** Returns a topic's known partition count. */
@@ -12,11 +12,11 @@ export interface TopicGrowthOptions {
 }
 
 /** Polls topics for new partitions. */
-export class TopicGrowth {
-  readonly #options: TopicGrowthOptions;
+export class PartitionDiscovery {
+  readonly #options: PartitionDiscoveryOptions;
   readonly #updates: Map<string, PartitionUpdates> = new Map();
 
-  constructor(options: TopicGrowthOptions) {
+  constructor(options: PartitionDiscoveryOptions) {
     this.#options = options;
   }
 
