@@ -361,11 +361,11 @@ describe("acknowledgement receipts", () => {
     broker.connection.answers.set("SEEK", () => answer.promise);
     broker.connection.deliver(batch(0, texts("a", 3)));
     const messages = await takeAll(consumer);
-    const sought = consumer.seek(MessageId.latest);
+    const seeking = consumer.seek(MessageId.latest);
     await reactions();
     const given = consumer.acknowledge(nth(messages, 0));
     answer.resolve({});
-    await sought;
+    await seeking;
     expect(await outcome(given)).toBe("ALREADY_CLOSED");
     const acknowledged = consumer.acknowledge(nth(messages, 1));
     await broker.clock.advance(100);

@@ -105,8 +105,8 @@ describe("chunked messages", () => {
     broker.connection.deliver(chunk(0, "u", 0, parts), chunk(1, "v", 0, parts), chunk(2, "v", 1, parts));
     expect(values(await takeAll(consumer))).toEqual(["abcdefgh"]);
     await broker.clock.advance(1200);
-    const asked = broker.connection.redeliveries.flatMap(({ messageIds = [] }) => messageIds);
-    expect(asked.map(({ entryId }) => entryId)).toEqual([0]);
+    const redelivered = broker.connection.redeliveries.flatMap(({ messageIds = [] }) => messageIds);
+    expect(redelivered.map(({ entryId }) => entryId)).toEqual([0]);
     broker.connection.deliver(chunk(0, "u", 0, parts), chunk(3, "u", 1, parts));
     expect(values(await takeAll(consumer))).toEqual(["abcdefgh"]);
   });

@@ -16,8 +16,8 @@ function renamed(message: Message<string>, suffix: string): Message<string> {
 describe("consumer interceptors", () => {
   it("run before receive(), batchReceive() and iteration", async () => {
     const broker = new FakeConsumerBroker();
-    const adding = (letter: string): ConsumerInterceptor<string> => ({
-      beforeConsume: (_consumer, message) => renamed(message, letter),
+    const adding = (suffix: string): ConsumerInterceptor<string> => ({
+      beforeConsume: (_consumer, message) => renamed(message, suffix),
     });
     const consumer = await broker.subscribe({
       interceptors: [adding("-x"), adding("-y")],
@@ -40,12 +40,12 @@ describe("consumer interceptors", () => {
 
   it("are notified of acknowledgements, redeliveries and close", async () => {
     const broker = new FakeConsumerBroker();
-    const told: string[] = [];
-    const note =
+    const calls: string[] = [];
+    const record =
       (name: string) =>
       (_consumer: unknown, ids: MessageId | readonly MessageId[], error?: unknown): void => {
         const list = Array.isArray(ids) ? (ids as readonly MessageId[]) : [ids as MessageId];
-        told.push([name, ...list.map(String), ...(error === undefined ? [] : ["failed"])].join(" "));
+        calls.push([name, ...list.map(String), ...(error === undefined ? [] : ["failed"])].join(" "));
       };
     const consumer = await broker.subscribe({
       subscriptionType: "Shared",
@@ -53,10 +53,10 @@ describe("consumer interceptors", () => {
       ackTimeoutMs: 5000,
       interceptors: [
         {
-          onAcknowledge: note("acknowledged"),
-          onNegativeAcksSend: note("negative"),
-          onAckTimeoutSend: note("timeout"),
-          close: () => told.push("closed"),
+          onAcknowledge: record("acknowledged"),
+          onNegativeAcksSend: record("negative"),
+          onAckTimeoutSend: record("timeout"),
+          close: () => calls.push("closed"),
         },
       ],
     });
@@ -66,7 +66,7 @@ describe("consumer interceptors", () => {
     await consumer.receive();
     await broker.clock.advance(10_000);
     await Promise.all([consumer.close(), consumer.close()]);
-    expect(told).toEqual(["acknowledged 1:0:-1", "negative 1:1:-1", "timeout 1:2:-1", "closed"]);
+    expect(calls).toEqual(["acknowledged 1:0:-1", "negative 1:1:-1", "timeout 1:2:-1", "closed"]);
   });
 
   it("do not affect the consumer when they throw or reject", async () => {

@@ -61,9 +61,9 @@ describe("a consumer without a receiver queue", () => {
   it("reuses the permit of a timed-out receive, and grants it again after a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 0 });
-    const gaveUp = consumer.receive({ timeoutMs: 10 }).catch((error: { code: string }) => error.code);
+    const cancelled = consumer.receive({ timeoutMs: 10 }).catch((error: { code: string }) => error.code);
     await broker.clock.advance(10);
-    expect(await gaveUp).toBe("TIMEOUT");
+    expect(await cancelled).toBe("TIMEOUT");
     const waits = consumer.receive();
     expect(broker.connection.permits).toBe(1);
     broker.connection.close();

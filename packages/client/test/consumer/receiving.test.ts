@@ -87,13 +87,13 @@ describe("receive", () => {
     const abort = new AbortController();
     const aborted = consumer.receive({ signal: abort.signal });
     const timedOut = consumer.receive({ timeoutMs: 10 });
-    const patient = consumer.receive();
+    const pending = consumer.receive();
     abort.abort(new Error("enough"));
     await broker.clock.advance(10);
     await expect(aborted).rejects.toThrow("enough");
     expect(await outcome(timedOut)).toBe("TIMEOUT");
     broker.connection.deliver(batch(0, ["a", "b"]));
-    expect((await patient).value).toBe("a");
+    expect((await pending).value).toBe("a");
     expect(values(await takeAll(consumer))).toEqual(["b"]);
   });
 

@@ -3,7 +3,7 @@ import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts"
 import { batch, chunk, single, texts } from "./entries.ts";
 
 describe("negative acknowledgement", () => {
-  it("names the entries after the delay, in one command, and never before", async () => {
+  it("requests redelivery in one command, only after the delay", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 1000 });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -16,7 +16,7 @@ describe("negative acknowledgement", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("is as exact as asked for, and never late by more than an eighth", async () => {
+  it("honours the configured precision and is never late by more than an eighth", async () => {
     const late = async (delayMs: number, bits: number): Promise<number> => {
       const broker = new FakeConsumerBroker();
       const options = { negativeAckRedeliveryDelayMs: delayMs, negativeAckPrecisionBitCnt: bits };
@@ -35,12 +35,12 @@ describe("negative acknowledgement", () => {
     expect(await late(10_000, 30)).toBeGreaterThan(256);
   });
 
-  it("waits as long as it is told for a message, and refuses a time that is none", async () => {
+  it("accepts a per-call delay and rejects an invalid one", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", negativeAckRedeliveryDelayMs: 1000 });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
     const [a, b] = await takeAll(consumer);
-    if (a === undefined || b === undefined) throw new Error("nothing has come");
+    if (a === undefined || b === undefined) throw new Error("nothing received");
     consumer.negativeAcknowledge(a, { delayMs: 5000 });
     consumer.negativeAcknowledge(b, { delayMs: 200 });
     const named = (): unknown[] =>
@@ -51,10 +51,10 @@ describe("negative acknowledgement", () => {
     expect(named()).toEqual([1]);
     await broker.clock.advance(500);
     expect(named()).toEqual([1, 0]);
-    expect(() => consumer.negativeAcknowledge(a, { delayMs: -1 })).toThrow("delayMs must be milliseconds");
+    expect(() => consumer.negativeAcknowledge(a, { delayMs: -1 })).toThrow("delayMs must be a non-negative integer");
   });
 
-  it("uses one timer however many messages wait, and none before", async () => {
+  it("uses one timer for all messages, and none when idle", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     for (let entry = 0; entry < 500; entry++) broker.connection.deliver(single(entry, "a"));
@@ -69,7 +69,7 @@ describe("negative acknowledgement", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("of more than a thousand entries takes several commands", async () => {
+  it("splits more than 1000 entries across several commands", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared", receiverQueueSize: 3000 });
     for (let entry = 0; entry < 2500; entry++) broker.connection.deliver(single(entry, "a"));
@@ -78,7 +78,7 @@ describe("negative acknowledgement", () => {
     expect(broker.connection.redeliveries.map((command) => command.messageIds?.length)).toEqual([1000, 1000, 500]);
   });
 
-  it("is withdrawn by an acknowledgement", async () => {
+  it("is cancelled by an acknowledgement", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     broker.connection.deliver(single(0, "a"), single(1, "b"));
@@ -91,7 +91,7 @@ describe("negative acknowledgement", () => {
     ]);
   });
 
-  it("is withdrawn by a cumulative acknowledgement, but for what is behind it", async () => {
+  it("is cancelled by a cumulative acknowledgement only if that covers it", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a"), batch(1, ["b", "c"]), single(2, "d"));
@@ -106,8 +106,7 @@ describe("negative acknowledgement", () => {
     expect(broker.connection.redeliveries).toHaveLength(1);
   });
 
-  // B49
-  it("of one message of a batch brings back that message only, also from a broker without batch index acknowledgement", async () => {
+  it("redelivers only the given message of a batch, even without batch index acknowledgement", async () => {
     for (const batchIndexAckEnabled of [true, false]) {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe({
@@ -125,7 +124,7 @@ describe("negative acknowledgement", () => {
       const again = await takeAll(consumer);
       expect(values(again)).toEqual(["a7"]);
       expect(again[0]?.redeliveryCount).toBe(1);
-      // One more has come back and waits for half the queue.
+      // The tenth permit is below the FLOW threshold.
       expect(connection.permits).toBe(9);
       await consumer.acknowledge(again);
       await broker.clock.advance(100);
@@ -133,7 +132,7 @@ describe("negative acknowledgement", () => {
     }
   });
 
-  it("sends the acknowledgements first and drops what is still queued of the entries", async () => {
+  it("flushes acknowledgements first and drops the entry's queued messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({
       subscriptionType: "Shared",
@@ -151,7 +150,7 @@ describe("negative acknowledgement", () => {
     expect(connection.permits).toBe(5 + 5);
   });
 
-  it("names every chunk of a chunked message", async () => {
+  it("redelivers every chunk of a chunked message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     const parts = ["ab", "c"];
@@ -161,7 +160,7 @@ describe("negative acknowledgement", () => {
     expect(broker.connection.redeliveries[0]?.messageIds?.map((id) => id.entryId)).toEqual([0, 1]);
   });
 
-  it("has everything redelivered, in a new epoch, on Exclusive and Failover", async () => {
+  it("redelivers everything in a new epoch on Exclusive and Failover", async () => {
     for (const subscriptionType of ["Exclusive", "Failover"] as const) {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe({ subscriptionType });
@@ -174,7 +173,7 @@ describe("negative acknowledgement", () => {
     }
   });
 
-  it("is forgotten with its connection, since the broker redelivers by itself", async () => {
+  it("is cancelled by a disconnect", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     broker.connection.deliver(single(0, "a"));
@@ -187,7 +186,7 @@ describe("negative acknowledgement", () => {
 });
 
 describe("redeliverUnacknowledgedMessages", () => {
-  it("drops what was in flight with its permits, and takes the new epoch only", async () => {
+  it("drops messages from the old epoch and releases their permits", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 4 });
     const { connection } = broker;
@@ -204,7 +203,7 @@ describe("redeliverUnacknowledgedMessages", () => {
     expect((await broker.reconnect()).subscribes[0]?.consumerEpoch).toBe(1);
   });
 
-  it("sends no epoch and filters by none on Shared", async () => {
+  it("does not use epochs on Shared", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     const { connection } = broker;
@@ -215,7 +214,7 @@ describe("redeliverUnacknowledgedMessages", () => {
     expect(consumer.queuedMessages).toBe(1);
   });
 
-  it("takes messages of a broker that knows no epochs", async () => {
+  it("accepts messages from a broker without epoch support", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     consumer.redeliverUnacknowledgedMessages();

@@ -7,7 +7,7 @@ import { FakeConsumerBroker, nth, outcome, TOPIC, takeAll, values } from "./cons
 import { batch, chunk, single, texts } from "./entries.ts";
 import type { FakeConsumerConnection } from "./fake-consumer-connection.ts";
 
-/** Lets each SEEK wait for the test; returns the answers. */
+/** Holds each SEEK response until the test settles it. */
 function holdSeeks(connection: FakeConsumerConnection, answers: Deferred<object>[] = []): Deferred<object>[] {
   connection.answers.set("SEEK", () => {
     const answer = new Deferred<object>();
@@ -18,23 +18,22 @@ function holdSeeks(connection: FakeConsumerConnection, answers: Deferred<object>
 }
 
 describe("seek", () => {
-  // B61
-  it("is done when the answer is there and the consumer is attached again", async () => {
+  it("resolves once the broker has responded and the consumer has resubscribed", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
     const answers = holdSeeks(connection);
     connection.deliver(single(5, "old"));
-    const sought = consumer.seek(MessageId.earliest);
+    const seeking = consumer.seek(MessageId.earliest);
     await reactions();
     const attaching = new Deferred<object>();
     broker.prepare = (next) => next.answers.set("SUBSCRIBE", () => attaching.promise);
     connection.closeConsumer();
     answers[0]?.resolve({});
-    expect(await outcome(sought)).toBe("pending");
+    expect(await outcome(seeking)).toBe("pending");
     attaching.resolve({});
-    expect(await outcome(sought)).toBe("resolved");
-    // Attached again without back-off.
+    expect(await outcome(seeking)).toBe("resolved");
+    // Resubscribed without backoff.
     expect(broker.connections).toHaveLength(2);
     expect(consumer.queuedMessages).toBe(0);
     expect(connection.log).toEqual(["SUBSCRIBE", "FLOW", "SEEK"]);
@@ -42,24 +41,23 @@ describe("seek", () => {
     expect((await consumer.receive()).value).toBe("first");
   });
 
-  // B61
-  it("is done too when the answer comes long after the consumer is attached again", async () => {
+  it("keeps new messages when the response arrives after resubscribing", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
     const answers = holdSeeks(connection);
-    const sought = consumer.seek({ timestamp: 5 });
+    const seeking = consumer.seek({ timestamp: 5 });
     await reactions();
     connection.closeConsumer();
     await reactions();
     expect(consumer.state).toBe("ready");
     broker.connection.deliver(single(0, "new", { metadata: { publishTime: 7 } }));
     answers[0]?.resolve({});
-    await sought;
+    await seeking;
     expect(values(await takeAll(consumer))).toEqual(["new"]);
   });
 
-  it("drops what is queued of the old place when the broker does not close the consumer", async () => {
+  it("drops queued messages even if the broker does not close the consumer", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 4 });
     const { connection } = broker;
@@ -69,7 +67,7 @@ describe("seek", () => {
     expect(connection.permits).toBe(4);
   });
 
-  it("loses nothing when the broker refuses it", async () => {
+  it("keeps queued messages when it fails", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -79,8 +77,7 @@ describe("seek", () => {
     expect(values(await takeAll(consumer))).toEqual(["a"]);
   });
 
-  // B62
-  it("inside a batch asks for the wanted indexes and leaves out the target unless it is inclusive", async () => {
+  it("sends an ack_set for a target inside a batch, and skips the target unless inclusive", async () => {
     const target = MessageId.of({ ledgerId: 1, entryId: 0, batchIndex: 50, batchSize: 100 });
     for (const startMessageIdInclusive of [false, true]) {
       const broker = new FakeConsumerBroker();
@@ -97,8 +94,7 @@ describe("seek", () => {
     }
   });
 
-  // B62
-  it("filters by itself where a broker sends the whole batch, and acknowledges what it leaves out", async () => {
+  it("skips and acknowledges earlier messages if the broker sends the whole batch", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ receiverQueueSize: 10 });
     await consumer.seek(MessageId.of({ ledgerId: 1, entryId: 0, batchIndex: 4, batchSize: 6 }));
@@ -106,11 +102,11 @@ describe("seek", () => {
     expect(values(await takeAll(consumer))).toEqual(["m5"]);
     await broker.clock.advance(100);
     expect(broker.connection.acked).toEqual(["1:0[32]"]);
-    // One more has come back and waits for half the queue.
+    // The tenth permit is below the FLOW threshold.
     expect(broker.connection.permits).toBe(9);
   });
 
-  it("to a message leaves that message out, or not if inclusive", async () => {
+  it("delivers the target message only with startMessageIdInclusive", async () => {
     for (const startMessageIdInclusive of [false, true]) {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe({ startMessageIdInclusive });
@@ -120,7 +116,7 @@ describe("seek", () => {
     }
   });
 
-  it("to a chunked message goes to its first chunk", async () => {
+  it("targets the first chunk of a chunked message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const id = MessageId.of({ ledgerId: 1, entryId: 7, firstChunkMessageId: { ledgerId: 1, entryId: 4 } });
@@ -128,32 +124,32 @@ describe("seek", () => {
     expect(nth(broker.connection.requests, -1).body).toMatchObject({ messageId: { ledgerId: 1, entryId: 4 } });
   });
 
-  it("is asked for again when the connection is lost before the answer", async () => {
+  it("is retried when the connection is lost before the response", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     holdSeeks(broker.connection);
-    const sought = consumer.seek(MessageId.earliest);
+    const seeking = consumer.seek(MessageId.earliest);
     await reactions();
     broker.connection.close();
     await broker.reconnect();
-    expect(await outcome(sought)).toBe("resolved");
+    expect(await outcome(seeking)).toBe("resolved");
     expect(broker.connection.log).toContain("SEEK");
   });
 
-  it("gives up after the operation timeout, also while disconnected", async () => {
+  it("times out while disconnected", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.isDown = new TimeoutError("nobody there");
     broker.connection.close();
-    const sought = consumer.seek(MessageId.earliest);
-    sought.catch(() => {});
+    const seeking = consumer.seek(MessageId.earliest);
+    seeking.catch(() => {});
     await broker.clock.advance(30_000);
-    expect(await outcome(sought)).toBe("TIMEOUT");
+    expect(await outcome(seeking)).toBe("TIMEOUT");
     await consumer.close();
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("waits for the seek before it", async () => {
+  it("waits for the previous seek", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const answers = holdSeeks(broker.connection);
@@ -169,7 +165,7 @@ describe("seek", () => {
     await second;
   });
 
-  it("forgets acknowledgements that it has sent, so that what was acknowledged can come again", async () => {
+  it("flushes and forgets acknowledgements, so that messages can be replayed", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 60_000 });
     const { connection } = broker;
@@ -183,16 +179,16 @@ describe("seek", () => {
     expect(values(await takeAll(consumer))).toEqual(["a", "b", "c"]);
   });
 
-  it("refuses a target that is none", async () => {
+  it("rejects an invalid target", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     for (const target of [undefined, {}, { timestamp: -1 }, { timestamp: "5" }, "earliest"]) {
-      const sought = consumer.seek(target as unknown as MessageId);
-      await expect(sought).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
+      const seeking = consumer.seek(target as unknown as MessageId);
+      await expect(seeking).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
     }
   });
 
-  it("stops filtering once its start was reached and the connection was lost: an administrator may move back", async () => {
+  it("stops filtering after reaching the target and reconnecting, in case of an admin reset", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     await consumer.seek(MessageId.of({ ledgerId: 1, entryId: 3 }));
@@ -204,7 +200,7 @@ describe("seek", () => {
     expect(values(await takeAll(consumer))).toEqual(["zero", "target"]);
   });
 
-  it("to a time leaves it to the broker where that is: a producer with a slow clock loses nothing", async () => {
+  it("does not filter by timestamp, so producer clock skew loses no messages", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     await consumer.seek({ timestamp: 1000 });
@@ -215,31 +211,31 @@ describe("seek", () => {
     expect(broker.connection.acked).toEqual([]);
   });
 
-  it("loses nothing when the broker has closed the consumer and then refuses it", async () => {
+  it("loses no messages when it fails after the broker closed the consumer", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
     const answers = holdSeeks(connection);
-    const sought = consumer.seek(MessageId.of({ ledgerId: 1, entryId: 5 }));
+    const seeking = consumer.seek(MessageId.of({ ledgerId: 1, entryId: 5 }));
     await reactions();
     connection.closeConsumer();
     await reactions();
     answers[0]?.reject(new TimeoutError("no"));
-    await expect(sought).rejects.toMatchObject({ code: "TIMEOUT" });
+    await expect(seeking).rejects.toMatchObject({ code: "TIMEOUT" });
     broker.connection.deliver(single(4, "a"), single(5, "b"));
     expect(values(await takeAll(consumer))).toEqual(["a", "b"]);
     await broker.clock.advance(100);
     expect(broker.connection.acked).toEqual([]);
   });
 
-  it("is asked for again when it met an unload, which the broker tells before or after it refuses", async () => {
+  it("is retried after a topic unload, whether reported before or after the error", async () => {
     for (const closesFirst of [true, false]) {
       const broker = new FakeConsumerBroker();
       const consumer = await broker.subscribe();
       const { connection } = broker;
       const answers = holdSeeks(connection);
       broker.prepare = (next) => void holdSeeks(next, answers);
-      const sought = consumer.seek(MessageId.of({ ledgerId: 1, entryId: 5 }));
+      const seeking = consumer.seek(MessageId.of({ ledgerId: 1, entryId: 5 }));
       await reactions();
       if (closesFirst) connection.closeConsumer();
       answers[0]?.reject(new BrokerMetadataError("Consumer not found"));
@@ -248,22 +244,22 @@ describe("seek", () => {
       for (let waitedMs = 0; waitedMs < 1000 && answers.length < 2; waitedMs += 50) await broker.clock.advance(50);
       expect(answers).toHaveLength(2);
       answers[1]?.resolve({});
-      await sought;
+      await seeking;
       await consumer.close();
     }
   });
 
-  it("is refused a little later where the consumer stays attached", async () => {
+  it("rejects a broker error after a short delay if no unload follows", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.answers.set("SEEK", () => Promise.reject(new BrokerMetadataError("no")));
-    const sought = consumer.seek(MessageId.earliest);
-    expect(await outcome(sought)).toBe("pending");
+    const seeking = consumer.seek(MessageId.earliest);
+    expect(await outcome(seeking)).toBe("pending");
     await broker.clock.advance(100);
-    expect(await outcome(sought)).toBe("BROKER_METADATA");
+    expect(await outcome(seeking)).toBe("BROKER_METADATA");
   });
 
-  it("stops filtering when another consumer moves the subscription back before the start was reached", async () => {
+  it("stops filtering when another consumer seeks back before the target is reached", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ subscriptionType: "Shared" });
     await consumer.seek(MessageId.of({ ledgerId: 1, entryId: 5 }));
@@ -275,7 +271,7 @@ describe("seek", () => {
     expect(broker.connection.acked).toEqual([]);
   });
 
-  it("past a chunked message acknowledges all its chunks", async () => {
+  it("acknowledges all chunks of a skipped message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const parts = ["x", "y", "z"];
@@ -286,7 +282,7 @@ describe("seek", () => {
     expect(broker.connection.acked).toEqual(["1:0", "1:1", "1:2"]);
   });
 
-  it("and a question for the last message are given up by close()", async () => {
+  it("is cancelled by close(), as is getLastMessageId()", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -302,8 +298,8 @@ describe("seek", () => {
   });
 });
 
-describe("seek by a function", () => {
-  it("goes where the function says for the topic, or nowhere", async () => {
+describe("seek with a function", () => {
+  it("uses the returned target, and does nothing for undefined", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const asked: string[] = [];
@@ -317,7 +313,7 @@ describe("seek by a function", () => {
     expect(asked).toEqual([TOPIC]);
   });
 
-  it("rejects with what the function throws, and for a target that is none", async () => {
+  it("rejects if the function throws or returns an invalid target", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const error = new Error("no idea");

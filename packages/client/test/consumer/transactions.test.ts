@@ -16,7 +16,7 @@ async function setUp(subscriptionType: "Shared" | "Exclusive") {
 }
 
 describe("acknowledging in a transaction", () => {
-  it("names each entry once, with what is left of a batch", async () => {
+  it("sends one id per entry, with an ack_set for a partial batch", async () => {
     const { broker, consumer, coordinators, transaction } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"), batch(1, texts("b", 10)), batch(2, texts("c", 2)));
     const messages = await takeAll(consumer);
@@ -37,7 +37,7 @@ describe("acknowledging in a transaction", () => {
         ],
       },
     ]);
-    // What is left of the batch may still be acknowledged outside.
+    // The rest of the batch can still be acknowledged outside the transaction.
     await consumer.acknowledge(nth(messages, 2));
     await broker.clock.advance(100);
     expect(broker.connection.acked.at(-1)).toBe("1:1[1021]");
@@ -55,7 +55,7 @@ describe("acknowledging in a transaction", () => {
     await aborted;
   });
 
-  it("takes a message once, also when its batch has come again meanwhile", async () => {
+  it("rejects a second acknowledgement of a redelivered message", async () => {
     const { broker, consumer, coordinators, transaction } = await setUp("Shared");
     const again = { redeliveryCount: 1 };
     broker.connection.deliver(
@@ -74,7 +74,7 @@ describe("acknowledging in a transaction", () => {
     expect(await outcome(consumer.acknowledge(nth(messages, 3), { transaction: other }))).toBe("TRANSACTION_CONFLICT");
     expect(broker.connection.acks).toHaveLength(length);
     expect(await outcome(transaction.commit())).toBe("TRANSACTION_HAS_OPERATION_FAILED");
-    // What was undone may be acknowledged again.
+    // After the rollback, the message can be acknowledged again.
     const next = openTransaction(broker.clock, coordinators);
     expect(await outcome(consumer.acknowledge(nth(messages, 3), { transaction: next }))).toBe("resolved");
   });
@@ -88,26 +88,26 @@ describe("acknowledging in a transaction", () => {
     expect(broker.connection.acked).toEqual(["1:0[6]", "1:0[5]", "1:0[2]"]);
   });
 
-  it("names all chunks of a message", async () => {
+  it("covers every chunk of a message", async () => {
     const { broker, consumer, transaction } = await setUp("Shared");
     broker.connection.deliver(chunk(0, "u", 0, ["x", "y"]), chunk(1, "u", 1, ["x", "y"]));
     await consumer.acknowledge(await takeAll(consumer), { transaction });
     expect(broker.connection.acked).toEqual(["1:0", "1:1"]);
   });
 
-  it("rejects when the connection is lost before the answer: the transaction cannot be committed", async () => {
+  it("rejects and prevents the commit when disconnected before the response", async () => {
     const { broker, consumer, transaction } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"));
     broker.connection.answers.set("ACK", () => new Promise(() => {}));
     const acknowledged = consumer.acknowledge(await takeAll(consumer), { transaction });
     await reactions();
-    // The broker has closed the consumer only: the request itself stays without an answer.
+    // The connection stays open, so the request itself never settles.
     broker.connection.closeConsumer();
     expect(await outcome(acknowledged)).toBe("NOT_CONNECTED");
     expect(await outcome(transaction.commit())).toBe("TRANSACTION_HAS_OPERATION_FAILED");
   });
 
-  it("is refused for what is no transaction, without a word to the broker", async () => {
+  it("rejects an invalid transaction without sending an ACK", async () => {
     const { broker, consumer } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"));
     const bad = consumer.acknowledge(await takeAll(consumer), { transaction: null as never });
@@ -117,7 +117,7 @@ describe("acknowledging in a transaction", () => {
 });
 
 describe("after an abort", () => {
-  it("everything is asked for where the order is kept", async () => {
+  it("redelivers everything on an ordered subscription", async () => {
     const { broker, consumer, transaction } = await setUp("Exclusive");
     broker.connection.deliver(single(0, "a"), single(1, "b"));
     const messages = await takeAll(consumer);
@@ -129,7 +129,7 @@ describe("after an abort", () => {
     expect(broker.connection.redeliveries[0]?.messageIds ?? []).toEqual([]);
   });
 
-  it("only what the broker knows nothing of is asked for elsewhere", async () => {
+  it("requests only messages whose ACK the broker did not register on Shared", async () => {
     const { broker, consumer, transaction } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"), single(1, "b"), single(2, "c"));
     const [a, b, c] = await takeAll(consumer);
@@ -139,11 +139,11 @@ describe("after an abort", () => {
     broker.connection.answers.set("ACK", () => Promise.reject(new Error("something else")));
     await outcome(consumer.acknowledge(c ?? [], { transaction }));
     await transaction.abort();
-    const asked = broker.connection.redeliveries.flatMap(({ messageIds }) => messageIds ?? []);
-    expect(asked).toMatchObject([{ entryId: 2 }]);
+    const redelivered = broker.connection.redeliveries.flatMap(({ messageIds }) => messageIds ?? []);
+    expect(redelivered).toMatchObject([{ entryId: 2 }]);
   });
 
-  it("the rest of a list is asked for of which another transaction had a message", async () => {
+  it("redelivers the rest of a list that conflicted with another transaction", async () => {
     const { broker, consumer, coordinators, transaction } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"), single(1, "b"), single(2, "c"), single(1, "b", { redeliveryCount: 1 }));
     const [a, b, c, again] = await takeAll(consumer);
@@ -152,8 +152,8 @@ describe("after an abort", () => {
     const list = [a, again, c].flatMap((one) => one ?? []);
     expect(await outcome(consumer.acknowledge(list, { transaction: other }))).toBe("TRANSACTION_CONFLICT");
     await other.abort();
-    const asked = broker.connection.redeliveries.flatMap(({ messageIds }) => messageIds ?? []);
-    expect(asked).toMatchObject([{ entryId: 0 }, { entryId: 2 }]);
+    const redelivered = broker.connection.redeliveries.flatMap(({ messageIds }) => messageIds ?? []);
+    expect(redelivered).toMatchObject([{ entryId: 0 }, { entryId: 2 }]);
     await transaction.commit();
   });
 
@@ -166,7 +166,7 @@ describe("after an abort", () => {
     expect(broker.connection.redeliveries[0]?.messageIds).toMatchObject([{ entryId: 0 }, { entryId: 1 }]);
   });
 
-  it("what comes too late for the transaction is asked for at once", async () => {
+  it("immediately redelivers a message that is acknowledged too late", async () => {
     const { broker, consumer, transaction } = await setUp("Shared");
     broker.connection.deliver(single(0, "a"));
     await transaction.abort();

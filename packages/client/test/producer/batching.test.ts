@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("batching", () => {
-  it("publishes a full batch at once and the rest after the publish delay", async () => {
+  it("sends a full batch immediately and the rest after the publish delay", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxMessages: 3, batchingMaxPublishDelayMs: 10 });
     const sends = ["a", "b", "c", "d", "e"].map((value) => send(producer, { value }));
@@ -15,7 +15,7 @@ describe("batching", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent", "sent", "sent"]);
   });
 
-  it("names first, last and number of sequence ids in SEND and metadata", async () => {
+  it("sets the first and last sequence id and the count in SEND and the metadata", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxMessages: 3 });
     for (const value of ["a", "b", "c"]) void send(producer, { value, key: `key-${value}` });
@@ -49,7 +49,7 @@ describe("batching", () => {
     ]);
   });
 
-  it("sends a lone message of a batch window plainly, as it was when it was handed over", async () => {
+  it("sends a batch of one as a plain message, with its fields as of send()", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const orderingKey = Buffer.from("o");
@@ -66,7 +66,7 @@ describe("batching", () => {
     expect((await sent).batchIndex).toBe(-1);
   });
 
-  it("starts a new batch when the bytes of the payloads would exceed the maximum", async () => {
+  it("starts a new batch before exceeding batchingMaxBytes", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxBytes: 10 });
     for (const value of ["aaaa", "bbbb", "cccc"]) void send(producer, { value });
@@ -74,7 +74,7 @@ describe("batching", () => {
     expect(broker.connection.sends().map((entry) => entry.messages.length)).toEqual([2, 1]);
   });
 
-  it("bounds a batch of messages without payload by their metadata", async () => {
+  it("counts metadata towards the broker's size limit", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 50_000;
@@ -90,7 +90,7 @@ describe("batching", () => {
     expect(new Set(await outcomes(sends))).toEqual(new Set(["sent"]));
   });
 
-  it("leaves room for the key of the first message, which goes beside the batch", async () => {
+  it("reserves room for the first message's key in the entry metadata", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 10_000;
@@ -111,8 +111,7 @@ describe("batching", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  // B27
-  it("sends a delayed message by itself and in its turn", async () => {
+  it("sends a delayed message unbatched and in order", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     void send(producer, { value: "a" });
@@ -124,7 +123,7 @@ describe("batching", () => {
     expect(sends.map((entry) => entry.metadata.deliverAtTime)).toEqual([undefined, expect.any(Number), undefined]);
   });
 
-  it("sends a message with replication clusters of its own by itself", async () => {
+  it("does not batch a message with its own replication settings", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     void send(producer, { value: "a" });
@@ -138,7 +137,6 @@ describe("batching", () => {
     ]);
   });
 
-  // B25
   it("never puts a repeated sequence id into a batch with new ones", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
@@ -152,8 +150,7 @@ describe("batching", () => {
     ]);
   });
 
-  // B21
-  it("rejects one oversize message of a batch window and sends its neighbours", async () => {
+  it("rejects an oversized message without affecting its neighbours", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sends = ["x".repeat(100), "x".repeat(6 * 1024 * 1024), "x".repeat(100)].map((value) =>
@@ -173,7 +170,7 @@ describe("batching", () => {
     });
   });
 
-  it("sends every message by itself when batching is off", async () => {
+  it("sends each message separately when batching is off", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     void send(producer, { value: "a" });

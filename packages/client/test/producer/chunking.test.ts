@@ -5,7 +5,7 @@ import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 const CHUNKS_OF_4 = { chunkingEnabled: true, chunkMaxMessageSizeBytes: 4, batchingEnabled: false } as const;
 
 describe("chunking", () => {
-  it("cuts a large message into entries of one sequence id, and gives its id with the first chunk", async () => {
+  it("splits a large message under one sequence id and returns an id that includes the first chunk", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(CHUNKS_OF_4);
     const sent = send(producer, { value: "abcdefghij", key: "k", properties: { a: "1" }, eventTime: 5 });
@@ -37,7 +37,7 @@ describe("chunking", () => {
     expect(broker.memory.used).toBe(0);
   });
 
-  it("sends a message that fits as it is", async () => {
+  it("does not split a message that fits", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(CHUNKS_OF_4);
     const sent = send(producer, { value: "abcd" });
@@ -46,7 +46,7 @@ describe("chunking", () => {
     expect((await sent).firstChunkMessageId).toBeUndefined();
   });
 
-  it("cuts after compression", async () => {
+  it("splits after compression", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...CHUNKS_OF_4, compressionType: "ZLIB" });
     const value = "a".repeat(1000);
@@ -57,7 +57,7 @@ describe("chunking", () => {
     expect(chunks[0]?.metadata).toMatchObject({ uncompressedSize: 1000, totalChunkMsgSize: whole.length });
   });
 
-  it("makes chunks that fit into the broker's limit with their metadata", async () => {
+  it("keeps each chunk within the broker's limit, including metadata", async () => {
     const broker = new FakeBroker();
     const limit = 1000;
     broker.prepare = (connection) => {
@@ -83,7 +83,7 @@ describe("chunking", () => {
     expect(await outcomes([sent, small])).toEqual(["sent", "sent"]);
   });
 
-  it("refuses a message whose metadata alone does not fit, and goes on", async () => {
+  it("rejects a message whose metadata alone is too large, and continues", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 1000;
@@ -112,7 +112,7 @@ describe("chunking", () => {
     expect([id.ledger, id.entry, id.firstChunkMessageId?.ledger, id.firstChunkMessageId?.entry]).toEqual([8, 2, 8, 0]);
   });
 
-  it("fails a message as a whole when one of its chunks is refused", async () => {
+  it("fails the whole message when one chunk is rejected", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(CHUNKS_OF_4);
     const failed = send(producer, { value: "abcdefghij" });
@@ -146,7 +146,7 @@ describe("chunking", () => {
     expect((await broker.reconnect()).texts()).toEqual(["abcd", "efgh", "ij"]);
   });
 
-  it("times out as a whole", async () => {
+  it("times out the whole message", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...CHUNKS_OF_4, sendTimeoutMs: 1000 });
     const failed = send(producer, { value: "abcdefghij" });

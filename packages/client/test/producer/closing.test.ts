@@ -12,8 +12,7 @@ describe("closing a producer", () => {
     expect(unhandled).toEqual([]);
   });
 
-  // B01
-  it("publishes the open batch and waits for the receipts before it tells the broker", async () => {
+  it("flushes the open batch and waits for receipts before sending CLOSE_PRODUCER", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxPublishDelayMs: 2000 });
     const sends = Array.from({ length: 500 }, (_, index) => send(producer, { value: `${index}` }));
@@ -31,7 +30,7 @@ describe("closing a producer", () => {
     expect(broker.closedProducers).toBe(1);
   });
 
-  it("also publishes what waits for room", async () => {
+  it("drains blocked sends", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false, maxPendingMessages: 1, blockIfQueueFull: true });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -41,7 +40,7 @@ describe("closing a producer", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent"]);
   });
 
-  it("rejects everything without a receipt when it must not drain", async () => {
+  it("rejects all unsettled sends with drain: false", async () => {
     const broker = new FakeBroker(1_000_000);
     const producer = await broker.create({ maxPendingMessages: 2, blockIfQueueFull: true });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -62,7 +61,7 @@ describe("closing a producer", () => {
     expect(await outcome(sent)).toBe("ALREADY_CLOSED");
   });
 
-  it("stops draining when its signal is aborted, and closes all the same", async () => {
+  it("stops draining on abort, but still closes", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sent = send(producer, { value: "a" });
@@ -75,8 +74,7 @@ describe("closing a producer", () => {
     expect(producer.state).toBe("closed");
   });
 
-  // B02
-  it("stops draining when a second close brings a signal that is aborted already", async () => {
+  it("stops draining when a second close() has an already aborted signal", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sent = send(producer, { value: "a" });
@@ -86,7 +84,7 @@ describe("closing a producer", () => {
     expect(await outcomes([sent])).toEqual(["ALREADY_CLOSED"]);
   });
 
-  it("may be repeated, and what comes after it is refused", async () => {
+  it("is idempotent and rejects later calls", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     await Promise.all([producer.close(), producer.close()]);
@@ -99,8 +97,7 @@ describe("closing a producer", () => {
     ]);
   });
 
-  // B06
-  it("works from the reaction to a send and from a listener", async () => {
+  it("works from a send callback and from an event listener", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const closed = send(producer, { value: "a" }).then(() => producer.close());
@@ -118,7 +115,7 @@ describe("closing a producer", () => {
     expect(other.state).toBe("closed");
   });
 
-  it("drains over a reconnect", async () => {
+  it("drains across a reconnect", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sent = send(producer, { value: "a" });
@@ -132,7 +129,7 @@ describe("closing a producer", () => {
     expect(second.closeProducerRequests).toBe(1);
   });
 
-  it("ends with the send timeout when the broker does not come back", async () => {
+  it("finishes after the send timeout if the broker stays down", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ sendTimeoutMs: 2000 });
     const sent = send(producer, { value: "a" });
@@ -145,7 +142,7 @@ describe("closing a producer", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("ends with the operation timeout where there is no send timeout", async () => {
+  it("finishes after the operation timeout if there is no send timeout", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ sendTimeoutMs: 0 });
     const sent = send(producer, { value: "a" });
@@ -157,7 +154,7 @@ describe("closing a producer", () => {
     expect(await outcome(sent)).toBe("ALREADY_CLOSED");
   });
 
-  it("settles everything when the producer fails meanwhile", async () => {
+  it("settles all sends when the producer fails while draining", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sent = send(producer, { value: "a" });
@@ -172,7 +169,7 @@ describe("closing a producer", () => {
     expect(producer.state).toBe("closed");
   });
 
-  it("leaves no producer behind when it overtakes an attempt to attach", async () => {
+  it("sends CLOSE_PRODUCER after an in-flight PRODUCER", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     broker.prepare = (connection) => {
@@ -186,7 +183,7 @@ describe("closing a producer", () => {
     expect(second.closeProducerRequests).toBe(1);
   });
 
-  it("rejects a creation that fails for good, once", async () => {
+  it("rejects creation on a non-retryable error without retrying", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = brokerError("AuthorizationError");

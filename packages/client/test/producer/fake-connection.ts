@@ -15,13 +15,13 @@ import type { RequestType, ResponseBody } from "../../src/connection/request-typ
 import { NotConnectedError } from "../../src/errors.ts";
 import { fromServerError } from "../../src/server-errors.ts";
 
-/** A message inside an entry that was written. */
+/** A message within a written entry. */
 export interface WrittenMessage {
   readonly text: string;
   readonly single: SingleMessageMetadata | undefined;
 }
 
-/** A SEND that was written, decoded. */
+/** A decoded SEND frame. */
 export interface WrittenSend {
   readonly frame: Uint8Array;
   readonly command: CommandBodies["SEND"];
@@ -36,10 +36,10 @@ export interface WrittenSend {
 type ProducerBody = Omit<CommandProducer, "requestId">;
 type SuccessBody = CommandBodies["PRODUCER_SUCCESS"];
 
-/** How a connection answers PRODUCER: a success, an error to reject with, or never. */
+/** The response to PRODUCER: success, an error, or none. */
 export type ProducerAnswer = Partial<SuccessBody> | Error | "never";
 
-/** A connection that records what is written and lets the test speak for the broker. */
+/** Records written frames and lets a test send the broker's responses. */
 export class FakeConnection implements Connection {
   readonly id = 1;
   readonly remote = "broker:6650";
@@ -48,12 +48,12 @@ export class FakeConnection implements Connection {
   isOpen = true;
   maxMessageSizeBytes = 5 * 1024 * 1024;
   queuedBytes = 0;
-  /** What write() returns: false asks the producer to pause. */
-  takesMore = true;
-  /** Answer to the next PRODUCER and to all that follow. */
+  /** The result of write(). False signals backpressure. */
+  isWritable = true;
+  /** The response to every later PRODUCER request. */
   producerAnswer: ProducerAnswer = {};
   readonly frames: Uint8Array[] = [];
-  /** The producer's own memory behind `frames`. */
+  /** The producer's buffers that `frames` were copied from. */
   readonly originals: Uint8Array[] = [];
   readonly producerRequests: ProducerBody[] = [];
   readonly producerOptions: RequestOptions[] = [];
@@ -61,7 +61,7 @@ export class FakeConnection implements Connection {
   #handler: ProducerHandler | undefined;
   /** Answers GET_OR_CREATE_SCHEMA with a version. */
   registerSchema: (body: CommandGetOrCreateSchema) => Promise<Uint8Array> = () =>
-    Promise.reject(new Error("not asked"));
+    Promise.reject(new Error("unexpected call"));
   #drained: (() => void)[] = [];
   #requestId = 0;
 
@@ -102,18 +102,18 @@ export class FakeConnection implements Connection {
   }
 
   write(frame: Uint8Array): boolean {
-    // A copy, as the operating system makes one: the producer may use the memory again after the receipt.
-    if (!this.isOpen) return this.takesMore;
+    // Copy like a real socket, because the producer may reuse the buffer after the receipt.
+    if (!this.isOpen) return this.isWritable;
     this.originals.push(frame);
     this.frames.push(Buffer.copyBytesFrom(frame));
-    return this.takesMore;
+    return this.isWritable;
   }
 
   onceDrained(callback: () => void): void {
     this.#drained.push(callback);
   }
 
-  /** The socket has sent everything. */
+  /** Simulates the socket's drain event. */
   drain(): void {
     const callbacks = this.#drained;
     this.#drained = [];
@@ -134,7 +134,7 @@ export class FakeConnection implements Connection {
   attachTopicListWatcher(): void {}
   detachTopicListWatcher(): void {}
 
-  /** The socket is gone. */
+  /** Simulates a lost socket. */
   close(error: NotConnectedError = new NotConnectedError("connection reset")): void {
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -143,7 +143,6 @@ export class FakeConnection implements Connection {
     handler?.onConnectionClosed(error);
   }
 
-  /** True while a producer listens. */
   get hasProducer(): boolean {
     return this.#handler !== undefined;
   }
@@ -152,7 +151,7 @@ export class FakeConnection implements Connection {
     this.#handler?.onSendReceipt({ producerId: 1, sequenceId, messageId: { ledgerId, entryId } });
   }
 
-  /** Receipts for everything written from this frame on. */
+  /** Sends a receipt for every frame from this index on. */
   receiptAll(fromFrame = 0): void {
     for (const [index, send] of this.sends().entries()) {
       if (index >= fromFrame) this.receipt(send.sequenceId, 7, index);
@@ -163,24 +162,24 @@ export class FakeConnection implements Connection {
     this.#handler?.onSendError({ producerId: 1, sequenceId, error: ServerError[error], message: `test ${error}` });
   }
 
-  /** CLOSE_PRODUCER, as after an unload. */
+  /** Simulates CLOSE_PRODUCER from the broker, as after an unload. */
   closeProducer(hint?: BrokerUrls): void {
     const handler = this.#handler;
     this.#handler = undefined;
     handler?.onClosedByBroker(hint);
   }
 
-  /** TOPIC_MIGRATED. */
+  /** Simulates TOPIC_MIGRATED. */
   migrate(urls: BrokerUrls): void {
     this.#handler?.onTopicMigrated(urls);
   }
 
-  /** Everything written, decoded. Checks the checksums on the way. */
+  /** Decodes all written frames and verifies their checksums. */
   sends(): WrittenSend[] {
     return this.frames.map((frame) => decodeSend(frame));
   }
 
-  /** The texts of all messages written, in order. */
+  /** Returns the payloads of all written messages, in order. */
   texts(): string[] {
     return this.sends().flatMap((send) => send.messages.map((message) => message.text));
   }
@@ -190,7 +189,7 @@ export class FakeConnection implements Connection {
   }
 }
 
-/** The error that a broker's ERROR becomes. */
+/** Creates the client error for a broker error code. */
 export function brokerError(error: keyof typeof ServerError): Error {
   return fromServerError(ServerError[error], `test ${error}`);
 }

@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 
-// B29
 describe("flush", () => {
-  it("publishes the open batch at once and waits for its receipt", async () => {
+  it("sends the open batch immediately and waits for its receipt", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxPublishDelayMs: 2000 });
     const sends = ["a", "b"].map((value) => send(producer, { value }));
@@ -26,7 +25,7 @@ describe("flush", () => {
     expect(await outcomes([before, after])).toEqual(["sent", "pending"]);
   });
 
-  it("waits for what was sent while disconnected", async () => {
+  it("waits for messages sent while disconnected", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const before = send(producer, { value: "a" });
@@ -40,7 +39,7 @@ describe("flush", () => {
     expect(await outcomes([before, during])).toEqual(["sent", "sent"]);
   });
 
-  it("waits for what waits for room", async () => {
+  it("waits for blocked sends", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ maxPendingMessages: 1, blockIfQueueFull: true, batchingEnabled: false });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -54,9 +53,9 @@ describe("flush", () => {
   });
 
   it.each([
-    ["of places", { maxPendingMessages: 2 }, 0],
-    ["of memory", {}, 600],
-  ])("publishes batches that others wait behind for want %s, without their publish delay", async (_, bound, memory) => {
+    ["maxPendingMessages", { maxPendingMessages: 2 }, 0],
+    ["the memory limit", {}, 600],
+  ])("skips the publish delay when sends are blocked by %s", async (_, bound, memory) => {
     const broker = new FakeBroker(memory);
     const options = { blockIfQueueFull: true, batchingMaxPublishDelayMs: 10_000, sendTimeoutMs: 0, ...bound };
     const producer = await broker.create(options);
@@ -74,13 +73,13 @@ describe("flush", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent", "sent", "sent"]);
   });
 
-  it("resolves at once when nothing is pending", async () => {
+  it("resolves immediately when nothing is pending", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     await producer.flush();
   });
 
-  it("resolves when earlier sends fail, which is for them to tell", async () => {
+  it("resolves even if earlier sends fail", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ sendTimeoutMs: 100 });
     const sent = send(producer, { value: "a" });
@@ -90,7 +89,7 @@ describe("flush", () => {
     expect(await outcome(sent)).toBe("TIMEOUT");
   });
 
-  it("gives up waiting when its signal is aborted, and nothing else changes", async () => {
+  it("rejects on abort without affecting pending sends", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const sent = send(producer, { value: "a" });

@@ -19,23 +19,23 @@ function create(
   return createProducer(resolved, { ...broker.context, ...context }, { partitions, partitionIndex: -1 });
 }
 
-describe("interceptors of a producer", () => {
-  it("change a message one after the other, and learn of its outcome before the application", async () => {
+describe("producer interceptors", () => {
+  it("transform a message in order and see its result before the caller", async () => {
     const broker = new FakeBroker();
-    const told: unknown[] = [];
-    const adding = (letter: string): ProducerInterceptor<string> => ({
-      beforeSend: (_producer, message) => ({ ...message, value: `${String(message.value)}${letter}` }),
-      onSendAcknowledgement: (_producer, { value }, id, error) => told.push([letter, value, id?.entry, error]),
+    const calls: unknown[] = [];
+    const adding = (suffix: string): ProducerInterceptor<string> => ({
+      beforeSend: (_producer, message) => ({ ...message, value: `${String(message.value)}${suffix}` }),
+      onSendAcknowledgement: (_producer, { value }, id, error) => calls.push([suffix, value, id?.entry, error]),
     });
     const producer = await create(broker, [adding("a"), adding("b")]);
-    const sent = producer.send({ value: "m-" }).then(() => told.push("application"));
+    const sent = producer.send({ value: "m-" }).then(() => calls.push("application"));
     expect(broker.connection.texts()).toEqual(["m-ab"]);
     broker.connection.receipt(0, 7, 3);
     await sent;
-    expect(told).toEqual([["a", "m-ab", 3, undefined], ["b", "m-ab", 3, undefined], "application"]);
+    expect(calls).toEqual([["a", "m-ab", 3, undefined], ["b", "m-ab", 3, undefined], "application"]);
   });
 
-  it("learn of failures, those of messages that cannot be sent included", async () => {
+  it("are notified of validation and broker errors", async () => {
     const broker = new FakeBroker();
     const codes: unknown[] = [];
     const onSendAcknowledgement = (...[, , id, error]: unknown[]): void => {
@@ -52,8 +52,7 @@ describe("interceptors of a producer", () => {
     ]);
   });
 
-  // B41
-  it("break nothing when they throw or reject", async () => {
+  it("do not affect the producer when they throw or reject", async () => {
     const broker = new FakeBroker();
     const logged: unknown[] = [];
     const logger = { ...broker.context.logger, error: (message: string) => logged.push(message) };
@@ -75,22 +74,22 @@ describe("interceptors of a producer", () => {
     expect(logged).toHaveLength(6);
   });
 
-  it("are closed once, and the client forgets the producer that it handed out", async () => {
+  it("are closed once, and the client unregisters the wrapping producer", async () => {
     const broker = new FakeBroker();
     let closes = 0;
-    const forgotten: unknown[] = [];
+    const unregistered: unknown[] = [];
     const onClosed = (closable: unknown): void => {
-      forgotten.push(closable);
+      unregistered.push(closable);
     };
     for (const partitions of [0, 2]) {
       const producer = await create(broker, [{ close: () => (closes += 1) }], { onClosed }, partitions);
       await Promise.all([producer.close(), producer.close()]);
-      expect(forgotten.splice(0)).toEqual([producer]);
+      expect(unregistered.splice(0)).toEqual([producer]);
     }
     expect(closes).toBe(2);
   });
 
-  it("are not called for a producer that could not be made", async () => {
+  it("are not called when producer creation fails", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = brokerError("AuthorizationError");

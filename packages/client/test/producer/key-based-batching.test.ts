@@ -4,8 +4,8 @@ import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 const KEY_BASED = { batchingType: "KeyBased" } as const;
 
 describe("key-based batching", () => {
-  // B26
-  it("makes a batch of each key and publishes them in the order of their last sequence ids", async () => {
+  // Deduplication would drop a batch whose sequence id is lower than the previous one.
+  it("builds one batch per key and sends them in order of last sequence id", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(KEY_BASED);
     const sends = ["a", "b", "c", "b", "a", "b"].map((key, index) => send(producer, { key, value: `${key}${index}` }));
@@ -30,7 +30,7 @@ describe("key-based batching", () => {
     expect(producer.lastSequenceId).toBe(5n);
   });
 
-  it("goes by the ordering key before the key, and keeps keys of text and of bytes apart", async () => {
+  it("prefers the ordering key, and distinguishes string and binary keys", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(KEY_BASED);
     send(producer, { key: "a", orderingKey: Buffer.from("o"), value: "1" }).catch(() => {});
@@ -47,7 +47,7 @@ describe("key-based batching", () => {
     ]);
   });
 
-  it("goes by the batcher of the application, whose failure rejects the message alone", async () => {
+  it("uses a custom batcher and rejects only the messages it fails on", async () => {
     const broker = new FakeBroker();
     const batcher = ({
       properties,
@@ -69,7 +69,7 @@ describe("key-based batching", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "INVALID_MESSAGE", "INVALID_MESSAGE", "sent"]);
   });
 
-  it("counts all keys together for its limits", async () => {
+  it("applies its limits across all keys", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...KEY_BASED, batchingMaxMessages: 3, batchingMaxBytes: 10 });
     for (const key of ["a", "b", "c"]) send(producer, { key, value: "1" }).catch(() => {});
@@ -78,7 +78,7 @@ describe("key-based batching", () => {
     expect(broker.connection.texts().slice(3)).toEqual(["123456"]);
   });
 
-  it("sends everything again in the same order after a reconnect", async () => {
+  it("resends batches in the same order after a reconnect", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create(KEY_BASED);
     const sends = ["a", "b", "a"].map((key) => send(producer, { key, value: key }));

@@ -7,7 +7,7 @@ import { reactions } from "../util/manual-clock.ts";
 import { brokerError } from "./fake-connection.ts";
 import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
 
-/** A lazy producer of 3 partitions, of which the first is started; the key names the partition. */
+/** Creates a lazy producer with 3 partitions and the first one started. The key selects the partition. */
 function create(broker: FakeBroker, options: Partial<ProducerOptions<string>> = {}): Promise<Producer<string>> {
   const resolved = resolveProducerOptions<string>({
     topic: TOPIC,
@@ -21,7 +21,7 @@ function create(broker: FakeBroker, options: Partial<ProducerOptions<string>> = 
   return createPartitionedProducer(resolved, broker.context, 3);
 }
 
-it("starts a partition with its first message, and goes on after the broker's last sequence id", async () => {
+it("starts a partition on its first send and continues from the broker's last sequence id", async () => {
   const broker = new FakeBroker();
   const producer = await create(broker);
   expect(broker.connections).toHaveLength(1);
@@ -45,7 +45,7 @@ it("starts a partition with its first message, and goes on after the broker's la
   expect(broker.connections.filter(({ hasProducer }) => hasProducer)).toEqual([]);
 });
 
-it("counts what waits for the start for its limits, and ends it with the send timeout", async () => {
+it("applies the queue limit and send timeout while a partition starts", async () => {
   const broker = new FakeBroker(2000);
   const producer = await create(broker, { maxPendingMessages: 2, sendTimeoutMs: 1000 });
   broker.prepare = (connection) => {
@@ -60,7 +60,7 @@ it("counts what waits for the start for its limits, and ends it with the send ti
   expect(broker.memory.used).toBe(0);
 });
 
-it("fails what was sent to a partition that refuses, and tries again with the next message", async () => {
+it("rejects sends when a partition fails to start, and retries on the next send", async () => {
   const broker = new FakeBroker();
   const producer = await create(broker);
   broker.prepare = (connection) => {
@@ -76,13 +76,13 @@ it("fails what was sent to a partition that refuses, and tries again with the ne
   expect(broker.memory.used).toBe(0);
 });
 
-it("attaches to all partitions at once when it is to have them for itself", async () => {
+it("connects all partitions eagerly in Exclusive mode", async () => {
   const broker = new FakeBroker();
   await create(broker, { accessMode: "Exclusive" });
   expect(broker.connections).toHaveLength(3);
 });
 
-it("closes at once without draining while a partition is being started", async () => {
+it("closes immediately with drain: false while a partition starts", async () => {
   const broker = new FakeBroker();
   const producer = await create(broker);
   broker.prepare = (connection) => {

@@ -8,10 +8,10 @@ type Fields = Partial<Omit<SingleMessageMetadata, "payloadSize">>;
 const FIELDS: readonly [name: string, message: Partial<ProducerMessage<string>>, expected: Fields][] = [
   ["key", { key: "k" }, { partitionKey: "k" }],
   ["empty key", { key: "" }, { partitionKey: "" }],
-  ["key as bytes", { key: Uint8Array.of(0, 255) }, { partitionKey: "AP8=", partitionKeyB64Encoded: true }],
+  ["binary key", { key: Uint8Array.of(0, 255) }, { partitionKey: "AP8=", partitionKeyB64Encoded: true }],
   ["orderingKey", { orderingKey: Buffer.from("o") }, { orderingKey: Buffer.from("o") }],
   ["properties", { properties: { a: "1", "": "" } }, { properties: [kv("a", "1"), kv("", "")] }],
-  ["no properties", { properties: {} }, { properties: undefined }],
+  ["empty properties", { properties: {} }, { properties: undefined }],
   ["eventTime", { eventTime: 1_700_000_000_123.9 }, { eventTime: 1_700_000_000_123 }],
   ["eventTime as Date", { eventTime: new Date(86_400_000) }, { eventTime: 86_400_000 }],
   ["sequenceId", { sequenceId: 12 }, { sequenceId: 12 }],
@@ -24,7 +24,7 @@ function kv(key: string, value: string): { key: string; value: string } {
   return { key, value };
 }
 
-/** The fields of the message under test: alone, or as the second of a batch whose first has none of them. */
+/** Returns a message's metadata, sent either alone or second in a batch after a message without fields. */
 async function published(
   message: Partial<ProducerMessage<string>>,
   batchingEnabled: boolean,
@@ -38,9 +38,8 @@ async function published(
   return batchingEnabled ? entry?.messages[1]?.single : entry?.metadata;
 }
 
-// B31
 describe.each([
-  ["by itself", false],
+  ["sent alone", false],
   ["in a batch", true],
 ])("a message %s", (_, batchingEnabled) => {
   it.each(FIELDS)("carries its %s", async (_name, message, expected) => {
@@ -53,7 +52,7 @@ describe.each([
 });
 
 describe("a message", () => {
-  it("carries the schema version that the broker gave", async () => {
+  it("carries the schema version assigned by the broker", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = { schemaVersion: Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 3) };
@@ -70,7 +69,7 @@ describe("a message", () => {
     expect(broker.connection.producerRequests[0]?.schema?.type).toBe(1);
   });
 
-  it("carries no schema version where the topic has none", async () => {
+  it("carries no schema version if the topic has no schema", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = { schemaVersion: new Uint8Array() };
@@ -80,8 +79,7 @@ describe("a message", () => {
     expect(broker.connection.sends()[0]?.metadata.schemaVersion).toBeUndefined();
   });
 
-  // B33
-  it("without a value differs from one with an empty value, alone and in a batch", async () => {
+  it("distinguishes null from an empty value, batched or not", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     void send(producer, { value: null });
@@ -109,7 +107,7 @@ describe("a message", () => {
     expect(full?.metadata.compression).toBeDefined();
   });
 
-  it("is delivered not before the time given", async () => {
+  it("carries its delivery time", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const now = broker.clock.now();
@@ -140,7 +138,7 @@ describe("a message", () => {
     ["deliverAfterMs", { value: "v", deliverAfterMs: 1, deliverAt: 1 }],
     ["replicationClusters", { value: "v", replicationClusters: "west" }],
     ["replicationClusters", { value: "v", replicationClusters: ["west"], disableReplication: true }],
-  ])("with a bad %s is refused by name (%#)", async (field, message) => {
+  ])("with an invalid %s is rejected with an error that names the field (%#)", async (field, message) => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const error = await send(producer, message as ProducerMessage<string>).catch((reason: unknown) => reason);
@@ -149,7 +147,7 @@ describe("a message", () => {
     expect(producer.statistics().pendingQueueSize).toBe(0);
   });
 
-  it("whose value the schema refuses is rejected with the schema's error as cause", async () => {
+  it("that fails to encode is rejected with the schema's error as the cause", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
     const error = await send(producer, { value: 5 as unknown as string }).catch((reason: unknown) => reason);
@@ -170,7 +168,7 @@ describe("a message", () => {
     }
   });
 
-  it("is copied too while it waits for room", async () => {
+  it("is also copied when the send blocks", async () => {
     const broker = new FakeBroker();
     const shared = Buffer.alloc(1);
     const schema = { info: undefined, encode: (): Uint8Array => shared, decode: (): string => "" };
@@ -186,7 +184,7 @@ describe("a message", () => {
 });
 
 describe("sequence ids", () => {
-  it("start after initialSequenceId and go on after the highest one given", async () => {
+  it("start after initialSequenceId and continue from the highest explicit id", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ initialSequenceId: 9, batchingEnabled: false });
     expect(producer.lastSequenceId).toBe(9n);
@@ -194,7 +192,7 @@ describe("sequence ids", () => {
     expect(broker.connection.sends().map((entry) => entry.sequenceId)).toEqual([10, 20, 21]);
   });
 
-  it("pass 2^53 without losing a bit", async () => {
+  it("pass 2^53 without losing precision", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ initialSequenceId: 2n ** 53n - 2n, batchingMaxMessages: 3 });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -205,7 +203,7 @@ describe("sequence ids", () => {
     expect(producer.lastSequenceId).toBe(2n ** 53n + 1n);
   });
 
-  it("end at 2^63 - 1 with an error, not with a negative id", async () => {
+  it("fail at 2^63 - 1 instead of overflowing", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ initialSequenceId: 2n ** 63n - 1n });
     expect(await outcome(send(producer, { value: "v" }))).toBe("INVALID_MESSAGE");

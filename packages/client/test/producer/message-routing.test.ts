@@ -10,7 +10,7 @@ const BASE: RoutingOptions<string> = {
   monotonicNow: () => 0,
 };
 
-/** Partitions that the Java client chose, by number of partitions. Users of a mixed fleet rely on them (B23). */
+/** The Java client's choices by partition count. Producers in both languages must agree on them. */
 const JAVA: readonly (readonly [key: string, scheme: HashingScheme, expected: Readonly<Record<number, number>>])[] = [
   ["", "JavaStringHash", { 1: 0, 2: 0, 3: 0, 7: 0, 16: 0 }],
   ["a", "JavaStringHash", { 1: 0, 2: 1, 3: 1, 7: 6, 16: 1 }],
@@ -45,7 +45,7 @@ const JAVA: readonly (readonly [key: string, scheme: HashingScheme, expected: Re
   ["ÿ", "Murmur3_32Hash", { 1: 0, 2: 0, 3: 1, 7: 0, 16: 14 }],
 ];
 
-it("sends a key where the Java client sends it", () => {
+it("routes keys to the same partitions as the Java client", () => {
   for (const [key, hashingScheme, expected] of JAVA) {
     for (const [count, partition] of Object.entries(expected)) {
       const router = createMessageRouter({ ...BASE, hashingScheme }, Number(count));
@@ -55,14 +55,14 @@ it("sends a key where the Java client sends it", () => {
   }
 });
 
-it("hashes the base64 text of a key of bytes, as the Java client does", () => {
+it("hashes a binary key as base64, as the Java client does", () => {
   const router = createMessageRouter(BASE, 7);
   const key = Buffer.from([1, 2, 250]);
   const topic = { numPartitions: 7 };
   expect(router({ value: "v", key }, topic)).toBe(router({ value: "v", key: key.toString("base64") }, topic));
 });
 
-it("lets a key decide before the mode, and ignores the ordering key", () => {
+it("routes by key in SinglePartition mode and ignores the ordering key", () => {
   const router = createMessageRouter({ ...BASE, mode: "SinglePartition" }, 3);
   const topic = { numPartitions: 3 };
   expect(router({ value: "v", key: "b" }, topic)).toBe(2);
@@ -74,12 +74,12 @@ it("keeps a single partition when the topic grows", () => {
   expect([4, 4, 8].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([2, 2, 2]);
 });
 
-it("takes the partitions in turn without batches, from a place chosen by chance", () => {
+it("routes round-robin from a random partition when batching is off", () => {
   const router = createMessageRouter(BASE, 3);
   expect([3, 3, 3, 4, 4].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([1, 2, 0, 1, 2]);
 });
 
-it("stays with a partition for the interval when messages share batches", () => {
+it("stays on a partition for the switch interval when batching", () => {
   let now = 1000;
   const router = createMessageRouter({ ...BASE, switchIntervalMs: 10, monotonicNow: () => now }, 3);
   const chosen = [0, 9, 10, 19, 20, 35].map((elapsed) => {
@@ -89,7 +89,7 @@ it("stays with a partition for the interval when messages share batches", () => 
   expect(chosen).toEqual([1, 1, 2, 2, 0, 1]);
 });
 
-it("leaves everything to a router of the application, keys included", () => {
+it("uses a custom router even for keyed messages", () => {
   const router = createMessageRouter<string>(
     { ...BASE, mode: "CustomPartition", router: ({ value }) => value?.length ?? 0 },
     3,

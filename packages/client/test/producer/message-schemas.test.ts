@@ -24,19 +24,19 @@ beforeEach(() => {
   };
 });
 
-/** A promise whose rejection a test looks at later, or not at all. */
-function kept<T>(promise: Promise<T>): Promise<T> {
+/** Avoids an unhandled rejection if the promise is checked later or not at all. */
+function ignoreRejection<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;
 }
 
-/** The last byte of the schema version of each entry, with its texts. */
+/** Returns each entry's last schema version byte and its payloads. */
 const written = (): unknown[] =>
   broker.connection
     .sends()
     .map(({ metadata, messages }) => [metadata.schemaVersion?.at(-1), messages.map(({ text }) => text).join("")]);
 
-it("are registered once; what comes behind waits, in its order", async () => {
+it("registers a per-message schema once and holds later messages in order", async () => {
   const producer = await broker.create();
   const number: Schema<number> = { ...BuiltIn.int8, encode: (value) => Buffer.from(String(value)) };
   const sends = [
@@ -59,29 +59,29 @@ it("are registered once; what comes behind waits, in its order", async () => {
   broker.connection.receiptAll();
   await flushed;
   expect(await outcomes(sends)).toEqual(["sent", "sent", "sent", "sent"]);
-  void kept(producer.send({ value: 3, schema: number }));
+  void ignoreRejection(producer.send({ value: 3, schema: number }));
   await producer.close({ drain: false });
   expect(registered).toHaveLength(1);
 });
 
-it("that are refused fail their message alone, and are asked for again", async () => {
+it("fails only the message whose schema is rejected, and retries registration on the next", async () => {
   const producer = await broker.create({ batchingEnabled: false });
   const schema = BuiltIn.int8;
-  const sends = [kept(producer.send({ value: 1, schema })), producer.send({ value: "b" })];
+  const sends = [ignoreRejection(producer.send({ value: 1, schema })), producer.send({ value: "b" })];
   await reactions();
   registered[0]?.answer(new IncompatibleSchemaError("no"));
   await reactions();
   broker.connection.receiptAll();
   expect(await outcomes(sends)).toEqual(["INCOMPATIBLE_SCHEMA", "sent"]);
-  void kept(producer.send({ value: 1, schema }));
+  void ignoreRejection(producer.send({ value: 1, schema }));
   await reactions();
   expect(registered).toHaveLength(2);
 });
 
-it("are none for bytes: the message has no version then", async () => {
+it("sends no schema version for Schema.bytes", async () => {
   const producer = await broker.create({ batchingEnabled: false });
-  void kept(producer.send({ value: Buffer.from("raw"), schema: BuiltIn.bytes }));
-  void kept(producer.send({ value: "text" }));
+  void ignoreRejection(producer.send({ value: Buffer.from("raw"), schema: BuiltIn.bytes }));
+  void ignoreRejection(producer.send({ value: "text" }));
   expect(written()).toEqual([
     [undefined, "raw"],
     [0, "text"],
@@ -89,15 +89,18 @@ it("are none for bytes: the message has no version then", async () => {
   await producer.close({ drain: false });
 });
 
-it("end with the producer: nothing stays unsettled", async () => {
+it("rejects messages that are waiting for a schema on close", async () => {
   const producer = await broker.create();
-  const sends = [kept(producer.send({ value: 1, schema: BuiltIn.int8 })), kept(producer.send({ value: "b" }))];
+  const sends = [
+    ignoreRejection(producer.send({ value: 1, schema: BuiltIn.int8 })),
+    ignoreRejection(producer.send({ value: "b" })),
+  ];
   await reactions();
   await producer.close({ drain: false });
   expect(await outcomes(sends)).toEqual(["ALREADY_CLOSED", "ALREADY_CLOSED"]);
 });
 
-it("outlive a connection: they are registered on the next", async () => {
+it("retries schema registration after a reconnect", async () => {
   const producer = await broker.create({ batchingEnabled: false });
   const sent = producer.send({ value: 1, schema: BuiltIn.int8 });
   await reactions();

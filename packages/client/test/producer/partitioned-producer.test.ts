@@ -8,17 +8,17 @@ import { reactions } from "../util/manual-clock.ts";
 import { brokerError, type FakeConnection } from "./fake-connection.ts";
 import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
 
-/** A broker with a partitioned topic; each partition has a connection of its own. */
+/** A fake broker with one connection per partition. */
 class PartitionedFixture {
   readonly broker = new FakeBroker();
   partitions = 3;
-  readonly asked: unknown[] = [];
+  readonly lookups: unknown[] = [];
   lookupError: Error | undefined;
 
   create(options: Partial<ProducerOptions<string>> = {}, signal?: AbortSignal): Promise<Producer<string>> {
     const lookup = {
       partitions: async (_topic: string, { autoCreate }: { autoCreate?: boolean }): Promise<number> => {
-        this.asked.push(autoCreate);
+        this.lookups.push(autoCreate);
         if (this.lookupError !== undefined) throw this.lookupError;
         return this.partitions;
       },
@@ -39,12 +39,12 @@ class PartitionedFixture {
       ({ producerRequests }) => producerRequests[0]?.topic === `${TOPIC}-partition-${partition}`,
     );
     const newest = connections.at(-1);
-    if (newest === undefined) throw new Error(`no producer of partition ${partition}`);
+    if (newest === undefined) throw new Error(`no producer for partition ${partition}`);
     return newest;
   }
 }
 
-describe("a producer of a partitioned topic", () => {
+describe("partitioned producer", () => {
   it("adds up the statistics of its partitions", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ messageRouter: ({ key }) => Number(key) });
@@ -58,7 +58,7 @@ describe("a producer of a partitioned topic", () => {
     expect([...statistics.partitions.values()].map(({ numMsgsSent }) => numMsgsSent)).toEqual([1, 0, 2]);
   });
 
-  it("attaches to each partition by its name and with its own session", async () => {
+  it("connects to each partition with its own session", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ name: "p" });
     expect(fixture.broker.connections).toHaveLength(3);
@@ -70,7 +70,7 @@ describe("a producer of a partitioned topic", () => {
     expect([producer.topic, producer.name, producer.state]).toEqual([TOPIC, "p", "ready"]);
   });
 
-  it("puts the partition into the ids of its messages", async () => {
+  it("includes the partition index in message ids", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create();
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -80,7 +80,7 @@ describe("a producer of a partitioned topic", () => {
     expect(producer.lastSequenceId).toBe(0n);
   });
 
-  it("keeps the order of each partition over a reconnect while the others go on", async () => {
+  it("preserves a partition's order across a reconnect while the others continue", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ messageRouter: ({ key }) => Number(key) });
     const states: string[] = [];
@@ -98,7 +98,7 @@ describe("a producer of a partitioned topic", () => {
     expect(states).toEqual(["reconnecting", "ready"]);
   });
 
-  it("goes on without a partition that has failed, and fails with the last one", async () => {
+  it("continues after one partition fails, and fails once all have", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ messageRouter: ({ key }) => Number(key) });
     const states: string[] = [];
@@ -135,7 +135,7 @@ describe("a producer of a partitioned topic", () => {
     expect(await outcome(flushed)).toBe("resolved");
   });
 
-  it("closes all partitions after what they hold is stored, and leaves no timer", async () => {
+  it("drains and closes all partitions and leaves no timer", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create();
     const sent = send(producer, { value: "a" });
@@ -151,7 +151,7 @@ describe("a producer of a partitioned topic", () => {
     expect(fixture.broker.clock.pendingTimers).toBe(0);
   });
 
-  it("shares the bound of messages among the partitions", async () => {
+  it("splits maxPendingMessagesAcrossPartitions between the partitions", async () => {
     const fixture = new PartitionedFixture();
     const options = { maxPendingMessagesAcrossPartitions: 7, messageRouter: () => 1 };
     const producer = await fixture.create(options);
@@ -159,7 +159,7 @@ describe("a producer of a partitioned topic", () => {
     expect(await outcomes(sends)).toEqual(["pending", "pending", "PRODUCER_QUEUE_IS_FULL"]);
   });
 
-  it("rejects a send whose router throws or names no partition", async () => {
+  it("rejects a send if the router throws or returns an invalid partition", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({
       messageRouter: ({ key }) => {
@@ -174,7 +174,7 @@ describe("a producer of a partitioned topic", () => {
   });
 });
 
-describe("creating one", () => {
+describe("creating a partitioned producer", () => {
   it("fails with the error of one partition and closes the others", async () => {
     const fixture = new PartitionedFixture();
     let made = 0;
@@ -190,7 +190,7 @@ describe("creating one", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it("waits for exclusive partitions one after the other, so that two producers cannot block each other", async () => {
+  it("acquires WaitForExclusive partitions sequentially to avoid deadlock", async () => {
     const fixture = new PartitionedFixture();
     const abort = new AbortController();
     fixture.broker.prepare = (connection) => {
@@ -206,27 +206,27 @@ describe("creating one", () => {
   });
 });
 
-describe("a topic that gets more partitions", () => {
-  it("is published to in full after the interval, without creating anything by asking", async () => {
+describe("partition discovery", () => {
+  it("uses new partitions after the interval, without auto-creating the topic", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ autoUpdatePartitionsIntervalMs: 5000 });
     fixture.partitions = 4;
     await fixture.broker.clock.advance(5000);
-    expect(fixture.asked).toEqual([false]);
+    expect(fixture.lookups).toEqual([false]);
     const sends = ["a", "b", "c", "d"].map((value) => send(producer, { value }));
     for (const index of [0, 1, 2, 3]) fixture.connection(index).receiptAll();
     expect((await Promise.all(sends)).map(({ partitionIndex }) => partitionIndex)).toEqual([0, 1, 2, 3]);
     await producer.close();
   });
 
-  it("keeps what it has when the topic shrinks, is gone or cannot be asked, and asks again", async () => {
+  it("keeps existing partitions and retries when the count drops or the lookup fails", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ autoUpdatePartitionsIntervalMs: 5000 });
     fixture.partitions = 0;
     await fixture.broker.clock.advance(5000);
     fixture.lookupError = brokerError("TopicNotFound");
     await fixture.broker.clock.advance(5000);
-    expect([fixture.asked.length, producer.state, fixture.broker.connections.length]).toEqual([2, "ready", 3]);
+    expect([fixture.lookups.length, producer.state, fixture.broker.connections.length]).toEqual([2, "ready", 3]);
     fixture.lookupError = undefined;
     fixture.partitions = 5;
     await fixture.broker.clock.advance(5000);
@@ -234,7 +234,7 @@ describe("a topic that gets more partitions", () => {
     await producer.close();
   });
 
-  it("takes none of the new partitions into use while one of them refuses", async () => {
+  it("adds no new partitions while one of them fails to connect", async () => {
     const fixture = new PartitionedFixture();
     await fixture.create({ autoUpdatePartitionsIntervalMs: 5000 });
     fixture.partitions = 5;
@@ -248,14 +248,14 @@ describe("a topic that gets more partitions", () => {
     expect(fixture.broker.connections.filter(({ hasProducer }) => hasProducer)).toHaveLength(5);
   });
 
-  it("is not watched without autoUpdatePartitions", async () => {
+  it("is disabled by autoUpdatePartitions: false", async () => {
     const fixture = new PartitionedFixture();
     await fixture.create({ autoUpdatePartitions: false });
     await fixture.broker.clock.advance(200_000);
-    expect(fixture.asked).toEqual([]);
+    expect(fixture.lookups).toEqual([]);
   });
 
-  it("stops being watched when the producer is closed while new partitions are opened", async () => {
+  it("stops when the producer closes while new partitions are connecting", async () => {
     const fixture = new PartitionedFixture();
     const producer = await fixture.create({ autoUpdatePartitionsIntervalMs: 5000 });
     fixture.partitions = 4;

@@ -35,8 +35,8 @@ function writeAll(queue: PendingQueue<number>): number[] {
   return written;
 }
 
-describe("the pending queue", () => {
-  it("gives each entry to be written once, and all of them again after a rewind", () => {
+describe("PendingQueue", () => {
+  it("yields each entry for writing once, and again after a rewind", () => {
     const queue = queueOf(1, 2, 3);
     expect(writeAll(queue)).toEqual([1, 2, 3]);
     expect(writeAll(queue)).toEqual([]);
@@ -63,13 +63,13 @@ describe("the pending queue", () => {
     expect(queue.takeReceipted(2n ** 53n + 1n).kind).toBe("settled");
   });
 
-  it("takes no receipt for an entry that is not written", () => {
+  it("ignores a receipt for an unwritten entry", () => {
     const queue = queueOf(1);
     expect(queue.takeReceipted(1).kind).toBe("stale");
     expect(queue.length).toBe(1);
   });
 
-  it("keeps its mark when entries leave from either side of it", () => {
+  it("keeps its write cursor when entries on either side are removed", () => {
     const queue = queueOf(1, 2, 3, 4, 5);
     queue.markWritten();
     queue.markWritten();
@@ -81,7 +81,7 @@ describe("the pending queue", () => {
     expect(writeAll(queue)).toEqual([3, 5]);
   });
 
-  it("tells that everything before a call has left, whichever way", () => {
+  it("calls whenSettled() back once all earlier entries are removed", () => {
     const queue = queueOf(1, 2);
     let settled = 0;
     queue.whenSettled(() => {

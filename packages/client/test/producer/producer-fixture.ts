@@ -15,15 +15,15 @@ import { FakeConnection } from "./fake-connection.ts";
 
 export const TOPIC = "persistent://public/default/t";
 
-/** A broker as a producer sees it: connections one after the other, or none. */
+/** A fake broker that creates a new connection for each connect. */
 export class FakeBroker {
   readonly clock = new ManualClock();
   readonly connections: FakeConnection[] = [];
   readonly hints: unknown[] = [];
   readonly clusters: unknown[] = [];
-  /** What the next attempts to connect meet; a new connection each time by default. */
+  /** If set, connection attempts fail with this error. */
   isDown: Error | undefined;
-  /** Run on each new connection before it is used. */
+  /** Runs on each new connection before it is used. */
   prepare: (connection: FakeConnection) => void = () => {};
   readonly memory: Limiter;
   closedProducers = 0;
@@ -59,11 +59,11 @@ export class FakeBroker {
     return createPartitionProducer(resolve(options), this.context, -1);
   }
 
-  /** Lets the session's first back-off pass, so that it connects again. */
+  /** Advances the clock past the first backoff, so that the producer reconnects. */
   async reconnect(): Promise<FakeConnection> {
     const before = this.connections.length;
     await this.clock.advance(100);
-    if (this.connections.length === before) throw new Error("the producer did not connect again");
+    if (this.connections.length === before) throw new Error("the producer did not reconnect");
     return this.connection;
   }
 
@@ -82,7 +82,7 @@ function resolve(options: Partial<ProducerOptions<string>>): ReturnType<typeof r
   return resolveProducerOptions({ topic: TOPIC, schema: Schema.string, ...options });
 }
 
-/** How a promise ended so far: its value, the code of its error, or "pending". */
+/** Returns a promise's value, its error code, or "pending". */
 export async function outcome(promise: Promise<unknown>): Promise<unknown> {
   let state: unknown = "pending";
   promise.then(
@@ -97,13 +97,13 @@ export async function outcome(promise: Promise<unknown>): Promise<unknown> {
   return state;
 }
 
-/** {@link outcome} of each, where a value counts as "sent". */
+/** Like {@link outcome} for each promise, but reports a value as "sent". */
 export async function outcomes(promises: readonly Promise<unknown>[]): Promise<string[]> {
   const states = await Promise.all(promises.map((promise) => outcome(promise)));
   return states.map((state) => (typeof state === "string" ? state : "sent"));
 }
 
-/** send() whose rejection a test looks at later, or not at all. */
+/** Sends without causing an unhandled rejection if the result is checked later or not at all. */
 export function send(
   producer: Producer<string>,
   message: ProducerMessage<string>,

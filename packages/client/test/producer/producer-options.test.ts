@@ -3,7 +3,7 @@ import type { InvalidConfigurationError } from "../../src/errors.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
 
-describe("the options of a producer", () => {
+describe("producer options", () => {
   it("have the Java client's defaults", () => {
     expect(resolveProducerOptions({ topic: "t" })).toEqual({
       topic: "t",
@@ -49,7 +49,7 @@ describe("the options of a producer", () => {
     expect(Object.isFrozen(resolved)).toBe(true);
   });
 
-  it("need a messageRouter exactly with CustomPartition", () => {
+  it("require messageRouter and CustomPartition together", () => {
     const messageRouter = (): number => 0;
     expect(resolveProducerOptions({ topic: "t", messageRouter }).messageRoutingMode).toBe("CustomPartition");
     expect(() => resolveProducerOptions({ topic: "t", messageRoutingMode: "CustomPartition" })).toThrow(
@@ -60,21 +60,21 @@ describe("the options of a producer", () => {
     );
   });
 
-  it("take either a batcher or a batching type", () => {
+  it("reject batcher together with batchingType", () => {
     const batcher = (): string => "";
     expect(resolveProducerOptions({ topic: "t", batcher }).batcher).toBe(batcher);
     expect(() => resolveProducerOptions({ topic: "t", batcher, batchingType: "KeyBased" })).toThrow(
-      /batchingType must be left out/u,
+      /batchingType must be omitted/u,
     );
   });
 
-  it("take a size of chunks only with chunking", () => {
+  it("reject chunkMaxMessageSizeBytes without chunkingEnabled", () => {
     expect(() => resolveProducerOptions({ topic: "t", chunkMaxMessageSizeBytes: 9 })).toThrow(
-      /chunkMaxMessageSizeBytes must be left out/u,
+      /chunkMaxMessageSizeBytes must be omitted/u,
     );
   });
 
-  it("take a sequence id as number or bigint, from -1", () => {
+  it("accept initialSequenceId as a number or bigint from -1", () => {
     const ids = [-1, 5n, 2n ** 60n].map(
       (initialSequenceId) => resolveProducerOptions({ topic: "t", initialSequenceId }).initialSequenceId,
     );
@@ -118,7 +118,7 @@ describe("the options of a producer", () => {
     ["ZLIB", 10, false],
     ["ZSTD", 22, true],
     ["ZSTD", 0, false],
-  ] as const)("know the levels of %s: %i", (compressionType, compressionLevel, isValid) => {
+  ] as const)("validate %s compression level %i", (compressionType, compressionLevel, isValid) => {
     const resolve = (): unknown => resolveProducerOptions({ topic: "t", compressionType, compressionLevel });
     if (isValid) expect(resolve()).toMatchObject({ compressionLevel });
     else expect(resolve).toThrow(/compressionLevel must be/);

@@ -21,7 +21,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 ) as fc.Arbitrary<Step>;
 
-/** The broker's side of all connections: what it stored under which id, and what it refused. */
+/** Models the broker's storage across all connections. */
 class Store {
   readonly stored = new Map<bigint, readonly string[]>();
   readonly #answered = new Map<FakeConnection, number>();
@@ -51,10 +51,10 @@ class Store {
   }
 }
 
-/** Milliseconds: the package's share locally, more where the environment asks for it. */
+/** Time budget, scaled by PULSEWIRE_FUZZ_SECONDS. */
 const BUDGET_MS = Math.max(500, Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10) * 100);
 
-it("settles every send once, in order, only by its own receipt or a typed error, whatever happens on the way", async () => {
+it("keeps order and settles every send once, with its own receipt or a typed error, under random faults", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.boolean(), async (steps, batchingEnabled) => {
       const broker = new FakeBroker(3000);
@@ -102,10 +102,10 @@ it("settles every send once, in order, only by its own receipt or a typed error,
           case "checksum":
             return store.refuse(connection, "ChecksumError");
           case "full":
-            connection.takesMore = false;
+            connection.isWritable = false;
             return;
           case "drain":
-            connection.takesMore = true;
+            connection.isWritable = true;
             return connection.drain();
           case "flush":
             void producer.flush();
@@ -125,7 +125,7 @@ it("settles every send once, in order, only by its own receipt or a typed error,
   );
 }, 60_000);
 
-/** On one connection sequence ids rise, but for a complete repetition from an older one on. */
+/** Sequence ids increase on a connection, except when a resend restarts from an earlier one. */
 function expectRisingRuns(connection: FakeConnection, sent: number): void {
   let previous = -1;
   let highest = -1;

@@ -4,7 +4,7 @@ import { brokerError } from "./fake-connection.ts";
 import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 
 describe("a producer that loses its connection", () => {
-  it("re-sends unacknowledged messages in order, with the same bytes, before new ones", async () => {
+  it("resends pending messages unchanged and in order, before new ones", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -22,7 +22,7 @@ describe("a producer that loses its connection", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent", "sent", "sent"]);
   });
 
-  it("re-sends after the broker closes the producer, since it drops what comes later without a word", async () => {
+  it("resends after the broker closes the producer", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sent = send(producer, { value: "a" });
@@ -34,7 +34,7 @@ describe("a producer that loses its connection", () => {
     expect(await outcomes([sent, later])).toEqual(["sent", "sent"]);
   });
 
-  it("waits longer each time that receipts come in the wrong order", async () => {
+  it("backs off further after each out-of-order receipt", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     void send(producer, { value: "a" });
@@ -49,7 +49,7 @@ describe("a producer that loses its connection", () => {
     }
   });
 
-  it("follows the broker's hint at once", async () => {
+  it("follows the broker's redirect hint immediately", async () => {
     const broker = new FakeBroker();
     await broker.create();
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
@@ -58,7 +58,7 @@ describe("a producer that loses its connection", () => {
     expect(broker.hints).toEqual([undefined, hint]);
   });
 
-  it("goes where a migrated topic lives when the broker closes the producer", async () => {
+  it("follows a topic migration once the broker closes the producer", async () => {
     const broker = new FakeBroker();
     await broker.create();
     const urls = { brokerServiceUrl: "pulsar://green:6650" };
@@ -67,12 +67,12 @@ describe("a producer that loses its connection", () => {
     await broker.clock.advance(0);
     broker.connection.close();
     await broker.clock.advance(1000);
-    // For good: that cluster is also where the topic is looked up later.
+    // The migration is permanent: later lookups also use the new cluster.
     expect(broker.clusters).toEqual([undefined, urls, urls]);
     expect(broker.hints).toEqual([undefined, undefined, undefined]);
   });
 
-  it("goes where a topic has moved as soon as the broker says so in place of an answer", async () => {
+  it("follows a topic migration that arrives instead of a PRODUCER response", async () => {
     const broker = new FakeBroker();
     const urls = { brokerServiceUrl: "pulsar://green:6650" };
     broker.prepare = (connection) => {
@@ -85,7 +85,7 @@ describe("a producer that loses its connection", () => {
     expect(broker.clusters).toEqual([undefined, urls]);
   });
 
-  it("tells the broker its name, a higher epoch and that the name was the broker's", async () => {
+  it("reuses its broker-assigned name with a higher epoch", async () => {
     const broker = new FakeBroker();
     await broker.create({ properties: { team: "a" } });
     const [first] = broker.connection.producerRequests;
@@ -122,7 +122,7 @@ describe("a producer that loses its connection", () => {
     expect(await outcome(sent)).toBe("pending");
   });
 
-  it("ignores a receipt below the oldest pending entry and attaches anew for one above it", async () => {
+  it("ignores a stale receipt and reconnects after one that skips an entry", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -170,8 +170,8 @@ describe("a producer that loses its connection", () => {
     expect(second.sends().map((send) => send.sequenceId)).toEqual([42]);
   });
 
-  // B22: a frame above the limit makes a broker close the connection, time and again
-  it("rejects what a broker with a lower limit would not take, and sends the rest", async () => {
+  // Otherwise the broker would close the connection on every resend of the oversized frame.
+  it("rejects messages that exceed the new broker's lower limit, and sends the rest", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "x".repeat(100_000), "b"].map((value) => send(producer, { value }));
@@ -185,24 +185,24 @@ describe("a producer that loses its connection", () => {
     expect(await outcomes(sends)).toEqual(["sent", "MESSAGE_TOO_BIG", "sent"]);
   });
 
-  it("writes again only what the socket takes, and goes on when it has drained", async () => {
+  it("pauses on socket backpressure and resumes on drain", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
-    broker.connection.takesMore = false;
+    broker.connection.isWritable = false;
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
     expect(broker.connection.texts()).toEqual(["a"]);
-    broker.connection.takesMore = true;
+    broker.connection.isWritable = true;
     broker.connection.drain();
     expect(broker.connection.texts()).toEqual(["a", "b", "c"]);
     broker.connection.receiptAll();
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent"]);
   });
 
-  it("forgets about a socket that was full when it is gone", async () => {
+  it("ignores backpressure from the previous connection", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const first = broker.connection;
-    first.takesMore = false;
+    first.isWritable = false;
     void send(producer, { value: "a" });
     void send(producer, { value: "b" });
     first.close();
@@ -233,7 +233,6 @@ describe("a producer that loses its connection", () => {
     ]);
   });
 
-  // B34
   it("rejects everything and stops trying when the topic is terminated", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();

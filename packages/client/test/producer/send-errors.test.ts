@@ -3,7 +3,7 @@ import { brokerError } from "./fake-connection.ts";
 import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 
 describe("SEND_ERROR", () => {
-  it("fails only the entry that is not allowed", async () => {
+  it("fails only the affected entry on NotAllowedError", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "b", "c"].map((value) => send(producer, { value }));
@@ -14,7 +14,7 @@ describe("SEND_ERROR", () => {
     expect(producer.state).toBe("ready");
   });
 
-  it("sends everything again on the same connection after a checksum error on its way", async () => {
+  it("resends everything on the same connection after corruption in transit", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "b"].map((value) => send(producer, { value }));
@@ -24,7 +24,7 @@ describe("SEND_ERROR", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent"]);
   });
 
-  it("fails an entry whose bytes were damaged in memory, and sends the others again", async () => {
+  it("fails an entry that was corrupted in memory and resends the others", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sends = ["a", "b"].map((value) => send(producer, { value }));
@@ -39,7 +39,7 @@ describe("SEND_ERROR", () => {
     expect(await outcomes(sends)).toEqual(["CHECKSUM", "sent"]);
   });
 
-  it("ignores a checksum error for an entry that was given up", async () => {
+  it("ignores a checksum error for an entry that has timed out", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false, sendTimeoutMs: 1000 });
     void send(producer, { value: "a" });
@@ -49,7 +49,6 @@ describe("SEND_ERROR", () => {
     expect(broker.connection.texts()).toEqual(["a", "b"]);
   });
 
-  // B34
   it("fails the producer for a terminated topic", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create();
@@ -68,7 +67,7 @@ describe("SEND_ERROR", () => {
   });
 
   it.each(["PersistenceError", "MetadataError", "ServiceNotReady", "UnknownError"] as const)(
-    "attaches anew and sends everything again after %s",
+    "reconnects and resends everything after %s",
     async (error) => {
       const broker = new FakeBroker();
       const producer = await broker.create({ batchingEnabled: false });
@@ -84,7 +83,7 @@ describe("SEND_ERROR", () => {
 });
 
 describe("access modes", () => {
-  it("passes the mode on and gives the topic epoch back at a reconnect", async () => {
+  it("sends the mode, and the topic epoch on reconnect", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = { topicEpoch: 3 };
@@ -100,7 +99,7 @@ describe("access modes", () => {
     await producer.close();
   });
 
-  it("fails the producer for good when another has fenced it off", async () => {
+  it("fails permanently when fenced by another producer", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ accessMode: "Exclusive" });
     const sent = send(producer, { value: "a" });

@@ -13,14 +13,14 @@ function brokerWithLimit(): FakeBroker {
   return broker;
 }
 
-/** What the broker stores of a frame: everything after the command. */
+/** Returns the stored size of a frame: everything after the command. */
 function storedBytes(frame: Uint8Array): number {
   return frame.length - 8 - Buffer.from(frame.buffer, frame.byteOffset, frame.length).readUInt32BE(4);
 }
 
-describe("the size of an entry", () => {
-  // B22
-  it("is refused by the client wherever the store might refuse it, and lets later messages through", async () => {
+describe("the entry size limit", () => {
+  // An entry that the broker accepts but storage rejects would block the producer forever.
+  it("leaves room for storage overhead and does not block later messages", async () => {
     const broker = brokerWithLimit();
     const producer = await broker.create({ batchingEnabled: false });
     let refused = 0;
@@ -52,7 +52,7 @@ describe("the size of an entry", () => {
     expect(await outcome(sent)).toBe("MESSAGE_TOO_BIG");
   });
 
-  it("is that after compression", async () => {
+  it("applies after compression", async () => {
     const broker = brokerWithLimit();
     const producer = await broker.create({ compressionType: "LZ4", batchingEnabled: false });
     const sent = send(producer, { value: "x".repeat(2 * MAX) });
@@ -67,7 +67,7 @@ describe.each<[CompressionType, number]>([
   ["ZSTD", 3],
   ["SNAPPY", 4],
 ])("%s", (compressionType, wireNumber) => {
-  it("compresses the container of a batch and a lone message", async () => {
+  it("compresses both batches and single messages", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ compressionType });
     const value = "Pulsewire ".repeat(100);
@@ -87,7 +87,7 @@ describe.each<[CompressionType, number]>([
   });
 });
 
-it("passes the compression level on", async () => {
+it("applies the compression level", async () => {
   const sizes = [];
   const value = Array.from({ length: 5000 }, (_, index) => `${(index * 7919) % 1000}`).join();
   for (const compressionLevel of [0, 9]) {
@@ -100,7 +100,7 @@ it("passes the compression level on", async () => {
   expect(sizes[1]).toBeLessThan(value.length / 2);
 });
 
-it("gives every frame a checksum over what the broker stores", async () => {
+it("adds a checksum over the stored part of the frame", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });
   void send(producer, { value: "a" });

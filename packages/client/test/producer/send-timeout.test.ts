@@ -3,7 +3,7 @@ import { ConnectError } from "../../src/errors.ts";
 import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 
 describe("the send timeout", () => {
-  it("rejects a message that gets no receipt, and ignores the receipt that comes later", async () => {
+  it("rejects a message without a receipt and ignores the late receipt", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ sendTimeoutMs: 2000, batchingEnabled: false });
     const first = send(producer, { value: "a" });
@@ -19,7 +19,6 @@ describe("the send timeout", () => {
     expect(await outcomes([first, second])).toEqual(["TIMEOUT", "sent"]);
   });
 
-  // B11
   it("runs while disconnected, in order, and leaves the queue empty", async () => {
     const broker = new FakeBroker(10_000_000);
     const producer = await broker.create({ sendTimeoutMs: 2000 });
@@ -42,7 +41,6 @@ describe("the send timeout", () => {
     expect(broker.memory.used).toBe(0);
   });
 
-  // B10
   it("does not keep the producer from recovering", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ sendTimeoutMs: 1000 });
@@ -63,7 +61,7 @@ describe("the send timeout", () => {
     }
   });
 
-  it("counts the time that a message waits for room", async () => {
+  it("includes the time that a send is blocked", async () => {
     const broker = new FakeBroker();
     const options = { sendTimeoutMs: 2000, maxPendingMessages: 1, blockIfQueueFull: true, batchingEnabled: false };
     const producer = await broker.create(options);
@@ -78,7 +76,7 @@ describe("the send timeout", () => {
     expect(await outcomes([first, second])).toEqual(["sent", "TIMEOUT"]);
   });
 
-  it("writes nothing that waited for room too long", async () => {
+  it("never writes a message that expired while blocked", async () => {
     const broker = new FakeBroker();
     const options = { sendTimeoutMs: 2000, maxPendingMessages: 1, blockIfQueueFull: true, batchingEnabled: false };
     const producer = await broker.create(options);
@@ -89,7 +87,7 @@ describe("the send timeout", () => {
     expect(producer.statistics()).toMatchObject({ pendingQueueSize: 0, waitingMessages: 0 });
   });
 
-  it("rejects a message that waits for the memory of another producer", async () => {
+  it("rejects a message blocked on memory held by another producer", async () => {
     const broker = new FakeBroker(1000);
     const other = await broker.create({ sendTimeoutMs: 0 });
     const producer = await broker.create({ sendTimeoutMs: 2000, blockIfQueueFull: true });
@@ -108,7 +106,7 @@ describe("the send timeout", () => {
     expect(await outcome(sent)).toBe("pending");
   });
 
-  it("needs one timer however many messages wait", async () => {
+  it("uses one timer for all messages", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     for (let index = 0; index < 1000; index++) void send(producer, { value: "x" });

@@ -15,7 +15,7 @@ function begin(broker: FakeBroker): { coordinators: FakeCoordinators; transactio
 const sendAll = (producer: Producer<string>, values: string, transaction?: ClientTransaction) =>
   values.split("").map((value) => send(producer, { value }, { transaction }));
 
-it("holds the first messages back until the coordinator knows of the topic, and keeps their order", async () => {
+it("holds messages in order until the coordinator has registered the topic", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });
   const { coordinators, transaction } = begin(broker);
@@ -50,7 +50,7 @@ it.each(["receipt", "timeout"])(
   },
 );
 
-it("copies what it holds back", async () => {
+it("copies the payloads of held messages", async () => {
   const broker = new FakeBroker();
   const bytes = Buffer.from("x");
   const schema = { info: undefined, encode: () => bytes, decode: () => "" };
@@ -61,7 +61,7 @@ it("copies what it holds back", async () => {
   expect(broker.connection.texts()).toEqual(["x"]);
 });
 
-it("puts the messages of one transaction, or of none, into a batch", async () => {
+it("batches each transaction separately from other messages", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const [one, two] = [begin(broker).transaction, begin(broker).transaction];
@@ -79,7 +79,7 @@ it("puts the messages of one transaction, or of none, into a batch", async () =>
   expect(batches).toEqual([{ text: "ab" }, { text: "cd", txn: 0 }, { text: "ef", txn: 0 }, { text: "gh" }]);
 });
 
-it("publishes the open batch for a commit, which waits for the receipt", async () => {
+it("flushes the open batch on commit and waits for its receipt", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingMaxPublishDelayMs: 10_000 });
   const { coordinators, transaction } = begin(broker);
@@ -91,14 +91,14 @@ it("publishes the open batch for a commit, which waits for the receipt", async (
   await committed;
 });
 
-it("sends nothing any more of a transaction that ends while there is no connection", async () => {
+it("drops the unsent messages of a transaction that is aborted while disconnected", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ maxPendingMessages: 4, blockIfQueueFull: true });
   const { transaction } = begin(broker);
   await transaction.enlistTopic(TOPIC);
   broker.connection.close();
   const others = sendAll(producer, "p");
-  // The last two wait for room.
+  // The last two block on the full queue.
   const lost = sendAll(producer, "abcde", transaction);
   others.push(...sendAll(producer, "q"));
   const aborted = transaction.abort();
@@ -175,7 +175,7 @@ it("accepts a resent message that the broker recognises as a duplicate", async (
   expect(await outcomes(sends)).toEqual(["sent"]);
 });
 
-it("fails what it holds back with the coordinator's error, and at its own end", async () => {
+it("rejects held messages on a coordinator error or on close", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const [one, two] = [begin(broker), begin(broker)];
@@ -191,7 +191,7 @@ it("fails what it holds back with the coordinator's error, and at its own end", 
   expect(broker.connection.texts()).toEqual([]);
 });
 
-it("waits in flush and close for what it holds back", async () => {
+it("waits for held messages in flush() and close()", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const { coordinators, transaction } = begin(broker);
@@ -206,7 +206,7 @@ it("waits in flush and close for what it holds back", async () => {
   await Promise.all([sent, flushed, closed]);
 });
 
-it("does not send what was aborted while it was held back", async () => {
+it("does not send a held message whose signal was aborted", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });
   const { coordinators, transaction } = begin(broker);
@@ -221,7 +221,7 @@ it("does not send what was aborted while it was held back", async () => {
   expect(broker.connection.texts()).toEqual(["b"]);
 });
 
-it("keeps a transaction from being committed without a message that could not be sent", async () => {
+it("prevents the commit after a failed send", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const { transaction } = begin(broker);
@@ -231,13 +231,13 @@ it("keeps a transaction from being committed without a message that could not be
   expect(await outcome(producer.send({ value: "x" }, { transaction }))).toBe("TRANSACTION_INVALID_STATUS");
 });
 
-it("refuses what is no transaction", async () => {
+it("rejects an invalid transaction", async () => {
   const producer = await new FakeBroker().create();
   const sent = producer.send({ value: "x" }, { transaction: {} as ClientTransaction });
   await expect(sent).rejects.toMatchObject({ code: "INVALID_CONFIGURATION", message: /transaction must be/ });
 });
 
-it("names the transaction in the command and the metadata of each chunk", async () => {
+it("sets the transaction id in the command and metadata of each chunk", async () => {
   const broker = new FakeBroker();
   const options = { batchingEnabled: false, chunkingEnabled: true, chunkMaxMessageSizeBytes: 4 } as const;
   const producer = await broker.create(options);

@@ -6,14 +6,14 @@ import { outcome } from "../consumer-fixture.ts";
 
 class Source implements MessageSource<string> {
   readonly messages: string[] = [];
-  asked = 0;
+  polls = 0;
 
   get queuedMessages(): number {
     return this.messages.length;
   }
 
   tryReceive(): string | undefined {
-    this.asked += 1;
+    this.polls += 1;
     return this.messages.shift();
   }
 
@@ -53,7 +53,7 @@ it("does not poll empty sources", () => {
   queue.add(busy);
   busy.deliver(queue, "x", "y");
   expect(takeAll(queue)).toEqual(["x", "y"]);
-  expect(idle.every(({ asked }) => asked === 0)).toBe(true);
+  expect(idle.every(({ polls }) => polls === 0)).toBe(true);
 });
 
 it("skips a source whose messages were dropped", () => {

@@ -7,7 +7,7 @@ import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
 import type { FakeConsumerConnection } from "../fake-consumer-connection.ts";
-import { full, noteEvents, TopicsFixture } from "./topics-fixture.ts";
+import { full, recordEvents, TopicsFixture } from "./topics-fixture.ts";
 
 interface Opened {
   readonly fixture: TopicsFixture;
@@ -60,14 +60,14 @@ describe("partitioned consumer", () => {
   it("serves pending receives in order and loses no message to an aborted one", async () => {
     const { consumer, partition } = await open();
     const abort = new AbortController();
-    const gaveUp = consumer.receive({ signal: abort.signal });
+    const cancelled = consumer.receive({ signal: abort.signal });
     const first = consumer.receive();
     const second = consumer.receive();
     abort.abort(new Error("enough"));
     partition(1).deliver(single(0, "b"));
     partition(0).deliver(single(0, "a"));
     expect([(await first).value, (await second).value]).toEqual(["b", "a"]);
-    expect(await outcome(gaveUp)).toBe(abort.signal.reason);
+    expect(await outcome(cancelled)).toBe(abort.signal.reason);
   });
 
   it("routes acknowledgements by partition, including deserialized ids", async () => {
@@ -107,21 +107,21 @@ describe("partitioned consumer", () => {
 
   it("seeks one partition by id, all by timestamp, and selected ones by function", async () => {
     const { fixture, consumer } = await open();
-    const sought = (): unknown[] =>
+    const seeks = (): unknown[] =>
       fixture.all.flatMap(({ topic, connection }) =>
         connection.requests.filter(({ type }) => type === "SEEK").map(({ body }) => [topic.at(-1), body]),
       );
     await consumer.seek(new MessageId(1, 5, 1));
-    expect(sought()).toMatchObject([["1", { messageId: { ledgerId: 1, entryId: 5 } }]]);
+    expect(seeks()).toMatchObject([["1", { messageId: { ledgerId: 1, entryId: 5 } }]]);
     await consumer.seek({ timestamp: 7 });
-    expect(sought()).toHaveLength(3);
+    expect(seeks()).toHaveLength(3);
     await consumer.seek((topic) => (topic === full("t-partition-0") ? MessageId.earliest : undefined));
-    expect(sought()[1]).toMatchObject(["0", { messageId: { ledgerId: -1, entryId: -1 } }]);
-    expect(sought()).toHaveLength(4);
+    expect(seeks()[1]).toMatchObject(["0", { messageId: { ledgerId: -1, entryId: -1 } }]);
+    expect(seeks()).toHaveLength(4);
     const bad = consumer.seek((topic) => (topic.endsWith("0") ? { timestamp: 1 } : ("x" as never)));
     expect(await outcome(bad)).toBe("INVALID_CONFIGURATION");
     expect(await outcome(consumer.seek(new MessageId(1, 5, 2)))).toBe("INVALID_MESSAGE");
-    expect(sought()).toHaveLength(4);
+    expect(seeks()).toHaveLength(4);
   });
 
   it("rejects receiverQueueSize 0 before subscribing", async () => {
@@ -173,7 +173,7 @@ describe("partitioned consumer", () => {
 
   it("fails and closes all partitions when one fails", async () => {
     const { fixture, consumer, partition } = await open();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     const waits = consumer.receive();
     fixture.forbid("t-partition-0", new TopicNotFoundError("not any more"));
     partition(0).close();

@@ -108,7 +108,7 @@ class Scenario {
   }
 
   /** Clears all faults and waits for every retry and call to finish. */
-  async calm(): Promise<void> {
+  async recover(): Promise<void> {
     for (const of of NAMES) this.#allow(full(of));
     for (let rounds = 0; rounds < 4; rounds++) await this.fixture.clock.advance(60_000);
     await Promise.all(this.#calls);
@@ -151,7 +151,7 @@ describe("multi-topic consumer under random faults", () => {
         const { fixture } = scenario;
         const consumer = await scenario.start();
         for (const action of steps) await scenario.take(consumer, action);
-        await scenario.calm();
+        await scenario.recover();
         for (const state of consumer.topics.values()) expect(["ready", "failed"]).toContain(state);
         expect(fixture.attached).toEqual(scenario.expected(consumer));
         const hasFailed = consumer.state === "failed";

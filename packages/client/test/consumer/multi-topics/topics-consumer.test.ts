@@ -6,7 +6,7 @@ import { Deferred } from "../../../src/util/deferred.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
-import { full, noteEvents, TopicsFixture } from "./topics-fixture.ts";
+import { full, recordEvents, TopicsFixture } from "./topics-fixture.ts";
 
 async function open(
   partitions: Readonly<Record<string, number>> = { a: 0, b: 2 },
@@ -140,7 +140,7 @@ describe("multi-topic consumer", () => {
 
   it("adds and removes topics at runtime", async () => {
     const { fixture, consumer } = await open({ a: 0 });
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     fixture.partitions.set(full("b"), 2);
     await Promise.all([consumer.addTopic("b"), consumer.addTopic("b"), consumer.addTopic("a")]);
     expect(fixture.attached).toEqual(["a", "b-partition-0", "b-partition-1"]);
@@ -189,7 +189,7 @@ describe("multi-topic consumer", () => {
 
   it("emits topicFailed, continues, and retries the topic on addTopic()", async () => {
     const { fixture, consumer } = await open();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     const { prepare } = fixture;
     fixture.forbid("b-partition-1", new TopicNotFoundError("not any more"));
     fixture.of("b-partition-1").close();
@@ -225,7 +225,7 @@ describe("multi-topic consumer", () => {
 
   it("keeps only the topics that fail to unsubscribe", async () => {
     const { fixture, consumer } = await open({ a: 0, b: 0 });
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     fixture.of("b").answers.set("UNSUBSCRIBE", () => Promise.reject(new BrokerMetadataError("others are attached")));
     expect(await outcome(consumer.unsubscribe())).toBe("BROKER_METADATA");
     expect(consumer.state).toBe("ready");

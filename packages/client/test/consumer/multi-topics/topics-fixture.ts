@@ -113,15 +113,15 @@ export class TopicsFixture {
 }
 
 /** Records a consumer's events as strings. */
-export function noteEvents(consumer: Consumer<string>): string[] {
+export function recordEvents(consumer: Consumer<string>): string[] {
   const events: string[] = [];
   const short = (topic: string): string => topic.replace(NAMESPACE, "");
-  const note = <K extends keyof ConsumerEvents>(name: K, text: (event: ConsumerEvents[K]) => string): void => {
+  const record = <K extends keyof ConsumerEvents>(name: K, text: (event: ConsumerEvents[K]) => string): void => {
     consumer.on(name, (event) => events.push(`${name} ${text(event)}`));
   };
-  note("topicAdded", ({ topic }) => short(topic));
-  note("topicRemoved", ({ topic }) => short(topic));
-  note("topicFailed", ({ topic, error }) => `${short(topic)} ${error.code}`);
-  note("stateChange", ({ state }) => state);
+  record("topicAdded", ({ topic }) => short(topic));
+  record("topicRemoved", ({ topic }) => short(topic));
+  record("topicFailed", ({ topic, error }) => `${short(topic)} ${error.code}`);
+  record("stateChange", ({ state }) => state);
   return events;
 }

@@ -36,7 +36,7 @@ export class FakeServiceConnection extends FakeConsumerConnection {
   }
 
   /** Delivers a WATCH_TOPIC_UPDATE. */
-  tell(newTopics: readonly string[], deletedTopics: readonly string[] = []): void {
+  sendUpdate(newTopics: readonly string[], deletedTopics: readonly string[] = []): void {
     this.#watcher?.onTopicListUpdate({ watcherId: 0, newTopics, deletedTopics, topicsHash: "" });
   }
 

@@ -11,7 +11,7 @@ import {
 import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
-import { full, noteEvents } from "../multi-topics/topics-fixture.ts";
+import { full, recordEvents } from "../multi-topics/topics-fixture.ts";
 import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
 
 describe("pattern consumer", () => {
@@ -46,7 +46,7 @@ describe("pattern consumer", () => {
   it("adds and removes topics as soon as the watcher reports them", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"]);
     const consumer = await fixture.pattern();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     await reactions();
     expect(fixture.service.watches).toMatchObject([
       {
@@ -69,7 +69,7 @@ describe("pattern consumer", () => {
     const fixture = new PatternFixture();
     const { prepare } = fixture;
     const consumer = await fixture.pattern();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     await reactions();
     for (const index of [0, 1]) fixture.forbid(`t-p-partition-${index}`, new AuthorizationError("no"));
     fixture.change(["t-p-partition-0", "t-p-partition-1"]);
@@ -186,7 +186,7 @@ describe("pattern consumer", () => {
     const { prepare } = fixture;
     fixture.forbid("t-a", new AuthorizationError("no"));
     const consumer = await fixture.pattern();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     expect(consumer.topics.get(full("t-a"))).toBe("failed");
     expect(consumer.state).toBe("ready");
     await fixture.clock.advance(PERIOD_MS);
@@ -209,7 +209,7 @@ describe("pattern consumer", () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const { prepare } = fixture;
     const consumer = await fixture.pattern();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     fixture.forbid("t-a");
     fixture.of("t-a").close();
     await fixture.clock.advance(100);
@@ -226,7 +226,7 @@ describe("pattern consumer", () => {
   it("removes a failed topic once it is deleted", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const consumer = await fixture.pattern();
-    const events = noteEvents(consumer);
+    const events = recordEvents(consumer);
     fixture.forbid("t-a", new UnsupportedVersionError("too old"));
     fixture.of("t-a").close();
     await fixture.clock.advance(100);

@@ -37,7 +37,7 @@ export class PatternFixture extends TopicsFixture {
   change(topics: readonly string[]): void {
     const before = this.topics;
     this.topics = topics.map(full);
-    this.service.tell(
+    this.service.sendUpdate(
       this.topics.filter((topic) => !before.includes(topic)),
       before.filter((topic) => !this.topics.includes(topic)),
     );

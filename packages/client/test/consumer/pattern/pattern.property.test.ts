@@ -8,14 +8,14 @@ import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
 const NAMES = ["t-a", "t-b", "t-p-partition-0", "t-p-partition-1", "other"];
 
 type Step =
-  | { readonly kind: "toggle"; readonly name: string; readonly isTold: boolean }
+  | { readonly kind: "toggle"; readonly name: string; readonly isNotified: boolean }
   | { readonly kind: "refuse" | "hold" | "allow" | "cut"; readonly name: string }
   | { readonly kind: "cut service" | "fail lists" | "answer lists" }
   | { readonly kind: "pass"; readonly ms: number };
 
 const name = fc.constantFrom(...NAMES);
 const step: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 8, arbitrary: fc.record({ kind: fc.constant("toggle" as const), name, isTold: fc.boolean() }) },
+  { weight: 8, arbitrary: fc.record({ kind: fc.constant("toggle" as const), name, isNotified: fc.boolean() }) },
   { weight: 4, arbitrary: fc.record({ kind: fc.constantFrom("refuse", "hold", "allow", "cut"), name }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constantFrom("cut service", "fail lists", "answer lists") }) },
   {
@@ -25,7 +25,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 ) as fc.Arbitrary<Step>;
 
 /** A cluster that creates and deletes topics, and may reject or stall requests. */
-class UnsteadyCluster {
+class FlakyCluster {
   readonly fixture = new PatternFixture();
   readonly #refused: Set<string> = new Set();
   readonly #held: Set<string> = new Set();
@@ -46,7 +46,7 @@ class UnsteadyCluster {
     const { fixture } = this;
     switch (action.kind) {
       case "toggle":
-        this.#toggle(full(action.name), action.isTold);
+        this.#toggle(full(action.name), action.isNotified);
         break;
       case "refuse":
         this.#refused.add(full(action.name));
@@ -77,20 +77,20 @@ class UnsteadyCluster {
   }
 
   /** Clears all faults and waits for every retry. */
-  async calm(): Promise<void> {
+  async recover(): Promise<void> {
     this.fixture.listingError = undefined;
     for (const topic of NAMES) this.#allow(full(topic));
     for (let rounds = 0; rounds < 4; rounds++) await this.fixture.clock.advance(PERIOD_MS);
   }
 
-  #toggle(topic: string, isTold: boolean): void {
+  #toggle(topic: string, isNotified: boolean): void {
     const { fixture } = this;
-    const isThere = fixture.topics.includes(topic);
-    fixture.topics = isThere ? fixture.topics.filter((other) => other !== topic) : [...fixture.topics, topic];
+    const exists = fixture.topics.includes(topic);
+    fixture.topics = exists ? fixture.topics.filter((other) => other !== topic) : [...fixture.topics, topic];
     const service = fixture.services.at(-1);
-    if (isTold) service?.tell(isThere ? [] : [topic], isThere ? [topic] : []);
+    if (isNotified) service?.sendUpdate(exists ? [] : [topic], exists ? [topic] : []);
     // A broker closes the consumers of a topic that is deleted.
-    if (isThere) for (const { topic: of, connection } of fixture.all) if (of === topic) connection.closeConsumer();
+    if (exists) for (const { topic: of, connection } of fixture.all) if (of === topic) connection.closeConsumer();
   }
 
   #allow(topic: string): void {
@@ -107,11 +107,11 @@ describe("pattern consumer under random topic changes", () => {
   it("converges on one consumer per matching topic and cleans up on close", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 40 }), async (steps) => {
-        const cluster = new UnsteadyCluster();
+        const cluster = new FlakyCluster();
         const { fixture } = cluster;
         const consumer = await fixture.pattern();
         for (const action of steps) await cluster.take(action);
-        await cluster.calm();
+        await cluster.recover();
         const expected = fixture.topics.filter((topic) => topic !== full("other")).sort();
         expect(fixture.attached.map(full)).toEqual(expected);
         expect([...consumer.topics.values()].every((state) => state === "ready")).toBe(true);

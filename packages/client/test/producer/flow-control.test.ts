@@ -2,9 +2,8 @@ import { describe, expect, it } from "vitest";
 import { brokerError } from "./fake-connection.ts";
 import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
 
-describe("room for messages", () => {
-  // B35
-  it("lets messages in as receipts make room, in the order of their sends", async () => {
+describe("producer flow control", () => {
+  it("unblocks sends in order as earlier ones settle", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ maxPendingMessages: 10, blockIfQueueFull: true, batchingEnabled: false });
     const order: number[] = [];
@@ -50,7 +49,7 @@ describe("room for messages", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent"]);
   });
 
-  it("shares the client's memory between producers in turn", async () => {
+  it("shares the client's memory fairly between producers", async () => {
     const broker = new FakeBroker(1000);
     const first = await broker.create({ blockIfQueueFull: true, batchingEnabled: false });
     const firstConnection = broker.connection;
@@ -71,7 +70,7 @@ describe("room for messages", () => {
     expect(written()).toEqual([2, 1]);
   });
 
-  it("asks for memory for the next message when the first in line has timed out", async () => {
+  it("reserves memory for the next blocked message after the first times out", async () => {
     const broker = new FakeBroker(1000);
     const other = await broker.create({ sendTimeoutMs: 0, batchingEnabled: false });
     const otherConnection = broker.connection;
@@ -89,14 +88,14 @@ describe("room for messages", () => {
     expect(await outcomes([second])).toEqual(["sent"]);
   });
 
-  it("rejects what does not fit into the memory limit when it must not wait", async () => {
+  it("rejects a send over the memory limit without blockIfQueueFull", async () => {
     const broker = new FakeBroker(1000);
     const producer = await broker.create();
     const sends = [500, 500].map((size) => send(producer, { value: "x".repeat(size) }));
     expect(await outcomes(sends)).toEqual(["pending", "MEMORY_BUFFER_IS_FULL"]);
   });
 
-  it("takes a message above the whole limit when nothing else is on its way", async () => {
+  it("accepts a message larger than the memory limit when nothing else is pending", async () => {
     const broker = new FakeBroker(1000);
     const producer = await broker.create({ batchingEnabled: false });
     const sent = send(producer, { value: "x".repeat(5000) });
@@ -104,7 +103,7 @@ describe("room for messages", () => {
     expect(await outcomes([sent])).toEqual(["sent"]);
   });
 
-  it("withdraws a waiting message when its signal is aborted, and lets the next one in", async () => {
+  it("withdraws a blocked message on abort and moves on to the next", async () => {
     const broker = new FakeBroker(1000);
     const producer = await broker.create({ blockIfQueueFull: true, batchingEnabled: false });
     const abort = new AbortController();
@@ -123,7 +122,7 @@ describe("room for messages", () => {
     expect(broker.memory.used).toBe(0);
   });
 
-  it("rejects a message that was let in with the reason of its signal, though it may be published", async () => {
+  it("rejects an accepted message on abort, although it may still be published", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const abort = new AbortController();
@@ -137,16 +136,15 @@ describe("room for messages", () => {
     expect(broker.connection.texts()).toEqual(["a"]);
   });
 
-  // B30
   it.each([
     ["timeouts", "TIMEOUT"],
-    ["oversize messages", "MESSAGE_TOO_BIG"],
+    ["oversized messages", "MESSAGE_TOO_BIG"],
     ["a close without draining", "ALREADY_CLOSED"],
     ["a terminated topic", "TOPIC_TERMINATED"],
-    ["a refusal by the broker", "NOT_ALLOWED"],
+    ["a broker rejection", "NOT_ALLOWED"],
     ["a schema that throws", "SCHEMA_SERIALIZATION"],
-    ["a bad field", "INVALID_MESSAGE"],
-  ])("gives all memory back after %s", async (_, code) => {
+    ["an invalid field", "INVALID_MESSAGE"],
+  ])("releases all memory after %s", async (_, code) => {
     const broker = new FakeBroker(100_000_000);
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 10_000;
@@ -170,7 +168,7 @@ describe("room for messages", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("gives all memory back when a producer could not be created", async () => {
+  it("holds no memory after producer creation fails", async () => {
     const broker = new FakeBroker(1000);
     broker.prepare = (connection) => {
       connection.producerAnswer = brokerError("ProducerBusy");
