@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { server } from "../../vitest.config.ts";
 
-/** The programs, on the embedded broker and beside that on Apache Pulsar, whose first start ever downloads it. */
+/** Runs the programs on both brokers in parallel. The hook timeout allows for downloading Apache Pulsar. */
 export default defineConfig({
   test: {
     include: ["test/real/**/*.test.ts"],

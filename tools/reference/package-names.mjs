@@ -1,4 +1,4 @@
-// Names the modules of the reference as they are imported: `@pulsewire/client/opentelemetry`, not `client/src/opentelemetry`.
+// Names modules by import path: `@pulsewire/client/opentelemetry` instead of `client/src/opentelemetry`.
 import { readFileSync } from "node:fs";
 import { Converter } from "typedoc";
 

@@ -1,11 +1,10 @@
-/** What runs a program: Node itself, or a test runner whose test file it is. */
+/** Programs run in Node directly, or as a test runner's test file. */
 export type Runner = "node" | "vitest" | "jest";
 
-/** A complete program of a Markdown text. */
 export interface ReadmeProgram {
-  /** The heading above it. */
+  /** The nearest preceding heading. */
   readonly title: string;
-  /** Line of its fence, from 1. */
+  /** One-based line number of the opening fence. */
   readonly line: number;
   readonly language: "ts" | "js";
   readonly runner: Runner;
@@ -19,10 +18,7 @@ const kinds: ReadonlyMap<string, Pick<ReadmeProgram, "language" | "runner">> = n
   ["js jest", { language: "js", runner: "jest" }],
 ]);
 
-/**
- * Finds the fenced blocks of a Markdown text whose language is `ts` or `js` and nothing else, and the test files marked
- * `ts vitest` and `js jest`. A fragment that is no program carries another word: ```` ```ts fragment ````.
- */
+/** Returns the code blocks marked `ts`, `js`, `ts vitest` or `js jest`. Others, such as `ts fragment`, are skipped. */
 export function extractPrograms(markdown: string): readonly ReadmeProgram[] {
   const programs: ReadmeProgram[] = [];
   let title = "";

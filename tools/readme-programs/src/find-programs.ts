@@ -3,24 +3,22 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { extractPrograms, type ReadmeProgram } from "./extract-programs.ts";
 
-/** A program and where it stands. */
 export interface FoundProgram extends ReadmeProgram {
-  /** E.g. `packages/client/README.md`. */
+  /** Path from the repository root, such as `packages/client/README.md`. */
   readonly document: string;
-  /** Name of its file without an ending, e.g. `packages-client-15`. */
+  /** File name without an extension, such as `packages-client-15`. */
   readonly name: string;
 }
 
-/** Folder of this package. */
 export const packageFolder: string = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** Folder of the repository. */
 export const repository: string = dirname(dirname(packageFolder));
 
-/** The programs in the README of the root and of each package, and in the guides of `docs/`. */
+/** Returns the programs in the root README, the package READMEs and `docs/`. */
 export function findPrograms(): readonly FoundProgram[] {
   const readmes = readdirSync(join(repository, "packages")).map((name) => `packages/${name}/README.md`);
-  const guides = readdirSync(join(repository, "docs")).map((name) => `docs/${name}`);
+  const docs = readdirSync(join(repository, "docs"), { recursive: true, encoding: "utf8" });
+  const guides = docs.map((name) => `docs/${name.replaceAll("\\", "/")}`);
   return ["README.md", ...readmes, ...guides].flatMap((document) => {
     const file = join(repository, document);
     if (!document.endsWith(".md") || !existsSync(file)) return [];
@@ -33,7 +31,7 @@ export function findPrograms(): readonly FoundProgram[] {
   });
 }
 
-/** Whether a program brings its broker along: the others want the address of one in their environment. */
+/** Other programs read the broker's URL from the environment. */
 export function startsItsOwnBroker({ source }: FoundProgram): boolean {
   return source.includes('"@pulsewire/broker');
 }

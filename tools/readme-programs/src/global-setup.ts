@@ -4,12 +4,12 @@ import { findPrograms } from "./find-programs.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** What the compiler complains about, by the name of the program. */
-    readonly complaints: Readonly<Record<string, string>>;
+    /** Compiler errors by program name. */
+    readonly compileErrors: Readonly<Record<string, string>>;
   }
 }
 
 /** Compiles the programs once for all test files. */
 export default function setup(project: TestProject): void {
-  project.provide("complaints", Object.fromEntries(compilePrograms(findPrograms())));
+  project.provide("compileErrors", Object.fromEntries(compilePrograms(findPrograms())));
 }

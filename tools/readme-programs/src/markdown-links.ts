@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** A link of a Markdown file to something in the repository. */
+/** A relative link in a Markdown file. */
 export interface MarkdownLink {
   readonly line: number;
-  /** As written: a path from the file's folder, a `#heading`, or both. */
+  /** A relative path, a `#heading`, or both. */
   readonly target: string;
 }
 
-/** The lines of a Markdown text that are outside of fenced blocks; the others are empty. */
+/** Returns the lines with code blocks blanked out, which preserves line numbers. */
 function prose(markdown: string): readonly string[] {
   let isInside = false;
   return markdown.split("\n").map((line) => {
@@ -18,7 +18,7 @@ function prose(markdown: string): readonly string[] {
   });
 }
 
-/** All links and pictures but those to other sites. */
+/** Returns all relative links, including images. */
 export function findLinks(markdown: string): readonly MarkdownLink[] {
   return prose(markdown).flatMap((text, index) =>
     [...text.replaceAll(/`[^`]*`/gu, "").matchAll(/\]\(([^()\s]+)\)/gu)]
@@ -27,7 +27,7 @@ export function findLinks(markdown: string): readonly MarkdownLink[] {
   );
 }
 
-/** The anchors that GitHub gives to the headings of a Markdown text. */
+/** Returns the anchors that GitHub generates for the headings. */
 export function anchorsOf(markdown: string): ReadonlySet<string> {
   const anchors = new Set<string>();
   for (const text of prose(markdown)) {
@@ -42,13 +42,13 @@ export function anchorsOf(markdown: string): ReadonlySet<string> {
   return anchors;
 }
 
-/** What is wrong with a link of that file; undefined where it leads somewhere. */
-export function problemOf({ target }: MarkdownLink, file: string): string | undefined {
+/** Returns why a link in `file` is broken, or undefined if it resolves. */
+export function checkLink({ target }: MarkdownLink, file: string): string | undefined {
   const [path = "", anchor] = target.split("#");
   const found = path === "" ? file : join(dirname(file), path);
-  if (!existsSync(found)) return `there is no ${path}`;
+  if (!existsSync(found)) return `${path} not found`;
   if (anchor === undefined) return undefined;
   const document = statSync(found).isDirectory() ? join(found, "README.md") : found;
-  if (!existsSync(document)) return `${path} has no README.md with headings`;
-  return anchorsOf(readFileSync(document, "utf8")).has(anchor) ? undefined : `there is no heading #${anchor}`;
+  if (!existsSync(document)) return `${path} has no README.md`;
+  return anchorsOf(readFileSync(document, "utf8")).has(anchor) ? undefined : `heading #${anchor} not found`;
 }

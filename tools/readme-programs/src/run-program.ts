@@ -6,10 +6,9 @@ import { expect } from "vitest";
 import { compiledFolder, compiledName } from "./compile-programs.ts";
 import type { FoundProgram } from "./find-programs.ts";
 
-const endsWithinMs = 60_000;
+const timeoutMs = 60_000;
 const require = createRequire(import.meta.url);
 
-/** Arguments of Node that run a compiled program. */
 function argumentsOf(program: FoundProgram): readonly string[] {
   const file = compiledName(program);
   switch (program.runner) {
@@ -25,11 +24,14 @@ function argumentsOf(program: FoundProgram): readonly string[] {
   }
 }
 
-/** Runs a compiled program, which must end by itself and well, with `urls` in its environment and nothing of this test run's. */
-export async function expectToEndWell(program: FoundProgram, urls: Readonly<Record<string, string>>): Promise<void> {
+/**
+ * Runs a compiled program and expects exit code 0. Adds `urls` to its environment and removes the test runner's
+ * variables.
+ */
+export async function expectCleanExit(program: FoundProgram, urls: Readonly<Record<string, string>>): Promise<void> {
   const own = Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV|NODE_OPTIONS|TEST$)/u.test(name));
   const env = { ...Object.fromEntries(own), ...urls };
-  const child = spawn(process.execPath, argumentsOf(program), { cwd: compiledFolder, env, timeout: endsWithinMs });
+  const child = spawn(process.execPath, argumentsOf(program), { cwd: compiledFolder, env, timeout: timeoutMs });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text: string) => {
@@ -37,5 +39,5 @@ export async function expectToEndWell(program: FoundProgram, urls: Readonly<Reco
     });
   }
   await once(child, "close");
-  expect({ code: child.exitCode, endedBy: child.signalCode }, output).toEqual({ code: 0, endedBy: null });
+  expect({ code: child.exitCode, signal: child.signalCode }, output).toEqual({ code: 0, signal: null });
 }

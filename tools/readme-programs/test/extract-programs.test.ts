@@ -22,17 +22,17 @@ it("finds TypeScript and JavaScript blocks under their heading", () => {
   ]);
 });
 
-it("leaves out other languages and what is marked as a fragment", () => {
+it("skips other languages and fragments", () => {
   const text = [`${fence}sh`, "npm test", fence, `${fence}ts fragment`, "x", fence, fence, "plain", fence].join("\n");
   expect(extractPrograms(text)).toEqual([]);
 });
 
-it("takes no heading out of a block", () => {
+it("ignores headings inside code blocks", () => {
   const text = ["# Right", `${fence}sh`, "# a comment", fence, `${fence}ts`, fence].join("\n");
   expect(extractPrograms(text).map(({ title }) => title)).toEqual(["Right"]);
 });
 
-it("knows which test runner a test file is for", () => {
+it("detects the test runner from the fence", () => {
   const text = [`${fence}ts vitest`, "one();", fence, `${fence}js jest`, "two();", fence].join("\n");
   expect(extractPrograms(text).map(({ language, runner }) => [language, runner])).toEqual([
     ["ts", "vitest"],

@@ -1,14 +1,14 @@
 import { acquireShared, checkRequirements, quickStart, type SharedPulsar } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { findPrograms, startsItsOwnBroker } from "../../src/find-programs.ts";
-import { expectToEndWell } from "../../src/run-program.ts";
+import { expectCleanExit } from "../../src/run-program.ts";
 
 const isExternal = Boolean(process.env["PULSAR_SERVICE_URL"]);
 const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
 const { ok, problems } = await checkRequirements();
 const reason = ok || isExternal || isStrict ? undefined : problems.join("; ");
 
-describe.skipIf(reason !== undefined)(`on a real broker${reason === undefined ? "" : ` (skipped: ${reason})`}`, () => {
+describe.skipIf(reason !== undefined)(`on Apache Pulsar${reason === undefined ? "" : ` (skipped: ${reason})`}`, () => {
   let pulsar: SharedPulsar;
 
   beforeAll(async () => {
@@ -20,9 +20,9 @@ describe.skipIf(reason !== undefined)(`on a real broker${reason === undefined ? 
   });
 
   const programs = findPrograms().filter((program) => !startsItsOwnBroker(program));
-  it.each(programs)("$document, line $line, runs and ends by itself: $title", async (program) => {
+  it.each(programs)("$document, line $line, exits successfully: $title", async (program) => {
     const { serviceUrl, adminUrl, webSocketUrl } = pulsar;
-    await expectToEndWell(program, {
+    await expectCleanExit(program, {
       PULSAR_SERVICE_URL: serviceUrl,
       PULSAR_ADMIN_URL: adminUrl,
       PULSAR_WEBSOCKET_URL: webSocketUrl,

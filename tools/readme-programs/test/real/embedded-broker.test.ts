@@ -1,24 +1,30 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { findPrograms, startsItsOwnBroker } from "../../src/find-programs.ts";
-import { expectToEndWell } from "../../src/run-program.ts";
+import { expectCleanExit } from "../../src/run-program.ts";
 
 const programs = findPrograms();
 
-it("finds programs in the READMEs of the root, the client and the broker, and in the guides", () => {
+it("finds programs in the READMEs and guides", () => {
   const documents = new Set(programs.map(({ document }) => document));
-  for (const document of ["README.md", "packages/client/README.md", "packages/broker/README.md", "docs/testing.md"]) {
+  for (const document of [
+    "README.md",
+    "packages/client/README.md",
+    "packages/broker/README.md",
+    "docs/testing.md",
+    "docs/nestjs/module.md",
+  ]) {
     expect(documents).toContain(document);
   }
 });
 
 it.each(programs)("$document, line $line, compiles: $title", ({ name }) => {
-  expect(inject("complaints")[name]).toBeUndefined();
+  expect(inject("compileErrors")[name]).toBeUndefined();
 });
 
 const ownBroker = programs.filter(startsItsOwnBroker);
-it.each(ownBroker)("$document, line $line, runs and ends by itself: $title", async (program) => {
-  await expectToEndWell(program, {});
+it.each(ownBroker)("$document, line $line, exits successfully: $title", async (program) => {
+  await expectCleanExit(program, {});
 });
 
 describe("on the embedded broker", () => {
@@ -33,9 +39,9 @@ describe("on the embedded broker", () => {
   });
 
   const others = programs.filter((program) => !startsItsOwnBroker(program));
-  it.each(others)("$document, line $line, runs and ends by itself: $title", async (program) => {
+  it.each(others)("$document, line $line, exits successfully: $title", async (program) => {
     const { serviceUrl, webServiceUrl } = broker;
-    await expectToEndWell(program, {
+    await expectCleanExit(program, {
       PULSAR_SERVICE_URL: serviceUrl,
       PULSAR_ADMIN_URL: webServiceUrl,
       PULSAR_WEBSOCKET_URL: webServiceUrl.replace("http", "ws"),
