@@ -6,16 +6,16 @@ import type { BrokerOptions } from "./options/broker-options.ts";
 import { resolveOptions } from "./options/resolve-options.ts";
 
 /**
- * An Apache Pulsar broker inside this process. Clients of any kind connect to {@link EmbeddedBroker.serviceUrl}; tests look
- * at `topics`, make trouble with `faults`, and end with `close()` or `await using`. While it listens, it keeps the process
- * alive.
+ * An in-process broker compatible with Apache Pulsar. Connect any client to {@link EmbeddedBroker.serviceUrl}, inspect
+ * state with `topics`, and inject failures with `faults`. It keeps the process alive until you stop it with `close()`
+ * or `await using`.
  */
 export class EmbeddedBroker extends BrokerHandle {
-  /** `pulsar://host:port`. The same after a restart. */
+  /** `pulsar://host:port`. Stable across restarts. */
   readonly serviceUrl: string;
   /** `pulsar+ssl://host:port`; undefined without TLS. */
   readonly serviceUrlTls: string | undefined;
-  /** `http://host:port` of admin REST, HTTP lookup and metrics. */
+  /** `http://host:port` for the admin REST API, HTTP lookup and metrics. */
   readonly webServiceUrl: string;
   /** `https://host:port`; undefined without TLS. */
   readonly webServiceUrlTls: string | undefined;
@@ -30,10 +30,10 @@ export class EmbeddedBroker extends BrokerHandle {
   }
 
   /**
-   * Starts a broker; resolves when it listens.
+   * Starts a broker. Resolves once it is listening.
    *
-   * @throws BrokerError INVALID_OPTIONS (all problems at once), ADDRESS_IN_USE, LISTEN_FAILED, STORAGE_IN_USE,
-   *   STORAGE_CORRUPT, STORAGE_IO
+   * @throws BrokerError INVALID_OPTIONS (lists all problems), ADDRESS_IN_USE, LISTEN_FAILED, STORAGE_IN_USE,
+   * STORAGE_CORRUPT, STORAGE_IO
    */
   static async start(options: BrokerOptions = {}): Promise<EmbeddedBroker> {
     const resolved = resolveOptions(options);
@@ -43,7 +43,7 @@ export class EmbeddedBroker extends BrokerHandle {
     return new EmbeddedBroker(await BrokerRuntime.start(resolved, [ports], events), events);
   }
 
-  /** Unloads a topic or all its partitions: clients are told, and come back. @throws BrokerError NOT_FOUND */
+  /** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */
   unload(topic: string): Promise<void> {
     return unloadTopic(this.runtime.parts, topic);
   }

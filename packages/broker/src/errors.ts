@@ -1,4 +1,4 @@
-/** Stable codes of everything this package rejects or throws with. */
+/** Stable codes for the errors thrown by this package. */
 export type BrokerErrorCode =
   | "ADDRESS_IN_USE"
   | "ALREADY_CLOSED"
@@ -13,10 +13,10 @@ export type BrokerErrorCode =
   | "STORAGE_IO"
   | "TIMEOUT";
 
-// A registered symbol, so that the ES module and the CommonJS copy recognise one another's errors.
+// A registered symbol lets the ESM and CommonJS builds recognize each other's errors.
 const BRAND = Symbol.for("pulsewire.BrokerError");
 
-/** What the embedded broker's own API throws. Match on {@link BrokerError.code}. */
+/** The error thrown by the embedded broker's API. Match on {@link BrokerError.code}. */
 export class BrokerError extends Error {
   readonly code: BrokerErrorCode;
 
@@ -27,7 +27,7 @@ export class BrokerError extends Error {
     Object.defineProperty(this, BRAND, { value: true });
   }
 
-  /** Recognises errors of any loaded copy of this package. */
+  /** Recognizes errors from any loaded copy of this package. */
   static is(value: unknown): value is BrokerError {
     return typeof value === "object" && value !== null && BRAND in value;
   }

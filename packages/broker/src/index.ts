@@ -1,6 +1,6 @@
-// biome-ignore-all assist/source/organizeImports: grouped by what they are for
+// biome-ignore-all assist/source/organizeImports: grouped by purpose
 
-// The broker
+// Broker
 export { EmbeddedBroker } from "./embedded-broker.ts";
 export { EmbeddedCluster } from "./cluster/embedded-cluster.ts";
 export type { ClusterOptions } from "./cluster/embedded-cluster.ts";
@@ -30,7 +30,7 @@ export { systemClock } from "./util/clock.ts";
 export type { Clock, Timer } from "./util/clock.ts";
 export { ManualClock } from "./util/manual-clock.ts";
 
-// What tests look at
+// Inspection
 export type { InspectedTopics } from "./inspect/inspected-topics.ts";
 export type {
   InspectedConsumer,

@@ -1,15 +1,14 @@
 import type { ServerError } from "@pulsewire/protocol";
 
-/** A number of the protocol's ServerError. */
 export type ServerErrorCode = (typeof ServerError)[keyof typeof ServerError];
 
 /**
- * A refusal that a client is to be told: the handlers turn it into the answer that fits the request (ERROR, SEND_ERROR, a
- * response with an error), admin REST into a status. Everything below the handlers throws this and nothing else on purpose.
+ * An error to report to the client. Handlers convert it to the matching response (ERROR, SEND_ERROR and so on) and the
+ * admin API converts it to an HTTP status. Lower layers use it for all expected failures.
  */
 export class ServerFailure extends Error {
   readonly serverError: ServerErrorCode;
-  /** Status that admin REST answers with where the table for `serverError` has the wrong one. */
+  /** Overrides the default HTTP status for `serverError`. */
   readonly httpStatus: number | undefined;
 
   constructor(serverError: ServerErrorCode, message: string, httpStatus?: number) {

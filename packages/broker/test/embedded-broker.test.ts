@@ -57,7 +57,7 @@ describe("starting", () => {
     const failure: unknown = await EmbeddedBroker.start({ webServicePort: port }).catch((error: unknown) => error);
     expect(failure).toMatchObject({ code: "ADDRESS_IN_USE" });
     expect((failure as Error).message).toContain(`web service port ${port} on 127.0.0.1 is in use`);
-    expect((failure as Error).message).toContain("0 takes any that is free");
+    expect((failure as Error).message).toContain("0 picks a free one");
   });
 
   it("reports all invalid options at once", async () => {
@@ -102,7 +102,7 @@ describe("addresses", () => {
   it("rejects listeners with a missing or invalid URL", async () => {
     const advertisedListeners = { a: {}, b: { serviceUrl: "http://localhost:1" } };
     await expect(EmbeddedBroker.start({ advertisedListeners })).rejects.toThrow(
-      /advertisedListeners\.a\.serviceUrl must be given.*advertisedListeners\.b\.serviceUrl must be pulsar:/,
+      /advertisedListeners\.a\.serviceUrl is required.*advertisedListeners\.b\.serviceUrl must be pulsar:/,
     );
   });
 });
@@ -127,7 +127,7 @@ describe("TLS and credentials", () => {
     const tls = { ...certificate, cert: "-----BEGIN CERTIFICATE-----\n" };
     await expect(EmbeddedBroker.start({ tls })).rejects.toMatchObject({
       code: "INVALID_OPTIONS",
-      message: expect.stringContaining("tls.cert and key, or ca, cannot be used") as string,
+      message: expect.stringContaining("tls.cert could not be loaded with the given key and ca") as string,
     });
   });
 
@@ -185,7 +185,9 @@ describe("topics", () => {
     await topic.waitForConsumers("s", 0);
     await producer.close();
     await topic.waitForProducers(0);
-    await expect(topic.waitForProducers(1, { timeoutMs: 1 })).rejects.toThrow("has 0 producers, not 1");
+    await expect(topic.waitForProducers(1, { timeoutMs: 1 })).rejects.toThrow(
+      /waiting for 1 producers on \S+ \(found 0\)/,
+    );
   });
 
   it("can be created, listed and deleted, with errors that name a missing topic", async () => {
@@ -202,7 +204,7 @@ describe("topics", () => {
     expect(broker.topics.list("mine/own")).toEqual(["persistent://mine/own/t"]);
     expect(broker.topics.get("split").partitions).toBe(2);
     expect(broker.topics.has("nothing")).toBe(false);
-    expect(() => broker.topics.get("nothing")).toThrow("there is no topic persistent://public/default/nothing");
+    expect(() => broker.topics.get("nothing")).toThrow("topic persistent://public/default/nothing does not exist");
     expect(() => broker.topics.list("no/where")).toThrow(BrokerError);
     expect(() => broker.createTopic("plain")).toThrow(expect.objectContaining({ code: "ALREADY_EXISTS" }));
     expect(() => broker.createNamespace("mine/own")).toThrow(expect.objectContaining({ code: "ALREADY_EXISTS" }));
@@ -307,7 +309,7 @@ describe("closing", () => {
     stop();
     await connect(broker).createProducer({ topic: "t" });
     expect(seen).toHaveLength(1);
-    expect(errors).toContain("A listener of the broker threw");
+    expect(errors).toContain("Broker event listener failed");
   });
 });
 

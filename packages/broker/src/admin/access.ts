@@ -6,12 +6,12 @@ import type { AdminRequest } from "./http-exchange.ts";
 import { topicOf } from "./topic-target.ts";
 
 /**
- * Who may ask for it: anybody (also without credentials), everybody who is known, superusers, administrators of the tenant in
- * the path, or whoever may do this with the topic in the path.
+ * The permission a route requires: none, any authenticated role, superuser, admin of the tenant in the path, or an
+ * action on the topic in the path.
  */
 export type Access = "anybody" | "known" | "superuser" | "tenant-admin" | "lookup" | "produce" | "consume";
 
-/** @throws ServerFailure 401 where the role may not do what the route does */
+/** @throws ServerFailure 401 if the role lacks the route's permission */
 export function checkAccess(
   { authorization }: Pick<BrokerCore, "authorization">,
   access: Access,
@@ -60,7 +60,7 @@ function checkRole(
   }
 }
 
-/** Pulsar says 401 to those it knows, too. */
+/** Pulsar responds with 401 even when the caller is authenticated. */
 function unauthorized(reason: string): ServerFailure {
   return new ServerFailure(ServerError.AuthorizationError, reason, 401);
 }

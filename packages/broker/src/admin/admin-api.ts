@@ -5,12 +5,12 @@ import type { AdminRequest, HttpRequest, HttpResponse } from "./http-exchange.ts
 import { reasonResponse, toResponse } from "./refusal.ts";
 import { Router } from "./router.ts";
 
-/** Answers HTTP requests: admin REST, lookup, metrics. Never throws and never rejects. */
+/** Handles admin REST, lookup and metrics requests. Never throws or rejects. */
 export interface AdminApi {
   handle(request: HttpRequest): Promise<HttpResponse>;
 }
 
-/** Longest path with query that is looked at. */
+/** Maximum length of the path and query string. */
 const MAX_TARGET_LENGTH = 8192;
 
 export function createAdminApi(core: BrokerCore): AdminApi {
@@ -61,10 +61,10 @@ function splitTarget(target: string): [string, string] {
   return at < 0 ? [target, ""] : [target.slice(0, at), target.slice(at + 1)];
 }
 
-/** Undefined for a path that cannot be decoded. */
+/** Returns undefined if the path cannot be decoded. */
 function readSegments(path: string): string[] | undefined {
   if (!path.startsWith("/")) return undefined;
-  // `//` and a slash at the end mean nothing, as with Pulsar's server.
+  // Like Pulsar, ignore repeated and trailing slashes.
   const segments = path.split("/").filter((segment) => segment !== "");
   try {
     for (const segment of segments) decodeURIComponent(segment);

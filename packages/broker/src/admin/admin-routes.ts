@@ -20,7 +20,6 @@ import { topicSubscriptionRoutes } from "./topic-subscriptions.ts";
 import { topicRoutes } from "./topics.ts";
 import { transactionRoutes } from "./transactions.ts";
 
-/** Everything that the HTTP port answers to. */
 export function adminRoutes(core: BrokerCore): Route[] {
   return [
     ...clusterRoutes(core),

@@ -2,15 +2,15 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { bareText, type HttpResponse, json } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
 
-/** Version of Apache Pulsar that the broker behaves like. */
+/** The Apache Pulsar version that this broker emulates. */
 export const PULSAR_VERSION = "4.0.7";
 
-/** `host:port` of a front's web service, by which Pulsar names a broker. */
+/** Pulsar identifies a broker by the `host:port` of its web service. */
 export function brokerName(webServiceUrl: string): string {
   return webServiceUrl.replace(/^https?:\/\//, "");
 }
 
-/** `/admin/v2/brokers`: who is there and whether it works. */
+/** `/admin/v2/brokers`: broker list, health and configuration. */
 export function brokerRoutes(core: BrokerCore): Route[] {
   const listBrokers = (): HttpResponse =>
     json(core.ownership.brokers.map(({ webServiceUrl }) => brokerName(webServiceUrl)));

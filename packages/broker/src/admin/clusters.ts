@@ -3,7 +3,7 @@ import { json } from "./http-exchange.ts";
 import { refusal } from "./refusal.ts";
 import type { Route } from "./router.ts";
 
-/** `/admin/v2/clusters`: the one that there is. */
+/** `/admin/v2/clusters`. There is only one cluster. */
 export function clusterRoutes(core: Pick<BrokerCore, "config" | "ownership">): Route[] {
   return [
     {

@@ -3,13 +3,15 @@ import type { JsonValue } from "../storage/storage.ts";
 import { refusal } from "./refusal.ts";
 import { isObject } from "./request-body.ts";
 
-/** A key-value schema as the API shows it: `{"key": ..., "value": ...}`, each a definition or, for primitives, an empty text. */
+/**
+ * Formats a key-value schema as `{"key": ..., "value": ...}`. Primitive types have an empty string as their definition.
+ */
 export function keyValueDataToText({ schemaData }: SchemaInfo): string {
   const { key, value } = unpackKeyValue(schemaData);
   return JSON.stringify({ key: definitionOf(key), value: definitionOf(value) });
 }
 
-/** The other way. @throws ServerFailure 422 for a text that is not of that form */
+/** Inverse of `keyValueDataToText`. @throws ServerFailure 422 if the input is malformed */
 export function keyValueTextToData(text: string): Uint8Array {
   const parsed = parse(text);
   if (!isObject(parsed)) throw refusal(422, "A key-value schema must be a JSON object with key and value");

@@ -7,7 +7,7 @@ import { refusal } from "./refusal.ts";
 import type { Route } from "./router.ts";
 import { topicOf } from "./topic-target.ts";
 
-/** `/lookup/v2/topic`: where a topic is served. */
+/** `/lookup/v2/topic`: finds the broker that owns a topic. */
 export function lookupRoutes(core: BrokerCore): Route[] {
   return ["persistent", "non-persistent"].flatMap((domain): Route[] => {
     const pattern = `/lookup/v2/topic/:domain(${domain})/:tenant/:namespace/:topic`;
@@ -33,7 +33,7 @@ function lookUp(core: BrokerCore, request: AdminRequest): HttpResponse {
   const present = core.ownership.ownerOf(topic);
   if (present !== undefined) return found(present, present.brokerId === request.brokerId ? advertised : undefined);
   const owner = core.ownership.acquire(topic, request.brokerId);
-  // A broker tells where a topic is, but does not make another one its owner: the client is to ask that one.
+  // A broker cannot take ownership on behalf of another, so redirect the client to the new owner.
   return owner.brokerId === request.brokerId ? found(owner, advertised) : redirect(request, owner);
 }
 

@@ -10,10 +10,10 @@ import type { Entry } from "../storage/entry.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { HttpResponse } from "./http-exchange.ts";
 
-/** Magic and size in front of broker entry metadata, which Pulsar counts as part of an entry. */
+/** The magic number and size that precede broker entry metadata. Pulsar includes them in the entry size. */
 const BROKER_ENTRY_METADATA_HEADER_BYTES = 6;
 
-/** A stored entry as `peek` and its like answer it: metadata in headers, the payload uncompressed as body. */
+/** Builds the response for `peek` and similar routes: metadata in the headers, the uncompressed payload in the body. */
 export async function messageResponse(entry: Entry, transactions: TransactionBuffer): Promise<HttpResponse> {
   const headers = new Map<string, string>();
   const add: Add = (name, value) => {
@@ -83,7 +83,7 @@ function addTransaction(metadata: MessageMetadata, transactions: TransactionBuff
   add("txn-uncommitted", txn !== undefined && transactions.isOpen(txn));
 }
 
-/** What is encrypted cannot be opened here and stays as it is. */
+/** Encrypted payloads cannot be decompressed and are returned unchanged. */
 async function uncompressed(metadata: MessageMetadata, payload: Buffer): Promise<Uint8Array> {
   if ((metadata.encryptionKeys?.length ?? 0) > 0) return payload;
   return await decompressEntry(metadata, payload);
@@ -100,7 +100,7 @@ function propertiesOf({ properties = [] }: MessageMetadata): Record<string, stri
 
 const MAX_TIME_MS = 8_640_000_000_000_000;
 
-/** As Java writes a moment: no more digits behind the second than it has. */
+/** Formats a timestamp as Java does, without trailing zeros in the fractional seconds. */
 function isoTime(ms: number | bigint): string {
   const number = Number(ms);
   if (!(Math.abs(number) <= MAX_TIME_MS)) return String(ms);
@@ -109,12 +109,11 @@ function isoTime(ms: number | bigint): string {
     .replace(/\.(\d*?)0*Z$/, (_all, digits: string) => (digits === "" ? "Z" : `.${digits}Z`));
 }
 
-/** JSON that is plain ASCII. */
 function escapeUnicode(json: string): string {
   return json.replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** A client may have published any text; a header takes no line ends and nothing beyond ASCII. */
+/** Published metadata can contain any character, but headers allow only printable ASCII. */
 function headerText(text: string): string {
   return text.replace(/[^ -~]/g, "?");
 }

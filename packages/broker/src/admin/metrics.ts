@@ -7,7 +7,6 @@ import { PrometheusText } from "./prometheus-text.ts";
 import { isObject, type JsonObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 
-/** Metrics of a topic, by the numbers of its stats. */
 const TOPIC_METRICS: readonly (readonly [metric: string, stat: string])[] = [
   ["pulsar_rate_in", "msgRateIn"],
   ["pulsar_rate_out", "msgRateOut"],
@@ -27,7 +26,6 @@ const TOPIC_METRICS: readonly (readonly [metric: string, stat: string])[] = [
   ["pulsar_txn_tb_committed_total", "committedTxnCount"],
 ];
 
-/** Metrics of a subscription. */
 const SUBSCRIPTION_METRICS: readonly (readonly [metric: string, stat: string])[] = [
   ["pulsar_subscription_back_log", "msgBacklog"],
   ["pulsar_subscription_back_log_no_delayed", "msgBacklogNoDelayed"],
@@ -63,7 +61,7 @@ const BROKER_METRICS: readonly (readonly [metric: string, topicMetric: string])[
   ["pulsar_broker_consumers_count", "pulsar_consumers_count"],
 ];
 
-/** `/metrics`: Prometheus text under the names of Pulsar. */
+/** `/metrics`: Prometheus text format, with Pulsar's metric names. */
 export function metricsRoutes(core: BrokerCore): Route[] {
   return [{ method: "GET", pattern: "/metrics", access: "anybody", handle: () => metricsResponse(core) }];
 }

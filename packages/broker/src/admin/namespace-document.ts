@@ -19,7 +19,7 @@ import { isObject, type JsonObject } from "./request-body.ts";
 
 const notNegative = (key: keyof Policies): PolicyReader => readCount(key, `${key} must be 0 or more`);
 
-/** Names of policies in the whole document of a namespace, which differ from those in paths. */
+/** Field names in the namespace policies document, which differ from the names used in paths. */
 const FIELDS: readonly (readonly [name: string, key: keyof Policies, read: PolicyReader])[] = [
   ["message_ttl_in_seconds", "messageTtlInSeconds", notNegative("messageTtlInSeconds")],
   [
@@ -49,7 +49,7 @@ const FIELDS: readonly (readonly [name: string, key: keyof Policies, read: Polic
   ["autoSubscriptionCreationOverride", "autoSubscriptionCreation", readAutoSubscriptionCreation],
 ];
 
-/** Policies out of the document that a namespace is created with. What is not known is left out. */
+/** Parses the policies in a create-namespace request. Ignores unknown fields. */
 export function policiesFromDocument(document: JsonObject, namespace: string): Policies {
   let policies: Policies = {};
   for (const [name, , read] of FIELDS) {
@@ -67,7 +67,7 @@ export function policiesFromDocument(document: JsonObject, namespace: string): P
   return policies;
 }
 
-/** The whole document of a namespace, with what Pulsar shows where nothing is set. */
+/** Builds the namespace policies document, with Pulsar's defaults for unset fields. */
 export function namespaceDocument(policies: Policies, clusterName: string): JsonObject {
   const set: Record<string, JsonValue> = {};
   for (const [name, key] of FIELDS) {
@@ -107,7 +107,7 @@ export function namespaceDocument(policies: Policies, clusterName: string): Json
   };
 }
 
-/** Bundles as every namespace has them. */
+/** All namespaces have the same bundles. */
 export function bundlesDocument(): JsonObject {
   return { boundaries: bundleBoundaries(DEFAULT_BUNDLES), numBundles: DEFAULT_BUNDLES };
 }

@@ -10,7 +10,7 @@ import { existingNamespace, isPersistent } from "./topic-target.ts";
 
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
 
-/** What is done to all topics of a namespace, or of one of its bundles. */
+/** Operations on all topics in a namespace or bundle. */
 export function namespaceOperationRoutes(core: BrokerCore): Route[] {
   const topicsOf = (request: AdminRequest): Topic[] => {
     const namespace = existingNamespace(core, request);
@@ -23,7 +23,7 @@ export function namespaceOperationRoutes(core: BrokerCore): Route[] {
       ({ name }) => bundle === "" || bundleRangeOf(name, DEFAULT_BUNDLES) === bundle,
     );
     const destination = destinationOf(core, request);
-    // The bundle moves first, so that clients that come back at once find the new owner.
+    // Move the bundle first so that clients that reconnect immediately find the new owner.
     for (const { name } of topics) core.ownership.release(name, destination);
     await Promise.all(topics.map(({ name }) => core.topics.unload(name)));
     return NO_CONTENT;
@@ -62,11 +62,11 @@ function checkBundle(bundle: string): void {
   if (!isKnown) throw refusal(412, `Invalid bundle range: ${bundle}`);
 }
 
-/** The front that `destinationBroker` names. @throws ServerFailure 404 for one that is not there */
+/** Resolves `destinationBroker` to a broker id. @throws ServerFailure 404 for an unknown broker */
 function destinationOf({ ownership }: BrokerCore, request: AdminRequest): number | undefined {
   const wanted = request.query.get("destinationBroker");
   if (wanted === null || wanted === "") return undefined;
   const broker = ownership.brokers.find(({ webServiceUrl }) => brokerName(webServiceUrl) === brokerName(wanted));
-  if (broker === undefined) throw refusal(404, `Broker ${wanted} is not there`);
+  if (broker === undefined) throw refusal(404, `Broker ${wanted} not found`);
   return broker.brokerId;
 }

@@ -12,7 +12,7 @@ import { existingNamespace, namespaceOf } from "./topic-target.ts";
 
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
 
-/** Policies that this broker does not have: what Pulsar shows where nobody has set them. */
+/** Unsupported policies, with the values Pulsar reports when they are unset. */
 const UNSET_POLICIES: Readonly<Record<string, JsonValue | undefined>> = {
   persistence: undefined,
   dispatchRate: undefined,
@@ -30,7 +30,6 @@ const UNSET_POLICIES: Readonly<Record<string, JsonValue | undefined>> = {
   properties: {},
 };
 
-/** Policies of namespaces, one path each. */
 export function namespacePolicyRoutes(core: BrokerCore): Route[] {
   return [
     ...NAMESPACE_POLICY_FIELDS.flatMap((field) => fieldRoutes(core, field)),

@@ -10,7 +10,7 @@ import { existingNamespace, isSystemTopic, namespaceOf } from "./topic-target.ts
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
 const MODES = ["ALL", "PERSISTENT", "NON_PERSISTENT"] as const;
 
-/** `/admin/v2/namespaces`: the namespaces themselves and their topics. */
+/** `/admin/v2/namespaces`: manages namespaces and lists their topics. */
 export function namespaceRoutes(core: BrokerCore): Route[] {
   const { catalog, topics, config } = core;
   const create = (request: AdminRequest): HttpResponse => {

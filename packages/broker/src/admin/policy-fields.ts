@@ -13,17 +13,17 @@ import {
   readSchemaStrategy,
 } from "./policy-values.ts";
 
-/** One policy of the API: where it is found and how it is set. */
+/** Describes the admin API routes for one policy. */
 export interface PolicyField {
   readonly path: string;
   readonly key: keyof Policies;
   readonly setMethod: "POST" | "PUT";
-  /** False where the API has no way to unset it. */
+  /** False if the API cannot unset the policy. */
   readonly isRemovable: boolean;
   readonly read: PolicyReader;
-  /** What is shown where it is not set; undefined: an empty answer. */
+  /** The value reported when the policy is unset. Default: an empty response. */
   readonly unset?: JsonValue | undefined;
-  /** Status of that empty answer. Default 200. */
+  /** Status of the empty response. Default: 200. */
   readonly emptyStatus?: number | undefined;
 }
 
@@ -39,7 +39,7 @@ const count = (path: string, key: keyof Policies, more: Parameters<typeof field>
 
 const TTL_REASON = "Invalid value for message TTL, message TTL must >= 0";
 
-/** Policies of a namespace, below its path. */
+/** Paths are relative to the namespace. */
 export const NAMESPACE_POLICY_FIELDS: readonly PolicyField[] = [
   field("retention", "retentionPolicies", readRetention),
   field("messageTTL", "messageTtlInSeconds", readCount("messageTtlInSeconds", TTL_REASON)),
@@ -79,7 +79,7 @@ export const NAMESPACE_POLICY_FIELDS: readonly PolicyField[] = [
   field("publishRate", "publishMaxMessageRate", readPublishRate),
 ];
 
-/** Policies of a topic, below its path. */
+/** Paths are relative to the topic. */
 export const TOPIC_POLICY_FIELDS: readonly PolicyField[] = [
   field("retention", "retentionPolicies", readRetention),
   field("messageTTL", "messageTtlInSeconds", readCount("messageTtlInSeconds", TTL_REASON)),
@@ -101,7 +101,6 @@ export const TOPIC_POLICY_FIELDS: readonly PolicyField[] = [
   field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),
 ];
 
-/** A policy's value as the API shows it. */
 export function policyToJson(key: keyof Policies, policies: Policies): JsonValue | undefined {
   if (key === "delayedDelivery" && policies.delayedDelivery !== undefined) {
     return { ...policies.delayedDelivery, maxDeliveryDelayInMillis: 0 };

@@ -5,15 +5,14 @@ import type { JsonValue } from "../storage/storage.ts";
 import { refusal } from "./refusal.ts";
 import { isObject, type JsonObject } from "./request-body.ts";
 
-/** Takes what a request sets a policy to. Undefined: not set. @throws ServerFailure 400 or 412 */
+/** Parses a policy value from a request. Undefined unsets the policy. @throws ServerFailure 400 or 412 */
 export type PolicyReader = (value: JsonValue | undefined) => Partial<Policies>;
 
-/** A policy that is a whole number from 0. */
+/** Creates a reader for a non-negative integer policy. */
 export function readCount(key: keyof Policies, reason: string): PolicyReader {
   return (value) => {
     if (value === undefined || value === null) return { [key]: undefined };
-    if (typeof value !== "number" || !Number.isSafeInteger(value))
-      throw refusal(400, "The body must be a whole number");
+    if (typeof value !== "number" || !Number.isSafeInteger(value)) throw refusal(400, "The body must be an integer");
     if (value < 0) throw refusal(412, reason);
     return { [key]: value };
   };
@@ -47,7 +46,7 @@ export const readRetention: PolicyReader = (value) => {
   return { retentionPolicies: { retentionTimeInMinutes, retentionSizeInMB } };
 };
 
-/** A name that is no strategy is as good as none, as with Pulsar. */
+/** Like Pulsar, treats an unknown strategy as unset. */
 export const readSchemaStrategy: PolicyReader = (value) => {
   const strategy = SCHEMA_COMPATIBILITY_STRATEGIES.find((known) => known === value);
   return { schemaCompatibilityStrategy: strategy === "UNDEFINED" ? undefined : strategy };
@@ -98,7 +97,7 @@ export const readInactiveTopicPolicies: PolicyReader = (value) => {
   const given = asObject(value);
   const mode = given["inactiveTopicDeleteMode"] ?? "delete_when_no_subscriptions";
   if (mode !== "delete_when_no_subscriptions" && mode !== "delete_when_subscriptions_caught_up") {
-    throw refusal(400, "inactiveTopicDeleteMode is not known");
+    throw refusal(400, "Unknown inactiveTopicDeleteMode");
   }
   const maxInactiveDurationSeconds = integer(given, "maxInactiveDurationSeconds", 0);
   if (maxInactiveDurationSeconds <= 0) throw refusal(412, "maxInactiveDurationSeconds must be > 0");
@@ -125,14 +124,14 @@ export const readPublishRate: PolicyReader = (value) => {
 const QUOTA_TYPES: readonly BacklogQuotaType[] = ["destination_storage", "message_age"];
 const QUOTA_POLICIES = ["producer_request_hold", "producer_exception", "consumer_backlog_eviction"] as const;
 
-/** Type of a quota, as `backlogQuotaType` of a query names it. @throws ServerFailure 404 for another */
+/** Parses the `backlogQuotaType` query parameter. @throws ServerFailure 404 for an unknown type */
 export function readQuotaType(text: string | null): BacklogQuotaType {
   const type = QUOTA_TYPES.find((known) => known === (text ?? "destination_storage"));
   if (type === undefined) throw refusal(404, "HTTP 404 Not Found");
   return type;
 }
 
-/** @throws ServerFailure 400 for a policy that is missing or not known */
+/** @throws ServerFailure 400 if the policy is missing or unknown */
 export function readQuota(given: JsonObject, of: string): BacklogQuota {
   const policy = QUOTA_POLICIES.find((known) => known === given["policy"]);
   if (policy === undefined) {
@@ -145,7 +144,7 @@ export function readQuota(given: JsonObject, of: string): BacklogQuota {
   return { limitSize, limitTime: integer(given, "limitTime", 0), policy };
 }
 
-/** Quotas as Pulsar shows them: `limit` is the old name of `limitSize`. */
+/** Pulsar also reports `limitSize` under its legacy name, `limit`. */
 export function quotaMapToJson(quotas: Policies["backlogQuotaMap"]): JsonObject {
   const shown: Record<string, JsonValue> = {};
   for (const type of QUOTA_TYPES) {
@@ -155,7 +154,7 @@ export function quotaMapToJson(quotas: Policies["backlogQuotaMap"]): JsonObject 
   return shown;
 }
 
-/** The policies with one quota set, or taken away. */
+/** Returns a copy of the policies with one quota set or removed. */
 export function withQuota(policies: Policies, type: BacklogQuotaType, quota: BacklogQuota | undefined): Policies {
   const quotas = { ...policies.backlogQuotaMap };
   if (quota === undefined) delete quotas[type];
@@ -170,9 +169,9 @@ function asObject(value: JsonValue): JsonObject {
 
 function integer(given: JsonObject, name: string, byDefault: number): number {
   const text = given[name] ?? byDefault;
-  // Numbers may come as text, as Pulsar takes them too.
+  // Pulsar also accepts numeric strings.
   const value = typeof text === "string" && /^-?\d{1,15}$/.test(text) ? Number(text) : text;
-  if (typeof value !== "number" || !Number.isInteger(value)) throw refusal(400, `${name} must be a whole number`);
+  if (typeof value !== "number" || !Number.isInteger(value)) throw refusal(400, `${name} must be an integer`);
   return value;
 }
 

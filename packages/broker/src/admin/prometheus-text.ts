@@ -3,18 +3,17 @@ interface Sample {
   readonly value: number;
 }
 
-/** Gathers samples and writes them in Prometheus' text format, those of a metric together. */
+/** Collects samples and renders them in the Prometheus text format, grouped by metric. */
 export class PrometheusText {
   readonly #metrics = new Map<string, Sample[]>();
 
-  /** As Pulsar does, every metric is called a gauge. */
+  /** Like Pulsar, declares every metric as a gauge. */
   add(metric: string, labels: Readonly<Record<string, string>>, value: number): void {
     const samples = this.#metrics.get(metric) ?? [];
     this.#metrics.set(metric, samples);
     samples.push({ labels: formatLabels(labels), value });
   }
 
-  /** Sum of a metric's samples so far. */
   sum(metric: string): number {
     return (this.#metrics.get(metric) ?? []).reduce((total, { value }) => total + value, 0);
   }

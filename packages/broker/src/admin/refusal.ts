@@ -3,17 +3,14 @@ import { type ServerErrorCode, ServerFailure } from "../server-failure.ts";
 import type { Logger } from "../util/logger.ts";
 import { type HttpResponse, json } from "./http-exchange.ts";
 
-/** A refusal with a status of its own. */
 export function refusal(status: number, reason: string): ServerFailure {
   return new ServerFailure(ServerError.UnknownError, reason, status);
 }
 
-/** `Topic ... not found`. */
 export function topicNotFound(topic: { toString(): string }): ServerFailure {
   return new ServerFailure(ServerError.TopicNotFound, `Topic ${topic.toString()} not found`, 404);
 }
 
-/** `Subscription ... not found for topic ...`. */
 export function subscriptionNotFound(subscription: string, topic: { toString(): string }): ServerFailure {
   return new ServerFailure(
     ServerError.SubscriptionNotFound,
@@ -22,7 +19,7 @@ export function subscriptionNotFound(subscription: string, topic: { toString(): 
   );
 }
 
-/** Statuses of failures that do not name their own. */
+/** Default HTTP statuses for failures that do not specify one. */
 const STATUSES: ReadonlyMap<ServerErrorCode, number> = new Map<ServerErrorCode, number>([
   [ServerError.AuthenticationError, 401],
   [ServerError.AuthorizationError, 403],
@@ -42,17 +39,17 @@ const STATUSES: ReadonlyMap<ServerErrorCode, number> = new Map<ServerErrorCode, 
   [ServerError.ProducerFenced, 409],
 ]);
 
-/** What is answered to a request whose handler threw. What nobody threw on purpose is logged. */
+/** Converts a handler's error to a response. Logs unexpected errors. */
 export function toResponse(error: unknown, logger: Logger, target: string): HttpResponse {
   if (error instanceof ServerFailure) {
     return reasonResponse(error.httpStatus ?? STATUSES.get(error.serverError) ?? 500, error.message);
   }
   if (error instanceof ProtocolError && error.code === "INVALID_TOPIC_NAME") return reasonResponse(412, error.message);
-  logger.error("An admin request failed", { target: target.slice(0, 200), error });
+  logger.error("Admin request failed", { target: target.slice(0, 200), error });
   return reasonResponse(500, error instanceof Error ? error.message : String(error));
 }
 
-/** The form of every error of the admin API. */
+/** Builds a response in the admin API's error format. */
 export function reasonResponse(status: number, reason: string): HttpResponse {
   return json({ reason }, status);
 }

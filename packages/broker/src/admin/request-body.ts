@@ -5,26 +5,26 @@ import { refusal } from "./refusal.ts";
 
 export type JsonObject = { readonly [key: string]: JsonValue };
 
-/** The body as JSON; undefined where there is none. @throws ServerFailure 400 */
+/** Parses the body as JSON. Returns undefined if it is empty. @throws ServerFailure 400 */
 export function readJson(request: AdminRequest): JsonValue | undefined {
   const text = request.body.toString("utf8").trim();
   if (text === "") return undefined;
   try {
     return parseDefinitionJson(text) as JsonValue;
   } catch (error) {
-    if (error instanceof RangeError) throw refusal(400, `The body is over a limit: ${error.message}`);
+    if (error instanceof RangeError) throw refusal(400, `The body exceeds a limit: ${error.message}`);
     throw refusal(400, `The body is not JSON: ${JSON.stringify(text.slice(0, 80))}`);
   }
 }
 
-/** @throws ServerFailure 400 for anything but an object */
+/** @throws ServerFailure 400 if the body is not a JSON object */
 export function readObject(request: AdminRequest): JsonObject {
   const value = readOptionalObject(request);
   if (value === undefined) throw refusal(400, "The body must be a JSON object");
   return value;
 }
 
-/** Undefined where there is no body, or null. @throws ServerFailure 400 */
+/** Returns undefined if the body is empty or null. @throws ServerFailure 400 */
 export function readOptionalObject(request: AdminRequest): JsonObject | undefined {
   const value = readJson(request);
   if (value === undefined || value === null) return undefined;
@@ -32,7 +32,7 @@ export function readOptionalObject(request: AdminRequest): JsonObject | undefine
   return value;
 }
 
-/** Texts by name, as properties are given. @throws ServerFailure 400 */
+/** Converts a JSON object to string properties. @throws ServerFailure 400 */
 export function asProperties(value: JsonValue | undefined): Readonly<Record<string, string>> {
   if (value === undefined || value === null) return {};
   if (!isObject(value)) throw refusal(400, "Properties must be a JSON object");
@@ -41,22 +41,22 @@ export function asProperties(value: JsonValue | undefined): Readonly<Record<stri
   );
 }
 
-/** The texts of a list. @throws ServerFailure 400 */
+/** Returns the unique strings in an array. @throws ServerFailure 400 */
 export function asTexts(value: JsonValue | undefined, what: string): string[] {
   if (!Array.isArray(value) || !value.every((item) => typeof item === "string")) {
-    throw refusal(400, `${what} must be a list of texts`);
+    throw refusal(400, `${what} must be an array of strings`);
   }
   return [...new Set(value)];
 }
 
-/** A part of the path that must be a whole number. @throws ServerFailure 404, as a path with anything else does not exist */
+/** @throws ServerFailure 404 if the parameter is not an integer, because such a path matches no route */
 export function integerParam(request: AdminRequest, name: string): number {
   const value = Number(request.param(name));
   if (!/^-?\d{1,19}$/.test(request.param(name))) throw refusal(404, "HTTP 404 Not Found");
   return value;
 }
 
-/** A query parameter `true` or `false`. */
+/** Reads a boolean query parameter. */
 export function flag(request: AdminRequest, name: string): boolean {
   return request.query.get(name) === "true";
 }

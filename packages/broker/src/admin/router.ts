@@ -3,22 +3,20 @@ import type { AdminRequest, HttpResponse } from "./http-exchange.ts";
 
 export type Method = "GET" | "PUT" | "POST" | "DELETE";
 
-/** Does what a request asks for. What it throws becomes the answer. */
+/** Handles a request. Thrown errors become error responses. */
 export type Handler = (request: AdminRequest) => HttpResponse | Promise<HttpResponse>;
 
-/** One operation of the API. */
 export interface Route {
   readonly method: Method;
   /**
-   * `/admin/v2/tenants/:tenant`: a part with a colon takes any text, `:domain(persistent)` only that one. Fixed parts win over
-   * variable ones.
+   * For example `/admin/v2/tenants/:tenant`. `:name` matches any segment and `:domain(persistent)` only the given
+   * value. Literal segments take precedence over parameters.
    */
   readonly pattern: string;
   readonly access: Access;
   readonly handle: Handler;
 }
 
-/** What the router makes of a path and a method. */
 export type Match =
   | { readonly kind: "found"; readonly route: Route; readonly params: ReadonlyMap<string, string> }
   | { readonly kind: "no-such-path" }
@@ -30,7 +28,7 @@ interface Node {
   readonly routes: Map<Method, Route>;
 }
 
-/** A tree of path segments. Patterns may name their variable parts as they like. */
+/** A trie of path segments. Routes may use different names for the same parameter. */
 export class Router {
   readonly #root = createNode();
 
@@ -38,7 +36,7 @@ export class Router {
     for (const route of routes) this.#add(route);
   }
 
-  /** @param segments parts of the path between slashes, still percent-encoded */
+  /** @param segments path segments, still percent-encoded */
   match(method: string, segments: readonly string[]): Match {
     const allowed = new Set<Method>();
     const route = find(this.#root, segments, 0, method === "HEAD" ? "GET" : method, allowed);
@@ -59,12 +57,12 @@ export class Router {
         node = next;
       }
     }
-    if (node.routes.has(route.method)) throw new Error(`two routes for ${route.method} ${route.pattern}`);
+    if (node.routes.has(route.method)) throw new Error(`duplicate route ${route.method} ${route.pattern}`);
     node.routes.set(route.method, route);
   }
 }
 
-/** The only text that a part of a pattern stands for; undefined where it takes any. */
+/** Returns the literal that a pattern segment matches, or undefined if it matches anything. */
 function fixedText(part: string): string | undefined {
   if (!part.startsWith(":")) return part;
   return /^:\w+\((.+)\)$/.exec(part)?.[1];
@@ -74,7 +72,7 @@ function createNode(): Node {
   return { fixed: new Map(), variable: undefined, routes: new Map() };
 }
 
-/** A fixed part that leads to no route of this method leaves room for the variable one. */
+/** Falls back to the parameter branch if the literal branch has no route for the method. */
 function find(
   node: Node,
   segments: readonly string[],

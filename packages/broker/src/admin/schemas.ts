@@ -11,7 +11,7 @@ import { namespaceOf } from "./topic-target.ts";
 
 const PATTERN = "/admin/v2/schemas/:tenant/:namespace/:topic";
 
-/** `/admin/v2/schemas`. A partition has the schema of its topic. */
+/** `/admin/v2/schemas`. Partitions share their topic's schema. */
 export function schemaRoutes(core: BrokerCore): Route[] {
   const route = (method: Method, suffix: string, handle: Handler): Route => ({
     method,
@@ -67,7 +67,7 @@ function checkCompatibility(core: BrokerCore, request: AdminRequest): HttpRespon
   const strategy = strategyOf(core, topic);
   const schema = readSchema(request, topic);
   if (!core.schemas.isCompatible(topic, schema, strategy)) {
-    // Pulsar 4.0.7 fails at saying no.
+    // Pulsar 4.0.7 responds with 500 for an incompatible schema.
     throw refusal(500, `Incompatible schema: the check with strategy ${strategy} failed`);
   }
   return json({ schemaCompatibilityStrategy: strategy, compatibility: true }, 202);
@@ -87,8 +87,8 @@ function readSchema(request: AdminRequest, topic: string): SchemaInfo {
   const body = readObject(request);
   const { type, schema = "" } = body;
   if (typeof type !== "string" || !isSchemaType(type))
-    throw refusal(422, `Schema type ${JSON.stringify(type)} is not known`);
-  if (typeof schema !== "string") throw refusal(422, "The schema must be a text");
+    throw refusal(422, `Unknown schema type ${JSON.stringify(type)}`);
+  if (typeof schema !== "string") throw refusal(422, "The schema must be a string");
   const properties = asProperties(body["properties"]);
   const name = topic.slice(topic.indexOf("://") + 3);
   if (type === "KEY_VALUE") return { name, type, schemaData: keyValueTextToData(schema), properties };
@@ -100,7 +100,7 @@ function checkDefinition(text: string): void {
   try {
     parseDefinitionJson(text);
   } catch {
-    throw new ServerFailure(18, "The schema is no JSON", 422);
+    throw new ServerFailure(18, "The schema is not valid JSON", 422);
   }
 }
 

@@ -1,14 +1,14 @@
 import type { JsonValue } from "../storage/storage.ts";
 import { isObject, type JsonObject } from "./request-body.ts";
 
-/** Numbers of which the largest counts: limits, times and averages say nothing as a sum. */
+/** Limits, timestamps and averages cannot be summed, so the maximum is used. */
 const NOT_SUMMED = /Timestamp|TimeStamp|Limit$|LimitSize|LimitTime|oldest|averageMsgSize/;
-/** Said of one topic, not of several. */
+/** Fields that apply only to a single topic. */
 const LEFT_OUT: ReadonlySet<string> = new Set(["deduplicationStatus", "ownerBroker", "topicEpoch"]);
-/** Numbers of one topic that are 0 for several. */
+/** Fields that are 0 in aggregated stats. */
 const NOT_MERGED = /^last(?:Consumed|Acked|MarkDelete)|^avgMessagesPerEntry$|^producerId$/;
 
-/** Stats of several topics as those of one, as Pulsar makes them: counts and rates are added up. */
+/** Aggregates topic stats as Pulsar does, summing counts and rates. */
 export function mergeTopicStats(all: readonly JsonObject[]): JsonObject {
   let merged: JsonObject = {};
   for (const stats of all) {
@@ -36,8 +36,8 @@ function mergeValues(key: string, a: JsonValue | undefined, b: JsonValue): JsonV
 }
 
 /**
- * Producers and consumers. Those that a client has for the partitions of a topic may have different names, so Pulsar takes the first
- * of each partition for one, and so on.
+ * Merges producer or consumer lists by index, as Pulsar does, because one client may use a different name on each
+ * partition.
  */
 function mergeMembers(a: readonly JsonValue[], b: readonly JsonValue[]): JsonValue[] {
   const merged = [...a];
@@ -48,7 +48,7 @@ function mergeMembers(a: readonly JsonValue[], b: readonly JsonValue[]): JsonVal
   return merged;
 }
 
-/** What can be said of a producer or consumer of several topics. */
+/** Keeps the producer or consumer fields that can be aggregated. */
 function numbersOf(member: JsonObject): JsonObject {
   const isKept = (key: string, value: JsonValue): boolean =>
     typeof value === "number" || typeof value === "boolean" || key === "consumerName";

@@ -17,7 +17,7 @@ import {
   topicOrPartitions,
 } from "./topic-target.ts";
 
-/** What moves subscriptions: skip, reset, expire. */
+/** Routes that move cursors: skip, reset and expire. */
 export function topicCursorRoutes(core: BrokerCore): Route[] {
   const one = "/subscription/:subscription";
   const on = (suffix: string, handle: (core: BrokerCore, request: AdminRequest) => HttpResponse): Route[] =>
@@ -90,7 +90,7 @@ interface Target {
   readonly subscription: Subscription;
 }
 
-/** Every subscription gets its chance before one without anything to expire is complained of. */
+/** Expires messages on every subscription before reporting one that had nothing to expire. */
 function expire({ clock }: BrokerCore, request: AdminRequest, targets: readonly Target[]): HttpResponse {
   const publishTimeMs = clock.now() - integerParam(request, "seconds") * 1000;
   const idle = targets.filter(({ subscription }) => !subscription.expireBefore(publishTimeMs));

@@ -12,7 +12,7 @@ import type { Handler, Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { existingPersistentTopic, existingTopic, refusePartitioned, topicOf } from "./topic-target.ts";
 
-/** Looking at messages: peek, by id, by place, by time, the last one. */
+/** Routes that read messages without consuming them. */
 export function topicMessageRoutes(core: BrokerCore): Route[] {
   const on = (suffix: string, handle: (core: BrokerCore, request: AdminRequest) => ReturnType<Handler>): Route[] =>
     topicRoute("GET", suffix, "consume", (request) => handle(core, request));
@@ -29,10 +29,10 @@ function peek(core: BrokerCore, request: AdminRequest): Promise<HttpResponse> {
   const name = topicOf(request);
   refusePartitioned(core, name, "Peek messages on a partitioned topic is not allowed");
   const nth = integerParam(request, "position");
-  if (nth < 1) throw refusal(412, "The position of a message counts from 1");
+  if (nth < 1) throw refusal(412, "The message position must be at least 1");
   const topic = existingPersistentTopic(core, name);
   const subscriptionName = request.param("subscription");
-  // Pulsar makes the subscription where there is none.
+  // Pulsar creates the subscription if it does not exist.
   const subscription =
     topic.subscriptions.get(subscriptionName) ?? topic.createSubscription(subscriptionName, "earliest");
   const entry = nthUnacknowledged(topic, subscription, nth);
@@ -54,8 +54,8 @@ function nthUnacknowledged(topic: PersistentTopic, subscription: Subscription, n
 }
 
 /**
- * Reads the ranges of single acknowledgements where the cursor shows them: `[(3:1..3:4],(3:6..3:9]]`. The function returned is
- * to be asked in the order of positions.
+ * Parses the individually acknowledged ranges in the cursor's stats, such as `[(3:1..3:4],(3:6..3:9]]`. Call the
+ * returned function with ascending positions.
  */
 function acknowledgedRanges(subscription: Subscription): (position: Position) => boolean {
   const shown = subscription.internalStats()["individuallyDeletedMessages"];

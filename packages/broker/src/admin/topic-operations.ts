@@ -14,7 +14,6 @@ import {
   topicOrPartitions,
 } from "./topic-target.ts";
 
-/** What is done to a topic as a whole. */
 export function topicOperationRoutes(core: BrokerCore): Route[] {
   const on = (
     method: Method,
@@ -76,7 +75,7 @@ function compactionStatus(core: BrokerCore, request: AdminRequest): HttpResponse
   return json({ status, lastError });
 }
 
-/** Skips everything on every subscription and lets go what nobody needs then, whatever retention says. */
+/** Clears every subscription's backlog and trims the ledgers, regardless of retention. */
 function truncate(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
   if (!name.isPersistent) throw refusal(406, "Need to provide a persistent topic name");

@@ -9,7 +9,6 @@ import { topicRoute } from "./topic-routes.ts";
 import { partitionNames, topicOf } from "./topic-target.ts";
 import { deleteTopic, refuseConnected } from "./topics.ts";
 
-/** Partitioned topics: `.../:topic/partitions`. */
 export function topicPartitionRoutes(core: BrokerCore): Route[] {
   return [
     ...topicRoute("GET", "/partitions", "lookup", (request) => show(core, request)),
@@ -65,7 +64,7 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   }
   const force = flag(request, "force");
   const partitions = partitionNames(topic, count).filter((name) => topics.has(name));
-  // All are looked at before the first is deleted.
+  // Check every partition before deleting any.
   for (const name of partitions) {
     const loaded = topics.loadedTopic(name);
     if (loaded !== undefined) refuseConnected(loaded, force);

@@ -7,7 +7,7 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { topicOf, topicOrPartitions } from "./topic-target.ts";
 
-/** Grants on single topics, and their properties. */
+/** Routes for topic-level permissions and topic properties. */
 export function topicPermissionRoutes(core: BrokerCore): Route[] {
   return [
     ...topicRoute("GET", "/permissions", "tenant-admin", (request) => show(core, request)),
@@ -19,7 +19,7 @@ export function topicPermissionRoutes(core: BrokerCore): Route[] {
   ];
 }
 
-/** What holds: the grants of the namespace with those of the topic. */
+/** Returns the effective permissions: the union of the namespace's and the topic's. */
 function show({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const grants = new Map<string, Set<string>>();
@@ -57,7 +57,6 @@ function showProperties(core: BrokerCore, request: AdminRequest): HttpResponse {
   return json({ ...core.catalog.topicProperties(topicOf(request)) });
 }
 
-/** Adds to those that are there. */
 function addProperties(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const properties = asProperties(readObject(request));

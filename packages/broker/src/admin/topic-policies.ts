@@ -12,7 +12,7 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { topicOf } from "./topic-target.ts";
 
-/** Policies of topics, one path each. `applied=true` shows what holds, with the namespace's and the broker's. */
+/** With `applied=true`, a route returns the effective policy, including namespace and broker defaults. */
 export function topicPolicyRoutes(core: BrokerCore): Route[] {
   return [
     ...TOPIC_POLICY_FIELDS.flatMap((field) => fieldRoutes(core, field)),
@@ -26,7 +26,7 @@ export function topicPolicyRoutes(core: BrokerCore): Route[] {
   ];
 }
 
-/** Policies that this broker does not have: what Pulsar answers where nobody has set them. */
+/** Unsupported policies, with Pulsar's response when they are unset. */
 const UNSET_POLICIES: Readonly<Record<string, HttpResponse>> = {
   persistence: EMPTY_OK,
   dispatchRate: EMPTY_OK,
@@ -99,7 +99,7 @@ function change(core: BrokerCore, request: AdminRequest, policies: Partial<Polic
   return NO_CONTENT;
 }
 
-/** @throws ServerFailure 404 where there is no such topic, partitioned or not */
+/** @throws ServerFailure 404 if no topic or partitioned topic has this name */
 function topicWithPolicies({ catalog, topics }: BrokerCore, request: AdminRequest): TopicName {
   const topic = topicOf(request);
   if (!topics.has(topic) && catalog.partitions(topic) === undefined) throw topicNotFound(topic);
@@ -118,7 +118,6 @@ function asNumber(text: string): JsonValue {
   return /^-?\d{1,15}$/.test(text) ? Number(text) : text;
 }
 
-/** What holds where no policy says anything. */
 function brokerDefault(key: keyof Policies, config: BrokerConfig): JsonValue | undefined {
   switch (key) {
     case "retentionPolicies":

@@ -11,7 +11,6 @@ import { mergeTopicStats } from "./stats-merge.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { existingTopic, topicOf, topicOrPartitions } from "./topic-target.ts";
 
-/** Stats of topics and of partitioned topics. */
 export function topicStatsRoutes(core: BrokerCore): Route[] {
   const stats = (request: AdminRequest): HttpResponse => {
     const topic = existingTopic(core, topicOf(request));
@@ -52,7 +51,7 @@ function demandOf(request: AdminRequest): StatsDemand {
   return { earliestTimeInBacklog: flag(request, "getEarliestTimeInBacklog") };
 }
 
-/** Without the producers or consumers where the query says so. */
+/** Applies the `excludePublishers` and `excludeConsumers` query parameters. */
 function wanted(request: AdminRequest, stats: JsonObject): JsonObject {
   const leaves: Record<string, JsonValue> = {};
   if (flag(request, "excludePublishers")) leaves["publishers"] = [];

@@ -8,7 +8,6 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { isPersistent, subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
 
-/** Subscriptions themselves: lists, creation, deletion, properties. */
 export function topicSubscriptionRoutes(core: BrokerCore): Route[] {
   const one = "/subscription/:subscription";
   return [
@@ -40,13 +39,13 @@ function create(core: BrokerCore, request: AdminRequest): HttpResponse {
   const properties = asProperties(body?.["properties"]);
   const topics = topicsToSubscribe(core, request);
   const missing = topics.filter((topic) => !topic.subscriptions.has(subscription));
-  // As with Pulsar, a partitioned topic whose partitions have it in part gets the rest.
+  // Like Pulsar, add the subscription to any partitions that lack it.
   if (missing.length === 0) throw refusal(409, "Subscription already exists for topic");
   for (const topic of missing) topic.createSubscription(subscription, position, properties);
   return NO_CONTENT;
 }
 
-/** The topic is created where the policies allow it, as for a consumer. */
+/** Auto-creates the topic if the policies allow it, as subscribing does. */
 function topicsToSubscribe(core: BrokerCore, request: AdminRequest): PersistentTopic[] {
   const name = topicOf(request);
   const count = core.topics.partitionsOrCreate(name, true);
@@ -63,7 +62,7 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   if (topics.length === 0) {
     throw isPartitioned ? refusal(404, "Subscription not found") : subscriptionNotFound(subscription, name);
   }
-  // A non-persistent subscription has nothing to lose, so that Pulsar never asks for force.
+  // Pulsar never requires force for a non-persistent subscription, which has no backlog to lose.
   const force = flag(request, "force") || !name.isPersistent;
   const isBusy = topics.some((topic) => (topic.subscriptions.get(subscription)?.consumers.length ?? 0) > 0);
   if (isBusy && !force) throw refusal(412, "Subscription has active connected consumers");

@@ -5,12 +5,12 @@ import type { PersistentTopic, Topic } from "../topic/topic.ts";
 import type { AdminRequest } from "./http-exchange.ts";
 import { refusal, subscriptionNotFound, topicNotFound } from "./refusal.ts";
 
-/** The namespace in the path. @throws ProtocolError for what cannot be one */
+/** @throws ProtocolError if the namespace in the path is invalid */
 export function namespaceOf(request: AdminRequest): NamespaceName {
   return NamespaceName.of(request.param("tenant"), request.param("namespace"));
 }
 
-/** The topic in the path. @throws ProtocolError for what cannot be one */
+/** @throws ProtocolError if the topic in the path is invalid */
 export function topicOf(request: AdminRequest): TopicName {
   const domain = request.param("domain");
   return TopicName.of(
@@ -20,14 +20,14 @@ export function topicOf(request: AdminRequest): TopicName {
   );
 }
 
-/** @throws ServerFailure 404 where the namespace does not exist */
+/** @throws ServerFailure 404 if the namespace does not exist */
 export function existingNamespace(core: Pick<BrokerCore, "catalog">, request: AdminRequest): NamespaceName {
   const namespace = namespaceOf(request);
   if (!core.catalog.hasNamespace(namespace)) throw refusal(404, "Namespace does not exist");
   return namespace;
 }
 
-/** The topic itself, loaded; a partitioned topic is none. @throws ServerFailure 404 */
+/** Loads a topic. @throws ServerFailure 404 if it does not exist or is partitioned */
 export function existingTopic(core: Pick<BrokerCore, "topics">, name: TopicName): Topic {
   const topic = core.topics.get(name);
   if (topic === undefined) throw topicNotFound(name);
@@ -41,7 +41,7 @@ export function existingPersistentTopic(core: Pick<BrokerCore, "topics">, name: 
   return topic;
 }
 
-/** The topic, or the partitions of a partitioned one that exist. @throws ServerFailure 404 for neither */
+/** Returns the topic, or its existing partitions. @throws ServerFailure 404 if it does not exist */
 export function topicOrPartitions(core: Pick<BrokerCore, "topics" | "catalog">, name: TopicName): Topic[] {
   const count = core.catalog.partitions(name);
   if (count === undefined) return [existingTopic(core, name)];
@@ -52,12 +52,12 @@ export function partitionNames(name: TopicName, count: number): TopicName[] {
   return Array.from({ length: count }, (_, index) => name.partition(index));
 }
 
-/** @throws ServerFailure 405 with this reason for a partitioned topic */
+/** @throws ServerFailure 405 if the topic is partitioned */
 export function refusePartitioned(core: Pick<BrokerCore, "catalog">, name: TopicName, reason: string): void {
   if (core.catalog.partitions(name) !== undefined) throw refusal(405, reason);
 }
 
-/** The subscription on the topic or on its partitions, where it is. @throws ServerFailure 404 where it is on none */
+/** Finds the subscription on the topic or its partitions. @throws ServerFailure 404 if none has it */
 export function subscriptionsOf(
   core: Pick<BrokerCore, "topics" | "catalog">,
   name: TopicName,
@@ -77,7 +77,6 @@ export function isPersistent(topic: Topic): topic is PersistentTopic {
   return topic.isPersistent;
 }
 
-/** True for topics that Pulsar keeps for itself: their names begin with two underscores. */
 export function isSystemTopic(name: string): boolean {
   return name.slice(name.lastIndexOf("/") + 1).startsWith("__");
 }

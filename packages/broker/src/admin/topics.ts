@@ -9,7 +9,6 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { existingNamespace, isSystemTopic, topicOf } from "./topic-target.ts";
 
-/** Topics themselves: lists, creation, deletion. */
 export function topicRoutes(core: BrokerCore): Route[] {
   const create = (request: AdminRequest): HttpResponse => {
     const topic = topicOf(request);
@@ -36,17 +35,20 @@ export function topicRoutes(core: BrokerCore): Route[] {
   ];
 }
 
-/** Deletes a topic, also one with subscriptions. @throws ServerFailure 404, or 412 while somebody is connected and not `force` */
+/**
+ * Deletes a topic and its subscriptions. @throws ServerFailure 404, or 412 if clients are connected and `force` is
+ * false
+ */
 export function deleteTopic(core: Pick<BrokerCore, "topics">, name: TopicName, force: boolean): void {
   const topic = core.topics.get(name);
-  // Pulsar does not tell whether a non-persistent topic was there.
+  // Pulsar reports success for a non-persistent topic that does not exist.
   if (topic === undefined && !name.isPersistent) return;
   if (topic === undefined) throw topicNotFound(name);
   refuseConnected(topic, force);
   core.topics.delete(name, true);
 }
 
-/** @throws ServerFailure 412 while producers or consumers are connected and not `force` */
+/** @throws ServerFailure 412 if clients are connected and `force` is false */
 export function refuseConnected(topic: Topic, force: boolean): void {
   if (force) return;
   let connected = topic.producers.length;
@@ -67,7 +69,7 @@ function listRoutes(core: BrokerCore, domain: TopicName["domain"]): Route[] {
     return json(
       visible(
         request,
-        // Pulsar keeps the topic of the coordinators to itself.
+        // Pulsar hides the transaction coordinator topic.
         names.map((name) => name.toString()).filter((name) => !name.endsWith("/transaction_coordinator_assign")),
       ),
     );

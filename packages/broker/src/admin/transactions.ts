@@ -9,7 +9,6 @@ import { existingTopic, isPersistent, topicOf } from "./topic-target.ts";
 
 const PATTERN = "/admin/v3/transactions";
 
-/** `/admin/v3/transactions`. */
 export function transactionRoutes(core: BrokerCore): Route[] {
   return [
     {
@@ -71,7 +70,7 @@ function showMetadata(core: BrokerCore, request: AdminRequest): HttpResponse {
 
 function showInBuffer(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = existingTopic(core, topicOf(request));
-  if (!isPersistent(topic)) throw refusal(405, "A non-persistent topic has no transactions");
+  if (!isPersistent(topic)) throw refusal(405, "Transactions are not supported on non-persistent topics");
   return json({ aborted: topic.transactionBuffer.isAborted(readTxn(request)) });
 }
 

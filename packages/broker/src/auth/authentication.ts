@@ -1,13 +1,12 @@
-/** What a credential says of its bearer. */
+/** An authenticated identity. */
 export interface Principal {
   readonly role: string;
-  /** When the credential ends, in ms since 1970; undefined for never. */
+  /** Credential expiry in epoch milliseconds, or undefined if it never expires. */
   readonly expiresAtMs: number | undefined;
 }
 
-/** The peer of a connection as far as authentication needs it. */
 export interface PeerCertificate {
-  /** Common name of the verified client certificate; undefined without one. */
+  /** Common name of the verified client certificate, if any. */
   readonly commonName: string | undefined;
 }
 
@@ -16,11 +15,11 @@ export interface Authentication {
   readonly isEnabled: boolean;
   /** @throws ServerFailure AuthenticationError */
   authenticate(method: string, data: Buffer, peer: PeerCertificate): Promise<Principal> | Principal;
-  /** From the headers of a request: `Authorization: Bearer ...` or `Basic ...`, or its certificate. @throws ServerFailure */
+  /** Uses the `Authorization` header (Bearer or Basic) or the client certificate. @throws ServerFailure */
   authenticateHttp(authorization: string | undefined, peer: PeerCertificate): Promise<Principal> | Principal;
   /**
-   * A token for whoever has shown a certificate, as long as the broker lives: for the part of the broker that connects to it in a
-   * client's place. Undefined where certificates do not count, or none was shown.
+   * Returns a token that lets the WebSocket gateway connect on behalf of a TLS-authenticated client. It is valid for
+   * the broker's lifetime. Returns undefined if TLS authentication is disabled or the peer sent no certificate.
    */
   passFor(peer: PeerCertificate): string | undefined;
 }

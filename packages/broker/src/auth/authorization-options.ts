@@ -1,6 +1,6 @@
-/** What roles may do: what tenants (admin roles) and policies (grants on namespaces and topics) say. */
+/** Authorization options. Permissions come from tenant admin roles and from grants on namespaces and topics. */
 export interface AuthorizationOptions {
-  /** Roles that may do everything. Default none. */
+  /** Roles with all permissions. Default: none. */
   readonly superUserRoles?: readonly string[] | undefined;
   /**
    * Roles of Pulsar proxies. A proxy must name its client in `original_principal` (over HTTP, `X-Original-Principal`),
@@ -8,8 +8,8 @@ export interface AuthorizationOptions {
    */
   readonly proxyRoles?: readonly string[] | undefined;
   /**
-   * True: a `*` at the end or the beginning of a role in a grant stands for any text, as with Pulsar's
-   * `authorizationAllowWildcardsMatching`. Default false.
+   * Allows a leading or trailing `*` wildcard in a granted role, like Pulsar's `authorizationAllowWildcardsMatching`.
+   * Default: false.
    */
   readonly allowWildcardsMatching?: boolean | undefined;
 }

@@ -1,10 +1,10 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { Principal } from "./authentication.ts";
 
-/** Says whose a user name and password are; undefined where they do not belong together. */
+/** Returns the principal for a username and password, or undefined if they are invalid. */
 export type BasicVerifier = (credential: string) => Principal | undefined;
 
-/** Checks `user:password`. It takes the same time for an unknown user as for a wrong password. */
+/** Verifies `user:password`. An unknown user takes as long to reject as a wrong password. */
 export function createBasicVerifier(users: Readonly<Record<string, string>>): BasicVerifier {
   const digests = new Map(Object.entries(users).map(([user, password]) => [user, digest(password)]));
   const nobody = digest("");
@@ -18,7 +18,7 @@ export function createBasicVerifier(users: Readonly<Record<string, string>>): Ba
   };
 }
 
-// Digests have one length whatever the password's.
+// Hashing gives `timingSafeEqual` inputs of equal length.
 function digest(password: string): Buffer {
   return createHash("sha256").update(password, "utf8").digest();
 }

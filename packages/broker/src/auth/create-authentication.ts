@@ -15,9 +15,9 @@ const NOBODY_CHECKS: Authentication = {
 };
 
 /**
- * Checks credentials by the methods that are given; any of them will do. Without one, nobody is asked for anything.
+ * Accepts credentials for any configured method. Authentication is disabled if none is configured.
  *
- * @throws BrokerError INVALID_OPTIONS for keys that cannot be read
+ * @throws BrokerError INVALID_OPTIONS if a key is invalid
  */
 export function createAuthentication(options: AuthenticationOptions | undefined, clock: Clock): Authentication {
   const { token, basic, tls = false } = options ?? {};
@@ -39,12 +39,12 @@ export function createAuthentication(options: AuthenticationOptions | undefined,
   const byPassword = (text: string): Principal => {
     if (verifyBasic === undefined) throw refused("basic");
     const principal = verifyBasic(text);
-    if (principal === undefined) throw failure("wrong user or password");
+    if (principal === undefined) throw failure("invalid username or password");
     return principal;
   };
   const byCertificate = ({ commonName }: PeerCertificate): Principal => {
     if (!tls) throw refused("tls");
-    if (commonName === undefined) throw failure("the client has shown no certificate that is trusted");
+    if (commonName === undefined) throw failure("no trusted client certificate");
     return { role: commonName, expiresAtMs: undefined };
   };
 

@@ -7,8 +7,8 @@ type Grants = Readonly<Record<string, readonly string[]>>;
 type AuthorizationCatalog = Pick<Catalog, "hasNamespace" | "namespacePolicies" | "tenant" | "topicPolicies">;
 
 /**
- * Decides by the grants in `authPolicies` of a namespace, a topic or, for a partition, of the topic it belongs to; by the
- * admin roles of the tenant; and by the superusers. Without options everybody may do everything.
+ * Authorizes superusers, tenant admins, and roles in the `authPolicies` of the namespace, the topic or its partitioned
+ * topic. Allows everything if `options` is undefined.
  */
 export function createAuthorization(
   options: AuthorizationOptions | undefined,
@@ -39,7 +39,7 @@ export function createAuthorization(
   const mayUse = (role: string | undefined, topic: TopicName, action: TopicAction): boolean => {
     if (role === undefined) return false;
     if (mayAdminister(role, topic.tenant)) return true;
-    // Whoever may do anything with a topic may ask where it is.
+    // Produce or consume permission implies lookup permission.
     if (action === "lookup") return isGranted(role, topic, "produce") || isGranted(role, topic, "consume");
     return isGranted(role, topic, action);
   };

@@ -1,18 +1,17 @@
 import type { Clock, Timer } from "../util/clock.ts";
 
-/** What a {@link CredentialRefresh} acts on. */
 export interface CredentialRefreshOptions {
   readonly clock: Clock;
   readonly checkIntervalMs: number;
-  /** The client has said that it can be asked for a fresh credential. */
+  /** Whether the client supports credential refresh. */
   readonly isSupported: boolean;
   /** Sends AUTH_CHALLENGE. */
   readonly challenge: () => void;
-  /** The connection is to end, for this reason. */
+  /** Called when the connection must be closed. */
   readonly onExpired: (reason: string) => void;
 }
 
-/** Watches over a credential that ends: asks for a fresh one at the first check after that, and gives up at the next. */
+/** Challenges the client at the first check after its credential expires, and gives up at the next check. */
 export class CredentialRefresh {
   readonly #options: CredentialRefreshOptions;
   #expiresAtMs = 0;
@@ -23,7 +22,7 @@ export class CredentialRefresh {
     this.#options = options;
   }
 
-  /** Watches over this credential in place of the one before. */
+  /** Starts tracking a credential, replacing the previous one. */
   watch(expiresAtMs: number | undefined): void {
     this.stop();
     this.#isChallenged = false;
@@ -45,7 +44,7 @@ export class CredentialRefresh {
     const { clock, isSupported, challenge, onExpired } = this.#options;
     if (clock.now() >= this.#expiresAtMs) {
       if (!isSupported || this.#isChallenged) {
-        onExpired(isSupported ? "the client has shown no fresh credential" : "the credential has expired");
+        onExpired(isSupported ? "the client did not refresh its credential" : "the credential has expired");
         return;
       }
       this.#isChallenged = true;

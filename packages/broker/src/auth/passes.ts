@@ -1,11 +1,11 @@
 import { randomBytes } from "node:crypto";
 
-/** Secrets that stand for a role, one for each, known to nobody outside this process. */
+/** Random per-role tokens that never leave this process. */
 export class Passes {
   readonly #byRole: Map<string, string> = new Map();
   readonly #roles: Map<string, string> = new Map();
 
-  /** The pass of a role, made when it is first asked for. */
+  /** Returns the role's token, creating it on first use. */
   of(role: string): string {
     const known = this.#byRole.get(role);
     if (known !== undefined) return known;

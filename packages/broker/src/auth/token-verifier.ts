@@ -13,14 +13,14 @@ const CURVE_ALGORITHMS: Readonly<Record<string, string>> = {
   secp521r1: "ES512",
 };
 
-/** Says whose a token is. Rejects with the reason where it proves nothing. */
+/** Resolves with the token's principal. Rejects if the token is invalid. */
 export type TokenVerifier = (token: string) => Promise<Principal>;
 
 /**
- * Checks signature, `exp`, `nbf` (by the clock) and audience. A key verifies the algorithms of its own kind only, so that a
- * public key is never taken as the secret of an HMAC.
+ * Verifies the signature, `exp`, `nbf` and the audience, using the broker's clock. Each key is restricted to its own
+ * algorithm family so that a public key is never used as an HMAC secret.
  *
- * @throws BrokerError INVALID_OPTIONS for keys that cannot be read
+ * @throws BrokerError INVALID_OPTIONS if a key is invalid
  */
 export function createTokenVerifier(options: TokenAuthenticationOptions, clock: Clock): TokenVerifier {
   const keys = new Map<string, Uint8Array | KeyObject>();
@@ -32,13 +32,12 @@ export function createTokenVerifier(options: TokenAuthenticationOptions, clock: 
     const key = readPublicKey(options.publicKey);
     for (const algorithm of algorithmsOf(key)) keys.set(algorithm, key);
   }
-  if (keys.size === 0)
-    throw new BrokerError("INVALID_OPTIONS", "token authentication needs a secretKey or a publicKey");
+  if (keys.size === 0) throw new BrokerError("INVALID_OPTIONS", "authentication.token requires secretKey or publicKey");
   const { audience, roleClaim = "sub" } = options;
   const algorithms = [...keys.keys()];
 
   return async (token) => {
-    // Loaded when the first token comes: it would take a good part of the time in which a broker without tokens starts.
+    // Load lazily: importing jose noticeably slows startup for brokers that do not use tokens.
     const { jwtVerify } = await import("jose");
     const { payload } = await jwtVerify(token, ({ alg }) => keyOf(keys, alg), {
       algorithms,
@@ -54,7 +53,7 @@ export function createTokenVerifier(options: TokenAuthenticationOptions, clock: 
 
 function keyOf(keys: ReadonlyMap<string, Uint8Array | KeyObject>, algorithm: string): Uint8Array | KeyObject {
   const key = keys.get(algorithm);
-  if (key === undefined) throw new Error(`there is no key for ${algorithm}`);
+  if (key === undefined) throw new Error(`no key is configured for ${algorithm}`);
   return key;
 }
 
@@ -67,7 +66,7 @@ function roleOf(payload: JWTPayload, claim: string): string {
 
 function readSecret(secret: string | Uint8Array): Uint8Array {
   const bytes = typeof secret === "string" ? Buffer.from(secret, "base64") : Uint8Array.from(secret);
-  if (bytes.length === 0) throw new BrokerError("INVALID_OPTIONS", "the secretKey of token authentication is empty");
+  if (bytes.length === 0) throw new BrokerError("INVALID_OPTIONS", "authentication.token.secretKey must not be empty");
   return bytes;
 }
 
@@ -75,11 +74,11 @@ function readPublicKey(key: string | Uint8Array): KeyObject {
   try {
     if (typeof key === "string") return createPublicKey(key);
     const bytes = Buffer.from(key);
-    // PEM comes as bytes too when it is read from a file.
+    // A PEM key read from a file arrives as bytes.
     if (bytes.includes("-----BEGIN")) return createPublicKey(bytes);
     return createPublicKey({ key: bytes, format: "der", type: "spki" });
   } catch (cause) {
-    throw new BrokerError("INVALID_OPTIONS", "the publicKey of token authentication cannot be read", { cause });
+    throw new BrokerError("INVALID_OPTIONS", "authentication.token.publicKey is not a valid public key", { cause });
   }
 }
 
@@ -88,5 +87,5 @@ function algorithmsOf(key: KeyObject): readonly string[] {
   const algorithm =
     key.asymmetricKeyType === "ed25519" ? "EdDSA" : CURVE_ALGORITHMS[key.asymmetricKeyDetails?.namedCurve ?? ""];
   if (algorithm !== undefined) return [algorithm];
-  throw new BrokerError("INVALID_OPTIONS", "the publicKey of token authentication is of no kind that signs tokens");
+  throw new BrokerError("INVALID_OPTIONS", "authentication.token.publicKey has an unsupported key type");
 }

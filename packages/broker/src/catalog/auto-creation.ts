@@ -1,13 +1,13 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 
-/** What becomes of a topic that a client asks for and that does not exist. */
+/** How to handle a request for a topic that does not exist. */
 export type AutoCreation =
   | { readonly kind: "refused" }
   | { readonly kind: "non-partitioned" }
   | { readonly kind: "partitioned"; readonly partitions: number };
 
-/** What the namespace, and where it says nothing the broker, wants done. */
+/** Resolves the namespace's auto-creation policy, falling back to the broker configuration. */
 export function autoCreationOf(
   { catalog, config }: Pick<BrokerCore, "catalog" | "config">,
   topic: TopicName,

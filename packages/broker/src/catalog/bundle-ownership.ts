@@ -3,11 +3,11 @@ import { bundleIndexOf, DEFAULT_BUNDLES } from "./bundles.ts";
 import type { BrokerAddress, Ownership } from "./ownership.ts";
 
 /**
- * Keeps who owns which bundle. A bundle without an owner goes to the broker with the fewest bundles, where several have as
- * few to the one that was asked: so a single broker takes everything, and several share.
+ * Tracks bundle ownership. An unowned bundle is assigned to the broker with the fewest bundles. The broker that
+ * received the lookup wins ties.
  *
- * @param brokers read at each call, so it may be filled after the listeners have their ports
- * @param bundlesOf number of bundles of a topic's namespace
+ * @param brokers read on every call, so it can be filled in after the listeners have started
+ * @param bundlesOf returns the number of bundles in a topic's namespace
  */
 export function createOwnership(
   brokers: readonly BrokerAddress[],
@@ -26,7 +26,7 @@ export function createOwnership(
     for (const broker of brokers) {
       if (best === undefined || (counts.get(broker.brokerId) ?? 0) < (counts.get(best.brokerId) ?? 0)) best = broker;
     }
-    if (best === undefined) throw new RangeError("there is no broker to own a topic");
+    if (best === undefined) throw new RangeError("no broker is available to own the topic");
     return best;
   };
 

@@ -7,75 +7,78 @@ export interface TenantInfo {
   readonly allowedClusters: readonly string[];
 }
 
-/** Tenants, namespaces, their policies and the partition counts of topics. Everything is kept in the metadata store. */
+/** Tenants, namespaces, policies and partition counts, backed by the metadata store. */
 export interface Catalog {
   tenants(): string[];
   tenant(name: string): TenantInfo | undefined;
   putTenant(name: string, info: TenantInfo): void;
-  /** @throws ServerFailure with status 409 when it has namespaces */
+  /** @throws ServerFailure 409 if the tenant has namespaces */
   deleteTenant(name: string): void;
   namespaces(tenant: string): string[];
   hasNamespace(namespace: NamespaceName): boolean;
   createNamespace(namespace: NamespaceName, policies?: Policies): void;
   deleteNamespace(namespace: NamespaceName): void;
   namespacePolicies(namespace: NamespaceName): Policies;
-  /** Replaces the policies and tells the loaded topics. */
+  /** Replaces the policies and notifies loaded topics. */
   setNamespacePolicies(namespace: NamespaceName, policies: Policies): void;
-  /** Policies set on the topic itself; partitions share those of their partitioned topic. */
+  /** Returns topic-level policies. Partitions share their partitioned topic's policies. */
   topicPolicies(topic: TopicName): Policies;
   setTopicPolicies(topic: TopicName, policies: Policies): void;
-  /** What holds for a topic: its own, else its namespace's, else the broker's; where nobody says anything, undefined. Cheap. */
+  /** Returns the effective policies: topic, then namespace, then broker. Cached. */
   policiesOf(topic: TopicName): Policies;
-  /** Number of partitions; undefined where this is no partitioned topic. */
+  /** Returns the partition count, or undefined if the topic is not partitioned. */
   partitions(topic: TopicName): number | undefined;
-  /** Creates or expands. @throws ServerFailure 409 when it exists, 412 for a name with -partition-, ... */
+  /**
+   * Creates or expands a partitioned topic. @throws ServerFailure, e.g. 409 if a non-partitioned topic has this name,
+   * or 412 if the name contains `-partition-`
+   */
   setPartitions(topic: TopicName, partitions: number, properties?: Readonly<Record<string, string>>): void;
-  /** Forgets the count, and what was set on the topic as a whole. Its partitions are deleted before, one by one. */
+  /** Deletes a partitioned topic's metadata and policies. Delete its partitions first. */
   deletePartitions(topic: TopicName): void;
-  /** Partitioned topics of a namespace, by their own names. Sorted. */
+  /** Returns a namespace's partitioned topics, sorted by name. */
   partitionedTopics(namespace: NamespaceName, domain: TopicName["domain"]): TopicName[];
-  /** Properties of a topic, partitioned or not. Undefined where it has none. */
+  /** Returns the properties of a topic or partitioned topic, if any. */
   topicProperties(topic: TopicName): Readonly<Record<string, string>> | undefined;
-  /** Replaces them. @throws ServerFailure 404 where there is no such stored topic */
+  /** Replaces the properties. @throws ServerFailure 404 if the topic is not stored */
   setTopicProperties(topic: TopicName, properties: Readonly<Record<string, string>>): void;
 }
 
-/** Which topics there are, and the loaded ones. */
+/** Creates, loads, lists and deletes topics. */
 export interface TopicRegistry {
-  /** True when the topic exists (loaded or only stored). A partitioned topic exists by its partitions. */
+  /** Whether the topic is loaded or stored. For a partitioned topic, check its partitions. */
   has(topic: TopicName): boolean;
-  /** Loaded topics, or this one if it is loaded. */
   readonly loaded: Iterable<Topic>;
   loadedTopic(topic: TopicName): Topic | undefined;
-  /** The topic, loaded from the storage when needed. Undefined where it does not exist. */
+  /** Returns the topic, loading it if necessary, or undefined if it does not exist. */
   get(topic: TopicName): Topic | undefined;
   /**
-   * The topic, created when the policies allow it and `mayCreate`.
-   * @throws ServerFailure TopicNotFound, also for a partition index beyond the count, a missing namespace
+   * Returns the topic, creating it if `mayCreate` is set and the policies allow it.
+   * @throws ServerFailure TopicNotFound, including for an out-of-range partition or a missing namespace
    */
   getOrCreate(topic: TopicName, mayCreate: boolean): Topic;
-  /** Creates it, whatever the policies of auto-creation say. @throws ServerFailure 409 */
+  /** Creates a topic regardless of the auto-creation policy. @throws ServerFailure 409 */
   create(topic: TopicName): Topic;
-  /** Makes stored topics exist without loading them, as partitions do before their first use. Those that exist stay. */
+  /** Stores topics, such as new partitions, without loading them. Skips existing topics. */
   store(topics: readonly TopicName[]): void;
   /**
-   * Partition count as a client is told that asks before it produces or consumes; 0 where the topic has none. With `mayCreate` a
-   * topic that does not exist is made a partitioned one where the policies say so.
-   * @throws ServerFailure TopicNotFound without `mayCreate`, for a missing namespace, for a partition index beyond the count
+   * Returns the partition count to report to a client, or 0 for a non-partitioned topic. With `mayCreate`, auto-creates
+   * a missing topic if the policies call for a partitioned one.
+   * @throws ServerFailure TopicNotFound for a missing topic without `mayCreate`, a missing namespace or an out-of-range
+   * partition
    */
   partitionsOrCreate(topic: TopicName, mayCreate: boolean): number;
-  /** @throws ServerFailure TopicNotFound, or 412 when it is in use and not `force` */
+  /** @throws ServerFailure TopicNotFound, or 412 if the topic is in use and `force` is false */
   delete(topic: TopicName, force: boolean): void;
   unload(topic: TopicName): Promise<void>;
-  /** Names of the topics of a namespace that exist; partitions as themselves. Sorted. */
+  /** Returns a namespace's sorted topic names. Partitions are listed individually. */
   list(namespace: NamespaceName, mode: "PERSISTENT" | "NON_PERSISTENT" | "ALL"): string[];
-  /** Tells of every topic created or deleted in a namespace. Returns the function that stops it. */
+  /** Reports topics created or deleted in a namespace. Returns an unsubscribe function. */
   watch(
     namespace: NamespaceName,
     onChange: (created: readonly string[], deleted: readonly string[]) => void,
   ): () => void;
-  /** Runs `housekeep` of all loaded topics and deletes the inactive ones. */
+  /** Runs maintenance on all loaded topics and deletes inactive ones. */
   housekeep(): void;
-  /** Unloads everything. */
+  /** Unloads all topics. */
   close(): Promise<void>;
 }

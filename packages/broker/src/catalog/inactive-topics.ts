@@ -3,7 +3,7 @@ import type { Topic } from "../topic/topic.ts";
 
 const MINUTE_MS = 60_000;
 
-/** True when nobody has used the topic for so long that the policies, or the broker's settings, want it deleted. */
+/** Whether the topic has been idle long enough to be deleted. */
 export function isInactive(
   { catalog, clock, config }: Pick<BrokerCore, "catalog" | "clock" | "config">,
   topic: Topic,
@@ -13,7 +13,7 @@ export function isInactive(
   const since = topic.inactiveSinceMs;
   if (since === undefined) return false;
   const limitMs = policy === undefined ? config.inactiveTopicMaxDurationMs : policy.maxInactiveDurationSeconds * 1000;
-  // What is retained, for ever below 0, is there for whoever comes later: it must not go with its topic.
+  // Keep the topic while its messages are retained. A negative retention time means forever.
   const retainedMs = topic.isPersistent ? (retentionPolicies?.retentionTimeInMinutes ?? 0) * MINUTE_MS : 0;
   if (retainedMs < 0 || clock.now() - since < Math.max(limitMs, retainedMs)) return false;
   if (topic.subscriptions.size === 0) return true;

@@ -8,10 +8,10 @@ import { isInactive } from "./inactive-topics.ts";
 import { metadataPaths as paths, topicsWithDocument } from "./metadata-paths.ts";
 import { TopicWatchers } from "./topic-watchers.ts";
 
-/** Makes the topic object: a new one, or one out of what is stored. */
+/** Creates a topic instance, restoring any stored state. */
 export type OpenTopic = (core: BrokerCore, name: TopicName) => Topic;
 
-/** Makes the registry of a broker's topics. What is stored is loaded when it is first asked for. */
+/** Stored topics are loaded on first use. */
 export function createTopicRegistry(
   core: BrokerCore,
   open: { readonly persistent: OpenTopic; readonly nonPersistent: OpenTopic },
@@ -22,8 +22,8 @@ export function createTopicRegistry(
 }
 
 /**
- * A stored topic exists by its document in the metadata store, a non-persistent one by being loaded. One object at most stands
- * for a topic: while it is being unloaded, nobody gets another.
+ * A persistent topic exists if it has a metadata document, a non-persistent one while it is loaded. Each topic has at
+ * most one instance, so it cannot be loaded while it is still unloading.
  */
 class LoadedTopicRegistry implements TopicRegistry {
   readonly #core: BrokerCore;
@@ -99,7 +99,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     }
     if (!mayCreate) throw notFound("");
     const auto = autoCreationOf(this.#core, topic);
-    // A plain topic is made by whoever produces or consumes first, and refused there where policies refuse.
+    // A non-partitioned topic is created, or rejected, when its first producer or consumer connects.
     if (auto.kind !== "partitioned") return 0;
     catalog.setPartitions(topic, auto.partitions);
     return auto.partitions;
@@ -111,7 +111,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     present.delete(force);
     this.#loaded.delete(topic.toString());
     this.#core.storage.metadata.delete(paths.topic(topic));
-    // Partitions share what was set on their topic as a whole; a plain topic takes it along.
+    // A partition's policies and schema belong to the partitioned topic, so they stay.
     if (!topic.isPartition) {
       this.#core.catalog.setTopicPolicies(topic, {});
       if (this.#core.schemas.latest(topic.toString()) !== undefined) this.#core.schemas.delete(topic.toString(), true);
@@ -158,7 +158,7 @@ class LoadedTopicRegistry implements TopicRegistry {
         topic.housekeep();
         if (isInactive(this.#core, topic)) this.#deleteInactive(topic);
       } catch (error) {
-        this.#core.logger.error("Housekeeping of a topic failed", { topic: topic.name.toString(), error });
+        this.#core.logger.error("Topic maintenance failed", { topic: topic.name.toString(), error });
       }
     }
   }
@@ -167,14 +167,14 @@ class LoadedTopicRegistry implements TopicRegistry {
     this.#isClosed = true;
     const unloads = [...this.#loaded.values()].map(({ name }) => this.unload(name));
     for (const result of await Promise.allSettled([...unloads, ...this.#unloading.values()])) {
-      if (result.status === "rejected") this.#core.logger.error("A topic did not unload", { error: result.reason });
+      if (result.status === "rejected") this.#core.logger.error("Failed to unload topic", { error: result.reason });
     }
   }
 
   #deleteInactive(topic: Topic): void {
-    // Without force where it has no subscription: one that has come meanwhile keeps the topic.
+    // Do not force-delete a topic without subscriptions, so that one created in the meantime keeps it alive.
     this.delete(topic.name, topic.subscriptions.size > 0);
-    this.#core.logger.info("An inactive topic was deleted", { topic: topic.name.toString() });
+    this.#core.logger.info("Deleted inactive topic", { topic: topic.name.toString() });
   }
 
   #isStored(topic: TopicName): boolean {
@@ -203,7 +203,7 @@ class LoadedTopicRegistry implements TopicRegistry {
       return this.#open(name);
     } catch (error) {
       if (error instanceof ServerFailure) throw error;
-      this.#core.logger.error("A topic could not be loaded", { topic: name.toString(), error });
+      this.#core.logger.error("Failed to load topic", { topic: name.toString(), error });
       const reason = error instanceof Error ? error.message : String(error);
       throw new ServerFailure(
         ServerError.PersistenceError,

@@ -11,23 +11,18 @@ import { isEmptyPolicies, mergePolicies, policiesFromJson, policiesToJson } from
 import { tellPoliciesChanged } from "./policies-listeners.ts";
 import { seedCatalog } from "./seed-catalog.ts";
 
-/** Merged policies that are remembered; beyond it they are merged again. */
 const MAX_CACHED_POLICIES = 10_000;
 
-/** What a catalog needs of the broker. */
 export type CatalogCore = Pick<BrokerCore, "config" | "logger" | "storage" | "topics">;
 
-/**
- * Opens the catalog kept in the core's metadata store. A new store gets the tenants and namespaces that a standalone Pulsar
- * starts with.
- */
+/** Opens the catalog. A new store is seeded with the tenants and namespaces of a standalone Pulsar. */
 export function createCatalog(core: CatalogCore): Catalog {
   const catalog = new MetadataCatalog(core);
   seedCatalog(core, catalog);
   return catalog;
 }
 
-/** All state is in the metadata store; what is kept here can be computed from it at any time. */
+/** All state lives in the metadata store. This class holds only a cache. */
 class MetadataCatalog implements Catalog {
   readonly #core: CatalogCore;
   readonly #merged = new Map<string, Policies>();
@@ -72,7 +67,7 @@ class MetadataCatalog implements Catalog {
   }
 
   hasNamespace(namespace: NamespaceName): boolean {
-    // Those of the old form, with a cluster, are not made before they are used.
+    // Legacy tenant/cluster/namespace namespaces exist implicitly.
     if (namespace.cluster !== undefined) return this.tenant(namespace.tenant) !== undefined;
     return this.#metadata.get(paths.namespace(namespace)) !== undefined;
   }

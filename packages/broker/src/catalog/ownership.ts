@@ -1,8 +1,8 @@
 import type { TopicName } from "@pulsewire/protocol";
 
-/** One front of the broker that clients can be sent to. */
+/** The id and URLs of a broker. */
 export interface BrokerAddress {
-  /** Number of the front within the embedded cluster, from 0. */
+  /** Zero-based index of the broker in the embedded cluster. */
   readonly brokerId: number;
   readonly serviceUrl: string;
   readonly serviceUrlTls: string | undefined;
@@ -11,14 +11,14 @@ export interface BrokerAddress {
 }
 
 /**
- * Which broker serves a topic: by bundles of its namespace, as Pulsar does. A bundle gets its owner by the first lookup;
- * a broker refuses producers and consumers of topics that it has not been made owner of.
+ * Assigns topics to brokers by namespace bundle, as Pulsar does. The first lookup assigns a bundle. A broker rejects
+ * producers and consumers for topics it does not own.
  */
 export interface Ownership {
   readonly brokers: readonly BrokerAddress[];
   ownerOf(topic: TopicName): BrokerAddress | undefined;
-  /** The owner, made by this call where there was none. */
+  /** Returns the owner, assigning one if necessary. */
   acquire(topic: TopicName, candidate: number): BrokerAddress;
-  /** Gives the topic's bundle to another broker (unload with destination), or to nobody. */
+  /** Moves the topic's bundle to `destination`, or leaves it unowned. */
   release(topic: TopicName, destination?: number): void;
 }

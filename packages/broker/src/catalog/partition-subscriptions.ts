@@ -3,8 +3,8 @@ import type { Topic } from "../topic/topic.ts";
 import type { TopicRegistry } from "./catalog.ts";
 
 /**
- * Gives partitions that were added the stored subscriptions that the first one has: nothing is lost of what is published to them
- * before the consumers hear of them.
+ * Copies the first partition's durable subscriptions to new partitions, so that messages published before consumers
+ * discover those partitions are not lost.
  */
 export function subscribeAddedPartitions(
   topics: Pick<TopicRegistry, "get">,

@@ -1,22 +1,20 @@
 import type { JsonValue } from "../storage/storage.ts";
 import type { Policies } from "./policies.ts";
 
-/** Policies as a document: what is undefined is left out. */
 export function policiesToJson(policies: Policies): JsonValue {
   return withoutUndefined(policies) as JsonValue;
 }
 
-/** Policies out of a document that {@link policiesToJson} made. */
+/** Inverse of {@link policiesToJson}. */
 export function policiesFromJson(document: { readonly [key: string]: JsonValue } | undefined): Policies {
   return Object.freeze({ ...document }) as Policies;
 }
 
-/** True where not one policy is set. */
 export function isEmptyPolicies(policies: Policies): boolean {
   return Object.values(policies).every((value) => value === undefined);
 }
 
-/** What holds where several levels have a say: the first level that says something wins; quotas are decided type by type. */
+/** Earlier levels take precedence. Backlog quotas are merged by type. */
 export function mergePolicies(levels: readonly Policies[]): Policies {
   let merged: Policies = {};
   for (const level of levels.toReversed()) {

@@ -1,7 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 
-/** Tells the loaded topics that policies have changed. A topic that fails at it is logged, the others hear of it all the same. */
+/** Notifies loaded topics of a policy change. If one throws, logs the error and continues. */
 export function tellPoliciesChanged(
   { topics, logger }: Pick<BrokerCore, "topics" | "logger">,
   concerns: (topic: TopicName) => boolean,
@@ -11,7 +11,7 @@ export function tellPoliciesChanged(
     try {
       topic.onPoliciesChanged();
     } catch (error) {
-      logger.error("A topic could not apply changed policies", { topic: topic.name.toString(), error });
+      logger.error("Failed to apply updated policies", { topic: topic.name.toString(), error });
     }
   }
 }

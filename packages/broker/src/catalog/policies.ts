@@ -3,14 +3,17 @@ import type { SchemaCompatibilityStrategy } from "../schema/schema-registry.ts";
 export type BacklogQuotaType = "destination_storage" | "message_age";
 
 export interface BacklogQuota {
-  /** -1: no limit by bytes. */
+  /** Limit in bytes, or -1 for no limit. */
   readonly limitSize: number;
-  /** Seconds; -1: no limit by age. */
+  /** Limit in seconds, or -1 for no limit. */
   readonly limitTime: number;
   readonly policy: "producer_request_hold" | "producer_exception" | "consumer_backlog_eviction";
 }
 
-/** Policies that this broker acts on, of a namespace (or, without the fields of namespaces, of a topic); JSON names are Pulsar's. Undefined: the broker's default. */
+/**
+ * The supported namespace and topic policies, using Pulsar's JSON names. Some apply only to namespaces. Unset fields
+ * use the broker's default.
+ */
 export interface Policies {
   readonly retentionPolicies?:
     | { readonly retentionTimeInMinutes: number; readonly retentionSizeInMB: number }
@@ -49,6 +52,6 @@ export interface Policies {
   readonly publishMaxMessageRate?:
     | { readonly publishThrottlingRateInMsg: number; readonly publishThrottlingRateInByte: number }
     | undefined;
-  /** Actions each role may take: `produce`, `consume`, `functions`, ... */
+  /** Permitted actions by role, such as `produce`, `consume` and `functions`. */
   readonly authPolicies?: Readonly<Record<string, readonly string[]>> | undefined;
 }

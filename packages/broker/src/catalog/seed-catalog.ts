@@ -3,14 +3,14 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { Catalog } from "./catalog.ts";
 import { metadataPaths } from "./metadata-paths.ts";
 
-/** The partitioned topic whose partitions stand for the transaction coordinators. */
+/** Each partition of this topic represents a transaction coordinator. */
 export const TRANSACTION_COORDINATOR_TOPIC: TopicName = TopicName.parse(
   "persistent://pulsar/system/transaction_coordinator_assign",
 );
 
 const NAMESPACES = ["public/default", "pulsar/system"];
 
-/** Makes what a standalone Pulsar has from its start, where it is not there. */
+/** Creates the tenants and namespaces of a standalone Pulsar if they are missing. */
 export function seedCatalog({ config, storage }: Pick<BrokerCore, "config" | "storage">, catalog: Catalog): void {
   for (const text of NAMESPACES) {
     const namespace = NamespaceName.parse(text);
@@ -20,7 +20,7 @@ export function seedCatalog({ config, storage }: Pick<BrokerCore, "config" | "st
     if (!catalog.hasNamespace(namespace)) catalog.createNamespace(namespace);
   }
   if (config.transactionCoordinatorEnabled) {
-    // Nobody ever publishes to it: it needs a count, and no partitions that are topics.
+    // Nothing is published to this topic, so only its partition count is stored.
     storage.metadata.put(metadataPaths.partitionedTopic(TRANSACTION_COORDINATOR_TOPIC), { partitions: 1 });
   }
 }

@@ -3,7 +3,7 @@ import type { Logger } from "../util/logger.ts";
 
 type OnChange = (created: readonly string[], deleted: readonly string[]) => void;
 
-/** Who wants to hear of topics that come and go, by namespace. */
+/** Listeners for topic creation and deletion, by namespace. */
 export class TopicWatchers {
   readonly #byNamespace = new Map<string, Set<{ readonly onChange: OnChange }>>();
   readonly #logger: Logger;
@@ -12,7 +12,7 @@ export class TopicWatchers {
     this.#logger = logger;
   }
 
-  /** Returns the function that stops it; calling it again is harmless. */
+  /** Returns an idempotent unsubscribe function. */
   add(namespace: NamespaceName, onChange: OnChange): () => void {
     const key = namespace.toString();
     const watchers = this.#byNamespace.get(key) ?? new Set();
@@ -25,7 +25,7 @@ export class TopicWatchers {
     };
   }
 
-  /** Tells of topics of one namespace, after the change is complete. As in Pulsar, only stored topics are told of. */
+  /** Reports a completed change to topics in one namespace. Like Pulsar, reports only persistent topics. */
   tell(change: "created" | "deleted", topics: readonly TopicName[]): void {
     const stored = topics.filter((topic) => topic.isPersistent);
     const [first] = stored;
@@ -36,7 +36,7 @@ export class TopicWatchers {
         if (change === "created") onChange(names, []);
         else onChange([], names);
       } catch (error) {
-        this.#logger.error("A watcher of topics failed", { namespace: first.namespace.toString(), error });
+        this.#logger.error("Topic watcher failed", { namespace: first.namespace.toString(), error });
       }
     }
   }

@@ -9,7 +9,7 @@ import { UsageError } from "./usage-error.ts";
 const DEFAULT_PORTS = { port: 6650, webServicePort: 8080, tlsPort: 6651, tlsWebServicePort: 8443 };
 const UNITS: Readonly<Record<string, number>> = { "": 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
-/** The broker's options that the flags ask for; the broker itself checks their values. @throws UsageError */
+/** Converts flags to options. The broker validates their values. @throws UsageError */
 export function brokerOptionsFromFlags(flags: FlagValues, logger: Logger): BrokerOptions {
   const token = tokenOptions(flags);
   const { superuser: superUserRoles, "proxy-role": proxyRoles } = flags;
@@ -99,7 +99,7 @@ function file(flag: string, path: string): Buffer {
     return readFileSync(path.replace(/^file:(?:\/\/)?/, ""));
   } catch (cause) {
     const code = typeof cause === "object" && cause !== null && "code" in cause ? cause.code : undefined;
-    const reason = code === "ENOENT" ? "there is no such file" : String(code ?? cause);
+    const reason = code === "ENOENT" ? "no such file" : String(code ?? cause);
     throw new UsageError(`${flag} cannot be read from ${JSON.stringify(path)}: ${reason}`, { cause });
   }
 }
@@ -113,14 +113,14 @@ function settings(flags: FlagValues): BrokerOptions["config"] {
   for (const text of flags.set ?? []) {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
     if (name === undefined || value === undefined) {
-      throw new UsageError(`--set must be given NAME=VALUE, got ${JSON.stringify(text)}`);
+      throw new UsageError(`--set must be NAME=VALUE, got ${JSON.stringify(text)}`);
     }
     config[name] = setting(name, value);
   }
   return config;
 }
 
-/** A value of the kind that the setting has by default; what is none stays text, for the broker to refuse. */
+/** Parses a value as the type of the setting's default. Invalid values stay strings, which the broker rejects. */
 function setting(name: string, text: string): unknown {
   const byDefault: unknown = Object.entries(DEFAULT_BROKER_CONFIG).find(([known]) => known === name)?.[1];
   if (typeof byDefault === "boolean" && (text === "true" || text === "false")) return text === "true";

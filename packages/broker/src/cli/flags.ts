@@ -2,7 +2,6 @@ import { parseArgs } from "node:util";
 import { nearestName } from "../options/nearest-name.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** What was given, by flag. */
 export interface FlagValues {
   readonly port?: string | undefined;
   readonly "web-service-port"?: string | undefined;
@@ -57,7 +56,7 @@ const FLAGS = {
   version: { type: "boolean", short: "v" },
 } as const;
 
-/** Reads a command line. @throws UsageError for an unknown flag or a missing value */
+/** @throws UsageError for an unknown flag or a missing value */
 export function readFlags(args: readonly string[]): FlagValues {
   try {
     return parseArgs({ args: [...args], options: FLAGS, strict: true, allowPositionals: false }).values;
@@ -66,7 +65,7 @@ export function readFlags(args: readonly string[]): FlagValues {
   }
 }
 
-/** Node says in further sentences what is of no use here. */
+/** Keeps only the first sentence of Node's error, because the rest does not apply here. */
 function explain(cause: unknown): string {
   const [sentence = ""] = (cause instanceof Error ? cause.message : String(cause)).split(/\. |\n/, 1);
   const unknown = /^Unknown option '--([^']*)'/.exec(sentence)?.[1];

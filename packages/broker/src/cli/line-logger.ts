@@ -4,7 +4,7 @@ import { UsageError } from "./usage-error.ts";
 const LEVELS = ["debug", "info", "warn", "error", "silent"] as const;
 type Level = (typeof LEVELS)[number];
 
-/** Logs lines of at least this level: time, level, message, then fields as `name=value`. @throws UsageError */
+/** Logs one line per event at `level` or above: time, level, message and `name=value` fields. @throws UsageError */
 export function createLineLogger(level: string, write: (line: string) => void): Logger {
   const least = (LEVELS as readonly string[]).indexOf(level);
   if (least < 0) throw new UsageError(`--log-level must be one of ${LEVELS.join(", ")}, got ${JSON.stringify(level)}`);

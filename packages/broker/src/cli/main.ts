@@ -9,9 +9,9 @@ import { UsageError } from "./usage-error.ts";
 const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 
 /**
- * Runs the command line until a signal ends it; returns the exit code of the process.
+ * Runs the CLI until it receives a signal, then resolves with the exit code.
  *
- * @param version that of the package, to be shown
+ * @param version the package version to display
  */
 export async function main(args: readonly string[], version: string): Promise<number> {
   try {
@@ -31,19 +31,19 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   const options = { ...brokerOptionsFromFlags(flags, logger), webSocket: await webSocketOptionsFromFlags(flags) };
   const { dataDir } = options;
   if (dataDir !== undefined) process.stdout.write(`Opening ${dataDir}\n`);
-  // Installed before the start, so that a signal during a long recovery ends in an orderly way too.
+  // Install the handlers first so that a signal during a long recovery also shuts down gracefully.
   const stop = signalled();
-  // Loaded here, so that --help and mistakes are answered at once.
+  // Load lazily to keep --help and usage errors fast.
   const { EmbeddedBroker } = await import("../embedded-broker.ts");
   const broker = await EmbeddedBroker.start(options);
   const startedInMs = performance.now() - startedAt;
   process.stdout.write(banner(broker, { version, dataDir, startedInMs }));
   await stop;
-  process.stdout.write("Stopping. Once more to end at once.\n");
+  process.stdout.write("Stopping. Press Ctrl-C again to exit immediately.\n");
   await broker.close();
 }
 
-/** Resolves at the first signal; the second ends the process. */
+/** Resolves on the first signal. A second signal exits the process. */
 function signalled(): Promise<void> {
   return new Promise((resolve) => {
     let isStopping = false;
@@ -57,7 +57,7 @@ function signalled(): Promise<void> {
   });
 }
 
-/** One sentence for what a user can put right, everything for what is a bug. */
+/** Prints a short message for user errors and a stack trace for bugs. Returns the exit code. */
 function explain(error: unknown): number {
   if (error instanceof UsageError) {
     process.stderr.write(`pulsewire-broker: ${error.message}\nTry --help.\n`);

@@ -1,4 +1,4 @@
-/** A command line that cannot be used; the message says why in one sentence. */
+/** An invalid command line. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }

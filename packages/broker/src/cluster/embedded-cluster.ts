@@ -10,9 +10,9 @@ import type { BrokerOptions } from "../options/broker-options.ts";
 import { resolveOptions } from "../options/resolve-options.ts";
 import { moveTopic } from "./move-topic.ts";
 
-/** Options of a cluster: those of a broker, but every port is a free one. */
+/** Options for {@link EmbeddedCluster.start}. All brokers listen on ephemeral ports. */
 export interface ClusterOptions extends Omit<BrokerOptions, "port" | "webServicePort" | "advertisedListeners"> {
-  /** How many brokers, 1 to 16. Default 2. */
+  /** Number of brokers, from 1 to 16. Default: 2. */
   readonly brokers?: number | undefined;
 }
 
@@ -20,15 +20,15 @@ const MAX_BROKERS = 16;
 const ANY_PORT: FrontPorts = { port: 0, webServicePort: 0, tlsPort: 0, tlsWebServicePort: 0 };
 
 /**
- * Several brokers in one process, for tests of redirects and of brokers that go away. They share tenants, topics and storage,
- * as the brokers of a cluster do; each topic is served by one of them, and the others send clients there.
+ * Runs several brokers in one process, for testing redirects and broker failures. They share tenants, topics and
+ * storage. One broker owns each topic and the others redirect clients to it.
  */
 export class EmbeddedCluster extends BrokerHandle {
   private constructor(runtime: BrokerRuntime, events: BrokerEvents) {
     super(runtime, events);
   }
 
-  /** Starts a cluster; resolves when all its brokers listen. @throws BrokerError as `EmbeddedBroker.start` does */
+  /** Starts a cluster. Resolves once all brokers are listening. @throws BrokerError see `EmbeddedBroker.start` */
   static async start({ brokers = 2, ...options }: ClusterOptions = {}): Promise<EmbeddedCluster> {
     if (!Number.isInteger(brokers) || brokers < 1 || brokers > MAX_BROKERS) {
       throw new BrokerError("INVALID_OPTIONS", `brokers must be an integer from 1 to ${MAX_BROKERS}, got ${brokers}`);
@@ -39,27 +39,26 @@ export class EmbeddedCluster extends BrokerHandle {
     return new EmbeddedCluster(await BrokerRuntime.start(resolved, ports, events), events);
   }
 
-  /** The brokers that run. */
+  /** The running brokers. */
   get brokers(): readonly BrokerAddress[] {
     return this.runtime.fronts.map(({ address }) => address);
   }
 
-  /** `pulsar://host:port,host:port`: all brokers that run. */
+  /** A URL that lists all running brokers: `pulsar://host:port,host:port`. */
   get serviceUrl(): string {
     const hosts = this.brokers.map(({ serviceUrl }) => serviceUrl.slice("pulsar://".length));
     return `pulsar://${hosts.join(",")}`;
   }
 
-  /** The broker that serves a topic; undefined while none does. */
+  /** Returns the broker that owns a topic, or undefined if it has no owner. */
   ownerOf(topic: string): BrokerAddress | undefined {
     return this.runtime.parts.ownership.ownerOf(parseTopic(topic));
   }
 
   /**
-   * Takes a topic from its broker: clients are told, look it up again and find it at `to`, or where the next lookup puts it.
-   * What shares its bundle moves with it.
+   * Unloads a topic and the other topics in its bundle. Clients are disconnected and look up the new owner.
    *
-   * @param options `to`: number of a broker that runs
+   * @param options `to`: id of the running broker that takes over. By default, the next lookup picks the owner.
    * @throws BrokerError NOT_FOUND
    */
   async unload(topic: string, { to }: { readonly to?: number | undefined } = {}): Promise<void> {
@@ -73,16 +72,16 @@ export class EmbeddedCluster extends BrokerHandle {
   }
 
   /**
-   * Stops one broker; the others take over what it served.
+   * Stops one broker. The others take over its topics.
    *
-   * @param options `kill`: as if its process had been killed, so that its clients are told nothing; default false
-   * @throws BrokerError NOT_FOUND, NOT_ALLOWED for the last one
+   * @param options `kill`: simulates a crash, without notifying clients. Default: false.
+   * @throws BrokerError NOT_FOUND, or NOT_ALLOWED for the last running broker
    */
   stopBroker(brokerId: number, { kill = false }: RestartOptions = {}): Promise<void> {
     return this.runtime.stopFront(brokerId, kill);
   }
 
-  /** Starts a broker that was stopped, on the ports that it had. @throws BrokerError NOT_FOUND */
+  /** Starts a stopped broker on its previous ports. @throws BrokerError NOT_FOUND */
   startBroker(brokerId: number): Promise<void> {
     return this.runtime.startFront(brokerId);
   }

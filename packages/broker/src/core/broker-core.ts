@@ -11,8 +11,8 @@ import type { Clock } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
 
 /**
- * Everything that the fronts of one broker (or of one embedded cluster) share. Made once, by `createBrokerCore`; parts
- * that need one another get this object and use it only after construction.
+ * The services shared by all endpoints of a broker or embedded cluster. Services that depend on each other receive this
+ * object and must not use it until `createBrokerCore` has returned.
  */
 export interface BrokerCore {
   readonly config: BrokerConfig;

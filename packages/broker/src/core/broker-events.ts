@@ -2,20 +2,20 @@ import type { InspectedClient } from "../inspect/inspected-client.ts";
 import type { Logger } from "../util/logger.ts";
 import { queueMicrotask } from "../util/timers.ts";
 
-/** What a broker tells of, by the name of the event. */
+/** Events emitted by the broker. */
 export interface BrokerEventMap {
-  /** A client has connected and shown its credentials. */
+  /** A client connected and authenticated. */
   readonly connected: { readonly connection: InspectedClient };
-  /** Its connection has ended. */
+  /** A client's connection closed. */
   readonly disconnected: { readonly connection: InspectedClient };
 }
 
-/** Name of an event. */
+/** The name of a broker event. */
 export type BrokerEvent = keyof BrokerEventMap;
 
 type Listener<E extends BrokerEvent> = (event: BrokerEventMap[E]) => void;
 
-/** Listeners by event. They run after the state change that they hear of; one that throws is logged and breaks nothing. */
+/** Listeners run after the state change is complete. Their errors are logged and otherwise ignored. */
 export class BrokerEvents {
   readonly #logger: Logger;
   readonly #listeners: { readonly [E in BrokerEvent]: Set<Listener<E>> } = {
@@ -27,7 +27,7 @@ export class BrokerEvents {
     this.#logger = logger;
   }
 
-  /** Returns the function that takes the listener away again. */
+  /** Returns a function that removes the listener. */
   on<E extends BrokerEvent>(event: E, listener: Listener<E>): () => void {
     const listeners: Set<Listener<E>> = this.#listeners[event];
     listeners.add(listener);
@@ -43,7 +43,7 @@ export class BrokerEvents {
     try {
       listener(event);
     } catch (error) {
-      this.#logger.error("A listener of the broker threw", { event: name, error });
+      this.#logger.error("Broker event listener failed", { event: name, error });
     }
   }
 }

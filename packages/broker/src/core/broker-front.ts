@@ -11,7 +11,7 @@ import type { BrokerCore } from "./broker-core.ts";
 import type { BrokerEvents } from "./broker-events.ts";
 import { listenError } from "./listen-error.ts";
 
-/** The ports of one front; 0 for any that is free. */
+/** Port 0 picks an ephemeral port. */
 export interface FrontPorts {
   readonly port: number;
   readonly webServicePort: number;
@@ -19,34 +19,33 @@ export interface FrontPorts {
   readonly tlsWebServicePort: number;
 }
 
-/** One broker as clients see it: its listeners over the shared core. */
+/** One broker as clients see it: a set of listeners on top of the shared core. */
 export interface BrokerFront {
   readonly address: BrokerAddress;
   readonly ports: FrontPorts;
   readonly connections: () => Iterable<ClientConnection>;
-  /** Ends the sessions of the WebSocket API in an orderly way: they need the rest of the broker for it. */
+  /** Closes WebSocket sessions gracefully. The rest of the broker must still be running. */
   readonly drain: () => Promise<void>;
-  /** Stops listening and ends all connections. */
+  /** Stops listening and closes all connections. */
   readonly close: () => Promise<void>;
 }
 
-/** Which front to start. */
 export interface FrontOptions {
   readonly brokerId: number;
   readonly ports: FrontPorts;
   readonly events: BrokerEvents;
-  /** True where it is the only one: clients then stay on the address that they know, as with Pulsar's standalone. */
+  /** Whether this is the only broker. Clients then keep using their service URL, as with standalone Pulsar. */
   readonly isAlone: boolean;
 }
 
-/** How long WebSocket clients may take to say goodbye. */
+/** How long to wait for WebSocket clients to close. */
 const DRAIN_TIMEOUT_MS = 2000;
 
 interface Closable {
   close(): Promise<void>;
 }
 
-/** Starts the listeners of a front, all or none. @throws BrokerError ADDRESS_IN_USE, LISTEN_FAILED */
+/** Starts all listeners, or none if one fails. @throws BrokerError ADDRESS_IN_USE, LISTEN_FAILED */
 export async function startFront(
   core: BrokerCore,
   options: ResolvedBrokerOptions,
@@ -107,13 +106,13 @@ export async function startFront(
   };
 }
 
-/** An address by which this process reaches what listens on `host`. */
+/** Maps a wildcard bind address to loopback. */
 function reachable(host: string): string {
   if (host === "0.0.0.0") return "127.0.0.1";
   return host === "::" ? "::1" : host;
 }
 
-/** Says of a failure which of the ports it is about, and what to do. */
+/** Adds the port and a suggested fix to a listen error. */
 async function explaining<T>(start: () => Promise<T>, name: string, host: string, port: number): Promise<T> {
   try {
     return await start();
@@ -122,7 +121,7 @@ async function explaining<T>(start: () => Promise<T>, name: string, host: string
   }
 }
 
-/** Waits for all; where one fails, closes those that were started, and throws its error. */
+/** Waits for all listeners. If one fails, closes the others and rethrows. */
 async function allOrNone<T extends readonly (Promise<Closable> | undefined)[]>(
   starting: readonly [...T],
 ): Promise<{ -readonly [I in keyof T]: Awaited<T[I]> }> {
@@ -132,7 +131,7 @@ async function allOrNone<T extends readonly (Promise<Closable> | undefined)[]>(
     await closeAll(results.map((result) => (result.status === "fulfilled" ? result.value : undefined)));
     throw failed.reason;
   }
-  // Each element was awaited, in order.
+  // The cast is safe because `allSettled` preserves order.
   return results.map((result) => (result.status === "fulfilled" ? result.value : undefined)) as {
     -readonly [I in keyof T]: Awaited<T[I]>;
   };

@@ -14,19 +14,19 @@ import {
   terminateTopic,
 } from "./topic-administration.ts";
 
-/** How a broker ends before it starts again. */
+/** Options for restarting or stopping a broker. */
 export interface RestartOptions {
-  /** As if its process had been killed: clients are told nothing, and what was not stored is lost. Default false. */
+  /** Simulates a crash: clients are not notified and unsaved state is lost. Default: false. */
   readonly kill?: boolean | undefined;
 }
 
-/** What an embedded broker and an embedded cluster can both do. */
+/** The API shared by `EmbeddedBroker` and `EmbeddedCluster`. */
 export abstract class BrokerHandle implements AsyncDisposable {
-  /** What there is on the broker, for assertions. */
+  /** Inspects topics in test assertions. */
   readonly topics: InspectedTopics;
-  /** The trouble it can be told to make. */
+  /** Injects faults. */
   readonly faults: BrokerFaults;
-  /** The clock that it goes by: the one of the options. */
+  /** The broker's clock, set by the `clock` option. */
   readonly clock: Clock;
   /** @internal */
   protected readonly runtime: BrokerRuntime;
@@ -49,49 +49,49 @@ export abstract class BrokerHandle implements AsyncDisposable {
     return this.runtime.isClosed;
   }
 
-  /** Clients that are connected. */
+  /** The connected clients. */
   get connections(): readonly InspectedClient[] {
     return Array.from(this.runtime.connections(), clientOf);
   }
 
-  /** Makes a namespace, and its tenant where that is missing. @throws BrokerError ALREADY_EXISTS */
+  /** Creates a namespace, and its tenant if necessary. @throws BrokerError ALREADY_EXISTS */
   createNamespace(namespace: string, policies?: Policies): void {
     createNamespace(this.runtime.parts, namespace, policies);
   }
 
-  /** Makes a topic without partitions. @throws BrokerError ALREADY_EXISTS, NOT_FOUND for a missing namespace */
+  /** Creates a non-partitioned topic. @throws BrokerError ALREADY_EXISTS, or NOT_FOUND for a missing namespace */
   createTopic(topic: string): void {
     createTopic(this.runtime.parts, topic);
   }
 
-  /** Makes a partitioned topic, or gives one more partitions. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
+  /** Creates or expands a partitioned topic. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
   createPartitionedTopic(topic: string, partitions: number): void {
     createPartitionedTopic(this.runtime.parts, topic, partitions);
   }
 
-  /** Deletes a topic with everything in it, and cuts its clients. @throws BrokerError NOT_FOUND */
+  /** Deletes a topic and its data, and disconnects its clients. @throws BrokerError NOT_FOUND */
   deleteTopic(topic: string): void {
     deleteTopic(this.runtime.parts, topic);
   }
 
-  /** Stops a topic from taking messages; returns the id of its last. @throws BrokerError NOT_FOUND, NOT_ALLOWED */
+  /** Closes a topic to new messages and returns its last message id. @throws BrokerError NOT_FOUND, NOT_ALLOWED */
   terminate(topic: string): MessageId {
     return terminateTopic(this.runtime.parts, topic);
   }
 
-  /** Hears of clients that come and go. Returns the function that takes the listener away again. */
+  /** Listens for clients connecting or disconnecting. Returns a function that removes the listener. */
   on<E extends BrokerEvent>(event: E, listener: (event: BrokerEventMap[E]) => void): () => void {
     return this.#events.on(event, listener);
   }
 
-  /** Ends and starts again on the same ports with everything that is stored, also where that is in memory. */
+  /** Restarts on the same ports. Stored data is preserved, even with in-memory storage. */
   restart({ kill = false }: RestartOptions = {}): Promise<void> {
     return this.runtime.restart({ kill });
   }
 
   /**
-   * Ends it: clients are told, what was accepted is stored, ports and files are released. May be called again. A restart
-   * that is under way is waited for.
+   * Shuts down gracefully: notifies clients, stores accepted messages, and releases ports and files. Waits for any
+   * restart in progress. Idempotent.
    */
   close(): Promise<void> {
     return this.runtime.close();

@@ -20,7 +20,7 @@ interface Running {
   readonly stopHousekeeping: () => void;
 }
 
-/** What the public views of a broker look at. */
+/** The services that the public API uses. */
 export type RuntimeParts = Pick<BrokerCore, "catalog" | "config" | "ownership" | "topics">;
 
 type State =
@@ -29,20 +29,20 @@ type State =
   | { readonly kind: "closed" };
 
 /**
- * A core with its storage and fronts, and how they start and end together. The storage and the fault switches outlive a
- * restart; everything else is made anew from what is stored.
+ * Manages the lifecycle of a core, its storage and its endpoints. Storage and injected faults survive a restart.
+ * Everything else is rebuilt from storage.
  */
 export class BrokerRuntime {
   readonly options: ResolvedBrokerOptions;
   readonly faults: FaultControl;
-  /** The parts of the core that runs at the moment of each use. @throws BrokerError ALREADY_CLOSED at a use unless it runs */
+  /** A live view of the current core. @throws BrokerError ALREADY_CLOSED on access if it is not running */
   readonly parts: RuntimeParts;
   readonly #events: BrokerEvents;
   #storage: Storage;
   #state: State = { kind: "stopped" };
-  /** The ports of each front; after the first start those that it got, so that a restart takes the same. */
+  /** Each endpoint's ports. Replaced by the bound ports on start, so that a restart reuses them. */
   #ports: FrontPorts[];
-  /** Starts, restarts and ends run one after another. */
+  /** Serializes starts, restarts and shutdowns. */
   #turn: Promise<unknown> = Promise.resolve();
 
   private constructor(
@@ -79,16 +79,16 @@ export class BrokerRuntime {
     return this.#state.kind === "closed";
   }
 
-  /** The fronts that run, in the order of their numbers. */
+  /** The running endpoints, sorted by broker id. */
   get fronts(): readonly BrokerFront[] {
     if (this.#state.kind !== "running") return [];
     return [...this.#state.running.fronts.values()].sort((a, b) => a.address.brokerId - b.address.brokerId);
   }
 
-  /** The front of this number. @throws BrokerError NOT_FOUND where it does not run */
+  /** @throws BrokerError NOT_FOUND if the broker is not running */
   front(brokerId: number): BrokerFront {
     const front = this.#running().fronts.get(brokerId);
-    if (front === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} does not run`);
+    if (front === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} is not running`);
     return front;
   }
 
@@ -96,7 +96,7 @@ export class BrokerRuntime {
     for (const front of this.fronts) yield* front.connections();
   }
 
-  /** Ends and starts again on the same ports and with the same storage. @see close for `kill` */
+  /** Restarts with the same ports and storage. @see close for `kill` */
   restart({ kill }: { readonly kill: boolean }): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#state.kind === "closed") throw closedError();
@@ -109,7 +109,7 @@ export class BrokerRuntime {
     });
   }
 
-  /** Ends everything; harmless when it has ended. `kill`: clients are told nothing, and what is not stored is lost. */
+  /** Idempotent. With `kill`, clients are not notified and unsaved state is lost. */
   close({ kill = false }: { readonly kill?: boolean } = {}): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#state.kind === "closed") return;
@@ -123,12 +123,12 @@ export class BrokerRuntime {
     });
   }
 
-  /** Starts a front that was stopped, on the ports that it had; harmless when it runs. @throws BrokerError NOT_FOUND */
+  /** Starts an endpoint on its previous ports, unless it is already running. @throws BrokerError NOT_FOUND */
   startFront(brokerId: number): Promise<void> {
     return this.#inTurn(async () => {
       const { brokers, fronts, core } = this.#running();
       const ports = this.#ports[brokerId];
-      if (ports === undefined) throw new BrokerError("NOT_FOUND", `there is no broker ${brokerId}`);
+      if (ports === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} does not exist`);
       if (fronts.has(brokerId)) return;
       const front = await startFront(core, this.options, { brokerId, ports, events: this.#events, isAlone: false });
       fronts.set(brokerId, front);
@@ -137,17 +137,17 @@ export class BrokerRuntime {
   }
 
   /**
-   * Stops one front: what it owned goes to the others.
+   * Stops one endpoint. The others take over its topics.
    *
-   * @param kill whether its clients are told nothing
-   * @throws BrokerError NOT_FOUND, NOT_ALLOWED for the last one
+   * @param kill whether to skip notifying clients
+   * @throws BrokerError NOT_FOUND, or NOT_ALLOWED for the last endpoint
    */
   stopFront(brokerId: number, kill: boolean): Promise<void> {
     return this.#inTurn(async () => {
       const { brokers, fronts, core } = this.#running();
       const front = this.front(brokerId);
       if (fronts.size === 1)
-        throw new BrokerError("NOT_ALLOWED", "the last broker of a cluster is closed with the cluster");
+        throw new BrokerError("NOT_ALLOWED", "cannot stop the last broker: close the cluster instead");
       const owned = [...core.topics.loaded].filter(({ name }) => core.ownership.ownerOf(name)?.brokerId === brokerId);
       brokers.splice(brokers.indexOf(front.address), 1);
       fronts.delete(brokerId);
@@ -186,7 +186,7 @@ export class BrokerRuntime {
     this.#state = { kind: "stopped" };
     stopHousekeeping();
     if (kill) {
-      // With this, and before anybody waits: a killed process writes nothing more.
+      // Detach before the first await, because a killed process cannot write anything more.
       storage.detach();
       if (this.options.dataDir !== undefined) this.#storage.halt?.();
       for (const front of fronts.values()) {
@@ -194,7 +194,7 @@ export class BrokerRuntime {
       }
     }
     if (!kill) await Promise.all([...fronts.values()].map((front) => front.drain()));
-    // Topics tell their clients and write their cursors before the connections end.
+    // Let topics notify their clients and save their cursors before the connections close.
     await core.topics.close();
     core.transactions.close();
     await Promise.all([...fronts.values()].map((front) => front.close()));

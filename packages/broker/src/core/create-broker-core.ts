@@ -22,26 +22,25 @@ import type { Logger } from "../util/logger.ts";
 import type { BrokerCore } from "./broker-core.ts";
 import { createTransactionParticipants } from "./transaction-participants.ts";
 
-/** What the core is made of besides its own parts. */
 export interface CoreParts {
   readonly options: ResolvedBrokerOptions;
   readonly storage: Storage;
   readonly faults: FaultControl;
-  /** The fronts; may be filled in later, before the first client comes. */
+  /** May be filled in later, but before the first client connects. */
   readonly brokers: readonly BrokerAddress[];
 }
 
-/** The core with the side of the fault switches that sets them. */
+/** A core that also allows injecting faults. */
 export interface ComposedCore extends BrokerCore {
   readonly faults: FaultControl;
 }
 
-/** Puts the parts of a broker together. Nothing listens and nothing runs by itself yet. */
+/** Wires up the broker's services without starting listeners or background work. */
 export function createBrokerCore(parts: CoreParts): ComposedCore {
   return new Composition(parts);
 }
 
-/** Parts are made in the order in which they may need one another at once; the rest they find in the core later. */
+/** Services are created in constructor dependency order. They resolve other dependencies lazily through the core. */
 class Composition implements ComposedCore {
   readonly config: BrokerConfig;
   readonly clock: Clock;
@@ -72,12 +71,12 @@ class Composition implements ComposedCore {
     this.transactions = createTransactionCoordinator(this, createTransactionParticipants(this));
     this.authentication = createAuthentication(options.authentication, this.clock);
     this.authorization = createAuthorization(options.authorization, this.catalog);
-    // What retention keeps beyond need is let go before a producer is refused.
+    // Try to free retained data before rejecting a producer.
     storage.onPressure = onceAtATime(() => this.topics.housekeep());
   }
 }
 
-/** Letting go of one thing may store another, which may ask again. */
+/** Prevents re-entry: freeing space can write data, which can trigger the callback again. */
 function onceAtATime(action: () => void): () => void {
   let isRunning = false;
   return () => {

@@ -2,8 +2,8 @@ import { BrokerError } from "../errors.ts";
 import type { JsonValue, LedgerStore, MetadataStore, NewEntry, OnStored, Storage } from "../storage/storage.ts";
 
 /**
- * The storage as one run of the broker sees it. Once it is detached, what that run still writes is lost, as it would be
- * with a process that was killed, while the next run has the storage to itself.
+ * The storage for one run of the broker. Once detached, it discards writes as if the process had been killed, so the
+ * next run has exclusive access.
  */
 export class DetachableStorage implements Storage, MetadataStore {
   readonly #storage: Storage;
@@ -67,7 +67,7 @@ export class DetachableStorage implements Storage, MetadataStore {
     if (!this.#isDetached) await this.#storage.metadata.flush();
   }
 
-  /** The storage itself is closed by whoever opened it. */
+  /** Does not close the underlying storage. */
   async close(): Promise<void> {
     this.detach();
   }

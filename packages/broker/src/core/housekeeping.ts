@@ -2,8 +2,8 @@ import type { Timer } from "../util/clock.ts";
 import type { BrokerCore } from "./broker-core.ts";
 
 /**
- * Does now and then what time and policies ask for: expiry, retention, backlog quotas, the deletion of inactive topics. Goes
- * by the broker's clock. Returns the function that stops it.
+ * Periodically applies expiry, retention, backlog quotas and inactive topic deletion, using the broker's clock. Returns
+ * a function that stops the timer.
  */
 export function startHousekeeping(core: Pick<BrokerCore, "clock" | "config" | "topics" | "logger">): () => void {
   const { clock, config, logger } = core;
@@ -14,7 +14,7 @@ export function startHousekeeping(core: Pick<BrokerCore, "clock" | "config" | "t
     try {
       core.topics.housekeep();
     } catch (error) {
-      logger.error("Housekeeping failed", { error });
+      logger.error("Maintenance failed", { error });
     }
   };
   timer = clock.setTimeout(tick, intervalMs);

@@ -1,6 +1,6 @@
 import { BrokerError } from "../errors.ts";
 
-/** What it means for a user that a port could not be listened on. */
+/** Converts a listen failure to an actionable error. */
 export function listenError(cause: unknown, what: string, host: string, port: number): BrokerError {
   const code = typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : "";
   const place = `${host}:${port}`;
@@ -8,18 +8,18 @@ export function listenError(cause: unknown, what: string, host: string, port: nu
     case "EADDRINUSE":
       return new BrokerError(
         "ADDRESS_IN_USE",
-        `${what} ${port} on ${host} is in use: end the program that listens there (perhaps another Pulsar), or choose another; 0 takes any that is free`,
+        `${what} ${port} on ${host} is in use: stop the process that is using it (possibly another Pulsar broker) or choose another port (0 picks a free one)`,
         { cause },
       );
     case "EACCES":
       return new BrokerError(
         "LISTEN_FAILED",
-        `this user may not listen on ${what} ${place}: choose one above 1023, or 0 for any that is free`,
+        `permission denied for ${what} ${place}: choose a port above 1023 (0 picks a free one)`,
         { cause },
       );
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return new BrokerError("LISTEN_FAILED", `${host} is no address of this computer: choose another host`, { cause });
+      return new BrokerError("LISTEN_FAILED", `${host} is not a local address: choose another host`, { cause });
     default:
       return new BrokerError(
         "LISTEN_FAILED",

@@ -2,7 +2,7 @@ import { ProtocolError, ServerError } from "@pulsewire/protocol";
 import { BrokerError, type BrokerErrorCode } from "../errors.ts";
 import { ServerFailure } from "../server-failure.ts";
 
-/** What the broker's own API throws for a refusal that a client would have been told; anything else as it is. */
+/** Converts server and protocol errors to `BrokerError`. Returns other errors unchanged. */
 export function toBrokerError(error: unknown): unknown {
   if (error instanceof ServerFailure) return new BrokerError(codeOf(error), error.message, { cause: error });
   if (ProtocolError.isProtocolError(error)) return new BrokerError("INVALID_OPTIONS", error.message, { cause: error });

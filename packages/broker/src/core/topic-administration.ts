@@ -4,15 +4,14 @@ import { BrokerError } from "../errors.ts";
 import type { BrokerCore } from "./broker-core.ts";
 import { toBrokerError } from "./to-broker-error.ts";
 
-/** What the administration of topics needs. */
 type AdministeredCore = Pick<BrokerCore, "catalog" | "config" | "topics">;
 
-/** Makes a namespace, and its tenant where that is missing. @throws BrokerError ALREADY_EXISTS */
+/** Creates a namespace, and its tenant if necessary. @throws BrokerError ALREADY_EXISTS */
 export function createNamespace(core: AdministeredCore, namespace: string, policies?: Policies): void {
   refusing(() => {
     const name = NamespaceName.parse(namespace);
     if (core.catalog.hasNamespace(name)) {
-      throw new BrokerError("ALREADY_EXISTS", `there is a namespace ${namespace} already`);
+      throw new BrokerError("ALREADY_EXISTS", `namespace ${namespace} already exists`);
     }
     if (core.catalog.tenant(name.tenant) === undefined) {
       core.catalog.putTenant(name.tenant, { adminRoles: [], allowedClusters: [core.config.clusterName] });
@@ -21,17 +20,17 @@ export function createNamespace(core: AdministeredCore, namespace: string, polic
   });
 }
 
-/** Makes a topic without partitions. @throws BrokerError ALREADY_EXISTS, NOT_FOUND (its namespace) */
+/** @throws BrokerError ALREADY_EXISTS, or NOT_FOUND for a missing namespace */
 export function createTopic(core: AdministeredCore, topic: string): void {
   refusing(() => core.topics.create(TopicName.parse(topic)));
 }
 
-/** Makes a partitioned topic, or gives one more partitions. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
+/** Creates or expands a partitioned topic. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
 export function createPartitionedTopic(core: AdministeredCore, topic: string, partitions: number): void {
   refusing(() => core.catalog.setPartitions(TopicName.parse(topic), partitions));
 }
 
-/** Deletes a topic with everything in it, and cuts its clients. @throws BrokerError NOT_FOUND */
+/** Deletes a topic and its data, and disconnects its clients. @throws BrokerError NOT_FOUND */
 export function deleteTopic(core: AdministeredCore, topic: string): void {
   refusing(() => {
     const name = TopicName.parse(topic);
@@ -40,7 +39,7 @@ export function deleteTopic(core: AdministeredCore, topic: string): void {
   });
 }
 
-/** Stops a topic from taking messages; returns the id of its last. @throws BrokerError NOT_FOUND, NOT_ALLOWED (partitioned) */
+/** Returns the last message id. @throws BrokerError NOT_FOUND, or NOT_ALLOWED for a partitioned topic */
 export function terminateTopic(core: AdministeredCore, topic: string): MessageId {
   return refusing(() => {
     const name = TopicName.parse(topic);
@@ -54,13 +53,13 @@ export function terminateTopic(core: AdministeredCore, topic: string): MessageId
   });
 }
 
-/** Unloads a topic or all partitions of one: its clients are told, and come back. @throws BrokerError NOT_FOUND */
+/** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */
 export async function unloadTopic(core: AdministeredCore, topic: string): Promise<void> {
   const names = refusing(() => existing(core, TopicName.parse(topic)));
   await Promise.all(names.map((each) => core.topics.unload(each)));
 }
 
-/** The topic, or the partitions of it that exist. */
+/** Returns the topic or its existing partitions. */
 function existing(core: AdministeredCore, name: TopicName): readonly TopicName[] {
   const count = core.catalog.partitions(name);
   const names = count === undefined ? [name] : Array.from({ length: count }, (_, index) => name.partition(index));
@@ -70,7 +69,7 @@ function existing(core: AdministeredCore, name: TopicName): readonly TopicName[]
 }
 
 function noTopic(name: TopicName): BrokerError {
-  return new BrokerError("NOT_FOUND", `there is no topic ${name.toString()}`);
+  return new BrokerError("NOT_FOUND", `topic ${name.toString()} does not exist`);
 }
 
 function refusing<T>(action: () => T): T {

@@ -3,7 +3,7 @@ import type { PersistentTopic, Topic } from "../topic/topic.ts";
 import type { TransactionParticipants } from "../transaction/transaction-coordinator.ts";
 import type { BrokerCore } from "./broker-core.ts";
 
-/** Lets the coordinator reach the topics and subscriptions of a transaction. What was deleted meanwhile has nothing to end. */
+/** Lets the coordinator end a transaction on its topics and subscriptions. Skips any that were deleted. */
 export function createTransactionParticipants(core: Pick<BrokerCore, "topics">): TransactionParticipants {
   return {
     endOnTopic: async (name, txn, action) => {

@@ -16,61 +16,59 @@ import {
   type ServerErrorName,
 } from "./fault-options.ts";
 
-/** Options of a fault that strikes lookups. */
+/** Options for lookup faults. */
 export interface LookupFaultOptions {
-  /** How many lookups are struck. Default 1; Infinity for all. */
+  /** Number of lookups to affect, or `Infinity` for all. Default: 1. */
   readonly times?: number | undefined;
-  /** Lookups of this topic, or a partition of it. Default any. */
+  /** Matches lookups of this topic or its partitions. Default: any topic. */
   readonly topic?: string | undefined;
 }
 
 /**
- * The trouble that a broker can be told to make. Faults of commands and stalls return a handle that counts and removes
- * them; the rest happens once, at the call. Faults of commands act on the binary port, not on HTTP.
+ * Fault injection. Command faults and stalls return a handle that counts hits and removes the fault. Other methods take
+ * effect once, immediately. Command faults apply to the binary protocol, not to HTTP.
  */
 export interface BrokerFaults {
-  /** A fault of a command that clients send: `broker.faults.incoming("SEND", { nth: 3 }).swallow()`. */
+  /** Targets a command sent by clients: `broker.faults.incoming("SEND", { nth: 3 }).swallow()`. */
   incoming<T extends IncomingCommand>(type: T, options?: FaultOptions<T>): IncomingFault;
-  /** A fault of a command that the broker sends: `broker.faults.outgoing("SEND_RECEIPT").delay(100)`. */
+  /** Targets a command sent by the broker: `broker.faults.outgoing("SEND_RECEIPT").delay(100)`. */
   outgoing<T extends OutgoingCommand>(type: T, options?: FaultOptions<T>): CommandFault;
   /**
-   * The broker neither reads from nor writes to the connections (one, or all there are and will be), until the handle is
-   * removed or the time is over by the broker's clock.
+   * Pauses reads and writes on one connection, or on all current and future connections, until the fault is removed or
+   * `forMs` elapses on the broker's clock.
    */
   stall(options?: {
     readonly connection?: { readonly id: number } | undefined;
     readonly forMs?: number | undefined;
   }): FaultHandle;
-  /** Cuts connections, one or all; returns how many. */
+  /** Drops one or all connections. Returns the number dropped. */
   dropConnections(options?: { readonly connection?: { readonly id: number } | undefined }): number;
-  /** Sends CLOSE_PRODUCER to the producers of a topic, its partitions included; returns to how many. */
+  /** Sends CLOSE_PRODUCER to the producers of a topic and its partitions. Returns the number closed. */
   closeProducers(topic: string, options?: { readonly producerName?: string | undefined }): number;
-  /** Sends CLOSE_CONSUMER to consumers of a topic, its partitions included; returns to how many. */
+  /** Sends CLOSE_CONSUMER to the consumers of a topic and its partitions. Returns the number closed. */
   closeConsumers(
     topic: string,
     options?: { readonly subscription?: string | undefined; readonly consumerName?: string | undefined },
   ): number;
-  /** Unloads a topic or all partitions of one: its clients are told and come back. @throws BrokerError NOT_FOUND */
+  /** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */
   unload(topic: string): Promise<void>;
-  /** Answers lookups with an error, ServiceNotReady unless told otherwise. */
+  /** Fails lookups with `error`. Default: ServiceNotReady. */
   refuseLookups(options?: LookupFaultOptions & { readonly error?: ServerErrorName | number | undefined }): FaultHandle;
-  /** Sends lookups on to another broker, whatever owns the topic. */
+  /** Redirects lookups to another broker, regardless of which one owns the topic. */
   redirectLookups(
     to: { readonly serviceUrl: string; readonly serviceUrlTls?: string | undefined },
     options?: LookupFaultOptions,
   ): FaultHandle;
-  /** Removes all faults; stalled connections go on. */
+  /** Removes all faults and resumes stalled connections. */
   clear(): void;
 }
 
-/** What the faults need of the running broker. */
 export interface FaultsContext {
   readonly core: Pick<BrokerCore, "topics" | "catalog" | "config">;
   readonly switches: FaultControl;
   readonly connections: () => Iterable<ClientConnection>;
 }
 
-/** Makes the public face of the switches. */
 export function createBrokerFaults({ core, switches, connections }: FaultsContext): BrokerFaults {
   const loaded = (name: string) => {
     const meant = parseTopic(name);
@@ -85,7 +83,7 @@ export function createBrokerFaults({ core, switches, connections }: FaultsContex
     },
     dropConnections: ({ connection: only } = {}) => {
       const dropped = [...connections()].filter(({ id, isOpen }) => isOpen && (only === undefined || only.id === id));
-      for (const connection of dropped) connection.close("dropped by a fault switch");
+      for (const connection of dropped) connection.close("dropped by an injected fault");
       return dropped.length;
     },
     closeProducers: (topic, { producerName } = {}) => {
@@ -112,7 +110,7 @@ export function createBrokerFaults({ core, switches, connections }: FaultsContex
   };
 }
 
-/** A response names its request and no topic: with a topic wanted, requests are noted as they pass. */
+/** A lookup response has no topic field, so filtering by topic requires tracking request ids. */
 function redirectLookups(
   core: FaultsContext["core"],
   switches: FaultControl,
@@ -153,7 +151,7 @@ function noteLookups(
   requests: Set<string>,
 ): FaultHandle {
   return switches.add({
-    description: "note lookups to redirect",
+    description: "track lookups to redirect",
     direction: "incoming",
     type: "LOOKUP",
     nth: 1,

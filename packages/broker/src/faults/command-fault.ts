@@ -14,29 +14,29 @@ import {
 } from "./fault-options.ts";
 import type { CommandFate } from "./fault-switches.ts";
 
-/** What can be done to commands of either direction. Nothing happens before one of these is called. */
+/** Faults for incoming or outgoing commands. Call one of these methods to activate the fault. */
 export interface CommandFault {
-  /** It never arrives. */
+  /** Drops the command. */
   swallow(): FaultHandle;
-  /** It arrives later, by the clock of the broker; others overtake it. */
+  /** Delays the command, using the broker's clock. Later commands can overtake it. */
   delay(ms: number): FaultHandle;
-  /** It arrives after the one that follows it. */
+  /** Delivers the command after the next one. */
   swap(): FaultHandle;
-  /** It arrives twice. */
+  /** Delivers the command twice. */
   duplicate(): FaultHandle;
-  /** One bit of the payload, or the checksum, is wrong. Only commands with a payload are harmed: SEND and MESSAGE. */
+  /** Flips a bit in the payload or checksum. Affects only SEND and MESSAGE, which carry a payload. */
   corrupt(what: "payload" | "checksum"): FaultHandle;
-  /** The connection is closed instead. */
+  /** Closes the connection instead of delivering the command. */
   closeConnection(): FaultHandle;
 }
 
-/** What can be done to a command that a client sends. */
+/** Faults for commands sent by clients. */
 export interface IncomingFault extends CommandFault {
-  /** It is answered with this error and goes no further. */
+  /** Responds with this error instead of handling the command. */
   refuse(error: ServerErrorName | number, message?: string): FaultHandle;
 }
 
-/** Describes a fault of what clients send. @throws BrokerError INVALID_OPTIONS */
+/** @throws BrokerError INVALID_OPTIONS */
 export function incomingFault<T extends IncomingCommand>(
   core: Pick<BrokerCore, "topics">,
   switches: FaultControl,
@@ -46,12 +46,12 @@ export function incomingFault<T extends IncomingCommand>(
   const add = adder(core, switches, "incoming", type, options);
   return {
     ...commandFault(add),
-    refuse: (error, message = "refused by a fault switch") =>
+    refuse: (error, message = "refused by an injected fault") =>
       add({ kind: "refuse", serverError: serverErrorNumber(error), message }),
   };
 }
 
-/** Describes a fault of what the broker sends. @throws BrokerError INVALID_OPTIONS */
+/** @throws BrokerError INVALID_OPTIONS */
 export function outgoingFault<T extends OutgoingCommand>(
   core: Pick<BrokerCore, "topics">,
   switches: FaultControl,

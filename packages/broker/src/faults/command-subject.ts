@@ -3,7 +3,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { Topic } from "../topic/topic.ts";
 
-/** What a command is about, as far as it can be told. */
+/** The topic, producer or consumer that a command refers to, if known. */
 export interface CommandSubject {
   readonly topic: TopicName | undefined;
   readonly producerName: string | undefined;
@@ -11,7 +11,6 @@ export interface CommandSubject {
   readonly consumerName: string | undefined;
 }
 
-/** Fields that commands name their topic, producer or consumer in. */
 interface SubjectFields {
   readonly topic?: unknown;
   readonly producerName?: unknown;
@@ -21,7 +20,7 @@ interface SubjectFields {
   readonly consumerId?: unknown;
 }
 
-/** Finds out what a command is about: from its own fields, else by its producer or consumer id among those attached. */
+/** Reads the subject from the command's fields, or looks it up by producer or consumer id. */
 export function subjectOf(
   core: Pick<BrokerCore, "topics">,
   connection: ClientConnection,
@@ -48,7 +47,7 @@ export function subjectOf(
   };
 }
 
-/** Whether a topic is the one meant; a partitioned topic's name means all its partitions too. */
+/** A partitioned topic's name also matches its partitions. */
 export function isTopicMeant(meant: TopicName, topic: TopicName): boolean {
   return topic.equals(meant) || topic.partitionedTopic.equals(meant);
 }
@@ -87,7 +86,7 @@ function parseTopic(name: string): TopicName | undefined {
   try {
     return TopicName.parse(name);
   } catch {
-    // A client may send anything; a fault is no reason to look at it more strictly than the handlers do.
+    // Leave it to the handler to reject an invalid name.
     return undefined;
   }
 }

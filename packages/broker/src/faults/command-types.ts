@@ -69,7 +69,7 @@ export type OutgoingCommand = Extract<
   | "TOPIC_MIGRATED"
 >;
 
-// Records rather than lists: one that is missing does not compile.
+// Records instead of arrays, so that a missing command is a compile error.
 const INCOMING: Readonly<Record<IncomingCommand, true>> = {
   CONNECT: true,
   SUBSCRIBE: true,
@@ -134,7 +134,7 @@ const OUTGOING: Readonly<Record<OutgoingCommand, true>> = {
   TOPIC_MIGRATED: true,
 };
 
-/** The commands of a direction, for checks at run time. */
+/** Returns the command names for runtime validation. */
 export function commandsOf(direction: CommandDirection): readonly string[] {
   return Object.keys(direction === "incoming" ? INCOMING : OUTGOING);
 }

@@ -4,31 +4,29 @@ import type { Clock } from "../util/clock.ts";
 import { CountingFaultHandle, type FaultHandle } from "./fault-handle.ts";
 import type { CommandFate, FaultSwitches } from "./fault-switches.ts";
 
-/** Which way a command goes, seen from the broker. */
+/** Relative to the broker. */
 export type CommandDirection = "incoming" | "outgoing";
 
-/** What a fault is to do, to which commands, and when. */
 export interface FaultRule {
   readonly description: string;
   readonly direction: CommandDirection;
   readonly type: CommandType;
-  /** Commands that match before it strikes, plus 1. */
+  /** One-based index of the first matching command to affect. */
   readonly nth: number;
-  /** How often it strikes; Infinity for ever. */
+  /** Number of commands to affect, or `Infinity` for all. */
   readonly times: number;
   readonly matches: (connection: ClientConnection, body: unknown) => boolean;
-  /** May edit the body of an outgoing command when its fate is to pass. */
+  /** May modify an outgoing command's body if it returns "pass". */
   readonly fate: (connection: ClientConnection, body: unknown) => CommandFate;
-  /** Called once, when it is removed or has struck for the last time. */
+  /** Called once, when the fault is removed or exhausted. */
   readonly onEnded?: (() => void) | undefined;
 }
 
-/** The side of the switches that sets them. */
+/** Adds and removes faults. */
 export interface FaultControl extends FaultSwitches {
   add(rule: FaultRule): FaultHandle;
-  /** Stalls the connections for which this holds, for a time or until the handle is removed. */
+  /** Stalls matching connections until `forMs` elapses or the fault is removed. */
   stall(matches: (connection: ClientConnection) => boolean, forMs: number | undefined): FaultHandle;
-  /** Switches everything off. */
   clear(): void;
 }
 
@@ -43,11 +41,10 @@ interface ActiveRule {
 interface ActiveStall {
   readonly matches: (connection: ClientConnection) => boolean;
   readonly handle: CountingFaultHandle;
-  /** Connections that were counted as hit. */
+  /** Connections already counted as a hit. */
   readonly struck: Set<number>;
 }
 
-/** Makes the switches of a broker, all off. The clock ends stalls that were set for a time. */
 export function createFaultSwitches(clock: Clock): FaultControl {
   return new RuleSwitches(clock);
 }
@@ -137,7 +134,7 @@ class RuleSwitches implements FaultControl {
   }
 }
 
-/** A predicate of the caller that throws ends its fault: the error is for whoever waits for the fault, not for a socket. */
+/** If a user predicate throws, removes the fault and reports the error through `hit()` instead of the socket. */
 function holds(handle: CountingFaultHandle, predicate: () => boolean): boolean {
   try {
     return predicate();

@@ -1,15 +1,15 @@
-/** A fault that was switched on. `using` switches it off at the end of the block. */
+/** An injected fault. With `using`, it is removed at the end of the block. */
 export interface FaultHandle extends Disposable {
-  /** How often it has struck. */
+  /** The number of times the fault has triggered. */
   readonly hits: number;
-  /** False once it was removed, or has struck as often as it was told to. */
+  /** False once the fault is removed or has reached its `times` limit. */
   readonly isActive: boolean;
   /**
-   * Resolves when it has struck `count` times (default once). Rejects when it is removed before that, or with what a
-   * predicate of the caller threw, which ends the fault.
+   * Resolves once the fault has triggered `count` times (default: 1). Rejects if it is removed first. If a user
+   * predicate throws, the fault is removed and this rejects with that error.
    */
   hit(count?: number): Promise<void>;
-  /** Switches it off; harmless when it is off already. */
+  /** Removes the fault. Idempotent. */
   remove(): void;
 }
 
@@ -19,7 +19,6 @@ interface Waiter {
   readonly reject: (error: Error) => void;
 }
 
-/** The one implementation: counts, and tells those who wait. Whoever switches the fault on passes how to switch it off. */
 export class CountingFaultHandle implements FaultHandle {
   readonly #description: string;
   readonly #onRemoved: () => void;
@@ -45,7 +44,7 @@ export class CountingFaultHandle implements FaultHandle {
     if (this.#hits >= count) return Promise.resolve();
     if (!this.#isActive) return Promise.reject(this.#ended());
     const promise = new Promise<void>((resolve, reject) => this.#waiters.add({ count, resolve, reject }));
-    // Who asked may have turned to something else: a fault that ends unhit is then no failure of the process.
+    // Avoids an unhandled rejection when the promise is not awaited.
     promise.catch(() => {});
     return promise;
   }
@@ -58,7 +57,7 @@ export class CountingFaultHandle implements FaultHandle {
     this.remove();
   }
 
-  /** Counts one more, and ends the fault with the last that it may have. */
+  /** Records a hit and removes the fault once it reaches `times`. */
   strike(times: number): void {
     this.#hits++;
     for (const waiter of this.#waiters) {
@@ -69,7 +68,7 @@ export class CountingFaultHandle implements FaultHandle {
     if (this.#hits >= times) this.remove();
   }
 
-  /** Ends the fault because the caller's predicate threw. */
+  /** Removes the fault because a user predicate threw. */
   fail(cause: unknown): void {
     this.#end(cause instanceof Error ? cause : new Error(String(cause)));
   }

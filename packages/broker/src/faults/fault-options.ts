@@ -5,30 +5,30 @@ import { nearestName } from "../options/nearest-name.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { isTopicMeant, subjectOf } from "./command-subject.ts";
 
-/** Which commands a fault strikes: all that are given must hold. */
+/** Selects the commands that a fault affects. A command must match every filter. */
 export interface FaultOptions<T extends CommandType = CommandType> {
-  /** The first matching command that is struck, counted from 1. Default 1. */
+  /** One-based index of the first matching command to affect. Default: 1. */
   readonly nth?: number | undefined;
-  /** How many are struck from there on. Default 1; Infinity for all. */
+  /** Number of commands to affect, or `Infinity` for all. Default: 1. */
   readonly times?: number | undefined;
-  /** Commands about this topic, or a partition of it. Default any. */
+  /** Matches commands for this topic or its partitions. Default: any. */
   readonly topic?: string | undefined;
-  /** Commands of or to a producer of this name. Default any. */
+  /** Matches commands to or from this producer. Default: any. */
   readonly producerName?: string | undefined;
-  /** Commands of or to consumers of this subscription. Default any. */
+  /** Matches commands to or from this subscription's consumers. Default: any. */
   readonly subscription?: string | undefined;
-  /** Commands of or to a consumer of this name. Default any. */
+  /** Matches commands to or from this consumer. Default: any. */
   readonly consumerName?: string | undefined;
-  /** Commands of this connection, e.g. one of `broker.connections`. Default any. */
+  /** Matches commands on this connection, such as one from `broker.connections`. Default: any. */
   readonly connection?: { readonly id: number } | undefined;
-  /** Anything else, by the command's fields. What it throws ends the fault and rejects `hit()`. */
+  /** A custom filter. If it throws, the fault is removed and `hit()` rejects. */
   readonly where?: ((command: CommandBodies[T]) => boolean) | undefined;
 }
 
-/** A ServerError of the protocol, by name; or any number, as a newer broker might send it. */
+/** The name of a protocol ServerError. Faults also accept any number, to simulate a newer broker. */
 export type ServerErrorName = keyof typeof ServerError;
 
-/** The number of a ServerError. @throws BrokerError INVALID_OPTIONS for a name that there is not */
+/** @throws BrokerError INVALID_OPTIONS for an unknown name */
 export function serverErrorNumber(error: ServerErrorName | number): number {
   if (typeof error === "number") return error;
   const number: number | undefined = ServerError[error];
@@ -40,22 +40,22 @@ export function serverErrorNumber(error: ServerErrorName | number): number {
 export function checkCount(name: string, value: number, mayBeInfinite: boolean): number {
   if ((Number.isSafeInteger(value) && value >= 1) || (mayBeInfinite && value === Number.POSITIVE_INFINITY))
     return value;
-  const expected = mayBeInfinite ? "an integer from 1, or Infinity" : "an integer from 1";
+  const expected = mayBeInfinite ? "a positive integer or Infinity" : "a positive integer";
   throw new BrokerError("INVALID_OPTIONS", `${name} must be ${expected}, got ${String(value)}`);
 }
 
 /** @throws BrokerError INVALID_OPTIONS */
 export function checkDelay(name: string, ms: number): number {
   if (Number.isFinite(ms) && ms >= 0) return ms;
-  throw new BrokerError("INVALID_OPTIONS", `${name} must be a number of ms from 0, got ${String(ms)}`);
+  throw new BrokerError("INVALID_OPTIONS", `${name} must be a non-negative number of milliseconds, got ${String(ms)}`);
 }
 
-/** @throws BrokerError INVALID_OPTIONS for a name that is none of the known ones */
+/** @throws BrokerError INVALID_OPTIONS for an unknown name */
 export function checkName(what: string, given: string, known: readonly string[]): void {
   if (!known.includes(given)) throw unknownName(what, given, known);
 }
 
-/** The predicate that the options describe. @throws BrokerError INVALID_OPTIONS for a topic that is none */
+/** Builds a predicate from the filters. @throws BrokerError INVALID_OPTIONS for an invalid topic name */
 export function matcherOf<T extends CommandType>(
   core: Pick<BrokerCore, "topics">,
   options: FaultOptions<T>,
@@ -87,6 +87,6 @@ export function parseTopic(name: string): TopicName {
 
 function unknownName(what: string, given: string, known: readonly string[]): BrokerError {
   const nearest = nearestName(String(given), known);
-  const hint = nearest === undefined ? `one of ${known.join(", ")}` : `did you mean ${nearest}?`;
-  return new BrokerError("INVALID_OPTIONS", `there is no ${what} ${JSON.stringify(given)}: ${hint}`);
+  const hint = nearest === undefined ? `expected one of ${known.join(", ")}` : `did you mean ${nearest}?`;
+  return new BrokerError("INVALID_OPTIONS", `unknown ${what} ${JSON.stringify(given)}: ${hint}`);
 }

@@ -1,25 +1,24 @@
 import type { CommandType } from "@pulsewire/protocol";
 import type { ClientConnection } from "../server/client-connection.ts";
 
-/** What is to become of a command that came in or goes out. */
 export type CommandFate =
   | { readonly kind: "pass" }
   | { readonly kind: "swallow" }
   | { readonly kind: "delay"; readonly ms: number }
   | { readonly kind: "duplicate" }
-  /** Held back until the next command of the connection and direction has passed. */
+  /** Holds the command until the next one in the same direction on this connection has passed. */
   | { readonly kind: "swap" }
   | { readonly kind: "refuse"; readonly serverError: number; readonly message: string }
   | { readonly kind: "corrupt"; readonly what: "payload" | "checksum" }
   | { readonly kind: "close-connection" };
 
-/** Where the connection asks what is to become of a command. `isArmed` is false almost always: look at it first. */
+/** Decides which fault, if any, applies to a command. Check `isArmed` first: it is almost always false. */
 export interface FaultSwitches {
   readonly isArmed: boolean;
   incoming(connection: ClientConnection, type: CommandType, body: unknown): CommandFate;
-  /** Asked before the command is encoded: where it passes, its body may have been changed in place. */
+  /** Called before encoding. May modify the body of a command that it lets through. */
   outgoing(connection: ClientConnection, type: CommandType, body: unknown): CommandFate;
-  /** True while reading from and writing to this connection is stalled. */
+  /** Whether reads and writes on this connection are paused. */
   isStalled(connection: ClientConnection): boolean;
   /** Calls back once when a stall may have ended. */
   onceChanged(listener: () => void): void;

@@ -3,7 +3,7 @@ import { txnOf } from "../subscription/acknowledgement.ts";
 import type { Session } from "./session.ts";
 import { checkTransactionOpen } from "./transaction-request.ts";
 
-/** ACK: answered where the client asks for that. For an unknown consumer there is no answer, whatever it asks for. */
+/** Responds only if the client requested a receipt and the consumer is known. */
 export function onAck(session: Session, body: CommandAck): Promise<void> | undefined {
   const { consumers, connection } = session;
   const open = consumers.find(body.consumerId);

@@ -2,7 +2,7 @@ import type { CommandAddPartitionToTxn } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 import { checkOwnsTransaction, checkTransactionsEnabled, txnIdOf } from "./transaction-request.ts";
 
-/** ADD_PARTITION_TO_TXN: topics that the transaction is about to publish to. */
+/** Registers the topics that a transaction will publish to. */
 export function onAddPartitionToTxn(session: Session, body: CommandAddPartitionToTxn): void {
   checkTransactionsEnabled(session);
   const txn = txnIdOf(body);

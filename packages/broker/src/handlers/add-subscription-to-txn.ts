@@ -2,7 +2,7 @@ import type { CommandAddSubscriptionToTxn } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 import { checkOwnsTransaction, checkTransactionsEnabled, txnIdOf } from "./transaction-request.ts";
 
-/** ADD_SUBSCRIPTION_TO_TXN: subscriptions that the transaction is about to acknowledge messages of. */
+/** Registers the subscriptions that a transaction will acknowledge messages on. */
 export function onAddSubscriptionToTxn(session: Session, body: CommandAddSubscriptionToTxn): void {
   checkTransactionsEnabled(session);
   const txn = txnIdOf(body);

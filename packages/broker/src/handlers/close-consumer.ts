@@ -1,7 +1,7 @@
 import type { CommandCloseConsumer } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 
-/** CLOSE_CONSUMER: an unknown one is closed already, which is success too. */
+/** Closing an unknown consumer succeeds. */
 export function onCloseConsumer({ consumers, connection }: Session, body: CommandCloseConsumer): void {
   const { consumerId, requestId } = body;
   const slot = consumers.get(consumerId);

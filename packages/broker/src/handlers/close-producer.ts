@@ -1,7 +1,7 @@
 import type { CommandCloseProducer } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 
-/** CLOSE_PRODUCER: answered after all outstanding receipts. An unknown one is closed already, which is success too. */
+/** Responds after all pending receipts have been sent. Closing an unknown producer succeeds. */
 export function onCloseProducer({ producers, connection }: Session, body: CommandCloseProducer): void {
   const { producerId, requestId } = body;
   const slot = producers.get(producerId);

@@ -5,24 +5,24 @@ import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
 
-/** The newest version of the protocol that this broker speaks. */
+/** The highest supported protocol version. */
 const PROTOCOL_VERSION = 21;
-/** What the broker calls itself: the version whose behaviour it shows. */
+/** The broker reports the Pulsar version that it emulates. */
 const SERVER_VERSION = "Pulsar Server4.0.7";
 
-/** Data of the AUTH_CHALLENGE that asks for a fresh credential. */
+/** The AUTH_CHALLENGE data that requests a credential refresh. */
 const REFRESH_CHALLENGE = Buffer.from("PulsarAuthRefresh");
-/** Clients before this version do not know AUTH_CHALLENGE. */
+/** The first protocol version that supports AUTH_CHALLENGE. */
 const AUTH_CHALLENGE_VERSION = 14;
 
-/** CONNECT: checks the credential, agrees on a version and answers CONNECTED. A second CONNECT ends the connection. */
+/** Authenticates the client and negotiates the protocol version. A second CONNECT closes the connection. */
 export function onConnect(session: Session, body: CommandConnect): Promise<void> | undefined {
   if (session.state.kind !== "new") {
-    session.connection.close("a second CONNECT");
+    session.connection.close("duplicate CONNECT");
     return undefined;
   }
   session.transitionTo({ kind: "authenticating" });
-  // Nothing that came along with CONNECT is looked at before its credential is.
+  // Hold commands pipelined after CONNECT until the client is authenticated.
   session.connection.hold(ReadHold.AUTHENTICATION);
   const principal = authenticate(session, body.authMethodName ?? "none", body.authData);
   if (!(principal instanceof Promise)) {
@@ -33,9 +33,9 @@ export function onConnect(session: Session, body: CommandConnect): Promise<void>
 }
 
 /**
- * Checks a credential of this connection. Without authentication everybody is let in, as nobody in particular.
+ * Verifies a credential. Returns undefined if authentication is disabled.
  *
- * @throws ServerFailure AuthenticationError without the reason, which only the log gets; or rejects with it
+ * @throws ServerFailure AuthenticationError, possibly as a rejection. The cause is logged but not sent to the client.
  */
 export function authenticate(
   session: Session,

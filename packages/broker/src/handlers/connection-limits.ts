@@ -1,2 +1,2 @@
-/** Producers, and likewise consumers, that one connection may have. */
+/** Applies separately to producers and consumers. */
 export const MAX_PER_CONNECTION = 20_000;

@@ -2,21 +2,19 @@ import type { Int64 } from "@pulsewire/protocol";
 import type { AttachedConsumer } from "../subscription/subscription.ts";
 import type { Topic } from "../topic/topic.ts";
 
-/** A consumer of a connection and the topic it reads. */
 export interface OpenConsumer {
   readonly consumer: AttachedConsumer;
   readonly topic: Topic;
 }
 
-/** A consumer id of a connection: a consumer, or one that is being made. */
+/** The state of one consumer id on a connection. */
 export interface ConsumerSlot {
-  /** Undefined while it is being made. */
+  /** Undefined while the consumer is being created. */
   open: OpenConsumer | undefined;
-  /** Who ended it before it was made. */
+  /** Set if the consumer was closed during creation. */
   endedBy: "client" | "broker" | undefined;
 }
 
-/** The consumers of one connection. */
 export class ConsumerSlots {
   readonly #slots = new Map<Int64, ConsumerSlot>();
 
@@ -28,24 +26,24 @@ export class ConsumerSlots {
     return this.#slots.get(consumerId);
   }
 
-  /** The consumer, unless it is unknown or still being made. */
+  /** Returns undefined if the consumer is unknown or still being created. */
   find(consumerId: Int64): OpenConsumer | undefined {
     return this.#slots.get(consumerId)?.open;
   }
 
-  /** Takes an id that is free for a consumer that is being made. */
+  /** Reserves an unused id while its consumer is being created. */
   reserve(consumerId: Int64): ConsumerSlot {
     const slot: ConsumerSlot = { open: undefined, endedBy: undefined };
     this.#slots.set(consumerId, slot);
     return slot;
   }
 
-  /** Frees an id, if this slot still has it. */
+  /** Releases an id if it still belongs to this slot. */
   remove(consumerId: Int64, slot: ConsumerSlot): void {
     if (this.#slots.get(consumerId) === slot) this.#slots.delete(consumerId);
   }
 
-  /** CLOSE_CONSUMER goes to the client. */
+  /** Called when the broker sends CLOSE_CONSUMER. */
   onClosedByBroker(consumerId: Int64): void {
     const slot = this.#slots.get(consumerId);
     if (slot === undefined) return;
@@ -53,7 +51,7 @@ export class ConsumerSlots {
     this.#slots.delete(consumerId);
   }
 
-  /** Frees all ids; what was there, and who is still being made is ended. */
+  /** Releases all ids, cancels pending creations and returns the open consumers. */
   clear(): AttachedConsumer[] {
     const consumers: AttachedConsumer[] = [];
     for (const slot of this.#slots.values()) {

@@ -2,7 +2,6 @@ import { type CommandConsumerStats, ServerError } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
 
-/** CONSUMER_STATS. */
 export function onConsumerStats({ consumers, connection }: Session, body: CommandConsumerStats): void {
   const open = consumers.find(body.consumerId);
   if (open === undefined) {

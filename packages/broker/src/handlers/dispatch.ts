@@ -31,10 +31,10 @@ import { onUnsubscribe } from "./unsubscribe.ts";
 import { onWatchTopicList } from "./watch-topic-list.ts";
 import { onWatchTopicListClose } from "./watch-topic-list-close.ts";
 
-/** Acts on a command. What it throws or rejects with becomes the answer. */
+/** Handles a command. Thrown errors and rejections become error responses. */
 type Handler<T extends CommandType> = (session: Session, body: CommandBodies[T]) => void | Promise<void>;
 
-/** Handlers of what clients send, but for SEND, PING and PONG. Anything else ends the connection. */
+/** SEND, PING and PONG are handled separately. Any other unlisted command closes the connection. */
 const HANDLERS: { readonly [T in CommandType]?: Handler<T> } = {
   CONNECT: onConnect,
   AUTH_RESPONSE: onAuthResponse,
@@ -65,10 +65,10 @@ const HANDLERS: { readonly [T in CommandType]?: Handler<T> } = {
   END_TXN_ON_SUBSCRIPTION: onEndTxnOnSubscription,
 };
 
-/** Hands a command to its handler and answers what the handler throws. Never throws. */
+/** Routes a command to its handler and converts errors to responses. Never throws. */
 export function dispatch(session: Session, command: Command, payload: Buffer | undefined): void {
   if (session.state.kind !== "connected" && command.type !== "CONNECT") {
-    // While credentials are checked nothing is read, so this is a client that did not begin with CONNECT.
+    // Reading is paused during authentication, so this client did not start with CONNECT.
     session.connection.close(`${command.type} before the handshake`);
     return;
   }
@@ -79,7 +79,7 @@ export function dispatch(session: Session, command: Command, payload: Buffer | u
     }
     const handler = HANDLERS[command.type] as Handler<CommandType> | undefined;
     if (handler === undefined) {
-      session.connection.close(`${command.type} is no command of clients`);
+      session.connection.close(`${command.type} is not a client command`);
       return;
     }
     const pending = handler(session, command.body);
@@ -97,7 +97,7 @@ function answerError(session: Session, command: Command, error: unknown): void {
   } else {
     session.core.logger.debug("a command was refused", { command: command.type, reason: failure.message });
   }
-  // Without permits a consumer would wait for ever: the end of the connection is the only answer that FLOW has.
+  // FLOW has no error response. Close the connection so that the consumer does not wait forever.
   if (command.type === "FLOW") session.connection.close(`FLOW refused: ${failure.message}`);
   else session.refuse(command, failure);
 }

@@ -4,7 +4,7 @@ import { checkOwned, checkSuperUser } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 import { checkTransactionsEnabled, txnActionOf, txnIdOf } from "./transaction-request.ts";
 
-/** END_TXN_ON_PARTITION: what brokers tell one another. A topic that is gone has nothing to end. */
+/** A broker-to-broker command. Succeeds if the topic no longer exists. */
 export async function onEndTxnOnPartition(session: Session, body: CommandEndTxnOnPartition): Promise<void> {
   checkTransactionsEnabled(session);
   checkSuperUser(session);

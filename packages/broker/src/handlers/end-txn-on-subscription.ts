@@ -3,7 +3,7 @@ import { checkOwned, checkSuperUser } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 import { checkTransactionsEnabled, txnActionOf, txnIdOf } from "./transaction-request.ts";
 
-/** END_TXN_ON_SUBSCRIPTION: what brokers tell one another. A subscription that is gone has nothing to end. */
+/** A broker-to-broker command. Succeeds if the subscription no longer exists. */
 export function onEndTxnOnSubscription(session: Session, body: CommandEndTxnOnSubscription): void {
   checkTransactionsEnabled(session);
   checkSuperUser(session);

@@ -2,7 +2,7 @@ import type { CommandEndTxn } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 import { checkOwnsTransaction, checkTransactionsEnabled, txnActionOf, txnIdOf } from "./transaction-request.ts";
 
-/** END_TXN: commits or aborts a transaction everywhere; answered when that is done. */
+/** Responds once all participants have committed or aborted the transaction. */
 export async function onEndTxn(session: Session, body: CommandEndTxn): Promise<void> {
   checkTransactionsEnabled(session);
   const txn = txnIdOf(body);

@@ -3,7 +3,7 @@ import { ServerFailure } from "../server-failure.ts";
 import type { OpenConsumer } from "./consumer-slots.ts";
 import type { Session } from "./session.ts";
 
-/** The consumer that a request is about. @throws ServerFailure MetadataError */
+/** @throws ServerFailure MetadataError for an unknown consumer */
 export function findConsumer({ consumers }: Session, consumerId: Int64): OpenConsumer {
   const open = consumers.find(consumerId);
   if (open === undefined) throw new ServerFailure(ServerError.MetadataError, "Consumer not found");

@@ -1,7 +1,7 @@
 import type { CommandFlow } from "@pulsewire/protocol";
 import type { Session } from "./session.ts";
 
-/** FLOW: more permits. None at all is an error, which ends the connection. Ignored for an unknown consumer. */
+/** Adds permits. Zero permits closes the connection. Ignored for an unknown consumer. */
 export function onFlow({ consumers }: Session, body: CommandFlow): void {
   consumers.find(body.consumerId)?.consumer.flow(body.messagePermits);
 }

@@ -3,11 +3,11 @@ import { ServerFailure } from "../server-failure.ts";
 import { findConsumer } from "./find-consumer.ts";
 import type { Session } from "./session.ts";
 
-/** GET_LAST_MESSAGE_ID: the last message of the consumer's topic, and how far its subscription has come. */
+/** Responds with the topic's last message id and the subscription's mark-delete position. */
 export function onGetLastMessageId(session: Session, body: CommandGetLastMessageId): void {
   const { consumer, topic } = findConsumer(session, body.consumerId);
   if (!topic.isPersistent) {
-    // The real broker's words, odd as they are.
+    // This is the error that Apache Pulsar returns.
     throw new ServerFailure(ServerError.UnknownError, "Failed to recover Transaction Buffer.");
   }
   const last = topic.lastMessage();

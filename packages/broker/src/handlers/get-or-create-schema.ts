@@ -12,7 +12,7 @@ import type { Session } from "./session.ts";
 
 const NO_VERSION = Buffer.alloc(0);
 
-/** GET_OR_CREATE_SCHEMA: the version of a schema that a producer wants to use besides its own. */
+/** Responds with the version of an additional schema that a producer wants to use. */
 export function onGetOrCreateSchema(session: Session, body: CommandGetOrCreateSchema): void {
   const topic = TopicName.parse(body.topic);
   checkMayUse(session, topic, "produce");
@@ -33,7 +33,7 @@ function versionOf({ core, connection }: Session, topic: TopicName, schema: Sche
     const latest = core.schemas.latest(name);
     const isEnforced = policies.schemaValidationEnforced ?? core.config.schemaValidationEnforced;
     if (isEnforced && latest !== undefined && !latest.isDeleted) {
-      throw new ServerFailure(ServerError.IncompatibleSchema, "The topic demands a schema");
+      throw new ServerFailure(ServerError.IncompatibleSchema, "The topic requires a schema");
     }
     return NO_VERSION;
   }

@@ -12,7 +12,7 @@ import { ServerFailure } from "../server-failure.ts";
 import { checkMayUse } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
-/** GET_SCHEMA: a version of a topic's schema, the newest where none is named. */
+/** Responds with the requested schema version, or the latest by default. */
 export function onGetSchema(session: Session, body: CommandGetSchema): void {
   const topic = TopicName.parse(body.topic);
   checkMayUse(session, topic, "lookup");

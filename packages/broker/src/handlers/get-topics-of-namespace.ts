@@ -4,7 +4,7 @@ import type { Session } from "./session.ts";
 import { listModeOf, listTopics } from "./topic-list.ts";
 import { createTopicPattern } from "./topic-pattern/topic-pattern.ts";
 
-/** GET_TOPICS_OF_NAMESPACE: no list where the client has it already, as its hash shows. */
+/** Omits the topic list if the client's hash shows that it is up to date. */
 export function onGetTopicsOfNamespace(session: Session, body: CommandGetTopicsOfNamespace): void {
   const namespace = NamespaceName.parse(body.namespace);
   checkMayList(session, namespace);

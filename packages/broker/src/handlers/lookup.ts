@@ -3,7 +3,7 @@ import { ServerFailure } from "../server-failure.ts";
 import { checkMayUse, checkNamespaceExists } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
-/** LOOKUP: makes this broker the owner of the topic's bundle where it has none, and says where to go. */
+/** Responds with the topic's owner, assigning one if necessary. */
 export function onLookup(session: Session, body: CommandLookupTopic): void {
   const { core, connection, options } = session;
   const topic = TopicName.parse(body.topic);
@@ -16,7 +16,7 @@ export function onLookup(session: Session, body: CommandLookupTopic): void {
   const present = core.ownership.ownerOf(topic);
   const owner = present ?? core.ownership.acquire(topic, options.brokerId);
   const isHere = owner.brokerId === options.brokerId;
-  // Of a topic that has its broker, clients learn that one. Only a topic that gets another broker by this lookup redirects.
+  // Redirect only if this lookup has just assigned the topic to another broker.
   const isFinal = isHere || present !== undefined;
   const { serviceUrl, serviceUrlTls } = (isHere ? options.advertisedListeners.get(listener) : undefined) ?? owner;
   connection.send("LOOKUP_RESPONSE", {

@@ -3,7 +3,7 @@ import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
 import { checkTransactionsEnabled } from "./transaction-request.ts";
 
-/** NEW_TXN: opens a transaction. Its timeout is in milliseconds, whatever the field's name says. */
+/** Opens a transaction. Despite its name, `txnTtlSeconds` is in milliseconds. */
 export function onNewTxn(session: Session, body: CommandNewTxn): void {
   const { core, connection } = session;
   checkTransactionsEnabled(session);

@@ -8,7 +8,7 @@ import { ServerFailure } from "../server-failure.ts";
 import { checkMayUse, checkNamespaceExists } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
-/** PARTITIONED_METADATA: how many partitions a topic has, which may make it a partitioned one. */
+/** Responds with the partition count. May auto-create a partitioned topic. */
 export function onPartitionedMetadata(session: Session, body: CommandPartitionedTopicMetadata): void {
   const topic = TopicName.parse(body.topic);
   checkMayUse(session, topic, "lookup");
@@ -21,7 +21,7 @@ export function onPartitionedMetadata(session: Session, body: CommandPartitioned
   });
 }
 
-/** @throws ServerFailure TopicNotFound, here without a text */
+/** @throws ServerFailure TopicNotFound with an empty message */
 function partitionsOf({ core }: Session, topic: TopicName, mayCreate: boolean): number {
   try {
     return core.topics.partitionsOrCreate(topic, mayCreate);

@@ -2,28 +2,27 @@ import type { Int64 } from "@pulsewire/protocol";
 import type { AttachedProducer } from "../topic/topic.ts";
 import { monotonicNow } from "../util/timers.ts";
 
-/** A producer id of a connection: a producer, or one that is being made. */
+/** The state of one producer id on a connection. */
 export interface ProducerSlot {
-  /** Undefined while it is being made. */
+  /** Undefined while the producer is being created. */
   producer: AttachedProducer | undefined;
-  /** Who ended it before it was made. */
+  /** Set if the producer was closed during creation. */
   endedBy: "client" | "broker" | undefined;
-  /** SENDs that have no receipt yet. */
   pendingPublishes: number;
 }
 
-/** Publishes of one connection that may wait for the storage: this many, or this many bytes. */
+/** Per-connection limits on publishes that are waiting to be stored. */
 export interface PublishLimits {
   readonly maxPending: number;
   readonly maxPendingBytes: number;
 }
 
-/** The producers of one connection, and how much they have published that is not answered yet. */
+/** Tracks a connection's producers and their pending publishes. */
 export class ProducerSlots {
   readonly #limits: PublishLimits;
   readonly #recentlyClosedMs: number;
   readonly #slots = new Map<Int64, ProducerSlot>();
-  /** Ids that the broker closed, and until when SENDs to them are dropped without a word. */
+  /** Producer ids closed by the broker, with the time until which their SENDs are silently dropped. */
   readonly #recentlyClosed = new Map<Int64, number>();
   #pending = 0;
   #pendingBytes = 0;
@@ -37,12 +36,12 @@ export class ProducerSlots {
     return this.#slots.size;
   }
 
-  /** True when nothing more should be read. */
+  /** Whether reading should pause. */
   get isFull(): boolean {
     return this.#pending >= this.#limits.maxPending || this.#pendingBytes >= this.#limits.maxPendingBytes;
   }
 
-  /** True when enough was answered to read on. */
+  /** Whether reading can resume. */
   get hasRoom(): boolean {
     return this.#pending <= this.#limits.maxPending / 2 && this.#pendingBytes < this.#limits.maxPendingBytes;
   }
@@ -51,7 +50,7 @@ export class ProducerSlots {
     return this.#slots.get(producerId);
   }
 
-  /** Takes an id that is free for a producer that is being made. */
+  /** Reserves an unused id while its producer is being created. */
   reserve(producerId: Int64): ProducerSlot {
     const slot: ProducerSlot = { producer: undefined, endedBy: undefined, pendingPublishes: 0 };
     this.#slots.set(producerId, slot);
@@ -59,7 +58,7 @@ export class ProducerSlots {
     return slot;
   }
 
-  /** Frees an id, if this slot still has it. */
+  /** Releases an id if it still belongs to this slot. */
   remove(producerId: Int64, slot: ProducerSlot): void {
     if (this.#slots.get(producerId) !== slot) return;
     this.#slots.delete(producerId);
@@ -67,7 +66,7 @@ export class ProducerSlots {
     slot.pendingPublishes = 0;
   }
 
-  /** CLOSE_PRODUCER goes to the client. */
+  /** Called when the broker sends CLOSE_PRODUCER. */
   onClosedByBroker(producerId: Int64): void {
     const slot = this.#slots.get(producerId);
     if (slot === undefined) return;
@@ -75,7 +74,7 @@ export class ProducerSlots {
     this.remove(producerId, slot);
     const now = monotonicNow();
     for (const [id, until] of this.#recentlyClosed) {
-      // In order of their ends: the first that is still to be remembered ends the search.
+      // Entries are in expiry order.
       if (until > now) break;
       this.#recentlyClosed.delete(id);
     }
@@ -94,7 +93,7 @@ export class ProducerSlots {
     this.#pendingBytes += bytes;
   }
 
-  /** SEND_RECEIPT or SEND_ERROR goes to the client. */
+  /** Called when the broker sends SEND_RECEIPT or SEND_ERROR. */
   onAnswered(producerId: Int64): void {
     const slot = this.#slots.get(producerId);
     if (slot === undefined || slot.pendingPublishes === 0) return;
@@ -102,7 +101,7 @@ export class ProducerSlots {
     this.#settle(1);
   }
 
-  /** Frees all ids; what was there, and who is still being made is ended. */
+  /** Releases all ids, cancels pending creations and returns the open producers. */
   clear(): AttachedProducer[] {
     const producers: AttachedProducer[] = [];
     for (const slot of this.#slots.values()) {
@@ -117,7 +116,7 @@ export class ProducerSlots {
 
   #settle(publishes: number): void {
     this.#pending -= publishes;
-    // Receipts do not say how large a message was: bytes count until nothing is pending.
+    // Receipts do not include the message size, so the byte count resets only when nothing is pending.
     if (this.#pending === 0) this.#pendingBytes = 0;
   }
 }

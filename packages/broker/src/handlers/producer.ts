@@ -18,8 +18,8 @@ const ACCESS_MODES: ReadonlyMap<number, AccessMode> = new Map([
 ]);
 
 /**
- * PRODUCER: attaches a producer to a topic. One that has to wait for exclusive access is answered twice, with the same
- * request id. For an id that is open already the client hears of success again.
+ * Attaches a producer to a topic. A producer that must wait for exclusive access gets two responses with the same
+ * request id. Repeating the request for an open producer succeeds.
  */
 export async function onProducer(session: Session, body: CommandProducer): Promise<void> {
   const { core, producers } = session;
@@ -28,7 +28,7 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
   if (body.initialSubscriptionName) checkMayUse(session, topicName, "consume", body.initialSubscriptionName);
   const present = producers.get(body.producerId);
   if (present?.producer?.isClosed === true) {
-    // Another producer has taken its topic: whoever asks again begins anew.
+    // The producer was fenced, so treat this as a new request.
     producers.remove(body.producerId, present);
   } else if (present !== undefined) {
     answerAgain(session, body, present);
@@ -45,7 +45,7 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
     producer = await topic.addProducer(requestOf(session, body, slot));
   } catch (error) {
     producers.remove(body.producerId, slot);
-    // Whoever has closed it meanwhile waits for nothing.
+    // The client has closed the producer and no longer expects a response.
     if (slot.endedBy === "client") return;
     throw error;
   }
@@ -74,7 +74,7 @@ function requestOf(session: Session, body: CommandProducer, slot: ProducerSlot):
     schema: schemaOf(body.schema),
     initialSubscriptionName: body.initialSubscriptionName === "" ? undefined : body.initialSubscriptionName,
     onReady: (topicEpoch) => {
-      // Before the first answer there is nothing to add to it: it will say that the producer is ready.
+      // If the first response has not been sent yet, it will report that the producer is ready.
       const { producer } = slot;
       if (producer === undefined || session.producers.get(body.producerId) !== slot) return;
       sendSuccess(session, body, producer, true, topicEpoch);
@@ -92,7 +92,7 @@ function accessModeOf({ producerAccessMode }: CommandProducer): AccessMode {
   throw new ServerFailure(ServerError.NotAllowedError, `Unknown access mode ${producerAccessMode}`);
 }
 
-/** A client whose request timed out asks again: it is told of the same producer, though without its last sequence id. */
+/** Answers a retried request with the existing producer, but without its last sequence id. */
 function answerAgain(session: Session, body: CommandProducer, { producer }: ProducerSlot): void {
   if (producer === undefined || !producer.isReady) {
     throw new ServerFailure(ServerError.ServiceNotReady, "Producer is already present on the connection");

@@ -12,10 +12,10 @@ export function checkMayUse(session: Session, topic: TopicName, action: TopicAct
   }
 }
 
-/** Whoever may use the topics of a namespace may list them. @throws ServerFailure AuthorizationError */
+/** Listing requires lookup permission on the namespace. @throws ServerFailure AuthorizationError */
 export function checkMayList(session: Session, namespace: NamespaceName): void {
   const { core, roles } = session;
-  // The namespace's grants hold for a topic that has none of its own.
+  // A topic without grants inherits those of its namespace.
   const anyTopic = TopicName.of("persistent", namespace, "__any");
   if (roles.every((role) => core.authorization.mayUse(role, anyTopic, "lookup"))) return;
   throw new ServerFailure(ServerError.AuthorizationError, `not allowed to list ${namespace.toString()}`, 401);
@@ -25,13 +25,13 @@ export function isSuperUser({ core, roles }: Session): boolean {
   return roles.every((role) => core.authorization.mayAdminister(role, undefined));
 }
 
-/** What only brokers and administrators do. @throws ServerFailure AuthorizationError */
+/** @throws ServerFailure AuthorizationError */
 export function checkSuperUser(session: Session): void {
   if (isSuperUser(session)) return;
-  throw new ServerFailure(ServerError.AuthorizationError, "only superusers may do this", 401);
+  throw new ServerFailure(ServerError.AuthorizationError, "this operation requires a superuser role", 401);
 }
 
-/** A lookup must have made this broker the owner before. @throws ServerFailure ServiceNotReady */
+/** @throws ServerFailure ServiceNotReady unless a lookup has assigned the topic to this broker */
 export function checkOwned({ core, options }: Session, topic: TopicName): void {
   if (core.ownership.ownerOf(topic)?.brokerId === options.brokerId) return;
   throw new ServerFailure(

@@ -3,7 +3,7 @@ import { ServerFailure } from "../server-failure.ts";
 import { findConsumer } from "./find-consumer.ts";
 import type { Session } from "./session.ts";
 
-/** SEEK: by message id or by publish time. All consumers of the subscription are closed before the answer. */
+/** Seeks to a message id or publish time. Disconnects the subscription's consumers before responding. */
 export async function onSeek(session: Session, body: CommandSeek): Promise<void> {
   const { consumer } = findConsumer(session, body.consumerId);
   if (body.messageId !== undefined) {

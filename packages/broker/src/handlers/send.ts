@@ -3,8 +3,8 @@ import { ReadHold } from "../server/connection.ts";
 import type { Session } from "./session.ts";
 
 /**
- * SEND: hands a message to its producer, which answers it. For an unknown producer the connection ends; for one that the
- * broker has closed a moment ago the message is dropped, as the client does not know yet and will send it again.
+ * Passes a message to its producer, which sends the receipt. An unknown producer id closes the connection, unless the
+ * broker closed that producer recently. In that case the message is dropped and the client resends it.
  */
 export function onSend(session: Session, body: CommandSend, payload: Buffer | undefined): void {
   const { producers, connection } = session;

@@ -19,30 +19,26 @@ import { ConsumerSlots } from "./consumer-slots.ts";
 import { dispatch } from "./dispatch.ts";
 import { ProducerSlots } from "./producer-slots.ts";
 
-/** Bytes of one connection that may wait for the storage. */
 const MAX_PENDING_PUBLISH_BYTES = 64 * 1024 * 1024;
 
-/** Protocol versions that a client must have to be sent a command. */
+/** Minimum protocol versions for these commands. */
 const CLOSE_VERSION = 5;
 const END_OF_TOPIC_VERSION = 9;
 const ACTIVE_CONSUMER_VERSION = 12;
 
-/** How the listener that a client came by presents the broker. */
 export interface SessionOptions {
-  /** Number of the broker within the embedded cluster. */
   readonly brokerId: number;
-  /** Tell clients to reach the broker through the URL they came by. */
+  /** Makes clients keep connecting through their service URL. */
   readonly proxyThroughServiceUrl: boolean;
-  /** Addresses of this broker by the listener name that a lookup may ask for. */
+  /** This broker's addresses, by listener name. */
   readonly advertisedListeners: ReadonlyMap<string, AdvertisedListener>;
   readonly peer: PeerCertificate;
-  /** The client has shown who it is. */
+  /** Called when the handshake completes. */
   readonly onConnected?: (() => void) | undefined;
-  /** A connection that was told of has ended. */
+  /** Called on close, but only if `onConnected` was called. */
   readonly onDisconnected?: (() => void) | undefined;
 }
 
-/** How far the handshake has come. */
 export type SessionState =
   | { readonly kind: "new" }
   | { readonly kind: "authenticating" }
@@ -50,8 +46,8 @@ export type SessionState =
   | { readonly kind: "closed" };
 
 /**
- * What one client has open on its connection. Handlers act on it; it owns the ids of producers, consumers and watchers, and
- * closes all of them when the connection ends.
+ * Per-connection state used by the handlers. Owns the connection's producers, consumers and watchers, and closes them
+ * on disconnect.
  */
 export class Session implements ConnectionListener {
   readonly core: BrokerCore;
@@ -59,7 +55,7 @@ export class Session implements ConnectionListener {
   readonly options: SessionOptions;
   readonly producers: ProducerSlots;
   readonly consumers: ConsumerSlots = new ConsumerSlots();
-  /** Functions that end the topic list watchers, by watcher id. */
+  /** Unsubscribe functions for topic list watchers, by watcher id. */
   readonly watchers: Map<Int64, () => void> = new Map();
   /** Role of the client behind a proxy; undefined on a direct connection. Set by CONNECT. */
   originalPrincipal: string | undefined;
@@ -92,7 +88,7 @@ export class Session implements ConnectionListener {
     return this.originalPrincipal === undefined ? [role] : [role, this.originalPrincipal];
   }
 
-  /** The one way on: nothing follows `closed`. */
+  /** All state changes go through here. `closed` is final. */
   transitionTo(state: SessionState): void {
     if (this.#state.kind === "closed") return;
     if (this.#state.kind === "connected") this.#state.refresh.stop();
@@ -122,7 +118,7 @@ export class Session implements ConnectionListener {
     const version = this.connection.protocolVersion;
     if (type === "CLOSE_PRODUCER") {
       this.producers.onClosedByBroker((body as CommandCloseProducer).producerId);
-      // What it had pending is never answered.
+      // Its pending publishes will never be answered, so they no longer count against the limit.
       this.#readOn();
       return this.#knowsClose(version);
     }
@@ -146,7 +142,7 @@ export class Session implements ConnectionListener {
       try {
         end();
       } catch (error) {
-        this.core.logger.error("closing what a connection had open failed", { error });
+        this.core.logger.error("failed to clean up a closed connection", { error });
       }
     }
   }
@@ -155,10 +151,10 @@ export class Session implements ConnectionListener {
     if (this.producers.hasRoom) this.connection.release(ReadHold.PUBLISHES);
   }
 
-  /** An old client does not know CLOSE_PRODUCER and CLOSE_CONSUMER: it starts anew when its connection ends. */
+  /** Old clients do not support CLOSE_PRODUCER or CLOSE_CONSUMER, so disconnect them to force a reconnect. */
   #knowsClose(version: number): boolean {
     if (version >= CLOSE_VERSION) return true;
-    this.connection.close("the client is too old to be told that a producer or consumer is closed");
+    this.connection.close("the client's protocol version does not support CLOSE_PRODUCER or CLOSE_CONSUMER");
     return false;
   }
 }

@@ -25,13 +25,13 @@ const SUBSCRIPTION_TYPES: ReadonlyMap<number, SubscriptionType> = new Map([
   [SubType.Key_Shared, "Key_Shared"],
 ]);
 
-/** SUBSCRIBE: attaches a consumer. For an id that is open already the client hears of success again. */
+/** Attaches a consumer. Repeating the request for an open consumer succeeds. */
 export async function onSubscribe(session: Session, body: CommandSubscribe): Promise<void> {
   const { consumers, connection } = session;
   const topicName = TopicName.parse(body.topic);
   checkMayUse(session, topicName, "consume", body.subscription);
   if (body.subscription === "") {
-    throw new ServerFailure(ServerError.NotAllowedError, "The name of a subscription must not be empty");
+    throw new ServerFailure(ServerError.NotAllowedError, "The subscription name must not be empty");
   }
   const present = consumers.get(body.consumerId);
   if (present !== undefined) {
@@ -49,7 +49,7 @@ export async function onSubscribe(session: Session, body: CommandSubscribe): Pro
   if (await attach(session, body, topicName, slot)) connection.send("SUCCESS", { requestId: body.requestId });
 }
 
-/** False when the client has closed the consumer meanwhile and waits for nothing. */
+/** Returns false if the client closed the consumer during creation and no longer expects a response. */
 async function attach(
   session: Session,
   body: CommandSubscribe,
@@ -88,7 +88,7 @@ function findTopic({ core }: Session, name: TopicName, mayCreate: boolean): Topi
   if (mayCreate) return core.topics.getOrCreate(name, true);
   const topic = core.topics.get(name);
   if (topic !== undefined) return topic;
-  // A partition that nobody has used yet is made by its first use, whoever may create topics.
+  // A partition is created on first use even if topic creation is not allowed.
   return core.topics.getOrCreate(name, false);
 }
 
@@ -119,12 +119,12 @@ function requestOf({ connection }: Session, body: CommandSubscribe): SubscribeRe
 
 function startPositionOf(id: MessageIdData): SubscribeRequest["startPosition"] {
   const batchIndex = id.batchIndex ?? -1;
-  // Numbers that no ledger has: both ids of "latest" are 2^63 - 1.
+  // Real ledger ids are never this large. "Latest" uses 2^63 - 1 for both ids.
   if (typeof id.ledgerId === "bigint") return { ...(id.ledgerId > 0n ? LATEST : EARLIEST), batchIndex };
   return { ledgerId: id.ledgerId, entryId: toNumber(id.entryId), batchIndex };
 }
 
-/** A 64-bit number as the nearest one that is safe. */
+/** Clamps a 64-bit integer to the safe range. */
 function toNumber(value: Int64): number {
   if (typeof value === "number") return value;
   return value > 0n ? Number.MAX_SAFE_INTEGER : Number.MIN_SAFE_INTEGER;

@@ -4,7 +4,7 @@ import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
 import { checkTransactionsEnabled } from "./transaction-request.ts";
 
-/** TC_CLIENT_CONNECT_REQUEST: only the broker that owns the coordinator's partition may be used for it. */
+/** Succeeds only on the broker that owns the coordinator's partition. */
 export function onTcClientConnect(session: Session, body: CommandTcClientConnectRequest): void {
   const { core, connection, options } = session;
   checkTransactionsEnabled(session);

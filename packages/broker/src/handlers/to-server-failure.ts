@@ -3,8 +3,8 @@ import { BrokerError } from "../errors.ts";
 import { ServerFailure } from "../server-failure.ts";
 
 /**
- * What a client is told of an exception. Undefined for one that nobody foresaw: it is to be logged, and the client gets an
- * UnknownError.
+ * Maps an exception to the error sent to the client. Returns undefined for an unexpected exception, which the caller
+ * logs and reports as UnknownError.
  */
 export function toServerFailure(error: unknown): ServerFailure | undefined {
   if (error instanceof ServerFailure) return error;

@@ -4,7 +4,6 @@ import { formatTxnId, type TxnId } from "../transaction/transaction-buffer.ts";
 import { isSuperUser } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
-/** The transaction that a request names. */
 export function txnIdOf(body: {
   readonly txnidMostBits?: Int64 | undefined;
   readonly txnidLeastBits?: Int64 | undefined;
@@ -12,7 +11,6 @@ export function txnIdOf(body: {
   return { mostBits: body.txnidMostBits ?? 0, leastBits: body.txnidLeastBits ?? 0 };
 }
 
-/** How a request wants a transaction to end. */
 export function txnActionOf(action: number | undefined): "commit" | "abort" {
   return action === TxnAction.ABORT ? "abort" : "commit";
 }
@@ -23,13 +21,13 @@ export function checkTransactionsEnabled({ core }: Session): void {
   throw new ServerFailure(ServerError.NotAllowedError, "Transactions are not enabled");
 }
 
-/** What comes when a transaction has ended would be held for ever: nobody ends it again. @throws ServerFailure TransactionNotFound */
+/** Work added to a finished transaction would stay pending forever. @throws ServerFailure TransactionNotFound */
 export function checkTransactionOpen({ core }: Session, txn: TxnId): void {
   if (core.transactions.isOpen(txn)) return;
   throw new ServerFailure(ServerError.TransactionNotFound, `Transaction ${formatTxnId(txn)} is not open`);
 }
 
-/** Only whoever opened a transaction, or a superuser, may change it. @throws ServerFailure NotAllowedError */
+/** Only the transaction's owner or a superuser may change it. @throws ServerFailure NotAllowedError */
 export function checkOwnsTransaction(session: Session, txn: TxnId): void {
   const { core, clientRole } = session;
   if (!core.authentication.isEnabled) return;

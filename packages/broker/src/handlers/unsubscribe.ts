@@ -2,7 +2,7 @@ import type { CommandUnsubscribe } from "@pulsewire/protocol";
 import { findConsumer } from "./find-consumer.ts";
 import type { Session } from "./session.ts";
 
-/** UNSUBSCRIBE: deletes the subscription, unless others use it and it is not to be forced. */
+/** Deletes the subscription. Requires `force` if it has other consumers. */
 export function onUnsubscribe(session: Session, body: CommandUnsubscribe): void {
   const { consumers, connection } = session;
   const slot = consumers.get(body.consumerId);

@@ -5,13 +5,13 @@ import type { Session } from "./session.ts";
 import { isUserTopic, listTopics } from "./topic-list.ts";
 import { createTopicPattern, type TopicPattern } from "./topic-pattern/topic-pattern.ts";
 
-/** Watchers that one connection may have. */
+/** Per connection. */
 const MAX_WATCHERS = 1000;
 
-/** The part of a pattern that does not count as its length; GET_TOPICS_OF_NAMESPACE counts it. */
+/** The domain does not count toward the length limit here, although it does in GET_TOPICS_OF_NAMESPACE. */
 const DOMAIN = /^[a-z-]+:\/\//;
 
-/** WATCH_TOPIC_LIST: the stored topics that match now, then every one that comes or goes. */
+/** Responds with the matching persistent topics, then reports creations and deletions. */
 export function onWatchTopicList(session: Session, body: CommandWatchTopicList): void {
   const { connection, watchers, core } = session;
   const { requestId, watcherId } = body;

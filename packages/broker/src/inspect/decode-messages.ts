@@ -12,7 +12,7 @@ import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { InspectedMessage } from "./inspected-message.ts";
 
-/** Fields that a message of a batch has of its own. */
+/** Per-message fields in a batch. */
 type MessageFields = Pick<
   SingleMessageMetadata,
   | "properties"
@@ -25,13 +25,13 @@ type MessageFields = Pick<
   | "nullPartitionKey"
 >;
 
-/** The messages of an entry: none for a marker, several for a batch. Encrypted batches stay one message. */
+/** Decodes an entry's messages. Skips markers and returns an encrypted batch as a single message. */
 export async function decodeMessages(topic: TopicName, entry: Entry): Promise<InspectedMessage[]> {
   const { metadata, payload } = decodeEntry(entry.bytes);
   if (isMarker(metadata)) return [];
   const isEncrypted = (metadata.encryptionKeys?.length ?? 0) > 0;
   const isChunk = (metadata.numChunksFromMsg ?? 1) > 1;
-  // A chunk is a piece of the compressed whole; what is encrypted was compressed before.
+  // Compression happens before chunking and encryption, so neither can be decompressed here.
   const readable = isEncrypted || isChunk ? payload : asBuffer(await decompressEntry(metadata, payload));
   const size = metadata.numMessagesInBatch;
   if (size === undefined || isEncrypted) {
@@ -85,7 +85,7 @@ function keyBytesOf({ partitionKey, partitionKeyB64Encoded, nullPartitionKey }: 
   return Buffer.from(partitionKey, partitionKeyB64Encoded === true ? "base64" : "utf8");
 }
 
-/** Times that were not set come as 0 from some clients. */
+/** Some clients send 0 for an unset timestamp. */
 function isGiven(time: number | bigint | undefined): time is number | bigint {
   return time !== undefined && BigInt(time) !== 0n;
 }

@@ -10,10 +10,9 @@ import type { InspectedMessage } from "./inspected-message.ts";
 import type { InspectedConsumer, InspectedProducer, InspectedSubscription, InspectedTopic } from "./inspected-topic.ts";
 import { type WaitOptions, waitUntil } from "./wait-until.ts";
 
-/** What a view of topics needs. The same object all along; a broker that restarts shows its new parts through it. */
+/** A live view that remains valid across broker restarts. */
 export type InspectedCore = Pick<BrokerCore, "topics" | "catalog">;
 
-/** Makes the view of a topic that exists. */
 export function inspectTopic(core: InspectedCore, name: TopicName): InspectedTopic {
   return new TopicView(core, name);
 }
@@ -79,7 +78,7 @@ class TopicView implements InspectedTopic {
   }
 
   async messages(): Promise<InspectedMessage[]> {
-    // All entries are taken before the first wait, so that the answer is of one moment.
+    // Read all entries before the first await to get a consistent snapshot.
     const entries = this.#stored().flatMap((topic) => entriesOf(topic).map((entry) => ({ name: topic.name, entry })));
     const messages: InspectedMessage[] = [];
     for (const { name, entry } of entries) messages.push(...(await decodeMessages(name, entry)));
@@ -98,7 +97,7 @@ class TopicView implements InspectedTopic {
         seen = messages.length;
         return seen >= count ? messages : undefined;
       },
-      () => `${this.name} has ${seen} messages, not ${count}`,
+      () => `${count} messages on ${this.name} (found ${seen})`,
       options,
     );
   }
@@ -106,7 +105,7 @@ class TopicView implements InspectedTopic {
   async waitForProducers(count: number, options?: WaitOptions): Promise<readonly InspectedProducer[]> {
     return waitUntil(
       () => (this.producers.length === count ? this.producers : undefined),
-      () => `${this.name} has ${this.producers.length} producers, not ${count}`,
+      () => `${count} producers on ${this.name} (found ${this.producers.length})`,
       options,
     );
   }
@@ -119,7 +118,7 @@ class TopicView implements InspectedTopic {
     const consumers = (): readonly InspectedConsumer[] => this.#findSubscription(subscription)?.consumers ?? [];
     return waitUntil(
       () => (consumers().length === count ? consumers() : undefined),
-      () => `subscription ${subscription} of ${this.name} has ${consumers().length} consumers, not ${count}`,
+      () => `${count} consumers on subscription ${subscription} of ${this.name} (found ${consumers().length})`,
       options,
     );
   }
@@ -128,7 +127,8 @@ class TopicView implements InspectedTopic {
     const present = (): number | undefined => this.#findSubscription(subscription)?.backlog;
     await waitUntil(
       () => (present() === backlog ? true : undefined),
-      () => `subscription ${subscription} of ${this.name} has a backlog of ${present() ?? "nothing"}, not ${backlog}`,
+      () =>
+        `a backlog of ${backlog} on subscription ${subscription} of ${this.name} (found ${present() ?? "no subscription"})`,
       options,
     );
   }

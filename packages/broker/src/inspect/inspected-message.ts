@@ -1,33 +1,30 @@
 import type { MessageId, MessageMetadata } from "@pulsewire/protocol";
 
-/** One message of a topic as the broker holds it: out of its batch, decompressed. */
+/** A stored message, unbatched and decompressed. */
 export interface InspectedMessage {
   readonly messageId: MessageId;
-  /** The topic, or the partition, that holds it. */
+  /** The topic or partition that stores the message. */
   readonly topic: string;
-  /**
-   * The payload: uncompressed, but still encrypted where the producer encrypted it (the broker has no key), and of a chunked
-   * message this chunk's part, as it was sent.
-   */
+  /** The decompressed payload. Encrypted payloads and individual chunks are returned exactly as they were sent. */
   readonly payload: Buffer;
   /** The payload as UTF-8. */
   readonly text: string;
-  /** False for a message that was published without a value. */
+  /** False if the message has a null value. */
   readonly hasValue: boolean;
-  /** As text; undefined for a message without. A binary key is base64 here, see `keyBytes`. */
+  /** The message key, if any. Binary keys are base64-encoded; see `keyBytes`. */
   readonly key: string | undefined;
   readonly keyBytes: Buffer | undefined;
   readonly orderingKey: Buffer | undefined;
   readonly properties: Readonly<Record<string, string>>;
   readonly producerName: string;
   readonly sequenceId: bigint;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   readonly publishTimeMs: number;
-  /** Milliseconds since 1970; undefined where the producer gave none. */
+  /** Epoch milliseconds, or undefined if the producer did not set it. */
   readonly eventTimeMs: number | undefined;
-  /** Milliseconds since 1970; undefined for a message that is delivered at once. */
+  /** Epoch milliseconds, or undefined if delivery is not delayed. */
   readonly deliverAtMs: number | undefined;
   readonly isEncrypted: boolean;
-  /** Metadata of the entry that the message is in, as it was published. */
+  /** The containing entry's metadata, as published. */
   readonly entryMetadata: MessageMetadata;
 }

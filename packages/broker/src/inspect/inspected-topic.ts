@@ -4,78 +4,75 @@ import type { InspectedClient } from "./inspected-client.ts";
 import type { InspectedMessage } from "./inspected-message.ts";
 import type { WaitOptions } from "./wait-until.ts";
 
-/** A producer that is attached, or waits for exclusive access. */
+/** A producer that is attached or waiting for exclusive access. */
 export interface InspectedProducer extends InspectedClient {
   readonly name: string;
-  /** The topic, or the partition, that it publishes to. */
+  /** The topic or partition that it publishes to. */
   readonly topic: string;
-  /** What the broker told it at its start: the last sequence id that deduplication knows, -1 where it knows none. */
+  /** The last sequence id known to deduplication when the producer connected, or -1 if there was none. */
   readonly lastSequenceId: bigint;
 }
 
-/** A consumer or reader that is attached. */
+/** An attached consumer or reader. */
 export interface InspectedConsumer extends InspectedClient {
   readonly name: string;
   readonly topic: string;
   readonly subscription: string;
 }
 
-/** Where a subscription stands on a topic or a partition. */
+/** A subscription's position in a topic or partition. */
 export interface InspectedCursor {
   readonly topic: string;
   /** Everything up to here is acknowledged. */
   readonly markDeletePosition: { readonly ledgerId: number; readonly entryId: number };
-  /** Entries that are not acknowledged: as Pulsar's `msgBacklog`, a batch counts once. */
+  /** Number of unacknowledged entries. As in Pulsar's `msgBacklog`, a batch counts as one. */
   readonly backlog: number;
 }
 
-/** A subscription; of a partitioned topic, on all partitions together. */
+/** A subscription, aggregated across partitions. */
 export interface InspectedSubscription {
   readonly name: string;
-  /** Type of the consumers that are or last were attached; undefined before the first. */
+  /** The type used by the current or most recent consumers. Undefined until a consumer connects. */
   readonly type: SubscriptionType | undefined;
   readonly isDurable: boolean;
-  /** Entries that are not acknowledged: as Pulsar's `msgBacklog`, a batch counts once. */
+  /** Number of unacknowledged entries. As in Pulsar's `msgBacklog`, a batch counts as one. */
   readonly backlog: number;
   readonly cursors: readonly InspectedCursor[];
   readonly consumers: readonly InspectedConsumer[];
   readonly properties: Readonly<Record<string, string>>;
 }
 
-/**
- * A topic, or a partitioned topic with all its partitions, seen from inside the broker. Its properties show the present at
- * every read; its methods change nothing.
- */
+/** A live, read-only view of a topic, including all its partitions. */
 export interface InspectedTopic {
   readonly name: string;
   readonly isPersistent: boolean;
   readonly isTerminated: boolean;
-  /** Number of partitions; undefined where it is not partitioned. */
+  /** Number of partitions, or undefined if the topic is not partitioned. */
   readonly partitions: number | undefined;
-  /** Entries that are stored: a batch counts once. */
+  /** Number of stored entries. A batch counts as one. */
   readonly entryCount: number;
   readonly sizeBytes: number;
-  /** Those that may publish. */
+  /** Producers that are ready to publish. */
   readonly producers: readonly InspectedProducer[];
-  /** Those that wait for exclusive access (`WaitForExclusive`), the next one first. */
+  /** Producers waiting for exclusive access (`WaitForExclusive`), in queue order. */
   readonly waitingProducers: readonly InspectedProducer[];
   readonly consumers: readonly InspectedConsumer[];
   readonly subscriptions: readonly InspectedSubscription[];
-  /** One subscription. @throws BrokerError NOT_FOUND */
+  /** Returns a subscription by name. @throws BrokerError NOT_FOUND */
   subscription(name: string): InspectedSubscription;
-  /** Id of the last message; undefined where there is none. Of a partitioned topic, the one published last. */
+  /** Returns the id of the most recently published message across all partitions, or undefined if there is none. */
   lastMessageId(): Promise<MessageId | undefined>;
   /**
-   * All messages that are there, acknowledged ones included, in order; of a partitioned topic, partition by partition. What no
-   * subscription needs and no retention keeps may go when the topic is unloaded. Of a non-persistent topic: none.
+   * Returns all stored messages, including acknowledged ones, in order and grouped by partition. Unloading the topic
+   * may delete messages that are neither in a backlog nor retained. Always empty for a non-persistent topic.
    */
   messages(): Promise<InspectedMessage[]>;
-  /** Waits until at least so many messages are stored, and returns all. @throws BrokerError TIMEOUT */
+  /** Waits until at least `count` messages are stored and returns them all. @throws BrokerError TIMEOUT */
   waitForMessages(count: number, options?: WaitOptions): Promise<InspectedMessage[]>;
-  /** Waits until so many producers are attached. @throws BrokerError TIMEOUT */
+  /** Waits until exactly `count` producers are attached. @throws BrokerError TIMEOUT */
   waitForProducers(count: number, options?: WaitOptions): Promise<readonly InspectedProducer[]>;
-  /** Waits until so many consumers of the subscription are attached. @throws BrokerError TIMEOUT */
+  /** Waits until the subscription has exactly `count` consumers. @throws BrokerError TIMEOUT */
   waitForConsumers(subscription: string, count: number, options?: WaitOptions): Promise<readonly InspectedConsumer[]>;
-  /** Waits until exactly so many entries are not acknowledged. @throws BrokerError TIMEOUT */
+  /** Waits until the subscription has exactly `backlog` unacknowledged entries. @throws BrokerError TIMEOUT */
   waitForBacklog(subscription: string, backlog: number, options?: WaitOptions): Promise<void>;
 }

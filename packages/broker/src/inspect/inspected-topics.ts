@@ -4,18 +4,17 @@ import { type InspectedCore, inspectTopic } from "./inspect-topic.ts";
 import type { InspectedTopic } from "./inspected-topic.ts";
 import { type WaitOptions, waitUntil } from "./wait-until.ts";
 
-/** The topics of a broker, for assertions in tests. Short names mean `persistent://public/default/<name>`. */
+/** A broker's topics, for test assertions. Short names resolve to `persistent://public/default/<name>`. */
 export interface InspectedTopics {
-  /** Names of the topics of a namespace, sorted; a partitioned topic shows its partitions. Default `public/default`. */
+  /** Returns the sorted topic names in a namespace (default: `public/default`). Partitions are listed individually. */
   list(namespace?: string): string[];
   has(topic: string): boolean;
-  /** A topic, a partition, or a partitioned topic as a whole. @throws BrokerError NOT_FOUND */
+  /** Returns a topic, a partition or a whole partitioned topic. @throws BrokerError NOT_FOUND */
   get(topic: string): InspectedTopic;
-  /** Waits until there is such a topic. @throws BrokerError TIMEOUT */
+  /** Waits until the topic exists. @throws BrokerError TIMEOUT */
   waitFor(topic: string, options?: WaitOptions): Promise<InspectedTopic>;
 }
 
-/** Makes the view of all topics. */
 export function inspectTopics(core: InspectedCore): InspectedTopics {
   const find = (topic: string): InspectedTopic | undefined => {
     const name = parse(topic);
@@ -26,18 +25,18 @@ export function inspectTopics(core: InspectedCore): InspectedTopics {
     list: (namespace = "public/default") => {
       const name = parsed(() => NamespaceName.parse(namespace));
       if (core.catalog.hasNamespace(name)) return core.topics.list(name, "ALL");
-      throw new BrokerError("NOT_FOUND", `there is no namespace ${namespace}`);
+      throw new BrokerError("NOT_FOUND", `namespace ${namespace} does not exist`);
     },
     has: (topic) => find(topic) !== undefined,
     get: (topic) => {
       const found = find(topic);
       if (found !== undefined) return found;
-      throw new BrokerError("NOT_FOUND", `there is no topic ${parse(topic).toString()}`);
+      throw new BrokerError("NOT_FOUND", `topic ${parse(topic).toString()} does not exist`);
     },
     waitFor: (topic, options) =>
       waitUntil(
         () => find(topic),
-        () => `there is no topic ${parse(topic).toString()}`,
+        () => `topic ${parse(topic).toString()}`,
         options,
       ),
   };

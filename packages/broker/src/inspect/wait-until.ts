@@ -1,20 +1,20 @@
 import { BrokerError } from "../errors.ts";
 import { monotonicNow, setTimeout } from "../util/timers.ts";
 
-/** Limits of a wait. */
+/** Options for the `waitFor` methods. */
 export interface WaitOptions {
-  /** Default 5000, by the computer's clock. */
+  /** Measured on the system clock. Default: 5000. */
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-// Short enough that a test does not notice, long enough that a hundred waits cost nothing.
+// Short enough not to slow tests down, long enough to keep many concurrent waits cheap.
 const LOOK_AGAIN_MS = 2;
 
 /**
- * Waits until the function gives something else than undefined, and returns it.
+ * Polls until the function returns a defined value.
  *
- * @param describe says what is there instead, for the error
+ * @param describe describes the awaited condition for the timeout error
  * @throws BrokerError TIMEOUT, or the signal's reason
  */
 export async function waitUntil<T>(
@@ -28,7 +28,7 @@ export async function waitUntil<T>(
     const found = await look();
     if (found !== undefined) return found;
     if (monotonicNow() >= deadline) {
-      throw new BrokerError("TIMEOUT", `waited ${timeoutMs} ms in vain: ${describe()}`);
+      throw new BrokerError("TIMEOUT", `timed out after ${timeoutMs} ms waiting for ${describe()}`);
     }
     await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
   }

@@ -2,87 +2,87 @@ import type { Policies } from "../catalog/policies.ts";
 import type { SchemaCompatibilityStrategy } from "../schema/schema-registry.ts";
 
 /**
- * Settings with all defaults resolved, frozen. Names are those of Pulsar's `standalone.conf` or close to them, with the unit at the
- * end; defaults are its own unless said otherwise. Durations are in milliseconds.
+ * Resolved, frozen broker settings. Names follow Pulsar's `standalone.conf`, with a unit suffix. Defaults match
+ * Pulsar's unless noted. Durations are in milliseconds.
  */
 export interface BrokerConfig {
-  /** What clusters, lookups and tenants call this cluster. Default `standalone`. */
+  /** The cluster name used in cluster, lookup and tenant requests. Default: `standalone`. */
   readonly clusterName: string;
-  /** Limit of a message's payload. Default 5 MiB, from 1. */
+  /** Maximum payload size. Default: 5 MiB. Minimum: 1. */
   readonly maxMessageSizeBytes: number;
   /**
-   * Between PINGs to a client; one that is silent for another such interval is cut. Default 30 000, from 1. By the
-   * computer's clock.
+   * Interval between PINGs, on the system clock. A client that does not respond within another interval is
+   * disconnected. Default: 30,000. Minimum: 1.
    */
   readonly keepAliveIntervalMs: number;
-  /** How long a client may take to show who it is. Default 30 000, from 1. By the computer's clock. */
+  /** Time limit for connecting and authenticating, on the system clock. Default: 30,000. Minimum: 1. */
   readonly handshakeTimeoutMs: number;
-  /** How often it is looked whether a credential has expired. Default 60 000, from 1. */
+  /** Interval between credential expiry checks. Default: 60,000. Minimum: 1. */
   readonly authenticationRefreshCheckMs: number;
-  /** Bytes that may wait for a client's socket before dispatch to it pauses. Default 1 MiB, from 1. */
+  /** Dispatch to a client pauses when this many bytes are buffered for it. Default: 1 MiB. Minimum: 1. */
   readonly writeHighWaterMarkBytes: number;
-  /** Messages of one connection that may wait for the storage before reading from it pauses. Default 1000, from 1. */
+  /** Reading from a connection pauses when this many publishes are pending. Default: 1000. Minimum: 1. */
   readonly maxPendingPublishRequestsPerConnection: number;
-  /** Clients of one port at a time; more are refused. Default 10 000, from 1. */
+  /** Maximum concurrent connections per port. Further connections are rejected. Default: 10,000. Minimum: 1. */
   readonly maxConnections: number;
-  /** Whether a topic comes into being by its first producer or consumer. Default true. */
+  /** Creates a topic when its first producer or consumer connects. Default: true. */
   readonly allowAutoTopicCreation: boolean;
-  /** What kind of topic that is. Default `non-partitioned`. */
+  /** The type of auto-created topics. Default: `non-partitioned`. */
   readonly allowAutoTopicCreationType: "partitioned" | "non-partitioned";
-  /** How many partitions such a topic has where they are partitioned. Default 1, from 1. */
+  /** Partition count of auto-created partitioned topics. Default: 1. Minimum: 1. */
   readonly defaultNumPartitions: number;
-  /** Whether a subscription comes into being by its first consumer. Default true. */
+  /** Creates a subscription when its first consumer connects. Default: true. */
   readonly allowAutoSubscriptionCreation: boolean;
-  /** Drop messages that a producer sends again, by its name and their sequence ids. Default false. */
+  /** Drops duplicate messages, identified by producer name and sequence id. Default: false. */
   readonly deduplicationEnabled: boolean;
-  /** Keep acknowledgements of single messages of a batch. Default true (Pulsar's own: false). */
+  /** Tracks acknowledgements of individual messages in a batch. Default: true (false in Pulsar). */
   readonly batchIndexAckEnabled: boolean;
-  /** Serve transactions. Default true. */
+  /** Enables transactions. Default: true. */
   readonly transactionCoordinatorEnabled: boolean;
-  /** How a new schema must fit those before it. Default `FULL`. */
+  /** The compatibility required between a new schema and earlier versions. Default: `FULL`. */
   readonly schemaCompatibilityStrategy: SchemaCompatibilityStrategy;
-  /** Refuse producers without schema on a topic that has one. Default false. */
+  /** Rejects producers without a schema on topics that have one. Default: false. */
   readonly schemaValidationEnforced: boolean;
-  /** Store the time and the index of each entry with it. Default true. */
+  /** Stores a broker timestamp and index with each entry. Default: true. */
   readonly brokerEntryMetadataEnabled: boolean;
-  /** Show them to clients that can see them. Default true. */
+  /** Sends broker entry metadata to clients that support it. Default: true. */
   readonly exposeBrokerEntryMetadataToClient: boolean;
-  /** A ledger is closed when it has so many entries and is old enough. Default 50 000, from 1. */
+  /** A ledger rolls over at this many entries, once `minLedgerRolloverMs` has elapsed. Default: 50,000. Minimum: 1. */
   readonly maxEntriesPerLedger: number;
-  /** How old a ledger must be at least to be closed for its size. Default 600 000, from 0. */
+  /** Minimum age before a full ledger rolls over. Default: 600,000. Minimum: 0. */
   readonly minLedgerRolloverMs: number;
-  /** How old a ledger may get. Default 14 400 000, from 1. */
+  /** Maximum age before a ledger rolls over. Default: 14,400,000. Minimum: 1. */
   readonly maxLedgerRolloverMs: number;
-  /** How often expiry, retention and inactive topics are looked after. Default 60 000, from 1. */
+  /** Interval between expiry, retention and inactive topic checks. Default: 60,000. Minimum: 1. */
   readonly housekeepingIntervalMs: number;
-  /** How often backlogs are compared with their quotas. Default 60 000, from 1. */
+  /** Interval between backlog quota checks. Default: 60,000. Minimum: 1. */
   readonly backlogQuotaCheckIntervalMs: number;
-  /** Delete topics that nobody uses. Default false. */
+  /** Deletes inactive topics. Default: false. */
   readonly inactiveTopicDeletionEnabled: boolean;
-  /** How long nobody must have used them. Default 60 000, from 1. */
+  /** How long a topic must be inactive before it is deleted. Default: 60,000. Minimum: 1. */
   readonly inactiveTopicMaxDurationMs: number;
-  /** How long the first consumer of a Failover subscription waits for a better one. Default 1000, from 0. */
+  /** Delay before a Failover subscription switches its active consumer. Default: 1000. Minimum: 0. */
   readonly activeConsumerFailoverDelayMs: number;
   /**
-   * A Shared or Key_Shared consumer with so many unacknowledged messages gets no more. Default 50 000; 0 for no
-   * limit.
+   * Dispatch to a Shared or Key_Shared consumer pauses at this many unacknowledged messages. Default: 50,000. Use 0 for
+   * no limit.
    */
   readonly maxUnackedMessagesPerConsumer: number;
-  /** Likewise for all consumers of the subscription together. Default 200 000; 0 for no limit. */
+  /** The limit on unacknowledged messages across a subscription's consumers. Default: 200,000. Use 0 for no limit. */
   readonly maxUnackedMessagesPerSubscription: number;
-  /** Entries that a subscription reads at a time. Default 100, from 1. */
+  /** Maximum entries that a subscription reads at once. Default: 100. Minimum: 1. */
   readonly dispatcherMaxReadBatchSize: number;
-  /** Spread keys by a ring of hashes rather than by halving ranges. Default true. */
+  /** Assigns keys by consistent hashing instead of range splitting. Default: true. */
   readonly subscriptionKeySharedUseConsistentHashing: boolean;
-  /** Points of each consumer on that ring. Default 100, from 1. */
+  /** Points per consumer on the hash ring. Default: 100. Minimum: 1. */
   readonly subscriptionKeySharedConsistentHashingReplicaPoints: number;
-  /** Longest pattern that the broker evaluates for its clients. Default 50, from 1. */
+  /** Maximum length of a topic pattern that the broker evaluates. Default: 50. Minimum: 1. */
   readonly topicListWatcherMaxPatternLength: number;
-  /** Policies where neither topic nor namespace has any. Default none. */
+  /** Policies that apply unless the topic or namespace overrides them. Default: none. */
   readonly defaultPolicies: Policies;
 }
 
-/** The defaults of Pulsar 4.0.7 standalone, batch-index acknowledgement on. */
+/** The defaults of standalone Pulsar 4.0.7, with batch index acknowledgement enabled. */
 export const DEFAULT_BROKER_CONFIG: BrokerConfig = Object.freeze({
   clusterName: "standalone",
   maxMessageSizeBytes: 5 * 1024 * 1024,

@@ -5,26 +5,26 @@ import type { Clock } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
 import type { BrokerConfig } from "./broker-config.ts";
 
-/** A certificate or key in PEM form, or several certificates. */
+/** A PEM-encoded key, certificate or certificate chain. */
 export type Pem = string | Uint8Array;
 
-/** The broker's own certificate, and what it asks of clients. */
+/** Options for the TLS listeners. */
 export interface BrokerTlsOptions {
-  /** Certificate chain in PEM form. Required. */
+  /** PEM certificate chain. Required. */
   readonly cert: Pem;
-  /** Private key of the certificate in PEM form. Required. */
+  /** PEM private key. Required. */
   readonly key: Pem;
-  /** Certificates by which those of clients are checked, in PEM form. Default: Node's own. */
+  /** PEM CA certificates for verifying clients. Default: Node's built-in CAs. */
   readonly ca?: Pem | readonly Pem[] | undefined;
-  /** Refuse clients without a certificate that `ca` vouches for. Default false: a certificate is asked for, not required. */
+  /** Rejects clients without a certificate signed by `ca`. Default: false (requested but not required). */
   readonly requireClientCertificate?: boolean | undefined;
-  /** Port of the binary protocol over TLS, 0 to 65535. Default 0: any free one. */
+  /** Port for the binary protocol over TLS, from 0 to 65535. Default: 0 (any free port). */
   readonly port?: number | undefined;
-  /** Port of HTTPS, 0 to 65535. Default 0: any free one. */
+  /** HTTPS port, from 0 to 65535. Default: 0 (any free port). */
   readonly webServicePort?: number | undefined;
 }
 
-/** Where clients reach the broker that ask for a listener by its name. At least one of the two. */
+/** The URLs advertised to clients that request a named listener. At least one is required. */
 export interface AdvertisedListener {
   /** `pulsar://host:port` */
   readonly serviceUrl?: string | undefined;
@@ -32,56 +32,59 @@ export interface AdvertisedListener {
   readonly serviceUrlTls?: string | undefined;
 }
 
-/** Options of the broker's WebSocket service. */
+/** Options for the broker's WebSocket service. */
 export type BrokerWebSocketOptions = Pick<GatewayOptions, "cryptoKeyReader">;
 
-/** Options of an embedded broker. All may be left out; durations are milliseconds. */
+/** Options for an embedded broker. All are optional. Durations are in milliseconds. */
 export interface BrokerOptions {
-  /** Address to listen on. Default `127.0.0.1`: this computer only. `0.0.0.0` for all addresses. */
+  /** Address to listen on. Use `0.0.0.0` for all interfaces. Default: `127.0.0.1` (local connections only). */
   readonly host?: string | undefined;
-  /** Host that clients are told to connect to. Default `host`, or `localhost` where that is a wildcard address. */
+  /** Host advertised to clients. Default: `host`, or `localhost` if `host` is a wildcard address. */
   readonly advertisedAddress?: string | undefined;
   /**
-   * Other addresses of the broker, e.g. outside a container, by the name that a client asks for (its `listenerName`).
-   * Default none: every name is refused.
+   * Additional addresses, e.g. for clients outside a container, keyed by the client's `listenerName`. Unknown names are
+   * rejected. Default: none.
    */
   readonly advertisedListeners?: Readonly<Record<string, AdvertisedListener>> | undefined;
   /**
-   * Tell clients to keep to the address that they came by, whatever the broker believes its own to be: right behind a port
-   * mapping or a proxy. Default: true for a single broker without `advertisedListeners`, as in Pulsar's standalone.
+   * Makes clients keep using their service URL instead of the advertised address. Use this behind a port mapping or
+   * proxy. Default: true for a single broker without `advertisedListeners`, as in standalone Pulsar.
    */
   readonly proxyThroughServiceUrl?: boolean | undefined;
-  /** Port of the binary protocol, 0 to 65535. Default 0: any free one, see `broker.serviceUrl`. */
+  /** Port for the binary protocol, from 0 to 65535. Default: 0 (any free port; see `broker.serviceUrl`). */
   readonly port?: number | undefined;
-  /** Port of admin REST, HTTP lookup and metrics, 0 to 65535. Default 0: any free one, see `broker.webServiceUrl`. */
+  /**
+   * Port for the admin REST API, HTTP lookup and metrics, from 0 to 65535. Default: 0 (any free port; see
+   * `broker.webServiceUrl`).
+   */
   readonly webServicePort?: number | undefined;
-  /** Listen with TLS as well, on ports of its own. Default: no TLS. */
+  /** Adds TLS listeners on separate ports. Default: no TLS. */
   readonly tls?: BrokerTlsOptions | undefined;
-  /** Who may connect. Default: everybody. */
+  /** Enables authentication. By default, any client can connect. */
   readonly authentication?: AuthenticationOptions | undefined;
-  /** What each role may do. Default: everything. Needs `authentication`. */
+  /** Enables permission checks. Requires `authentication`. By default, all operations are allowed. */
   readonly authorization?: AuthorizationOptions | undefined;
-  /** Keys with which the WebSocket service encrypts and decrypts for its clients. Default none. */
+  /** Keys that the WebSocket service uses to encrypt and decrypt on behalf of its clients. Default: none. */
   readonly webSocket?: BrokerWebSocketOptions | undefined;
-  /** Folder that the broker keeps everything in. Default: memory only, all is gone when it closes. */
+  /** Directory for persistent data. By default, data is kept in memory and lost on close. */
   readonly dataDir?: string | undefined;
   /**
-   * With a `dataDir`: a message is acknowledged once it is on the disk, so that it survives a power failure. Default true.
-   * False survives the end of the process only, and is faster.
+   * With `dataDir`, flushes messages to disk before acknowledging them, so they survive a power failure. Disabling it
+   * is faster but protects only against process crashes. Default: true.
    */
   readonly fsync?: boolean | undefined;
   /**
-   * Bytes of messages that may be stored at a time, from 1 MiB; producers get an error beyond. Default 512 MiB in memory, no
-   * limit with a `dataDir`.
+   * Maximum total size of stored messages, at least 1 MiB. Sends fail once it is reached. Default: 512 MiB in memory,
+   * unlimited with `dataDir`.
    */
   readonly maxMemoryBytes?: number | undefined;
   /**
-   * The time that delayed delivery, expiry, retention, tokens and transactions go by, e.g. a `ManualClock`. Default the
-   * computer's. Keep-alive and sockets always go by the computer's.
+   * The clock for delayed delivery, expiry, retention, tokens and transactions, e.g. a `ManualClock`. Keep-alive and
+   * sockets always use real time. Default: the system clock.
    */
   readonly clock?: Clock | undefined;
-  /** Where log lines go, e.g. `console`. Default nowhere. */
+  /** A logger, e.g. `console`. Default: no logging. */
   readonly logger?: Logger | undefined;
-  /** Settings in place of their defaults, which are those of Pulsar's standalone unless said otherwise. */
+  /** Overrides broker settings. Defaults match standalone Pulsar unless noted. */
   readonly config?: Partial<BrokerConfig> | undefined;
 }

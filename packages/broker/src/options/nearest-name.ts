@@ -1,6 +1,6 @@
 /**
- * The known name that was most likely meant: equal but for case, dashes and underscores, or at most a third of its letters
- * away. Undefined where none is near.
+ * Suggests the closest known name, ignoring case, dashes and underscores. Returns undefined if more than a third of the
+ * characters would have to change.
  */
 export function nearestName(given: string, known: Iterable<string>): string | undefined {
   const plain = fold(given);
@@ -20,7 +20,7 @@ function fold(name: string): string {
   return name.slice(0, 100).toLowerCase().replaceAll(/[-_ ]/g, "");
 }
 
-/** Letters to insert, delete, replace or exchange with the next; at least `limit` where it would be more. */
+/** Counts insertions, deletions, substitutions and transpositions. May return `limit` for larger distances. */
 function editDistance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) >= limit) return limit;
   let beforePrevious: number[] = [];

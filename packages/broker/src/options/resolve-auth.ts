@@ -4,7 +4,6 @@ import type { OptionReader } from "./option-reader.ts";
 import type { ResolvedTlsOptions } from "./resolve-options.ts";
 import { isPem } from "./resolve-tls.ts";
 
-/** How clients may say who they are. What is wrong goes to the reader. */
 export function readAuthentication(
   options: OptionReader | undefined,
   tls: ResolvedTlsOptions | undefined,
@@ -16,18 +15,17 @@ export function readAuthentication(
     tls: options.boolean("tls", false),
   };
   if (resolved.tls === true && tls?.ca === undefined) {
-    options.problem("tls", "needs the option tls with ca, by which client certificates are verified");
+    options.problem("tls", "requires tls.ca to verify client certificates");
   }
   const isEmpty = resolved.token === undefined && resolved.basic === undefined && resolved.tls !== true;
-  if (isEmpty) options.problem("token", "must be given, or basic, or tls: nobody could connect");
+  if (isEmpty) options.problem("token", "is required unless basic or tls is set");
   options.finish();
   return resolved;
 }
 
-/** What roles may do. What is wrong goes to the reader. */
 export function readAuthorization(options: OptionReader | undefined): AuthorizationOptions | undefined {
   if (options === undefined) return undefined;
-  const superUserRoles = options.value("superUserRoles", [], isRoleList, "an array of texts");
+  const superUserRoles = options.value("superUserRoles", [], isRoleList, "an array of non-empty strings");
   const proxyRoles = options.value("proxyRoles", [], isRoleList, "an array of non-empty strings");
   const allowWildcardsMatching = options.boolean("allowWildcardsMatching", false);
   options.finish();
@@ -37,12 +35,13 @@ export function readAuthorization(options: OptionReader | undefined): Authorizat
 function readToken(token: OptionReader | undefined): TokenAuthenticationOptions | undefined {
   if (token === undefined) return undefined;
   const resolved: TokenAuthenticationOptions = {
-    secretKey: token.value("secretKey", undefined, isPem, "bytes, or their base64 text"),
-    publicKey: token.value("publicKey", undefined, isPem, "a text in PEM form, or bytes in DER form"),
+    secretKey: token.value("secretKey", undefined, isPem, "bytes or a base64 string"),
+    publicKey: token.value("publicKey", undefined, isPem, "a PEM string or DER bytes"),
     roleClaim: token.text("roleClaim", "sub"),
     audience: token.text("audience", undefined),
   };
-  if (!token.has("secretKey") && !token.has("publicKey")) token.problem("secretKey", "must be given, or publicKey");
+  if (!token.has("secretKey") && !token.has("publicKey"))
+    token.problem("secretKey", "is required unless publicKey is set");
   token.finish();
   return resolved;
 }
@@ -54,8 +53,8 @@ function readBasic(basic: OptionReader | undefined): AuthenticationOptions["basi
     value !== null &&
     !Array.isArray(value) &&
     Object.entries(value).every(([user, password]) => isUserName(user) && typeof password === "string");
-  if (!basic.has("users")) basic.problem("users", "must be given");
-  const users = basic.value("users", {}, isUsers, "an object of passwords by user name; a name has no colon");
+  if (!basic.has("users")) basic.problem("users", "is required");
+  const users = basic.value("users", {}, isUsers, "an object that maps usernames (without colons) to passwords");
   basic.finish();
   return { users };
 }

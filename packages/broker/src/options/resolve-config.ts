@@ -2,7 +2,7 @@ import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/schema-registry.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "./broker-config.ts";
 import type { OptionReader } from "./option-reader.ts";
 
-/** Settings that may be 0, which switches off what they limit or do. */
+/** Settings that 0 disables. */
 const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   "activeConsumerFailoverDelayMs",
   "maxUnackedMessagesPerConsumer",
@@ -10,16 +10,15 @@ const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   "minLedgerRolloverMs",
 ]);
 
-/** Words that a setting may be, where it is one of several. */
 const WORDS: Readonly<Record<string, readonly string[]>> = {
   allowAutoTopicCreationType: ["partitioned", "non-partitioned"],
   schemaCompatibilityStrategy: SCHEMA_COMPATIBILITY_STRATEGIES,
 };
 
-// A timer of Node cannot wait longer.
+// The maximum delay of a Node timer.
 const LONGEST_MS = 2 ** 31 - 1;
 
-/** The settings with the caller's in place of the defaults; frozen. What is wrong goes to the reader. */
+/** Merges the user's settings with the defaults and freezes the result. */
 export function resolveConfig(reader: OptionReader | undefined): BrokerConfig {
   if (reader === undefined) return DEFAULT_BROKER_CONFIG;
   const config: Record<string, unknown> = {};
@@ -27,7 +26,7 @@ export function resolveConfig(reader: OptionReader | undefined): BrokerConfig {
     config[name] = readSetting(reader, name, byDefault);
   }
   reader.finish();
-  // Every name is one of the defaults' and every value of the kind of its default.
+  // The cast is safe because the keys and value types match the defaults.
   return Object.freeze(config) as unknown as BrokerConfig;
 }
 
@@ -41,7 +40,7 @@ function readSetting(reader: OptionReader, name: string, byDefault: unknown): un
     const words = WORDS[name];
     return words === undefined ? reader.text(name, byDefault) : reader.oneOf(name, words, byDefault);
   }
-  return reader.value(name, byDefault, isPolicies, "an object of policies");
+  return reader.value(name, byDefault, isPolicies, "a policies object");
 }
 
 function isPolicies(value: unknown): value is object {

@@ -2,7 +2,6 @@ import { parseServiceUrl } from "@pulsewire/protocol";
 import type { AdvertisedListener } from "./broker-options.ts";
 import type { OptionReader } from "./option-reader.ts";
 
-/** The addresses by listener name. What is wrong goes to the reader. */
 export function readAdvertisedListeners(options: OptionReader): Readonly<Record<string, AdvertisedListener>> {
   const listeners = options.nested("advertisedListeners");
   if (listeners === undefined) return {};
@@ -15,7 +14,7 @@ export function readAdvertisedListeners(options: OptionReader): Readonly<Record<
       serviceUrlTls: readUrl(listener, "serviceUrlTls", "pulsar+ssl"),
     };
     if (!listener.has("serviceUrl") && !listener.has("serviceUrlTls")) {
-      listener.problem("serviceUrl", "must be given, or serviceUrlTls");
+      listener.problem("serviceUrl", "is required unless serviceUrlTls is set");
     }
     listener.finish();
   }

@@ -11,19 +11,17 @@ import { resolveConfig } from "./resolve-config.ts";
 import { readAdvertisedListeners } from "./resolve-listeners.ts";
 import { readTls } from "./resolve-tls.ts";
 
-/** TLS options with every default filled in. */
 export interface ResolvedTlsOptions extends BrokerTlsOptions {
   readonly requireClientCertificate: boolean;
   readonly port: number;
   readonly webServicePort: number;
 }
 
-/** The options of a broker with every default filled in. */
 export interface ResolvedBrokerOptions {
   readonly host: string;
   readonly advertisedAddress: string;
   readonly advertisedListeners: Readonly<Record<string, AdvertisedListener>>;
-  /** Undefined: as it is best for the number of brokers. */
+  /** If undefined, it depends on the number of brokers. */
   readonly proxyThroughServiceUrl: boolean | undefined;
   readonly port: number;
   readonly webServicePort: number;
@@ -44,7 +42,7 @@ const DEFAULT_MEMORY_BYTES = 512 * 1024 * 1024;
 const LEAST_MEMORY_BYTES = 1024 * 1024;
 const WILDCARDS: ReadonlySet<string> = new Set(["0.0.0.0", "::", "[::]"]);
 
-/** Fills in defaults. @throws BrokerError INVALID_OPTIONS that lists every option that cannot be used */
+/** Applies defaults. @throws BrokerError INVALID_OPTIONS listing every invalid option */
 export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
   const options = new OptionReader(given);
   const host = readHost(options, "host", "127.0.0.1");
@@ -70,7 +68,7 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     config: resolveConfig(options.nested("config")),
   };
   if (resolved.authorization !== undefined && resolved.authentication === undefined) {
-    options.problem("authorization", "needs authentication: without it nobody has a role");
+    options.problem("authorization", "requires authentication");
   }
   checkPorts(options, resolved);
   options.finish();
@@ -84,7 +82,7 @@ function readPort(options: OptionReader, name: string): number {
 function readHost(options: OptionReader, name: string, byDefault: string): string {
   const isHost = (value: unknown): value is string =>
     typeof value === "string" && (isIP(value) !== 0 || /^[\w.-]+$/.test(value));
-  return options.value(name, byDefault, isHost, "a host name or an IP address, without scheme and port");
+  return options.value(name, byDefault, isHost, "a host name or IP address without a scheme or port");
 }
 
 function readWebSocket(options: OptionReader | undefined): BrokerWebSocketOptions | undefined {
@@ -103,7 +101,7 @@ function readLogger(options: OptionReader): Logger {
   );
 }
 
-/** The same fixed port twice can never work; Node would only say that it is in use. */
+/** Rejects duplicate ports, which Node would otherwise report only as "in use". */
 function checkPorts(options: OptionReader, { port, webServicePort, tls }: ResolvedBrokerOptions): void {
   const ports: readonly (readonly [string, number])[] = [
     ["port", port],

@@ -3,18 +3,17 @@ import type { Pem } from "./broker-options.ts";
 import type { OptionReader } from "./option-reader.ts";
 import type { ResolvedTlsOptions } from "./resolve-options.ts";
 
-/** TLS options with defaults. What is wrong goes to the reader. */
 export function readTls(tls: OptionReader | undefined): ResolvedTlsOptions | undefined {
   if (tls === undefined) return undefined;
   const readPort = (name: string): number => tls.integer(name, { default: 0, min: 0, max: 65_535 });
   const readPem = (name: string): Pem => {
-    if (!tls.has(name)) tls.problem(name, "must be given");
-    return tls.value(name, "", isPem, "a text or Uint8Array in PEM form");
+    if (!tls.has(name)) tls.problem(name, "is required");
+    return tls.value(name, "", isPem, "a PEM string or Uint8Array");
   };
   const resolved: ResolvedTlsOptions = {
     cert: readPem("cert"),
     key: readPem("key"),
-    ca: tls.value("ca", undefined, isPemList, "a text or Uint8Array in PEM form, or an array of them"),
+    ca: tls.value("ca", undefined, isPemList, "a PEM string or Uint8Array, or an array of them"),
     requireClientCertificate: tls.boolean("requireClientCertificate", false),
     port: readPort("port"),
     webServicePort: readPort("webServicePort"),
@@ -24,7 +23,7 @@ export function readTls(tls: OptionReader | undefined): ResolvedTlsOptions | und
   return resolved;
 }
 
-/** A certificate that does not fit its key would be found by the first client only. */
+/** Fails early on a mismatched certificate and key, instead of when the first client connects. */
 function checkKeyPair(tls: OptionReader, { cert, key, ca }: ResolvedTlsOptions): void {
   if (cert === "" || key === "") return;
   try {
@@ -35,7 +34,10 @@ function checkKeyPair(tls: OptionReader, { cert, key, ca }: ResolvedTlsOptions):
       ...(authorities === undefined ? {} : { ca: isPem(authorities) ? asText(authorities) : authorities }),
     });
   } catch (error) {
-    tls.problem("cert", `and key, or ca, cannot be used: ${error instanceof Error ? error.message : String(error)}`);
+    tls.problem(
+      "cert",
+      `could not be loaded with the given key and ca: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
 }
 
@@ -43,7 +45,7 @@ function asText(pem: Pem): string {
   return typeof pem === "string" ? pem : Buffer.from(pem).toString("latin1");
 }
 
-/** A text or bytes that may be PEM. */
+/** Checks only for a non-empty string or byte array. */
 export function isPem(value: unknown): value is Pem {
   return (typeof value === "string" && value !== "") || (value instanceof Uint8Array && value.length > 0);
 }

@@ -12,18 +12,16 @@ import type { SchemaCompatibilityStrategy, SchemaRegistry, StoredSchema } from "
 import { isAvroDefined, isSameDefinition, schemaText } from "./schema-text.ts";
 import { validateSchemaData } from "./validate-schema-data.ts";
 
-/** What a registry needs of the broker. */
 export type SchemaRegistryCore = Pick<BrokerCore, "storage" | "clock">;
 
-/** Topics whose schemas are kept ready; beyond it those of the topic looked at longest ago are read again. */
 const MAX_CACHED_TOPICS = 10_000;
 
-/** Opens the registry kept in the core's metadata store. Topics may be named in full, in short, or by a partition. */
+/** Opens the schema registry. Its methods accept full, short and partition topic names. */
 export function createSchemaRegistry(core: SchemaRegistryCore): SchemaRegistry {
   return new StoredSchemaRegistry(core);
 }
 
-/** Strategies under which a consumer only has to read what the latest schema writes. */
+/** Strategies that only require a consumer to be able to read the latest schema. */
 const READ_LATEST: ReadonlySet<SchemaCompatibilityStrategy> = new Set([
   "BACKWARD",
   "FORWARD",
@@ -112,7 +110,7 @@ class StoredSchemaRegistry implements SchemaRegistry {
 
   #check(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
     if (existing.length === 0 || strategy === "ALWAYS_COMPATIBLE") return;
-    // Where nobody decided, Pulsar's default holds.
+    // FULL is Pulsar's default.
     const decided = strategy === "UNDEFINED" ? "FULL" : strategy;
     if (decided.endsWith("_TRANSITIVE")) checkAll(existing, schema, decided);
     else checkLatest(existing, schema, decided);
@@ -122,7 +120,7 @@ class StoredSchemaRegistry implements SchemaRegistry {
     const { type, schemaData, properties } = schema;
     const stored: StoredSchema = {
       version: (versions.at(-1)?.version ?? -1) + 1,
-      // The bytes may be a view of a frame.
+      // Copy the bytes, which may be a view into a frame.
       schema: { name: schemaId, type, schemaData: Buffer.from(schemaData), properties: { ...properties } },
       timestampMs: this.#core.clock.now(),
       isDeleted,
@@ -148,7 +146,7 @@ class StoredSchemaRegistry implements SchemaRegistry {
   }
 }
 
-/** What came after the last deletion. */
+/** Returns the versions added since the last deletion. */
 function sinceTombstone(versions: readonly StoredSchema[]): readonly StoredSchema[] {
   const last = versions.findLastIndex((stored) => stored.isDeleted);
   return last < 0 ? versions : versions.slice(last + 1);
@@ -179,7 +177,7 @@ function requireSameType({ schema: { type } }: StoredSchema, schema: SchemaInfo)
   throw incompatible(`Incompatible schema: exists schema type ${type}, new schema type ${schema.type}`);
 }
 
-/** The same schema among the stored ones: by its meaning where definitions are Avro's, else by its bytes. */
+/** Finds an equal stored schema. Compares Avro definitions semantically and others byte for byte. */
 function findEqual(existing: readonly StoredSchema[], schema: SchemaInfo): StoredSchema | undefined {
   if (!isAvroDefined(schema) || existing.length === 0) {
     return existing.find((stored) => isSameDefinition(stored.schema, schema));
@@ -191,7 +189,7 @@ function findEqual(existing: readonly StoredSchema[], schema: SchemaInfo): Store
   );
 }
 
-/** Where Pulsar compares definitions it also insists on sound default values, and fails with an error of its own. */
+/** When Pulsar compares schemas, it also validates defaults and reports failures as Avro exceptions. */
 function strictIdentity(schema: SchemaInfo): string {
   try {
     const avro = parsedAvroSchema(schemaText(schema));

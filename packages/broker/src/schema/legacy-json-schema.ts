@@ -11,7 +11,10 @@ const TYPES: ReadonlySet<unknown> = new Set([
   "string",
 ]);
 
-/** The `id` of a JSON Schema, which clients before protocol version 13 sent for JSON; undefined where the text is none. */
+/**
+ * Returns the `id` of a JSON Schema, the format clients used before protocol version 13. Returns undefined if the data
+ * is not a JSON Schema.
+ */
 export function legacyJsonSchemaId(schemaData: Uint8Array): { readonly id: string | undefined } | undefined {
   let json: unknown;
   try {
@@ -19,7 +22,7 @@ export function legacyJsonSchemaId(schemaData: Uint8Array): { readonly id: strin
   } catch {
     return undefined;
   }
-  // The Java library's reader takes it for a schema that says nothing.
+  // Java treats null as an empty schema.
   if (json === null) return { id: undefined };
   if (typeof json !== "object" || Array.isArray(json)) return undefined;
   const { type, $ref, id } = json as Record<string, unknown>;

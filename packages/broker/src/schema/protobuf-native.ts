@@ -1,7 +1,7 @@
 import { parseDefinitionJson } from "@pulsewire/protocol";
 import { StepBudget } from "./step-budget.ts";
 
-/** Length-delimited fields of a protobuf message by number, in order; the others are skipped. */
+/** A protobuf message's length-delimited fields, by field number. */
 type Fields = ReadonlyMap<number, readonly Buffer[]>;
 
 const FILE = 1;
@@ -14,15 +14,15 @@ const MESSAGE_NESTED = 3;
 
 /** Matching the package against the name takes quadratic time. */
 const MAX_NAME_LENGTH = 1000;
-/** Each field is kept as a Buffer, which takes more memory than a step of other checks. */
+/** Each field allocates a Buffer, so it costs more than a step in other checks. */
 const STEPS_PER_FIELD = 4;
 const NONE: readonly Buffer[] = [];
 
 /**
- * Full name of the root message of a PROTOBUF_NATIVE definition: JSON with a FileDescriptorSet in base64 and the names of its
- * root file and message.
+ * Returns the full name of a PROTOBUF_NATIVE schema's root message. The schema is JSON containing a base64
+ * FileDescriptorSet and the names of the root file and message.
  *
- * @throws Error saying what is missing or damaged
+ * @throws Error if the schema is incomplete or malformed
  */
 export function protobufRootMessage(schemaData: Uint8Array): string {
   const json = parseDefinitionJson(Buffer.from(schemaData).toString("utf8"));
@@ -39,7 +39,7 @@ export function protobufRootMessage(schemaData: Uint8Array): string {
   const file = requireFile(files, rootFile);
   const packageName = text(file, FILE_PACKAGE);
   if (packageName.length > MAX_NAME_LENGTH) throw new Error("the package name is too long");
-  // Dots of the package stand for any character, and the next dot goes, wherever it is: so does Pulsar's own reader.
+  // Match Pulsar's quirks: dots in the package match any character, and the first remaining dot is removed.
   const inPackage = new RegExp(packageName.replace(/[^\w.]/g, "\\$&"));
   const path = rootMessage.replace(inPackage, "").replace(".", "").split(".");
   let messages = file.get(FILE_MESSAGE) ?? NONE;
@@ -53,7 +53,7 @@ export function protobufRootMessage(schemaData: Uint8Array): string {
   return [...(packageName === "" ? [] : [packageName]), ...path].join(".");
 }
 
-/** The file, when it and all that it depends on are there. */
+/** Returns the file after checking that it and its transitive dependencies are present. */
 function requireFile(files: ReadonlyMap<string, Fields>, root: string): Fields {
   const seen = new Set([root]);
   for (const name of seen) {
@@ -66,7 +66,7 @@ function requireFile(files: ReadonlyMap<string, Fields>, root: string): Fields {
 
 function textOf(json: unknown, key: string): string {
   const value = typeof json === "object" && json !== null ? (json as Record<string, unknown>)[key] : undefined;
-  if (typeof value !== "string") throw new Error(`${key} must be a text`);
+  if (typeof value !== "string") throw new Error(`${key} must be a string`);
   return value;
 }
 
@@ -85,7 +85,7 @@ function fieldsOf(bytes: Buffer, budget: StepBudget): Fields {
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
-    throw new Error("damaged FileDescriptorSet");
+    throw new Error("malformed FileDescriptorSet");
   };
   while (at < bytes.length) {
     const tag = varint();
@@ -96,15 +96,15 @@ function fieldsOf(bytes: Buffer, budget: StepBudget): Fields {
     else if (wireType === 2) {
       budget.spend(STEPS_PER_FIELD);
       const end = varint() + at;
-      if (end > bytes.length) throw new Error("damaged FileDescriptorSet");
+      if (end > bytes.length) throw new Error("malformed FileDescriptorSet");
       const number = Math.floor(tag / 8);
       const part = bytes.subarray(at, end);
       const known = fields.get(number);
       if (known === undefined) fields.set(number, [part]);
       else known.push(part);
       at = end;
-    } else throw new Error("damaged FileDescriptorSet");
+    } else throw new Error("malformed FileDescriptorSet");
   }
-  if (at > bytes.length) throw new Error("damaged FileDescriptorSet");
+  if (at > bytes.length) throw new Error("malformed FileDescriptorSet");
   return fields;
 }

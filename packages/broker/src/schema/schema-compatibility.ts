@@ -10,8 +10,8 @@ import { isAvroDefined, schemaText } from "./schema-text.ts";
 import { keyValueOf, rootMessageOf } from "./validate-schema-data.ts";
 
 /**
- * Checks a schema against existing ones of the same type, oldest first, as Pulsar's checker for the type does. The strategies
- * that are not transitive look at the newest one only.
+ * Checks a schema against existing versions of the same type (oldest first), as Pulsar does. Non-transitive strategies
+ * check only the latest version.
  *
  * @throws ServerFailure IncompatibleSchema
  */
@@ -29,7 +29,7 @@ export function checkCompatible(
   }
 }
 
-/** Which side must be able to read the other, by strategy; nothing for those that have one answer to everything. */
+/** The directions that each strategy checks. Strategies that always accept or reject are omitted. */
 const DIRECTIONS: { readonly [strategy in SchemaCompatibilityStrategy]?: { forward: boolean; backward: boolean } } = {
   BACKWARD: { forward: false, backward: true },
   BACKWARD_TRANSITIVE: { forward: false, backward: true },
@@ -78,10 +78,10 @@ function unreadable(writer: AvroSchema, reader: AvroSchema, strategy: SchemaComp
   );
 }
 
-/** Definitions of old clients are JSON Schemas, of which only the id counts. */
+/** Old clients send JSON Schemas, which are compared by id only. */
 function checkJson(existing: readonly SchemaInfo[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
   const [old] = existing;
-  // Pulsar has this rule for a single one only; several are taken for Avro.
+  // Pulsar applies this rule only when comparing with a single schema. Otherwise it assumes Avro.
   const mayBeLegacy = old !== undefined && existing.length === 1 && !strategy.endsWith("_TRANSITIVE");
   const wasAvro = !mayBeLegacy || isAvro(old);
   const isNowAvro = !mayBeLegacy || isAvro(schema);
@@ -90,7 +90,7 @@ function checkJson(existing: readonly SchemaInfo[], schema: SchemaInfo, strategy
   const next = legacyJsonSchemaId(schema.schemaData);
   if (next === undefined) throw incompatible("Unknown schema format");
   const former = wasAvro ? undefined : legacyJsonSchemaId(old.schemaData);
-  // A former schema without id goes with nothing.
+  // An existing schema without an id is incompatible with everything.
   if (former !== undefined && (former.id === undefined || former.id !== next.id)) {
     throw incompatible(`Incompatible Schema from ${schemaText(old)} + to ${schemaText(schema)}`);
   }
@@ -142,7 +142,7 @@ function checkKeyValue(
       );
     }
   }
-  // Pulsar hands the halves on newest first, so that of several it is the oldest that counts for strategies of one.
+  // Pulsar passes the key and value schemas newest first, so non-transitive strategies check the oldest one.
   const halves = former.toReversed();
   checkCompatible(
     halves.map(({ key }) => key),

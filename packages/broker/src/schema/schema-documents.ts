@@ -3,13 +3,13 @@ import { readObject } from "../catalog/metadata-paths.ts";
 import type { MetadataStore } from "../storage/storage.ts";
 import type { StoredSchema } from "./schema-registry.ts";
 
-/** Name under which a topic's schemas are kept: `tenant/namespace/topic`, the same for its partitions. */
+/** Returns the storage key `tenant/namespace/topic`, which all partitions share. */
 export function schemaIdOf(topic: string): string {
   const { namespace, localName } = TopicName.parse(topic).partitionedTopic;
   return `${namespace.toString()}/${localName}`;
 }
 
-/** The folder of a topic's versions, one document each. */
+/** The folder holds one document per version. */
 function folderOf(schemaId: string): string {
   return `/schemas/${encodeURIComponent(schemaId)}`;
 }

@@ -1,6 +1,6 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 
-/** Strategies by the names of Pulsar's policies. */
+/** Pulsar's schema compatibility strategies. */
 export const SCHEMA_COMPATIBILITY_STRATEGIES = [
   "UNDEFINED",
   "ALWAYS_INCOMPATIBLE",
@@ -15,7 +15,7 @@ export const SCHEMA_COMPATIBILITY_STRATEGIES = [
 export type SchemaCompatibilityStrategy = (typeof SCHEMA_COMPATIBILITY_STRATEGIES)[number];
 
 export interface StoredSchema {
-  /** Counter from 0. */
+  /** Starts at 0. */
   readonly version: number;
   readonly schema: SchemaInfo;
   readonly timestampMs: number;
@@ -23,16 +23,16 @@ export interface StoredSchema {
   readonly user: string;
 }
 
-/** Schemas of topics, by the name of the partitioned topic (never of a partition). Kept in the metadata store. */
+/** Topic schemas, backed by the metadata store. Partitions share their partitioned topic's schemas. */
 export interface SchemaRegistry {
   latest(topic: string): StoredSchema | undefined;
   byVersion(topic: string, version: number): StoredSchema | undefined;
   all(topic: string): readonly StoredSchema[];
-  /** Version under which exactly this schema is stored. */
+  /** Returns the version of an identical stored schema. */
   versionOf(topic: string, schema: SchemaInfo): number | undefined;
   /**
-   * Finds the schema or adds it after the check of the strategy, and returns its version.
-   * @throws ServerFailure IncompatibleSchema naming the version in conflict; when it is not there and must not be added
+   * Returns the schema's version, first adding it if it is new and compatible.
+   * @throws ServerFailure IncompatibleSchema if it conflicts with a stored version, or is new and `mayAdd` is false
    */
   getOrAdd(
     topic: string,
@@ -44,6 +44,6 @@ export interface SchemaRegistry {
   /** Checks a consumer's schema. @throws ServerFailure IncompatibleSchema */
   checkConsumer(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void;
   isCompatible(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): boolean;
-  /** Marks as deleted (a tombstone version), or with `force` forgets everything. Returns the tombstone's version. */
+  /** Appends a tombstone and returns its version. With `force`, deletes all versions instead. */
   delete(topic: string, force: boolean): number;
 }

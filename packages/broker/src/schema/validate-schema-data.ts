@@ -6,7 +6,7 @@ import { protobufRootMessage } from "./protobuf-native.ts";
 import { invalidSchemaData } from "./schema-failure.ts";
 import { isAvroDefined, schemaText } from "./schema-text.ts";
 
-/** Checks that a definition is one of its type. @throws ServerFailure IncompatibleSchema, status 422 */
+/** Validates a definition against its type. @throws ServerFailure IncompatibleSchema, status 422 */
 export function validateSchemaData(schema: SchemaInfo): void {
   const { type, schemaData } = schema;
   if (isAvroDefined(schema)) validateStruct(schema);
@@ -24,14 +24,14 @@ export function validateSchemaData(schema: SchemaInfo): void {
   }
 }
 
-/** `null` is what the Python client declares. */
+/** The Python client sends `null` as the definition. */
 function validateString(schema: SchemaInfo): void {
   const text = schemaText(schema);
   if (text === "" || text === "null") return;
   throw invalidSchemaData(`Invalid schema definition data for string schema : '${text}'`);
 }
 
-/** Both halves. @throws ServerFailure IncompatibleSchema where the definition is no pair */
+/** @throws ServerFailure IncompatibleSchema if the definition is not a key-value pair */
 export function keyValueOf(schema: SchemaInfo): { readonly key: SchemaInfo; readonly value: SchemaInfo } {
   try {
     return unpackKeyValueSchema(schema);

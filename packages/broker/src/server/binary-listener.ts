@@ -12,56 +12,53 @@ import { Connection } from "./connection.ts";
 import { peerAddress } from "./peer-address.ts";
 import { NO_REQUEST_ID } from "./refusals.ts";
 
-/** Sockets beyond the limit of connections: those that are being refused, and those in a TLS handshake. */
+/** Extra sockets allowed above the connection limit, for TLS handshakes and clients being rejected. */
 const SPARE_SOCKETS = 1000;
-/** How long the end of the listener waits for its clients to take their last bytes. */
+/** How long `close` waits for clients to read their remaining data. */
 const CLOSE_GRACE_MS = 250;
 const LIVENESS_CHECK_TIMEOUT_MS = 5000;
 
-/** Certificate and key in PEM form, and how clients are checked. */
+/** Certificates and keys are PEM-encoded. */
 export interface ListenerTlsOptions {
   readonly cert: string | Uint8Array;
   readonly key: string | Uint8Array;
-  /** Certificates by which those of clients are checked. Default: Node's own. */
+  /** CA certificates for verifying clients. Default: Node's built-in CAs. */
   readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[] | undefined;
-  /** Refuse clients without a certificate that `ca` vouches for. Default false: one is asked for, not required. */
+  /** Rejects clients without a certificate signed by `ca`. Default: false (requested but not required). */
   readonly requireClientCertificate?: boolean | undefined;
 }
 
-/** Options of a {@link BinaryListener}. */
 export interface BinaryListenerOptions {
-  /** Number of the broker within the embedded cluster, from 0. */
+  /** Zero-based index of the broker in the embedded cluster. */
   readonly brokerId: number;
   readonly host: string;
-  /** 0 for any free one. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** TLS from the first byte. Default: none. */
+  /** Default: plain TCP. */
   readonly tls?: ListenerTlsOptions | undefined;
   /**
-   * Answer lookups with `proxy_through_service_url`: clients then reach this broker through the URL they were given, e.g. behind
-   * a port mapping. Default false.
+   * Sets `proxy_through_service_url` in lookup responses, so clients keep using their service URL, e.g. behind a port
+   * mapping. Default: false.
    */
   readonly proxyThroughServiceUrl?: boolean | undefined;
-  /** Addresses of this broker by the listener name that lookups may ask for. Default none. */
+  /** This broker's addresses, by listener name. Default: none. */
   readonly advertisedListeners?: Readonly<Record<string, AdvertisedListener>> | undefined;
-  /** How long a client may take to show that it is alive when another wants its place. Default 5 s. */
+  /** Timeout for the liveness check that runs when one client tries to replace another. Default: 5 s. */
   readonly livenessCheckTimeoutMs?: number | undefined;
-  /** A client has connected and shown who it is. Must not throw. */
+  /** Called when a client has connected and authenticated. Must not throw. */
   readonly onConnected?: ((connection: ClientConnection) => void) | undefined;
-  /** The connection of such a client has ended. Must not throw. */
+  /** Called when such a client disconnects. Must not throw. */
   readonly onDisconnected?: ((connection: ClientConnection) => void) | undefined;
 }
 
-/** A port of the binary protocol. */
 export interface BinaryListener {
   readonly port: number;
-  /** Clients that are connected now. */
   readonly connections: Iterable<ClientConnection>;
-  /** Takes no more clients and ends the connections of those that are there. Resolves when all sockets are closed. */
+  /** Stops listening and closes all connections. Resolves once all sockets are closed. */
   close(): Promise<void>;
 }
 
-// Ids are for logs and stats, and unique among all listeners of the process.
+// Used in logs and stats. Unique across all listeners in the process.
 let lastConnectionId = 0;
 
 /**
@@ -78,7 +75,7 @@ export function startBinaryListener(core: BrokerCore, options: BinaryListenerOpt
   const onClient = (socket: Socket): void => {
     if (connections.size >= core.config.maxConnections) {
       refuseClient(socket);
-      logger.warn("a client was refused", { remoteAddress: peerAddress(socket), reason: "too many connections" });
+      logger.warn("connection rejected", { remoteAddress: peerAddress(socket), reason: "too many connections" });
       return;
     }
     const connection = new Connection(socket, {
@@ -97,7 +94,7 @@ export function startBinaryListener(core: BrokerCore, options: BinaryListenerOpt
       onConnected: () => options.onConnected?.(connection),
       onDisconnected: () => options.onDisconnected?.(connection),
     });
-    logger.debug("a client has connected", { remoteAddress: connection.remoteAddress });
+    logger.debug("client connected", { remoteAddress: connection.remoteAddress });
     connection.start(session);
   };
 
@@ -112,7 +109,7 @@ export function startBinaryListener(core: BrokerCore, options: BinaryListenerOpt
     const closed = [...sockets].map((socket) => new Promise((resolve) => socket.once("close", resolve)));
     const stopped = new Promise<void>((resolve) => server.close(() => resolve()));
     for (const connection of connections) connection.close("the broker is closing");
-    // Those that have shown nothing yet, in the middle of a TLS handshake for instance, have nothing to wait for.
+    // Destroy any remaining sockets, such as those still in a TLS handshake.
     const grace = setTimeout(() => {
       for (const socket of sockets) socket.destroy();
     }, CLOSE_GRACE_MS);
@@ -161,10 +158,10 @@ function createServer(
   return server;
 }
 
-/** The name in a client's certificate, if the certificate was verified. */
+/** Returns the client certificate's common name, if the certificate was verified. */
 function peerCertificate(socket: Socket): PeerCertificate {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return { commonName: undefined };
-  // Empty without a certificate, whatever its type says.
+  // Despite its type, this is an empty object if there is no certificate.
   const { subject } = socket.getPeerCertificate() as { readonly subject?: { readonly CN?: string | string[] } };
   const name = subject?.CN;
   return { commonName: Array.isArray(name) ? name[0] : name };
@@ -186,6 +183,6 @@ function refuseClient(socket: Socket): void {
 function listenError(error: NodeJS.ErrnoException, { host, port }: BinaryListenerOptions): BrokerError {
   const place = `${host}:${port}`;
   return error.code === "EADDRINUSE"
-    ? new BrokerError("ADDRESS_IN_USE", `${place} is in use already`, { cause: error })
+    ? new BrokerError("ADDRESS_IN_USE", `${place} is already in use`, { cause: error })
     : new BrokerError("LISTEN_FAILED", `cannot listen on ${place}: ${error.message}`, { cause: error });
 }

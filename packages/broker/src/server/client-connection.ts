@@ -1,28 +1,28 @@
 import type { CommandBodies, CommandMessage, CommandType } from "@pulsewire/protocol";
 import type { Entry } from "../storage/entry.ts";
 
-/** A client's connection as topics, subscriptions and the rest below the handlers see it. */
+/** The connection interface used by topics, subscriptions and other layers below the handlers. */
 export interface ClientConnection {
   readonly id: number;
-  /** `/127.0.0.1:51234`, the form of Pulsar's stats. */
+  /** In Pulsar's format: `/127.0.0.1:51234`. */
   readonly remoteAddress: string;
-  /** What the client calls itself, e.g. `Pulsar-Java-v4.0.7`. */
+  /** The version reported by the client, e.g. `Pulsar-Java-v4.0.7`. */
   readonly clientVersion: string;
-  /** Protocol version agreed on. */
+  /** The negotiated protocol version. */
   readonly protocolVersion: number;
-  /** Who the client is; undefined without authentication. */
+  /** Undefined if authentication is disabled. */
   readonly role: string | undefined;
   readonly isOpen: boolean;
-  /** False while more bytes wait for the socket than the high-water mark: nothing but answers should be sent then. */
+  /** False while the write buffer is at or above the high-water mark. Send only responses until it drains. */
   readonly isWritable: boolean;
   /** Calls back once, when the connection is writable again or closed. */
   onceWritable(listener: () => void): void;
-  /** Sends a command. Commands of one tick leave in one write. Nothing happens on a closed connection. */
+  /** Sends a command. Commands sent in the same tick share one write. No-op on a closed connection. */
   send<T extends CommandType>(type: T, body: CommandBodies[T]): void;
-  /** Sends a MESSAGE; adapts the entry to the client's version and to what it may see. Returns the bytes queued. */
+  /** Sends a MESSAGE, adapted to the client's version and features. Returns the number of bytes queued. */
   sendMessage(message: CommandMessage, entry: Entry): number;
-  /** Pings the client; false when it does not answer in time, which closes the connection. */
+  /** Pings the client. On timeout, closes the connection and resolves with false. */
   checkAlive(): Promise<boolean>;
-  /** Ends the connection and logs why. */
+  /** Closes the connection and logs the reason. */
   close(reason: string): void;
 }

@@ -1,19 +1,19 @@
 import type { Command, CommandBodies, CommandType } from "@pulsewire/protocol";
 import type { ServerFailure } from "../server-failure.ts";
 
-/** Who acts on what a connection brings: the session of its client. */
+/** Handles a connection's events. Implemented by the session. */
 export interface ConnectionListener {
-  /** A command came, with its payload part where it has one (SEND). Must not throw. */
+  /** Called for each incoming command. Only SEND has a payload. Must not throw. */
   onCommand(command: Command, payload: Buffer | undefined): void;
-  /** Answers a command with a refusal, in the form that fits it. */
+  /** Sends the error response that matches the command. */
   refuse(command: Command, failure: ServerFailure): void;
-  /** A command is being sent, by whomever. False: it must not be, as the client does not know it. */
+  /** Called before a command is sent. Returns false to suppress one that the client does not support. */
   onSending<T extends CommandType>(type: T, body: CommandBodies[T]): boolean;
-  /** The connection has ended. Called once, outside of any handler. */
+  /** Called once, outside any handler. */
   onClosed(): void;
 }
 
-/** What CONNECT has settled. */
+/** The result of the handshake. */
 export interface AcceptedClient {
   readonly clientVersion: string;
   readonly protocolVersion: number;

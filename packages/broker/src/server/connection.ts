@@ -29,19 +29,18 @@ import { peerAddress } from "./peer-address.ts";
 import { refusalOf } from "./refusals.ts";
 import { WriteQueue } from "./write-queue.ts";
 
-/** Before a client has shown its credentials, no frame needs to be larger. */
+/** Frame size limit until the client has authenticated. */
 const HANDSHAKE_FRAME_BYTES = 128 * 1024;
-/** How long a closed connection may take to hand over its last bytes and to be closed by the client. */
+/** How long a closing connection waits for its output to drain and the client to close. */
 const CLOSE_GRACE_MS = 1000;
 
 const PING = encodeCommand("PING", {});
 const PONG = encodeCommand("PONG", {});
 
-/** Why a connection does not read for a while; several reasons may hold at once. */
+/** Bit flags for the reasons why reading is paused. */
 export const ReadHold = { AUTHENTICATION: 1, PUBLISHES: 2, OUTPUT: 4, STALL: 8 } as const;
 export type ReadHold = (typeof ReadHold)[keyof typeof ReadHold];
 
-/** What a {@link Connection} needs besides its socket. */
 export interface ConnectionOptions {
   readonly id: number;
   readonly core: Pick<BrokerCore, "config" | "clock" | "logger" | "faults">;
@@ -55,9 +54,9 @@ interface DeferredCommand {
 }
 
 /**
- * One client's socket: frames in, frames out, keep-alive, backpressure both ways. It knows no command but PING and PONG; a
- * {@link ConnectionListener} acts on the rest. While a {@link ReadHold} is in force nothing is read, and what the last
- * chunk still held waits here.
+ * Handles framing, keep-alive and backpressure for one client socket. It handles PING and PONG itself and passes other
+ * commands to a {@link ConnectionListener}. While a {@link ReadHold} is set, the socket is paused and already decoded
+ * commands are queued.
  */
 export class Connection implements ClientConnection {
   readonly id: number;
@@ -90,14 +89,11 @@ export class Connection implements ClientConnection {
       maxMessageSizeBytes: Math.min(config.maxMessageSizeBytes, HANDSHAKE_FRAME_BYTES),
     });
     this.#queue = new WriteQueue(socket, config.writeHighWaterMarkBytes, this.#onWritten);
-    // Dispatch fills the queue up to the high-water mark and one message beyond; only answers come on top of that.
+    // Dispatch can exceed the high-water mark by one message. Anything beyond that is responses.
     this.#outputLimitBytes = 2 * config.writeHighWaterMarkBytes + config.maxMessageSizeBytes + FRAME_OVERHEAD_BYTES;
     this.#incoming = new FaultLane(clock);
     this.#outgoing = new FaultLane(clock);
-    this.#handshakeTimer = setTimeout(
-      () => this.close("the handshake was not finished in time"),
-      options.handshakeTimeoutMs,
-    ).unref();
+    this.#handshakeTimer = setTimeout(() => this.close("the handshake timed out"), options.handshakeTimeoutMs).unref();
     this.#keepAlive = new KeepAlive({
       intervalMs: config.keepAliveIntervalMs,
       checkTimeoutMs: options.livenessCheckTimeoutMs,
@@ -127,7 +123,7 @@ export class Connection implements ClientConnection {
     return this.#queue.isWritable;
   }
 
-  /** Starts reading. To be called once. */
+  /** Starts reading. Call once. */
   start(listener: ConnectionListener): void {
     this.#listener = listener;
     this.#socket.setNoDelay(true);
@@ -137,11 +133,11 @@ export class Connection implements ClientConnection {
       clearTimeout(this.#graceTimer);
       this.close("closed by the client");
     });
-    // A socket that was gone before anybody listened tells nothing any more.
+    // A socket destroyed before the listeners were attached may never emit "close" again.
     if (this.#socket.destroyed) this.close("closed by the client");
   }
 
-  /** The handshake is done, or the client has shown a fresh credential. */
+  /** Completes the handshake. */
   accept(client: AcceptedClient): void {
     const { config } = this.#core;
     this.#client = client;
@@ -175,9 +171,9 @@ export class Connection implements ClientConnection {
       deliver: (corrupt) => {
         pushMessage(this.#queue, message, corrupt === undefined ? bytes : corruptedBytes(bytes, corrupt), extra);
       },
-      // There is no answer that a MESSAGE could be replaced by.
+      // MESSAGE has no error form.
       refuse: () => {},
-      closeConnection: () => this.abort("a fault switch cut the connection"),
+      closeConnection: () => this.abort("closed by an injected fault"),
     });
     return bytes.length;
   }
@@ -186,13 +182,13 @@ export class Connection implements ClientConnection {
     return this.#isOpen ? this.#keepAlive.check() : Promise.resolve(false);
   }
 
-  /** Stops reading; what was read already waits. */
+  /** Pauses reading and defers commands that were already read. */
   hold(reason: ReadHold): void {
     this.#holds |= reason;
     if (this.#isOpen) this.#socket.pause();
   }
 
-  /** Reads on, in a moment, when no other reason is left. */
+  /** Resumes reading on the next tick, unless it is paused for another reason. */
   release(reason: ReadHold): void {
     if ((this.#holds & reason) === 0) return;
     this.#holds &= ~reason;
@@ -211,7 +207,7 @@ export class Connection implements ClientConnection {
     this.#deferred = [];
     if (!this.#socket.destroyed) {
       this.#socket.end();
-      // What still comes is read and dropped: unread bytes would reset the connection before its last answer is out.
+      // Drain the input. Unread data would reset the connection before the last response is delivered.
       this.#socket.resume();
       this.#graceTimer = setTimeout(() => this.#socket.destroy(), CLOSE_GRACE_MS).unref();
     }
@@ -219,7 +215,7 @@ export class Connection implements ClientConnection {
     if (listener !== undefined) nextTick(() => listener.onClosed());
   }
 
-  /** As {@link close}, without waiting for anything. */
+  /** Like {@link close}, but destroys the socket immediately. */
   abort(reason: string): void {
     this.close(reason);
     this.#socket.destroy();
@@ -232,7 +228,7 @@ export class Connection implements ClientConnection {
       this.#decoder.decode(chunk, this.#onFrame);
     } catch (error) {
       const text = error instanceof Error ? error.message : String(error);
-      if (!ProtocolError.isProtocolError(error)) this.#core.logger.error("reading a frame failed", { error });
+      if (!ProtocolError.isProtocolError(error)) this.#core.logger.error("failed to read a frame", { error });
       this.close(`malformed input: ${text}`);
     }
   };
@@ -265,7 +261,7 @@ export class Connection implements ClientConnection {
         this.#act(command, isCorrupt ? corruptedBytes(payload, corrupt) : payload);
       },
       refuse: (failure) => this.#listener?.refuse(command, failure),
-      closeConnection: () => this.abort("a fault switch cut the connection"),
+      closeConnection: () => this.abort("closed by an injected fault"),
     });
   }
 
@@ -277,7 +273,7 @@ export class Connection implements ClientConnection {
         const answer = refusalOf(type, body, failure);
         if (answer !== undefined) this.#push(answer.type, answer.body);
       },
-      closeConnection: () => this.abort("a fault switch cut the connection"),
+      closeConnection: () => this.abort("closed by an injected fault"),
     });
   }
 

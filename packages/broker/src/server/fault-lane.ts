@@ -2,14 +2,14 @@ import type { CommandFate } from "../faults/fault-switches.ts";
 import { type ServerErrorCode, ServerFailure } from "../server-failure.ts";
 import type { Clock } from "../util/clock.ts";
 
-/** What can be done with one command of a {@link FaultLane}. None of these throws. */
+/** Actions that a {@link FaultLane} can take on a command. They never throw. */
 export interface FaultLaneCommand {
   deliver(corrupt?: "payload" | "checksum"): void;
   refuse(failure: ServerFailure): void;
   closeConnection(): void;
 }
 
-/** One direction of a connection, as fault switches disturb it. */
+/** Applies injected faults to one direction of a connection. */
 export class FaultLane {
   readonly #clock: Clock;
   #held: FaultLaneCommand | undefined;
@@ -18,12 +18,11 @@ export class FaultLane {
     this.#clock = clock;
   }
 
-  /** True while a command waits for the next one to pass it. */
+  /** Whether a swapped command is waiting for the next one. */
   get isHolding(): boolean {
     return this.#held !== undefined;
   }
 
-  /** Does with a command what its fate says. */
   apply(fate: CommandFate, command: FaultLaneCommand): void {
     switch (fate.kind) {
       case "pass":
@@ -37,7 +36,7 @@ export class FaultLane {
         command.deliver(fate.what);
         break;
       case "refuse":
-        // The number is the test author's: any that the wire can carry.
+        // Tests may inject any error code, including unknown ones.
         command.refuse(new ServerFailure(fate.serverError as ServerErrorCode, fate.message));
         break;
       case "delay":

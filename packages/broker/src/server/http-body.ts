@@ -1,19 +1,19 @@
 import type { IncomingMessage } from "node:http";
 import { clearTimeout, setTimeout } from "../util/timers.ts";
 
-/** Largest body of a request that is read. The largest that anybody has a use for is a schema. */
+/** Large enough for a schema, the largest legitimate body. */
 export const MAX_HTTP_BODY_BYTES: number = 4 * 1024 * 1024;
 
-/** What came of reading a body. `gone`: the peer has left before its end. */
+/** `gone` means that the client disconnected before sending the whole body. */
 export type HttpBody =
   | { readonly kind: "whole"; readonly body: Buffer }
   | { readonly kind: "too-large" }
   | { readonly kind: "gone" };
 
-/** How long the rest of a body that is too large is read and dropped, so that the peer gets to see the answer. */
+/** How long to drain an oversized body so that the client can receive the response. */
 const LINGER_MS = 1000;
 
-/** Reads a request's body, keeping no more of it than allowed. Never rejects. */
+/** Buffers up to `maxBytes` of a request body. Never rejects. */
 export function readHttpBody(request: IncomingMessage, maxBytes: number = MAX_HTTP_BODY_BYTES): Promise<HttpBody> {
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];

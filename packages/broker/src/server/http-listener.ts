@@ -11,27 +11,25 @@ import { readHttpBody } from "./http-body.ts";
 import { peerCertificate } from "./http-peer.ts";
 import { type UpgradeHandler, UpgradeMounts } from "./http-upgrades.ts";
 
-/** Where to listen, and for which front of the broker. */
 export interface HttpListenerOptions {
   readonly brokerId: number;
   readonly host: string;
-  /** 0: any free one. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** HTTPS with this certificate; plain HTTP without. */
-  /** Addresses by the listener name that a lookup asks for. Default none. */
+  /** This broker's addresses, by listener name. Default: none. */
   readonly advertisedListeners?: Readonly<Record<string, AdvertisedListener>> | undefined;
   readonly tls?: Pick<ResolvedTlsOptions, "cert" | "key" | "ca" | "requireClientCertificate"> | undefined;
 }
 
-/** A listening HTTP server: admin REST, lookup, metrics, and what is mounted on it. */
+/** Serves the admin REST API, lookups, metrics and mounted upgrade handlers. */
 export interface HttpListener {
   readonly port: number;
   /**
-   * Hands upgrade requests whose path is or lies below `prefix` (`/ws`) to a handler, which owns the socket from then on until
-   * the listener closes. Returns the function that takes the handler away. Upgrades that nobody takes get a 404.
+   * Routes upgrade requests at or below `prefix` (e.g. `/ws`) to a handler, which owns the socket until the listener
+   * closes. Unmatched upgrades get a 404. Returns a function that removes the handler.
    */
   mountUpgrade(prefix: string, handler: UpgradeHandler): () => void;
-  /** Stops listening and ends all connections, also idle and upgraded ones. Resolves when they are closed. */
+  /** Stops listening. Resolves once all connections, including idle and upgraded ones, are closed. */
   close(): Promise<void>;
 }
 
@@ -40,14 +38,10 @@ const REQUEST_TIMEOUT_MS = 60_000;
 const KEEP_ALIVE_TIMEOUT_MS = 30_000;
 const MAX_HEADER_BYTES = 16 * 1024;
 
-/**
- * Starts to listen.
- *
- * @throws BrokerError ADDRESS_IN_USE or LISTEN_FAILED
- */
+/** @throws BrokerError ADDRESS_IN_USE or LISTEN_FAILED */
 export async function startHttpListener(core: BrokerCore, options: HttpListenerOptions): Promise<HttpListener> {
   let api: Promise<AdminApi> | undefined;
-  // Loaded when the first request comes: it is a good part of all code, and many a test never asks.
+  // Load lazily: the admin API is large and many tests never use it.
   const loadApi = (): Promise<AdminApi> => {
     api ??= import("../admin/admin-api.ts").then(({ createAdminApi }) => createAdminApi(core));
     return api;
@@ -69,8 +63,8 @@ export async function startHttpListener(core: BrokerCore, options: HttpListenerO
     upgrades.onUpgrade(request, socket, head),
   );
   await listen(server, options);
-  // An error after that (no more file descriptors, ...) concerns one connection.
-  server.on("error", (error) => core.logger.error("The HTTP listener has a problem", { error }));
+  // Later errors, such as running out of file descriptors, affect only one connection.
+  server.on("error", (error) => core.logger.error("HTTP listener error", { error }));
   const address = server.address();
   return {
     port: typeof address === "object" && address !== null ? address.port : options.port,
@@ -108,7 +102,6 @@ function openServer(
     },
     onRequest,
   );
-  // A failed handshake ends with its socket.
   server.on("tlsClientError", (_error, socket: Socket) => socket.destroy());
   return server;
 }
@@ -121,7 +114,7 @@ function listen(server: Server, { host, port }: HttpListenerOptions): Promise<vo
   return new Promise((resolve, reject) => {
     const onError = (error: NodeJS.ErrnoException): void => {
       const isTaken = error.code === "EADDRINUSE";
-      const reason = isTaken ? "is in use" : `cannot be listened on: ${error.message}`;
+      const reason = isTaken ? "is in use" : `is unavailable: ${error.message}`;
       reject(
         new BrokerError(isTaken ? "ADDRESS_IN_USE" : "LISTEN_FAILED", `${host}:${port} ${reason}`, { cause: error }),
       );
@@ -141,7 +134,7 @@ async function answer(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  // The peer may go away at any time; its socket's end is enough.
+  // The client can disconnect at any time, which needs no handling here.
   response.on("error", () => {});
   const read = await readHttpBody(request);
   if (read.kind === "gone") return;
@@ -172,7 +165,7 @@ async function answer(
 }
 
 function refuseGarbage({ logger }: BrokerCore, error: NodeJS.ErrnoException, socket: Duplex): void {
-  logger.debug("A connection sent what is no HTTP request", { error: error.message });
+  logger.debug("Received a malformed HTTP request", { error: error.message });
   if (!socket.writable || error.code === "ECONNRESET") {
     socket.destroy();
     return;

@@ -2,10 +2,10 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { Logger } from "../util/logger.ts";
 
-/** Takes over the socket of an upgrade request; `head` is what came behind the request already. */
+/** Takes over an upgrade request's socket. `head` contains any bytes already read after the request. */
 export type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
-/** Who takes which upgrade requests, and the sockets that were taken over. */
+/** Routes upgrade requests and tracks the upgraded sockets. */
 export class UpgradeMounts {
   readonly #logger: Logger;
   readonly #handlers = new Map<string, UpgradeHandler>();
@@ -15,7 +15,7 @@ export class UpgradeMounts {
     this.#logger = logger;
   }
 
-  /** @throws RangeError for a prefix that is taken or does not begin with a slash */
+  /** @throws RangeError if the prefix is already mounted or does not start with a slash */
   mount(prefix: string, handler: UpgradeHandler): () => void {
     if (!prefix.startsWith("/") || this.#handlers.has(prefix)) throw new RangeError(`cannot mount on ${prefix}`);
     this.#handlers.set(prefix, handler);
@@ -41,12 +41,11 @@ export class UpgradeMounts {
     }
   }
 
-  /** Whether upgrades are what this address is for. */
+  /** Whether an upgrade handler is mounted for this URL. */
   takes(url: string | undefined): boolean {
     return this.#handlerOf(url) !== undefined;
   }
 
-  /** Ends every socket that was taken over. */
   closeAll(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
@@ -60,7 +59,7 @@ export class UpgradeMounts {
   }
 }
 
-/** Without the query, which may hold a token. */
+/** Strips the query, which may contain a token. */
 function pathOf(url = "/"): string {
   return url.split("?", 1)[0] ?? "/";
 }

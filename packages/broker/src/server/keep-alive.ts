@@ -1,20 +1,18 @@
 import { clearInterval, clearTimeout, setInterval, setTimeout } from "../util/timers.ts";
 
-/** What a {@link KeepAlive} acts on. */
 export interface KeepAliveOptions {
   readonly intervalMs: number;
-  /** How long {@link KeepAlive.check} waits for life. */
+  /** How long {@link KeepAlive.check} waits for a response. */
   readonly checkTimeoutMs: number;
   readonly sendPing: () => void;
-  /** True while it is this broker that does not read, so that silence means nothing. */
+  /** Whether the broker has paused reading, in which case silence does not mean that the client is dead. */
   readonly isExcused: () => boolean;
-  /** The client is given up, with the reason. */
   readonly onDead: (reason: string) => void;
 }
 
 /**
- * Asks a client for life at each interval: the first tick must find the handshake finished, each later one some frame since
- * the PING before. Any frame counts. Goes by the computer's clock: it is about sockets.
+ * Pings the client at each interval. The handshake must finish before the first tick, and any frame counts as a
+ * response. Uses real time because it monitors a socket.
  */
 export class KeepAlive {
   readonly #options: KeepAliveOptions;
@@ -24,7 +22,7 @@ export class KeepAlive {
   #isHandshakeDone = false;
   #isAwaitingLife = false;
 
-  /** Starts at once. */
+  /** Starts the timer immediately. */
   constructor(options: KeepAliveOptions) {
     this.#options = options;
     this.#timer = setInterval(this.#tick, options.intervalMs).unref();
@@ -34,13 +32,12 @@ export class KeepAlive {
     this.#isHandshakeDone = true;
   }
 
-  /** A frame came. */
   onFrame(): void {
     this.#isAwaitingLife = false;
     if (this.#checks.length > 0) this.#settleChecks(true);
   }
 
-  /** Pings now. False when nothing comes in time, which is the client's end, or when {@link stop} comes first. */
+  /** Pings immediately. Resolves with false on {@link stop} or on timeout, which also calls `onDead`. */
   check(): Promise<boolean> {
     return new Promise((resolve) => {
       this.#checks.push(resolve);
@@ -50,7 +47,7 @@ export class KeepAlive {
     });
   }
 
-  /** Ends all timers; pending checks become false. */
+  /** Clears all timers and resolves pending checks with false. */
   stop(): void {
     clearInterval(this.#timer);
     this.#settleChecks(false);
@@ -59,7 +56,7 @@ export class KeepAlive {
   readonly #tick = (): void => {
     if (this.#options.isExcused()) return;
     if (!this.#isHandshakeDone) {
-      this.#options.onDead("the handshake was not finished in time");
+      this.#options.onDead("the handshake timed out");
     } else if (this.#isAwaitingLife) {
       this.#options.onDead("the client did not answer a PING");
     } else {
@@ -70,7 +67,7 @@ export class KeepAlive {
 
   readonly #onCheckTimeout = (): void => {
     this.#settleChecks(false);
-    this.#options.onDead("the client did not answer when it was asked whether it is alive");
+    this.#options.onDead("the client did not answer a liveness check");
   };
 
   #settleChecks(isAlive: boolean): void {

@@ -8,17 +8,17 @@ const MAGIC_BROKER_ENTRY_METADATA = 0x0e02;
 const BROKER_ENTRY_METADATA_HEAD_BYTES = 6;
 /** Magic number and CRC-32C. */
 const CHECKSUM_PART_BYTES = 6;
-/** Clients from this version on check checksums of what they receive. */
+/** The first protocol version in which clients verify checksums. */
 const CHECKSUM_VERSION = 11;
 const BROKER_ENTRY_METADATA_VERSION = 18;
 
-/** What a client may see of an entry besides the message itself. */
+/** The optional parts of an entry that are sent to a client. */
 export interface EntryVisibility {
   readonly checksum: boolean;
   readonly brokerEntryMetadata: boolean;
 }
 
-/** What a client of this version may see; broker entry metadata only when it and the broker both want that. */
+/** Broker entry metadata is sent only if both the client and the broker enable it. */
 export function entryVisibility(
   protocolVersion: number,
   supportsBrokerEntryMetadata: boolean,
@@ -30,12 +30,11 @@ export function entryVisibility(
   };
 }
 
-/** True when a payload part begins with a checksum part. */
 export function hasChecksumPart(bytes: Buffer): boolean {
   return bytes.length >= CHECKSUM_PART_BYTES && bytes[0] === 0x0e && bytes[1] === 0x01;
 }
 
-/** Queues a MESSAGE frame around an entry as it is stored. Returns the bytes of the frame. */
+/** Queues a stored entry as a MESSAGE frame. Returns the frame size. */
 export function pushMessage(
   queue: WriteQueue,
   message: CommandMessage,
@@ -58,13 +57,13 @@ export function pushMessage(
   return size;
 }
 
-/** The stored payload part as a client may see it. */
+/** Strips the checksum for clients that do not support it. */
 export function visibleEntryBytes(entry: Entry, visibility: EntryVisibility): Buffer {
   const { bytes } = entry;
   return visibility.checksum || !hasChecksumPart(bytes) ? bytes : bytes.subarray(CHECKSUM_PART_BYTES);
 }
 
-/** A copy of a payload part with one byte changed: of its checksum, or its last one. */
+/** Returns a copy with either a checksum byte or the last byte flipped. */
 export function corruptedBytes(bytes: Buffer, what: "payload" | "checksum"): Buffer {
   const copy = Buffer.from(bytes);
   const at = what === "checksum" && hasChecksumPart(copy) ? 2 : copy.length - 1;

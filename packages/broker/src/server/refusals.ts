@@ -7,7 +7,7 @@ import {
 } from "@pulsewire/protocol";
 import type { ServerFailure } from "../server-failure.ts";
 
-/** Ids of a request, or of the answer to it, by which a refusal finds it. */
+/** The ids that correlate an error response with its request. */
 interface Ids {
   readonly requestId?: Int64 | undefined;
   readonly producerId?: Int64 | undefined;
@@ -20,7 +20,7 @@ interface Ids {
 
 type Refusal = (ids: Ids, failure: ServerFailure) => Command | undefined;
 
-/** Request id of what answers no request: 2^64 - 1 on the wire. */
+/** Used for errors that do not belong to a request. 2^64 - 1 on the wire. */
 export const NO_REQUEST_ID = -1;
 
 const error: Refusal = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
@@ -33,7 +33,7 @@ const sendError: Refusal = ({ producerId = 0, sequenceId = 0 }, { serverError, m
   body: { producerId, sequenceId, error: serverError, message },
 });
 
-/** Nobody waits for the answer to an ACK without a request id. */
+/** An ACK without a request id gets no response. */
 const ackResponse: Refusal = ({ consumerId = 0, requestId, txnidLeastBits, txnidMostBits }, failure) =>
   requestId === undefined
     ? undefined
@@ -94,7 +94,7 @@ const tcClientConnectResponse: Refusal = ({ requestId = NO_REQUEST_ID }, { serve
   body: { requestId, error: serverError, message },
 });
 
-/** How a request, or what would have answered it, is refused. What is not here has no answer. */
+/** Error response builders, by request or response type. Unlisted commands have no error response. */
 const REFUSALS: { readonly [T in CommandType]?: Refusal } = {
   CONNECT: error,
   CONNECTED: error,
@@ -145,10 +145,7 @@ const REFUSALS: { readonly [T in CommandType]?: Refusal } = {
   END_TXN_ON_SUBSCRIPTION_RESPONSE: ofTransaction("END_TXN_ON_SUBSCRIPTION_RESPONSE"),
 };
 
-/**
- * The answer that refuses a request, given the request or the answer it would have got; undefined where the protocol has
- * none.
- */
+/** Builds an error response from a request or its normal response. Returns undefined if the protocol has none. */
 export function refusalOf(type: CommandType, body: object, failure: ServerFailure): Command | undefined {
   return REFUSALS[type]?.(body, failure);
 }

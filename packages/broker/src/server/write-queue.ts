@@ -1,6 +1,5 @@
 import { nextTick, queueMicrotask } from "../util/timers.ts";
 
-/** What a {@link WriteQueue} needs of a socket. */
 export interface FrameSink {
   readonly writableLength: number;
   write(chunk: Uint8Array, onWritten: () => void): boolean;
@@ -8,23 +7,23 @@ export interface FrameSink {
   uncork(): void;
 }
 
-/** Up to this size one copy costs less than another piece to write. */
+/** Up to this size, copying is cheaper than writing a separate chunk. */
 const COPIED_BYTES = 4096;
-/** Size of the first block that pieces are copied into; each filled one is followed by one twice as large, up to the limit. */
+/** Blocks start at this size and double up to the maximum. */
 const FIRST_BLOCK_BYTES = COPIED_BYTES;
 const MAX_BLOCK_BYTES = 65_536;
 const NO_BLOCK: Buffer = Buffer.alloc(0);
 
 /**
- * Collects what one tick brings and hands it to a socket in one write: small pieces copied side by side, large ones as they
- * are. Knows how much waits, and tells senders when that is little enough again.
+ * Coalesces each tick's output into one socket write, copying small chunks and passing large ones through. Tracks the
+ * buffered size and notifies senders when it drains.
  */
 export class WriteQueue {
   readonly #sink: FrameSink;
   readonly #highWaterMarkBytes: number;
   readonly #onWritten: () => void;
   #pieces: Buffer[] = [];
-  /** Small pieces lie in it one after another; what lies before `#runStart` has been handed over and must not change. */
+  /** Holds the copied chunks. Bytes before `#runStart` have been handed off and must not change. */
   #block = NO_BLOCK;
   #runStart = 0;
   #runEnd = 0;
@@ -34,24 +33,23 @@ export class WriteQueue {
   #isClosed = false;
   #waiting: (() => void)[] = [];
 
-  /** @param onWritten called whenever the socket has taken what was handed to it */
+  /** @param onWritten called after each chunk is written */
   constructor(sink: FrameSink, highWaterMarkBytes: number, onWritten: () => void) {
     this.#sink = sink;
     this.#highWaterMarkBytes = highWaterMarkBytes;
     this.#onWritten = onWritten;
   }
 
-  /** Bytes that wait here or in the socket. */
+  /** Bytes buffered here and in the socket. */
   get queuedBytes(): number {
     return this.#bytes + this.#sink.writableLength;
   }
 
-  /** False from the high-water mark on. */
   get isWritable(): boolean {
     return this.queuedBytes < this.#highWaterMarkBytes;
   }
 
-  /** Queues bytes, a frame or a part of one, which must not change afterwards; dropped after {@link close}. */
+  /** Queues all or part of a frame. Do not modify the bytes afterwards. No-op after {@link close}. */
   push(bytes: Buffer): void {
     if (this.#isClosed) return;
     this.#bytes += bytes.length;
@@ -65,11 +63,11 @@ export class WriteQueue {
     }
     if (this.#isScheduled || this.#isHeld) return;
     this.#isScheduled = true;
-    // Runs when the current callback and what it has set off are through: a whole chunk's worth of answers.
+    // Flush after the current callback, so that all responses to one input chunk share a write.
     nextTick(this.flush);
   }
 
-  /** Keeps everything back until {@link release}. */
+  /** Buffers all output until {@link release}. */
   hold(): void {
     this.#isHeld = true;
   }
@@ -80,13 +78,13 @@ export class WriteQueue {
     this.flush();
   }
 
-  /** Calls once, when fewer bytes than the high-water mark wait, or at {@link close}; never before it returns. */
+  /** Calls the listener once, asynchronously, when the queue is writable or closed. */
   onceWritable(listener: () => void): void {
     if (this.#isClosed || this.isWritable) queueMicrotask(listener);
     else this.#waiting.push(listener);
   }
 
-  /** Hands over what waits, and takes nothing from now on. */
+  /** Flushes the queue and ignores further writes. */
   close(): void {
     if (this.#isClosed) return;
     this.#isHeld = false;
@@ -108,7 +106,7 @@ export class WriteQueue {
     if (isSeveral) this.#sink.uncork();
   };
 
-  /** What was copied since the last piece becomes a piece itself. */
+  /** Queues the bytes copied since the last chunk as one chunk. */
   #endRun(): void {
     if (this.#runEnd === this.#runStart) return;
     this.#pieces.push(this.#block.subarray(this.#runStart, this.#runEnd));

@@ -5,7 +5,7 @@ import {
   type MessageMetadata,
 } from "@pulsewire/protocol";
 
-/** The consumer's default. The maximum message size does not apply here: it limits the compressed payload. */
+/** Matches the consumer's default. The maximum message size limits only the compressed payload. */
 const MAX_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 
 /** Decompresses the payload of a stored entry. Rejects if it is corrupt or too large. */

@@ -5,11 +5,10 @@ interface Node {
   value: JsonValue | undefined;
 }
 
-/** Documents by path, kept as a tree so that listing a folder costs what is in it and not what is in the store. */
+/** Stores documents in a tree so that listing a folder does not scan the whole store. */
 export class DocumentTree {
   readonly #root: Node = { children: new Map(), value: undefined };
 
-  /** The document at exactly this path. */
   get(path: string): JsonValue | undefined {
     return this.#find(path)?.value;
   }
@@ -27,7 +26,7 @@ export class DocumentTree {
     node.value = value;
   }
 
-  /** Forgets the document at exactly this path, not those below it. False where there was none. */
+  /** Deletes a document but not its descendants. Returns false if it did not exist. */
   delete(path: string): boolean {
     const trail: [Node, string][] = [];
     let node = this.#root;

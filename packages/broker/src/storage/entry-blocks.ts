@@ -2,19 +2,19 @@ import { isOwned, ownedEntry, SMALL_BACKING_BYTES } from "./owned-bytes.ts";
 import type { NewEntry } from "./storage.ts";
 
 const FIRST_BLOCK_BYTES = 1024;
-/** A larger entry gets memory of its own. */
+/** Larger entries get their own allocation. */
 const MAX_COPIED_BYTES = SMALL_BACKING_BYTES / 4;
 const NO_BLOCK: Buffer = Buffer.alloc(0);
 
 /**
- * Copies small entries that are kept side by side into blocks of memory: one allocation for many. A block is small enough
- * to be kept for a single entry of it; blocks begin small and double, so that a topic with few messages costs little.
+ * Packs small entries into shared blocks to reduce allocations. Blocks are small enough that a single entry can keep
+ * one alive. They start small and double, so nearly empty topics stay cheap.
  */
 export class EntryBlocks {
   #block = NO_BLOCK;
   #used = 0;
 
-  /** The entry with bytes that may be kept; the given object where nothing had to be copied. */
+  /** Returns an entry that is safe to retain, copying only if necessary. */
   own(entry: NewEntry): NewEntry {
     const { bytes, brokerEntryMetadata } = entry;
     if (isOwned(bytes) || bytes.length > MAX_COPIED_BYTES) return ownedEntry(entry);

@@ -1,12 +1,12 @@
 import { decodeMessageMetadata, type MessageMetadata, readPayloadPart } from "@pulsewire/protocol";
 import type { Position } from "../position/position.ts";
 
-/** One stored entry: a message, a batch, a chunk or a marker, byte for byte as it was published. */
+/** A stored message, batch, chunk or marker, exactly as it was published. */
 export class Entry {
   readonly position: Position;
-  /** The payload part of the SEND that published it: checksum part if it had one, metadata size, metadata, payload. */
+  /** The SEND frame's payload part: optional checksum, metadata size, metadata and payload. */
   readonly bytes: Buffer;
-  /** Encoded BrokerEntryMetadata (timestamp, index of its last message); undefined where the broker keeps none. */
+  /** Encoded BrokerEntryMetadata (timestamp and last message index), if enabled. */
   readonly brokerEntryMetadata: Buffer | undefined;
   #metadata: MessageMetadata | undefined;
 
@@ -17,7 +17,7 @@ export class Entry {
     this.#metadata = metadata;
   }
 
-  /** Decoded on first use; it was valid when the entry was published. */
+  /** Decoded lazily. It was validated on publish. */
   get metadata(): MessageMetadata {
     if (this.#metadata === undefined) {
       const part = readPayloadPart(this.bytes, 0, this.bytes.length);
@@ -26,12 +26,12 @@ export class Entry {
     return this.#metadata;
   }
 
-  /** Messages inside: the size of the batch, else 1. */
+  /** The batch size, or 1 if the entry is not a batch. */
   get messageCount(): number {
     return this.metadata.numMessagesInBatch ?? 1;
   }
 
-  /** True for a batch, also for a batch of one. */
+  /** True even for a batch of one. */
   get isBatch(): boolean {
     return this.metadata.numMessagesInBatch !== undefined;
   }

@@ -2,27 +2,27 @@ import type { Position } from "../position/position.ts";
 import type { LedgerInfo } from "./ledger.ts";
 import type { OnStored } from "./storage.ts";
 
-/** A ledger of a chain with the state of its appends. */
+/** A ledger and the state of its appends. */
 export interface ChainLedger {
   readonly id: number;
   readonly createdAtMs: number;
   closedAtMs: number | undefined;
-  /** Entries that count; equal to `appended` when none is on its way to the store. */
+  /** Number of stored entries. Equals `appended` when no append is in flight. */
   confirmed: number;
   appended: number;
-  /** Appends that the store has answered, good or bad. */
+  /** Number of appends that have succeeded or failed. */
   settled: number;
-  /** Set by the first append that failed; it and all after it do not count. */
+  /** Set by the first failed append. All later appends fail too. */
   failure: { readonly fromEntryId: number; readonly error: Error } | undefined;
   /** Bytes of the confirmed entries. */
   sizeBytes: number;
-  /** Confirmed entries of all ledgers before this one. */
+  /** Number of confirmed entries in all earlier ledgers. */
   before: number;
-  /** What the store is given with each append: one function per ledger, not one per entry. */
+  /** Shared by all of the ledger's appends, to avoid allocating a callback per entry. */
   onStored: OnStored;
 }
 
-/** The ledgers of a topic in the order of their ids, and arithmetic of positions over them. Never empty. */
+/** A topic's ledgers in id order, with position arithmetic. Never empty. */
 export class LedgerChain {
   #ledgers: ChainLedger[] = [];
   #sizeBytes = 0;
@@ -31,10 +31,10 @@ export class LedgerChain {
     return this.#ledgers;
   }
 
-  /** The last one: written to, unless the topic is terminated. */
+  /** The last ledger, which receives appends unless the topic is terminated. */
   get current(): ChainLedger {
     const last = this.#ledgers[this.#ledgers.length - 1];
-    if (last === undefined) throw new Error("A chain of ledgers is used before it has any");
+    if (last === undefined) throw new Error("The ledger chain is empty");
     return last;
   }
 
@@ -53,7 +53,6 @@ export class LedgerChain {
     this.#ledgers.push(ledger);
   }
 
-  /** Takes out what `isGone` holds for. */
   remove(isGone: (ledger: ChainLedger) => boolean): void {
     this.#ledgers = this.#ledgers.filter((ledger) => {
       if (!isGone(ledger)) return true;
@@ -63,7 +62,7 @@ export class LedgerChain {
     this.#recount(0);
   }
 
-  /** Counts the next appended entry of a ledger as confirmed. */
+  /** Confirms a ledger's next pending entry. */
   confirm(ledger: ChainLedger, sizeBytes: number): void {
     ledger.confirmed++;
     ledger.sizeBytes += sizeBytes;
@@ -89,7 +88,7 @@ export class LedgerChain {
     return undefined;
   }
 
-  /** First position after the given one that is or will be an entry. */
+  /** Returns the position of the next entry, which may not exist yet. */
   next({ ledgerId, entryId }: Position): Position {
     for (let i = this.#indexAtOrAfter(ledgerId); i < this.#ledgers.length; i++) {
       const ledger = this.#ledgers[i];
@@ -101,7 +100,7 @@ export class LedgerChain {
     return { ledgerId: this.current.id, entryId: this.current.appended };
   }
 
-  /** The last confirmed entry before the given position; (that ledger, -1) where there is none. */
+  /** Returns the previous confirmed entry, or entry -1 of the same ledger if there is none. */
   previous(position: Position): Position {
     const at = this.#rank({ ledgerId: position.ledgerId, entryId: position.entryId - 1 });
     return (at > 0 ? this.entryAt(at - 1) : undefined) ?? { ledgerId: position.ledgerId, entryId: -1 };
@@ -112,7 +111,7 @@ export class LedgerChain {
     return Math.max(this.#rank(upTo) - this.#rank(after), 0);
   }
 
-  /** Position of the confirmed entry that has `index` others before it. */
+  /** Returns the position of the confirmed entry at a zero-based index. */
   entryAt(index: number): Position | undefined {
     if (index < 0 || index >= this.entryCount) return undefined;
     let low = 0;
@@ -123,7 +122,7 @@ export class LedgerChain {
       if (ledger !== undefined && ledger.before <= index) low = middle;
       else high = middle - 1;
     }
-    // Ledgers without entries share their `before` with the next one, so the search ends on the last of them.
+    // An empty ledger has the same `before` as its successor, so the search skips it.
     const ledger = this.#ledgers[low];
     return ledger && { ledgerId: ledger.id, entryId: index - ledger.before };
   }
@@ -140,7 +139,7 @@ export class LedgerChain {
     return ledger.before + Math.min(Math.max(entryId + 1, 0), ledger.confirmed);
   }
 
-  /** Index of the first ledger with this id or a larger one; the number of ledgers where there is none. */
+  /** Returns the number of ledgers if all ids are smaller. */
   #indexAtOrAfter(ledgerId: number): number {
     let low = 0;
     let high = this.#ledgers.length;
@@ -165,7 +164,6 @@ export class LedgerChain {
   }
 }
 
-/** What others may see of a ledger. */
 export function toLedgerInfo(ledger: ChainLedger): LedgerInfo {
   return {
     ledgerId: ledger.id,

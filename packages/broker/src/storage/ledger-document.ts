@@ -2,7 +2,7 @@ import { BrokerError } from "../errors.ts";
 import type { ChainLedger } from "./ledger-chain.ts";
 import type { JsonValue } from "./storage.ts";
 
-/** A ledger as the list of a managed ledger keeps it; without `entries` the store knows how many there are. */
+/** A ledger's persisted metadata. If `entries` is undefined, the count comes from the ledger store. */
 export interface StoredLedger {
   readonly id: number;
   readonly entries: number | undefined;
@@ -10,18 +10,17 @@ export interface StoredLedger {
   readonly closedAtMs: number | undefined;
 }
 
-/** What outlives the process of a managed ledger. */
+/** A managed ledger's persisted state. */
 export interface StoredLedgerList {
   readonly isTerminated: boolean;
   readonly ledgers: readonly StoredLedger[];
 }
 
-/** Where the list of a managed ledger is in the metadata store. */
 export function ledgerListPath(name: string): string {
   return `/managed-ledgers/${name}`;
 }
 
-/** The list as a document. Ledgers that still grow carry no counts. */
+/** Omits the counts of ledgers that are still being written. */
 export function toLedgerDocument(ledgers: readonly ChainLedger[], isTerminated: boolean): JsonValue {
   return {
     ...(isTerminated && { terminated: true }),
@@ -33,10 +32,10 @@ export function toLedgerDocument(ledgers: readonly ChainLedger[], isTerminated: 
   };
 }
 
-/** @throws BrokerError STORAGE_CORRUPT when the document is no list of ledgers */
+/** @throws BrokerError STORAGE_CORRUPT if the document is invalid */
 export function fromLedgerDocument(name: string, document: JsonValue): StoredLedgerList {
   const fail = (): never => {
-    throw new BrokerError("STORAGE_CORRUPT", `The document ${ledgerListPath(name)} is no list of ledgers`);
+    throw new BrokerError("STORAGE_CORRUPT", `The document ${ledgerListPath(name)} is not a valid ledger list`);
   };
   const fields = recordOf(document) ?? fail();
   const ledgers: unknown = fields["ledgers"];

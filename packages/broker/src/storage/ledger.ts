@@ -3,70 +3,73 @@ import type { Position } from "../position/position.ts";
 import type { Entry } from "./entry.ts";
 import type { NewEntry } from "./storage.ts";
 
-/** One ledger of a topic, as admin REST shows it. */
+/** A ledger as reported by the admin API. */
 export interface LedgerInfo {
   readonly ledgerId: number;
   readonly entries: number;
   readonly sizeBytes: number;
-  /** When it was closed, in ms since 1970; undefined for the one that is written to. */
+  /** Epoch milliseconds, or undefined while the ledger is open. */
   readonly closedAtMs: number | undefined;
 }
 
-/** Reads entries in order. Both the ledgers of a topic and its compacted form can be read so. */
+/** Reads entries in order, from a topic's ledgers or its compacted view. */
 export interface EntryReader {
   /**
-   * The first entry at or after `from`; undefined where there is none (yet). Never beyond the last confirmed one.
+   * Returns the first confirmed entry at or after `from`, if any.
    *
-   * @throws BrokerError STORAGE_IO or STORAGE_CORRUPT when a stored entry cannot be read back
+   * @throws BrokerError STORAGE_IO or STORAGE_CORRUPT if the entry cannot be read
    */
   readFrom(from: Position): Entry | undefined;
 }
 
 /**
- * A topic's chain of ledgers ("managed ledger"). Opening one starts a new ledger, as Pulsar does; an empty last ledger is
- * dropped. An entry counts (is readable, is "last confirmed") once the store has confirmed it and all before it.
+ * A topic's sequence of ledgers. As in Pulsar, opening it starts a new ledger and drops an empty last one. An entry
+ * becomes readable once it and all earlier entries are stored.
  */
 export interface ManagedLedger extends EntryReader {
   readonly name: string;
   readonly ledgers: readonly LedgerInfo[];
   readonly sizeBytes: number;
-  /** Entries that can be read. */
+  /** Number of readable entries. */
   readonly entryCount: number;
-  /** Last confirmed entry; (current ledger, -1) where there is none at all. */
+  /** The last confirmed entry, or entry -1 of the current ledger if there is none. */
   readonly lastConfirmed: Position;
   readonly isTerminated: boolean;
   /**
-   * Appends an entry and returns its position at once; `onStored` comes later or before it returns, in the order of the appends, after
-   * `lastConfirmed` has moved. After a failed append, all that follow fail too until the ledger is rolled (done by itself).
+   * Appends an entry and returns its position. `onStored` runs in append order, possibly synchronously, after
+   * `lastConfirmed` has advanced. After a failure, later appends fail until the ledger rolls over automatically.
    */
   append(
     entry: NewEntry,
     metadata: MessageMetadata,
     onStored: (error: Error | undefined, position: Position) => void,
   ): Position;
-  /** The entry at exactly this position. */
   read(position: Position): Entry | undefined;
-  /** Position of the first readable entry; the one the next append will get where there is none. */
+  /** Returns the first readable position, or the next append's position if there are no entries. */
   firstPosition(): Position;
-  /** First position after the given one that is or will be an entry; skips ledger borders and trimmed ledgers. */
+  /**
+   * Returns the position of the next entry, which may not exist yet. Crosses ledger boundaries and skips trimmed
+   * ledgers.
+   */
   next(position: Position): Position;
-  /** The last entry before the given position; (that ledger, -1) where there is none before it. */
+  /** Returns the previous entry, or entry -1 of the same ledger if there is none. */
   previous(position: Position): Position;
   /** Number of entries p with after < p <= upTo. */
   countBetween(after: Position, upTo: Position): number;
-  /** First entry whose predicate holds, by binary search over entries for which it turns from false to true once. */
+  /** Finds the first matching entry by binary search. The predicate must be monotonic. */
   findFirst(predicate: (entry: Entry) => boolean): Position | undefined;
-  /** Closes the present ledger and starts another. */
+  /** Closes the current ledger and starts a new one. */
   roll(): void;
   /**
-   * Deletes closed ledgers, oldest first, as long as their last entry is at or before `upTo` and `mayDelete` holds. Closes the
-   * present one before where it is full, or where the storage is short of room and nobody needs it. Returns bytes freed.
+   * Deletes closed ledgers, oldest first, while they end at or before `upTo` and `mayDelete` returns true. First rolls
+   * over the current ledger if it is full, or if it is fully consumed and storage is low. Returns the number of bytes
+   * freed.
    */
   trim(upTo: Position, mayDelete: (ledger: LedgerInfo) => boolean): number;
-  /** No append is possible afterwards. Returns the last position. */
+  /** Rejects further appends and returns the last position. */
   terminate(): Position;
-  /** Deletes the ledgers and their list. */
+  /** Deletes the ledgers and their metadata. */
   delete(): void;
-  /** Resolves when what was appended is stored; no append afterwards. */
+  /** Rejects further appends. Resolves once pending ones are stored. */
   close(): Promise<void>;
 }

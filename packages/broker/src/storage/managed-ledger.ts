@@ -14,20 +14,19 @@ import type { NewEntry } from "./storage.ts";
 
 type LedgerCore = Pick<BrokerCore, "storage" | "clock" | "config" | "logger">;
 
-/** Callback of an append. */
 type OnAppended = (error: Error | undefined, position: Position) => void;
 
 /** Pulsar's `managedLedgerMaxSizePerLedgerMbs`. */
 const MAX_LEDGER_BYTES = 2048 * 1024 * 1024;
-/** A limited storage gets room back ledger by ledger, so that a ledger may take no more than this share of it. */
+/** Space is reclaimed a ledger at a time, so each ledger is limited to this fraction of the storage. */
 const LEDGERS_PER_STORAGE = 16;
-/** From this share of a limited storage on, trimming also closes the current ledger when nobody needs it. */
+/** Above this storage usage, trimming also closes the current ledger if it is fully consumed. */
 const PRESSURE_SHARE = 0.75;
 
 /**
- * Opens the ledgers of a topic: finds those of before, drops empty ones, starts a new one unless the topic is terminated.
+ * Recovers a topic's ledgers, drops empty ones, and starts a new one unless the topic is terminated.
  *
- * @throws BrokerError STORAGE_CORRUPT when the list of ledgers cannot be read
+ * @throws BrokerError STORAGE_CORRUPT if the ledger list is invalid
  */
 export function openManagedLedger(core: LedgerCore, name: string): ManagedLedger {
   return new StoredManagedLedger(core, name);
@@ -105,7 +104,7 @@ class StoredManagedLedger implements ManagedLedger {
     const recent = this.#recent.get(from.ledgerId, from.entryId);
     if (recent !== undefined) return recent;
     const current = this.#chain.current;
-    // A reader that has everything asks for what the current ledger does not have yet.
+    // Fast path for a reader that has caught up.
     if (from.ledgerId === current.id && from.entryId >= current.confirmed) return undefined;
     const position = this.#chain.firstAtOrAfter(from);
     return position && this.read(position);
@@ -213,7 +212,7 @@ class StoredManagedLedger implements ManagedLedger {
     for (const [i, stored] of list.ledgers.entries()) {
       const extent = stored.entries === undefined ? store.extent(stored.id) : undefined;
       const entries = extent?.entries ?? stored.entries ?? 0;
-      // A terminated topic keeps its last ledger even when it is empty: it has none that is written to.
+      // A terminated topic starts no new ledger, so it keeps its last one even if that is empty.
       if (entries === 0 && !(this.#isTerminated && i === list.ledgers.length - 1)) {
         store.deleteLedger(stored.id);
         continue;
@@ -255,7 +254,7 @@ class StoredManagedLedger implements ManagedLedger {
     );
   }
 
-  /** Everything was read and room is wanted: only a closed ledger can be deleted. */
+  /** Only closed ledgers can be deleted, so reclaiming space may require a rollover. */
   #shouldRollBeforeTrim(upTo: Position): boolean {
     const { current } = this.#chain;
     if (current.confirmed === 0 || current.appended !== current.confirmed) return false;
@@ -276,7 +275,7 @@ class StoredManagedLedger implements ManagedLedger {
   #drop(gone: ReadonlySet<ChainLedger>): void {
     if (gone.size === 0) return;
     this.#chain.remove((ledger) => gone.has(ledger));
-    // The list goes first: a ledger that nothing names is garbage, a named one that is gone would be a hole.
+    // Save the list first. After a crash, an unlisted ledger is just garbage, but a missing one would be a gap.
     this.#save();
     for (const ledger of gone) {
       this.#recent.forget(ledger.id);
@@ -302,7 +301,7 @@ class StoredManagedLedger implements ManagedLedger {
     this.#settle();
   }
 
-  /** Answers the oldest appends for as long as their outcome is known. */
+  /** Runs the callbacks of completed appends, in order. */
   #settle(): void {
     if (this.#isSettling) return;
     this.#isSettling = true;
@@ -326,7 +325,7 @@ class StoredManagedLedger implements ManagedLedger {
       try {
         item.onStored(error, position);
       } catch (thrown) {
-        this.#core.logger.error("A callback of an append threw", { ledger: this.name, error: thrown });
+        this.#core.logger.error("Append callback failed", { ledger: this.name, error: thrown });
       }
     }
     this.#isSettling = false;
@@ -337,14 +336,14 @@ class StoredManagedLedger implements ManagedLedger {
   #afterFailure(failed: ReadonlySet<ChainLedger>): void {
     const gone = new Set<ChainLedger>();
     for (const ledger of failed) {
-      // With answers outstanding the next one comes here again.
+      // If appends are still in flight, this runs again when they complete.
       if (ledger.settled < ledger.appended || ledger.failure === undefined) continue;
       ledger.appended = ledger.confirmed;
       ledger.settled = ledger.confirmed;
       if (ledger !== this.#chain.current) {
         if (isLeftEmpty(ledger)) gone.add(ledger);
       } else if (BrokerError.is(ledger.failure.error) && ledger.failure.error.code === "STORAGE_FULL") {
-        // Refused before anything was written: the ledger goes on. A new one for each refusal would only cost room.
+        // Nothing was written, so the ledger is still usable. Rolling over on each rejection would waste space.
         ledger.failure = undefined;
       }
     }
@@ -354,7 +353,6 @@ class StoredManagedLedger implements ManagedLedger {
   }
 }
 
-/** True for a ledger that ended without an entry and that none can be added to. */
 function isLeftEmpty(ledger: ChainLedger): boolean {
   return ledger.confirmed === 0 && ledger.appended === 0;
 }

@@ -2,13 +2,10 @@ import type { NewEntry } from "./storage.ts";
 
 const NONE = -1;
 
-/**
- * Entries of one ledger in memory. It keeps where their bytes lie, not the objects that were handed in: so many of them
- * would cost the garbage collector more than their bytes.
- */
+/** An in-memory ledger. Stores buffer offsets instead of an object per entry, to reduce garbage collection overhead. */
 export class MemoryLedger {
   sizeBytes = 0;
-  /** Two pieces per entry, its bytes and its broker entry metadata. */
+  /** Two slots per entry: its bytes and its broker entry metadata. */
   readonly #memory: (ArrayBufferLike | undefined)[] = [];
   readonly #offsets: number[] = [];
   readonly #lengths: number[] = [];
@@ -17,7 +14,7 @@ export class MemoryLedger {
     return this.#lengths.length >>> 1;
   }
 
-  /** Adds an entry whose memory it may keep. */
+  /** Retains the entry's memory without copying it. */
   push({ bytes, brokerEntryMetadata }: NewEntry): void {
     this.#pushPiece(bytes);
     this.#pushPiece(brokerEntryMetadata);

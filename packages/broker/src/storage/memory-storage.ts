@@ -4,16 +4,14 @@ import { MemoryLedger } from "./memory-ledger.ts";
 import { ownedEntry, sizeOfEntry } from "./owned-bytes.ts";
 import type { JsonValue, LedgerStore, MetadataStore, NewEntry, OnStored, Storage } from "./storage.ts";
 
-/** Options of {@link createMemoryStorage}. */
 export interface MemoryStorageOptions {
-  /** Bytes that entries may take, bookkeeping included; a publish beyond it is refused. Default: no limit. */
+  /** Maximum total size of entries, including overhead. Further publishes fail. Default: no limit. */
   readonly maxBytes?: number;
 }
 
-// What an entry may cost beside its bytes: its share of the memory that they lie in, and where in it they lie.
+// Estimated cost of an entry's index slots and its share of unused block space.
 const ENTRY_OVERHEAD_BYTES = 256;
 
-/** Keeps everything in memory, for as long as the process lives. */
 export function createMemoryStorage(options: MemoryStorageOptions = {}): Storage {
   return new MemoryStorage(options.maxBytes ?? Number.POSITIVE_INFINITY);
 }
@@ -53,7 +51,7 @@ class MemoryStorage implements Storage, LedgerStore {
     if (this.#isClosed) {
       onStored(new BrokerError("ALREADY_CLOSED", "The storage is closed"));
     } else if (ledger === undefined || ledger.entryCount !== entryId) {
-      const expected = ledger === undefined ? "is unknown" : `goes on with entry ${ledger.entryCount}`;
+      const expected = ledger === undefined ? "is unknown" : `expected entry ${ledger.entryCount}`;
       onStored(new BrokerError("STORAGE_IO", `Entry ${entryId} cannot be stored: ledger ${ledgerId} ${expected}`));
     } else if (this.#usedBytes + cost > this.maxBytes) {
       onStored(
@@ -92,7 +90,6 @@ class MemoryStorage implements Storage, LedgerStore {
   }
 }
 
-/** Documents in memory only. */
 function createMemoryMetadataStore(): MetadataStore {
   const documents = new DocumentTree();
   return {

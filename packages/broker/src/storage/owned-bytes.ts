@@ -1,20 +1,20 @@
 import type { NewEntry } from "./storage.ts";
 
-/** Buffers of Node's own pool are this small; keeping one of them alive for a part of it is not worth a copy. */
+/** Retaining a backing buffer this small, such as one from Node's pool, is cheaper than copying. */
 export const SMALL_BACKING_BYTES: number = 16 * 1024;
 
-/** True where keeping the bytes keeps no more than twice as much memory alive. */
+/** Whether the backing buffer is small, or at most twice the size of the view. */
 export function isOwned(bytes: Buffer): boolean {
   const backing = bytes.buffer.byteLength;
   return backing <= SMALL_BACKING_BYTES || bytes.length * 2 >= backing;
 }
 
-/** The same bytes, copied where keeping them would keep more than twice as much memory alive. */
+/** Copies the bytes if retaining them would keep a much larger buffer alive. */
 export function ownedBytes(bytes: Buffer): Buffer {
   return isOwned(bytes) ? bytes : Buffer.from(bytes);
 }
 
-/** The entry with bytes that may be kept; the given object where nothing had to be copied. */
+/** Returns an entry that is safe to retain, copying only if necessary. */
 export function ownedEntry(entry: NewEntry): NewEntry {
   const bytes = ownedBytes(entry.bytes);
   const brokerEntryMetadata = entry.brokerEntryMetadata && ownedBytes(entry.brokerEntryMetadata);
@@ -23,7 +23,7 @@ export function ownedEntry(entry: NewEntry): NewEntry {
     : { bytes, brokerEntryMetadata };
 }
 
-/** Bytes that an entry counts with in sizes of ledgers and topics. */
+/** The size that counts toward ledger and topic totals. */
 export function sizeOfEntry(entry: NewEntry): number {
   return entry.bytes.length + (entry.brokerEntryMetadata?.length ?? 0);
 }

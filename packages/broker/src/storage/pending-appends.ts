@@ -3,20 +3,19 @@ import type { Position } from "../position/position.ts";
 import type { ChainLedger } from "./ledger-chain.ts";
 import type { NewEntry } from "./storage.ts";
 
-/** An append that its caller has no answer to yet. */
 export interface PendingAppend {
   readonly position: Position;
   readonly ledger: ChainLedger;
   readonly entry: NewEntry;
   readonly metadata: MessageMetadata;
   readonly onStored: (error: Error | undefined, position: Position) => void;
-  /** Why it never went to the store; it waits only for its turn to be told so. */
+  /** Set if the append was rejected before reaching the store. It is queued only to keep callbacks in order. */
   readonly refusal: Error | undefined;
 }
 
 const COMPACT_FROM = 1024;
 
-/** Appends in their order, oldest first. */
+/** A FIFO queue of appends. */
 export class PendingAppends {
   #items: (PendingAppend | undefined)[] = [];
   #head = 0;

@@ -3,10 +3,7 @@ import type { Entry } from "./entry.ts";
 const SLOTS = 256;
 const MAX_BYTES = 1024 * 1024;
 
-/**
- * The newest entries of the current ledger with their decoded metadata, for readers at the tail. Entries come in order;
- * the slot of an entry is its id modulo the number of slots.
- */
+/** A ring buffer of the current ledger's newest entries and their decoded metadata, for tailing readers. */
 export class RecentEntries {
   readonly #slots: (Entry | undefined)[] = Array.from({ length: SLOTS });
   #ledgerId = -1;
@@ -19,7 +16,7 @@ export class RecentEntries {
     return this.#slots[entryId % SLOTS];
   }
 
-  /** Takes the entry after the one added last; an entry of another ledger drops all before it. */
+  /** Adds the next entry. An entry from another ledger clears the cache. */
   add(entry: Entry): void {
     const { ledgerId, entryId } = entry.position;
     if (ledgerId !== this.#ledgerId || entryId !== this.#end) {
@@ -33,7 +30,7 @@ export class RecentEntries {
     this.#end = entryId + 1;
   }
 
-  /** Forgets the entries of a ledger that is deleted. */
+  /** Evicts a deleted ledger's entries. */
   forget(ledgerId: number): void {
     if (ledgerId === this.#ledgerId) this.clear();
   }

@@ -1,9 +1,8 @@
-/** What a {@link MetadataStore} keeps: JSON. */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 
 /**
- * Small documents by path (`/a/b/c`), all in memory: tenants, policies, topics, ledger lists, cursors, schemas.
- * Reads and writes are immediate; {@link MetadataStore.flush} is what makes writes outlive the process.
+ * Stores small documents by path (`/a/b/c`): tenants, policies, topics, ledger lists, cursors and schemas. Reads and
+ * writes are synchronous and in memory. Await {@link MetadataStore.flush} for durability.
  */
 export interface MetadataStore {
   get(path: string): JsonValue | undefined;
@@ -12,55 +11,54 @@ export interface MetadataStore {
   /** Paths below `prefix/`, at any depth, sorted. */
   list(prefix: string): string[];
   /**
-   * Resolves when everything put or deleted before is as durable as the storage makes it; at once in memory. Rejects with
-   * a BrokerError STORAGE_IO when it could not be written; the storage tries again by itself.
+   * Resolves once all earlier changes are durable, or immediately for in-memory storage. Rejects with BrokerError
+   * STORAGE_IO if the write fails, in which case the storage retries automatically.
    */
   flush(): Promise<void>;
 }
 
-/** An entry as it is handed to a {@link LedgerStore}. */
 export interface NewEntry {
   readonly bytes: Buffer;
   readonly brokerEntryMetadata: Buffer | undefined;
 }
 
-/** Called once per append, in the order of the appends of a ledger, with a BrokerError when the entry was not stored. */
+/** Called once per append, in order within each ledger, with a BrokerError on failure. */
 export type OnStored = (error?: Error) => void;
 
-/** Append-only ledgers of entries. Entry ids of a ledger count from 0 without a gap. */
+/** Append-only ledgers. Entry ids are contiguous and start at 0. */
 export interface LedgerStore {
-  /** A number that no ledger of this storage has had, larger than all before. */
+  /** Allocates a unique, increasing id. */
   newLedgerId(): number;
   /**
-   * Stores the next entry of a ledger. The store owns its bytes: it copies what is a small view of a large buffer.
-   * May call back before it returns (memory) or after the bytes are durable (file with fsync).
+   * Stores a ledger's next entry, copying it if it is a small view into a large buffer. Calls back synchronously
+   * (memory) or once the entry is durable (file with fsync).
    */
   append(ledgerId: number, entryId: number, entry: NewEntry, onStored: OnStored): void;
   /**
-   * Undefined where it was deleted or never stored.
+   * Returns undefined if the entry was deleted or never stored.
    *
-   * @throws BrokerError STORAGE_IO or STORAGE_CORRUPT when a stored entry cannot be read back
+   * @throws BrokerError STORAGE_IO or STORAGE_CORRUPT if the entry cannot be read
    */
   read(ledgerId: number, entryId: number): NewEntry | undefined;
-  /** Entries and bytes of a ledger, as found after a restart; zeros for an unknown one. */
+  /** Returns a ledger's entry count and size for recovery, or zeros for an unknown ledger. */
   extent(ledgerId: number): { readonly entries: number; readonly sizeBytes: number };
   deleteLedger(ledgerId: number): void;
 }
 
-/** Where a broker keeps its state. One broker (or one embedded cluster) per storage. */
+/** Holds the state of one broker or embedded cluster. */
 export interface Storage {
   readonly metadata: MetadataStore;
   readonly ledgers: LedgerStore;
-  /** Bytes of all entries, and the limit that appends are refused at (Infinity for none). */
+  /** Total size of all entries. Appends fail at `maxBytes`, which may be Infinity. */
   readonly usedBytes: number;
   readonly maxBytes: number;
-  /** Called by a store that is near its limit: release what no subscription needs, then it looks again. */
+  /** Called before an append would exceed the limit, to give the broker a chance to free space. */
   onPressure: (() => void) | undefined;
   /**
-   * From this instant on nothing is written, as if the process had been killed: what waits is lost, and its callers are told.
-   * {@link Storage.close} then only releases files. Absent where nothing outlives the process anyway.
+   * Simulates a crash: stops writing immediately and fails pending writes. {@link Storage.close} then only releases
+   * files. In-memory storage does not implement it.
    */
   halt?(): void;
-  /** Makes everything durable and releases files. */
+  /** Flushes all data and releases files. */
   close(): Promise<void>;
 }

@@ -7,23 +7,22 @@ import type { Cursor } from "./cursor/cursor.ts";
 import type { Dispatcher } from "./dispatch/dispatcher.ts";
 import { toPosition } from "./protocol-positions.ts";
 
-/** What acknowledging works on. */
 export interface AcknowledgementTarget {
   readonly cursor: Cursor;
   readonly dispatcher: Dispatcher | undefined;
   readonly batchIndexAckEnabled: boolean;
-  /** Makes the place for acknowledgements of transactions when the first comes. */
+  /** Creates the pending ack store on first use. */
   openPendingAcks(): PendingAcks;
 }
 
-/** The transaction that an ACK belongs to: both numbers are there then, also when they are 0. */
+/** An ACK is transactional if both id fields are present, even if they are 0. */
 export function txnOf({ txnidMostBits, txnidLeastBits }: CommandAck): TxnId | undefined {
   return txnidMostBits === undefined || txnidLeastBits === undefined
     ? undefined
     : { mostBits: txnidMostBits, leastBits: txnidLeastBits };
 }
 
-/** Applies an ACK without transaction. What names nothing, or nothing any more, is passed over in silence, as Pulsar does. */
+/** Applies a non-transactional ACK. Like Pulsar, silently ignores unknown and stale ids. */
 export function applyAck(target: AcknowledgementTarget, consumer: Consumer, ack: CommandAck): void {
   const ids = ack.messageId ?? [];
   if (ack.ackType === AckType.Cumulative) {
@@ -52,9 +51,8 @@ function applyIndividual(target: AcknowledgementTarget, consumer: Consumer, id: 
 }
 
 /**
- * Takes an ACK into a transaction.
- * @throws ServerFailure TransactionConflict, also for what is acknowledged for good already; NotAllowedError for a
- *   cumulative one where every message is acknowledged by itself
+ * Adds an ACK to a transaction. Ignores a cumulative ACK from a Shared or Key_Shared consumer.
+ * @throws ServerFailure TransactionConflict, including if the message is already acknowledged
  */
 export function applyTransactionAck(
   target: AcknowledgementTarget,

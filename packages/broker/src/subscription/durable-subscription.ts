@@ -8,9 +8,9 @@ import { markDeleteBefore } from "./start-position.ts";
 import type { Subscription } from "./subscription.ts";
 
 /**
- * Makes a new stored subscription of a topic; the topic keeps it.
- * @param start the first entry it is to get
- * @param readCompacted its first consumer also wants the compacted entries before the topic's first
+ * Creates and stores a durable subscription. The caller registers it with the topic.
+ * @param start the first entry to deliver
+ * @param readCompacted whether to include compacted entries that precede the topic's first entry
  */
 export function createDurableSubscription(
   core: SubscriptionCore,
@@ -26,18 +26,18 @@ export function createDurableSubscription(
   return subscription;
 }
 
-/** Finds the stored subscriptions of a topic that has just been loaded. What cannot be read is left where it is and logged. */
+/** Loads a topic's durable subscriptions. Logs and skips unreadable cursors without deleting them. */
 export function openDurableSubscriptions(core: SubscriptionCore, topic: PersistentTopic): Subscription[] {
   const { metadata } = core.storage;
   const prefix = cursorsPath(topic.name);
   const subscriptions: Subscription[] = [];
   for (const path of metadata.list(prefix)) {
     const encoded = path.slice(prefix.length + 1);
-    // Deeper paths belong to topics of the old form, whose names go on after a slash.
+    // Deeper paths belong to topics with legacy names, which have an extra segment.
     if (encoded.includes("/")) continue;
     try {
       const document = fromCursorJson(metadata.get(path));
-      if (document === undefined) throw new Error("it is no cursor document");
+      if (document === undefined) throw new Error("invalid cursor document");
       const name = decodeURIComponent(encoded);
       const { state, properties, isReplicated, pendingAcks } = document;
       const subscription = new PersistentSubscription(core, topic, name, true, state, properties);
@@ -45,7 +45,7 @@ export function openDurableSubscriptions(core: SubscriptionCore, topic: Persiste
       if (pendingAcks.length > 0) subscription.openPendingAcks().restore(pendingAcks);
       subscriptions.push(subscription);
     } catch (error) {
-      core.logger.error("a stored cursor cannot be read", { path, error });
+      core.logger.error("failed to load cursor", { path, error });
     }
   }
   return subscriptions;

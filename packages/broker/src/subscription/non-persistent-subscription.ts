@@ -17,10 +17,10 @@ import type { AttachedConsumer, NonPersistentSubscription } from "./subscription
 import { EMPTY_SUBSCRIPTION_STATS } from "./subscription-stats.ts";
 import { checkSameMode, checkSubscribeRequest, type SharingMode, sharingModeOf } from "./subscription-type.ts";
 
-// A holder that is found dead again and again while its place stays taken is given up on.
+// Limits retries when the exclusive slot is still taken after closing a dead consumer.
 const MAX_LIVENESS_CHECKS = 5;
 
-/** Makes a subscription of a topic that is not stored; the topic keeps it. */
+/** The caller registers the subscription with the topic. */
 export function createNonPersistentSubscription(
   core: SubscriptionCore,
   topic: Topic,
@@ -29,7 +29,7 @@ export function createNonPersistentSubscription(
   return new LossySubscription(core, topic, name);
 }
 
-/** Sends each message to a consumer that has permits, else drops it: there is no cursor, no backlog, no acknowledgement. */
+/** Sends each message to a consumer with permits, or drops it. Has no cursor, backlog or acknowledgements. */
 class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
   readonly name: string;
   readonly isDurable = false;
@@ -129,7 +129,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
 
   redeliver(_consumer: Consumer, _ids: readonly MessageIdData[]): void {}
 
-  /** Apache Pulsar says yes too: there is no place to go to, and nobody is disconnected. */
+  /** As in Apache Pulsar, succeeds without doing anything or disconnecting consumers. */
   async seek(): Promise<void> {}
 
   unsubscribe(consumer: Consumer, force: boolean): void {
@@ -226,7 +226,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     if (this.#isClosed) throw new ServerFailure(ServerError.ServiceNotReady, "Subscription is fenced");
   }
 
-  /** Chooses the active consumer anew and tells all. True when it is another one. */
+  /** Reselects the active consumer and notifies Failover consumers. Returns true if it changed. */
   #pick(): boolean {
     const type = this.#mode?.type;
     if (type !== "Exclusive" && type !== "Failover") return false;

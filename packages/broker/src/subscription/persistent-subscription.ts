@@ -30,8 +30,8 @@ import {
 type AckWords = readonly (number | bigint)[];
 
 /**
- * A subscription of a stored topic. It owns the cursor and the consumers and applies what both clients and operators ask
- * for; which message goes to whom is up to the dispatcher of the type that its consumers have.
+ * A subscription on a persistent topic. Owns the cursor and consumers, handles client and admin operations, and
+ * delegates delivery to a dispatcher.
  */
 export class PersistentSubscription implements ConsumerOwner, DispatchHost, AcknowledgementTarget {
   readonly core: SubscriptionCore;
@@ -40,10 +40,10 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   readonly isDurable: boolean;
   readonly cursor: Cursor;
   readonly batchIndexAckEnabled: boolean;
-  /** When something was expired last; 0 for never. */
+  /** When messages last expired, or 0 if none have. */
   lastExpireMs = 0;
   totalExpired = 0;
-  /** When a consumer asked for messages last, and when the mark-delete position moved; 0 for never. */
+  /** The times of the last FLOW and the last mark-delete advance, or 0 if there was none. */
   lastFlowMs = 0;
   lastMarkDeleteMs = 0;
   #dispatcher: Dispatcher | undefined;
@@ -90,7 +90,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     }
   }
 
-  /** Stores a new subscription at once, so that it is there after a crash. */
+  /** Writes the cursor immediately so that it survives a crash. */
   persist(): void {
     this.#store?.changed();
     this.#store?.write();
@@ -116,7 +116,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     return this.#properties;
   }
 
-  /** Whether a consumer has ever asked for the subscription to be replicated. There is no other cluster, so it is only told. */
+  /** Whether any consumer has requested replication. Only reported in stats, because there is no other cluster. */
   get isReplicated(): boolean {
     return this.#isReplicated;
   }
@@ -156,7 +156,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
       if (this.#mode === undefined || !isSameMode(this.#mode, mode)) {
         if (this.#dispatcher !== undefined) {
           this.#dispatcher.close();
-          // What it had sent and nobody acknowledged: the next one knows nothing of that.
+          // The new dispatcher does not know about the old one's unacknowledged entries.
           this.cursor.rewind();
         }
         this.#dispatcher = undefined;
@@ -168,7 +168,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     const dispatcher = this.#dispatcher;
     await dispatcher.addConsumer(consumer);
     const { subscriptionProperties } = request;
-    // As in Pulsar, a consumer may name them where nobody has before.
+    // As in Pulsar, a consumer can set the properties only if there are none yet.
     if (Object.keys(this.#properties).length === 0 && Object.keys(subscriptionProperties).length > 0) {
       this.setProperties(subscriptionProperties);
     }
@@ -227,7 +227,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     this.#checkOpen();
     if ("publishTimeMs" in target) this.reset(target);
     else this.#resetTo(toPosition(target), target.ackSet);
-    // Whoever is told of success finds the place again, also after a crash.
+    // Make the new position durable before reporting success.
     if (this.isDurable) await this.core.storage.metadata.flush();
   }
 
@@ -237,7 +237,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
       throw new ServerFailure(ServerError.MetadataError, "Unconnected or shared consumer attempting to unsubscribe");
     }
     this.detach(consumer);
-    // A subscription that is not stored went with its last consumer.
+    // A non-durable subscription was already deleted along with its last consumer.
     if (this.topic.subscriptions.get(this.name) === this) this.topic.deleteSubscription(this.name, true);
   }
 
@@ -331,7 +331,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     return persistentInternalStats(this);
   }
 
-  /** Accepted means stored here: the transaction may be committed after a restart. */
+  /** Stores the ack before resolving, because the transaction may be committed after a restart. */
   async #acknowledgeInTransaction(consumer: Consumer, ack: CommandAck, txn: TxnId): Promise<void> {
     try {
       applyTransactionAck(this, consumer, ack, txn);
@@ -344,7 +344,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   #commitAck({ ledgerId, entryId }: Position, ackSet: AckWords): void {
     if (ackSet.length === 0) this.cursor.acknowledge(ledgerId, entryId);
     else this.cursor.acknowledgeBatch(ledgerId, entryId, ackSet);
-    // A batch that was acknowledged in parts is still pending with its consumer, which blocks its key on Key_Shared.
+    // A batch acknowledged in parts is still pending on its consumer, which blocks its key on Key_Shared.
     if (this.cursor.isAcknowledged(ledgerId, entryId)) {
       this.#dispatcher?.onAcknowledged(undefined, ledgerId, entryId, 0, true);
     }
@@ -354,7 +354,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     if (this.#isClosed) throw new ServerFailure(ServerError.ServiceNotReady, "Subscription is fenced");
   }
 
-  /** All leave before any is told: nothing is to go to one that is told next. */
+  /** Detaches all consumers before notifying any, so that nothing is redelivered to one that is about to close. */
   #disconnectAll(): void {
     const consumers = this.#dispatcher?.removeAll() ?? [];
     for (const consumer of consumers) consumer.isAttached = false;
@@ -363,7 +363,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     if (consumers.length > 0) this.#lastActiveMs = this.core.clock.now();
   }
 
-  /** Moves over entries, acknowledged or not. */
+  /** Skips entries whether or not they are acknowledged. */
   #jumpTo(position: Position): void {
     this.cursor.moveTo(position);
     this.#dispatcher?.onMarkDeleteJump(this.cursor.markDeletePosition);

@@ -1,7 +1,7 @@
 import type { MessageIdData } from "@pulsewire/protocol";
 import { EARLIEST, LATEST, type Position } from "../position/position.ts";
 
-/** Position that an id of the protocol names; ids beyond what a broker gives out are before or after everything. */
+/** Converts a message id to a position, clamping ids outside the safe integer range. */
 export function toPosition({ ledgerId, entryId }: Pick<MessageIdData, "ledgerId" | "entryId">): Position {
   if (typeof ledgerId === "bigint") return ledgerId < 0n ? EARLIEST : LATEST;
   if (typeof entryId === "bigint") {

@@ -3,15 +3,12 @@ import type { Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { ManagedLedger } from "../storage/ledger.ts";
 
-/** First entry published at or after a moment; undefined where all are older. */
+/** Returns the first entry published at or after `timeMs`, if any. */
 export function firstPublishedFrom(ledger: ManagedLedger, timeMs: number): Position | undefined {
   return ledger.findFirst((entry) => publishTimeOf(entry) >= timeMs);
 }
 
-/**
- * When the broker took an entry, where it has noted that; else when its producer says that it was published. 0 where nobody
- * can read it.
- */
+/** Returns the broker timestamp, falling back to the producer's publish time, or 0 if the entry is unreadable. */
 export function publishTimeOf(entry: Entry): number {
   try {
     const { brokerEntryMetadata } = entry;

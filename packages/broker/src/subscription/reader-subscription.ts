@@ -7,8 +7,8 @@ import { markDeleteBefore } from "./start-position.ts";
 import type { Subscription } from "./subscription.ts";
 
 /**
- * Makes a subscription that is not stored, as readers use it: it begins where its first consumer asks for and goes with its
- * last. The entry at the start position is sent, whole; leaving out what comes before the wanted message is up to the client.
+ * Creates a non-durable subscription, which is deleted when its last consumer leaves. The entry at the start position
+ * is delivered in full, and the client skips any messages before the requested one.
  */
 export function createReaderSubscription(
   core: SubscriptionCore,

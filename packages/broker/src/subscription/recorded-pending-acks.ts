@@ -16,7 +16,7 @@ interface TxnRecord {
   cumulative: PendingRecord | undefined;
 }
 
-/** Pending acknowledgements that can be written down and found again, as open transactions outlive a topic's unloading. */
+/** Makes pending acknowledgements serializable, because open transactions survive a topic unload. */
 export class RecordedPendingAcks implements PendingAcks {
   readonly #pending: PendingAcks;
   readonly #records = new Map<string, TxnRecord>();
@@ -48,7 +48,7 @@ export class RecordedPendingAcks implements PendingAcks {
     return this.#pending.end(txn);
   }
 
-  /** One item per transaction; 64-bit numbers as text. */
+  /** Returns one item per transaction, with 64-bit integers as strings. */
   toJson(): JsonValue[] {
     return Array.from(this.#records.values(), ({ txn, individual, cumulative }) => ({
       mostBits: String(txn.mostBits),
@@ -58,7 +58,7 @@ export class RecordedPendingAcks implements PendingAcks {
     }));
   }
 
-  /** Takes in what {@link RecordedPendingAcks.toJson} gave. */
+  /** Restores the output of {@link RecordedPendingAcks.toJson}. */
   restore(items: readonly JsonValue[]): void {
     for (const item of items) {
       if (typeof item !== "object" || item === null || !("mostBits" in item)) continue;
@@ -99,7 +99,7 @@ function listOf(json: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(json) ? json : [];
 }
 
-/** The canonical form of the protocol's 64-bit numbers: a bigint only where a number cannot hold the value. */
+/** Parses a 64-bit integer into its canonical form: a number if safe, otherwise a bigint. */
 function toNumber(json: JsonValue | undefined): number | bigint {
   const value = BigInt(typeof json === "string" ? json : 0);
   const number = Number(value);

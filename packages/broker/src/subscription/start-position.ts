@@ -2,8 +2,8 @@ import { comparePositions, EARLIEST, type Position } from "../position/position.
 import type { ManagedLedger } from "../storage/ledger.ts";
 
 /**
- * Mark-delete position with which a cursor begins at a place: the entry before it. Places outside of the topic mean its ends,
- * but before a topic's first entry there may be its compacted ones.
+ * Returns the mark-delete position that makes `start` the next entry. Clamps to the topic's bounds, except that
+ * compacted entries may precede its first entry.
  */
 export function markDeleteBefore(
   ledger: ManagedLedger,

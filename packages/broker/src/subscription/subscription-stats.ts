@@ -7,7 +7,7 @@ import type { StatsDemand } from "./subscription.ts";
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
-/** What Pulsar's SubscriptionStats have, where there is nothing to tell: its clients take a number that is missing for 0, others do not. */
+/** Defaults for SubscriptionStats. Pulsar's clients treat missing numbers as 0, but other clients do not. */
 export const EMPTY_SUBSCRIPTION_STATS: JsonObject = {
   msgRateOut: 0,
   msgThroughputOut: 0,
@@ -57,7 +57,7 @@ export const EMPTY_SUBSCRIPTION_STATS: JsonObject = {
   replicated: false,
 };
 
-/** A subscription as Pulsar's SubscriptionStats show it. */
+/** Returns stats in Pulsar's SubscriptionStats format. */
 export function persistentStats(subscription: PersistentSubscription, demand: StatsDemand): JsonObject {
   const { cursor, dispatcher, consumers, core, mode, sent } = subscription;
   const now = core.clock.now();
@@ -105,7 +105,7 @@ export function persistentStats(subscription: PersistentSubscription, demand: St
   };
 }
 
-/** The cursor as it stands in `cursors` of the topic's internal stats. */
+/** Returns this subscription's entry in `cursors` of the topic's internal stats. */
 export function persistentInternalStats({ cursor, consumers, topic }: PersistentSubscription): JsonObject {
   const ranges: string[] = [];
   cursor.individuallyDeleted.forEachRange((ledgerId, start, end) => {
@@ -113,7 +113,7 @@ export function persistentInternalStats({ cursor, consumers, topic }: Persistent
   });
   const { markDeletePosition, readPosition } = cursor;
   const { ledger } = topic;
-  // Somebody would be sent the next message that is published.
+  // A consumer is caught up and ready for the next message.
   const isWaiting =
     comparePositions(readPosition, ledger.lastConfirmed) > 0 && consumers.some(({ permits }) => permits > 0);
   return {
@@ -127,7 +127,7 @@ export function persistentInternalStats({ cursor, consumers, topic }: Persistent
     lastLedgerSwitchTimestamp: "",
     state: "Open",
     active: consumers.length > 0,
-    // Pulsar counts the one to be read next too, be it there or not.
+    // Pulsar also counts the next entry to read, whether or not it exists.
     numberOfEntriesSinceFirstNotAckedMessage:
       ledger.countBetween(markDeletePosition, ledger.previous(readPosition)) + 1,
     totalNonContiguousDeletedMessagesRange: cursor.individuallyDeleted.rangeCount,
@@ -137,13 +137,13 @@ export function persistentInternalStats({ cursor, consumers, topic }: Persistent
   };
 }
 
-/** When the first message after the mark-delete position was published; -1 where there is none. */
+/** Returns the publish time of the first entry after the mark-delete position, or -1. */
 function earliestPublishTime({ cursor, topic }: PersistentSubscription): number {
   const entry = topic.ledger.readFrom(topic.ledger.next(cursor.markDeletePosition));
   return entry === undefined ? -1 : publishTimeOf(entry);
 }
 
-/** Bytes after the mark-delete position, estimated from the average size of an entry, as Pulsar does. */
+/** Estimates the backlog size from the average entry size, as Pulsar does. */
 function estimatedBytes({ cursor, topic }: PersistentSubscription): number {
   const { ledger } = topic;
   if (cursor.backlog === 0 || ledger.entryCount === 0) return 0;

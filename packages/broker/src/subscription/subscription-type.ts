@@ -2,7 +2,7 @@ import { type KeySharedMeta, KeySharedMode, ServerError } from "@pulsewire/proto
 import { ServerFailure } from "../server-failure.ts";
 import type { SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
 
-/** How the consumers of a subscription share it: what all of them have to agree on. */
+/** The settings that all of a subscription's consumers must agree on. */
 export interface SharingMode {
   readonly type: SubscriptionType;
   /** For Key_Shared. */
@@ -10,7 +10,7 @@ export interface SharingMode {
   readonly allowOutOfOrderDelivery: boolean;
 }
 
-/** The mode that a consumer asks for; a policy that is not given means AUTO_SPLIT. */
+/** The Key_Shared mode defaults to AUTO_SPLIT. */
 export function sharingModeOf(type: SubscriptionType, meta: KeySharedMeta | undefined): SharingMode {
   const isKeyShared = type === "Key_Shared";
   return {
@@ -24,7 +24,7 @@ export function isSameMode(a: SharingMode, b: SharingMode): boolean {
   return a.type === b.type && a.isSticky === b.isSticky && a.allowOutOfOrderDelivery === b.allowOutOfOrderDelivery;
 }
 
-/** @throws ServerFailure ConsumerBusy when consumers that are there share the subscription in another way */
+/** @throws ServerFailure ConsumerBusy if the existing consumers use a different mode */
 export function checkSameMode(active: SharingMode, connecting: SharingMode): void {
   if (active.type !== connecting.type) {
     throw busy(
@@ -45,7 +45,7 @@ export function checkSameMode(active: SharingMode, connecting: SharingMode): voi
   }
 }
 
-/** @throws ServerFailure NotAllowedError, ConsumerAssignError for what no subscription of the type can do */
+/** @throws ServerFailure NotAllowedError or ConsumerAssignError if the options are invalid for the subscription type */
 export function checkSubscribeRequest({ type, readCompacted, keySharedMeta }: SubscribeRequest): void {
   const takesAll = type === "Exclusive" || type === "Failover";
   if (readCompacted && !takesAll) {

@@ -7,7 +7,7 @@ import type { SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
 import type { Sent } from "./sent.ts";
 
-/** A consumer as its connection's handlers see it. */
+/** The consumer interface used by command handlers. */
 export interface AttachedConsumer {
   readonly connection: ClientConnection;
   readonly consumerId: number | bigint;
@@ -16,75 +16,72 @@ export interface AttachedConsumer {
   /** FLOW. @throws ServerFailure for 0 permits, which closes the connection */
   flow(permits: number): void;
   /**
-   * ACK. Undefined where it is accepted at once, which all but those of transactions are; these reject with ServerFailure
-   * (TransactionConflict, ...) and resolve when they are accepted.
+   * Returns undefined for a regular ACK, which is applied immediately. For a transactional ACK, returns a promise that
+   * resolves once it is accepted or rejects with a ServerFailure such as TransactionConflict.
    */
   acknowledge(ack: CommandAck): Promise<void> | undefined;
-  /** REDELIVER_UNACKNOWLEDGED_MESSAGES; no ids means all of this consumer. */
+  /** With no ids, redelivers all of this consumer's unacknowledged messages. */
   redeliver(ids: readonly MessageIdData[], consumerEpoch: number | bigint | undefined): void;
-  /** Moves the subscription; disconnects all its consumers, this one included, before it resolves. */
+  /** Moves the cursor. Disconnects all of the subscription's consumers, including this one, before resolving. */
   seek(target: MessageIdData | { readonly publishTimeMs: number }): Promise<void>;
-  /** @throws ServerFailure MetadataError when others are attached and not `force` */
+  /** @throws ServerFailure MetadataError if other consumers are attached and `force` is false */
   unsubscribe(force: boolean): void;
-  /** CLOSE_CONSUMER of the client, or its connection's end. */
+  /** Called when the client sends CLOSE_CONSUMER or disconnects. */
   close(): void;
-  /** Sends CLOSE_CONSUMER to the client and forgets it; what it had unacknowledged goes to others. */
+  /** Sends CLOSE_CONSUMER, removes the consumer and redelivers its unacknowledged messages to others. */
   disconnect(): void;
-  /** CONSUMER_STATS. */
   consumerStats(requestId: number | bigint): CommandConsumerStatsResponse;
 }
 
-/** What statistics tell only where somebody asks for it. */
+/** Stats that are computed only on request. */
 export interface StatsDemand {
-  /** When the oldest message of the backlog was published. */
+  /** Includes the publish time of the oldest message in the backlog. */
   readonly earliestTimeInBacklog?: boolean | undefined;
 }
 
-/** A subscription of a topic, stored or not. */
 export interface Subscription {
   readonly name: string;
   readonly isDurable: boolean;
-  /** Type of the consumers that are or last were attached; undefined before the first. */
+  /** The type used by the current or most recent consumers. Undefined until a consumer connects. */
   readonly type: SubscriptionType | undefined;
   readonly consumers: readonly AttachedConsumer[];
   readonly properties: Readonly<Record<string, string>>;
-  /** All before and at this are acknowledged. Non-persistent topics have none: (-1, -1). */
+  /** Everything up to and including this position is acknowledged. (-1, -1) on non-persistent topics. */
   readonly markDeletePosition: Position;
-  /** Messages not acknowledged, counted as Pulsar's `msgBacklog` does: entries. */
+  /** Number of unacknowledged entries, like Pulsar's `msgBacklog`. */
   readonly backlog: number;
-  /** When the last consumer left or an acknowledgement came, for the expiry of subscriptions. */
+  /** The last time a consumer connected, disconnected or acknowledged. Used for subscription expiry. */
   readonly lastActiveMs: number;
-  /** To all consumers that there ever were. */
+  /** Totals across current and past consumers. */
   readonly sent: Sent;
   /** @throws ServerFailure ConsumerBusy, ConsumerAssignError, ... */
   addConsumer(request: SubscribeRequest): Promise<AttachedConsumer>;
-  /** Entries have become readable. Cheap; called for each append. */
+  /** Called after every append, so it must be cheap. */
   onReadable(): void;
-  /** The topic was terminated: consumers are told when they have everything. */
+  /** Notifies consumers of the topic's termination once the backlog is empty. */
   onTerminated(): void;
   setProperties(properties: Readonly<Record<string, string>>): void;
-  /** Admin: moves the cursor over all entries, over `count` of them, to a position, or to a publish time. */
   clearBacklog(): void;
   skip(count: number): void;
   reset(target: Position | { readonly publishTimeMs: number }): void;
-  /** Acknowledges everything published before this moment. True when something was expired. */
+  /** Acknowledges everything published before this time. Returns true if any messages expired. */
   expireBefore(publishTimeMs: number): boolean;
-  /** Sends CLOSE_CONSUMER to all consumers and forgets them. */
+  /** Sends CLOSE_CONSUMER to all consumers and removes them. */
   disconnect(): void;
-  /** Disconnects all and writes the cursor to the storage. */
+  /** Disconnects all consumers and saves the cursor. */
   close(): Promise<void>;
-  /** Disconnects all and deletes the cursor. */
+  /** Disconnects all consumers and deletes the cursor. */
   delete(): void;
   /** Ends a transaction for this subscription: applies or releases its acknowledgements. */
   endTransaction(txn: TxnId, action: "commit" | "abort"): void;
-  /** As in `subscriptions` of the topic's stats. */
+  /** Returns this subscription's entry in `subscriptions` of the topic's stats. */
   stats(demand?: StatsDemand): { readonly [key: string]: JsonValue };
-  /** As in `cursors` of the topic's internal stats. */
+  /** Returns this subscription's entry in `cursors` of the topic's internal stats. */
   internalStats(): { readonly [key: string]: JsonValue };
 }
 
-/** A subscription of a topic that stores nothing: it passes on what is published while it is. */
+/** Forwards messages as they are published, without storing them. */
 export interface NonPersistentSubscription extends Subscription {
-  /** Sends an entry to the consumers that are to get it and have permits; what nobody can take is dropped and counted. */
+  /** Sends an entry to an eligible consumer with permits, or counts it as dropped. */
   onPublished(entry: Entry): void;
 }

@@ -5,21 +5,21 @@ import type { BrokerFaults } from "../faults/broker-faults.ts";
 import type { InspectedTopics } from "../inspect/inspected-topics.ts";
 import type { BrokerOptions } from "../options/broker-options.ts";
 
-/** Registers a function that the test framework runs at the beginning or the end. */
+/** Registers a setup or teardown function with a test framework. */
 export type TestHook = (run: () => Promise<void>) => unknown;
 
 /**
- * The hooks of a test framework: `{ beforeAll, afterAll }` or `{ beforeEach, afterEach }` of vitest and Jest,
- * `{ before, after }` or `{ beforeEach, afterEach }` of node:test and Mocha.
+ * A pair of test framework hooks: `{ beforeAll, afterAll }` for Vitest and Jest, `{ before, after }` for node:test and
+ * Mocha, or `{ beforeEach, afterEach }` for any of them.
  */
 export type TestHooks =
   | { readonly beforeAll: TestHook; readonly afterAll: TestHook }
   | { readonly before: TestHook; readonly after: TestHook }
   | { readonly beforeEach: TestHook; readonly afterEach: TestHook };
 
-/** A broker that a test framework starts and ends. All of this is to be used inside tests and hooks only. */
+/** A broker that the test framework starts and stops. Use it only inside tests and hooks. */
 export interface BrokerFixture {
-  /** The broker itself. @throws BrokerError ALREADY_CLOSED before it has started and after it has ended */
+  /** The running broker. @throws BrokerError ALREADY_CLOSED before setup or after teardown */
   readonly broker: EmbeddedBroker;
   /** `pulsar://host:port` */
   readonly serviceUrl: string;
@@ -28,17 +28,17 @@ export interface BrokerFixture {
   readonly topics: InspectedTopics;
   readonly faults: BrokerFaults;
   /**
-   * A topic name that no other test uses: `persistent://public/default/<name>-<unique>`. Nothing is created.
+   * Returns a unique topic name, `persistent://public/default/<name>-<unique>`, without creating the topic.
    *
-   * @param name letters, digits, `-`, `_` and `.`; default `topic`
+   * @param name may contain letters, digits, `-`, `_` and `.`. Default: `topic`.
    */
   topic(name?: string): string;
 }
 
 /**
- * Gives a test file a broker of its own: `const broker = useEmbeddedBroker({ beforeAll, afterAll });`
+ * Runs a dedicated broker for a test file: `const broker = useEmbeddedBroker({ beforeAll, afterAll });`
  *
- * @param options as of `EmbeddedBroker.start`
+ * @param options passed to `EmbeddedBroker.start`
  */
 export function useEmbeddedBroker(hooks: TestHooks, options: BrokerOptions = {}): BrokerFixture {
   let broker: EmbeddedBroker | undefined;
@@ -47,7 +47,7 @@ export function useEmbeddedBroker(hooks: TestHooks, options: BrokerOptions = {})
     if (broker !== undefined) return broker;
     throw new BrokerError(
       "ALREADY_CLOSED",
-      "the broker runs inside tests and hooks only, not while tests are collected",
+      "the broker is only available inside tests and hooks, not during test collection",
     );
   };
   const [begin, end] = pairOf(hooks);
@@ -79,7 +79,7 @@ export function useEmbeddedBroker(hooks: TestHooks, options: BrokerOptions = {})
       if (!/^[\w.-]+$/.test(name)) {
         throw new BrokerError(
           "INVALID_OPTIONS",
-          `${JSON.stringify(name)} is no name: letters, digits, -, _ and . only`,
+          `invalid topic name ${JSON.stringify(name)}: use only letters, digits, "-", "_" and "."`,
         );
       }
       return `persistent://public/default/${name}-${++topics}-${randomBytes(4).toString("hex")}`;

@@ -5,7 +5,6 @@ import type { ManagedLedger } from "../storage/ledger.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import { bytesAfter } from "./retention.ts";
 
-/** What the quota looks at and acts on. */
 export interface QuotaTopic {
   readonly ledger: ManagedLedger;
   readonly policies: Policies;
@@ -14,11 +13,11 @@ export interface QuotaTopic {
 }
 
 const TYPES: readonly BacklogQuotaType[] = ["destination_storage", "message_age"];
-/** Eviction goes down to this share of the limit, as Pulsar does. */
+/** As in Pulsar, eviction shrinks the backlog to this fraction of the limit. */
 const EVICTION_TARGET = 0.9;
 const EXCEPTION = "org.apache.pulsar.broker.service.BrokerServiceException$TopicBacklogQuotaExceededException";
 
-/** Applies the backlog quotas of a topic's policies. */
+/** Enforces a topic's backlog quotas. */
 export class BacklogQuotas {
   readonly #topic: QuotaTopic;
 
@@ -26,12 +25,12 @@ export class BacklogQuotas {
     this.#topic = topic;
   }
 
-  /** Limit by bytes; -1 for none. */
+  /** -1 if unlimited. */
   get limitBytes(): number {
     return this.#quota("destination_storage")?.limitSize ?? -1;
   }
 
-  /** Limit by age in seconds; -1 for none. */
+  /** -1 if unlimited. */
   get limitSeconds(): number {
     return this.#quota("message_age")?.limitTime ?? -1;
   }
@@ -42,7 +41,7 @@ export class BacklogQuotas {
     return slowest === undefined ? 0 : bytesAfter(this.#topic.ledger, slowest.markDeletePosition);
   }
 
-  /** Publish time of the oldest unacknowledged message; undefined where there is none. */
+  /** Returns the publish time and subscription of the oldest unacknowledged message, if any. */
   oldestBacklog(): { readonly publishTimeMs: number; readonly subscription: string } | undefined {
     const slowest = this.#slowest();
     if (slowest === undefined) return undefined;
@@ -51,7 +50,9 @@ export class BacklogQuotas {
     return entry && { publishTimeMs: Number(entry.metadata.publishTime), subscription: slowest.name };
   }
 
-  /** @throws ServerFailure ProducerBlockedQuotaExceededError or ...Exception, by the policy of an exceeded quota */
+  /**
+   * @throws ServerFailure ProducerBlockedQuotaExceededError or ...Exception, depending on the exceeded quota's policy
+   */
   checkNewProducer(nowMs: number): void {
     for (const type of TYPES) {
       const quota = this.#quota(type);
@@ -65,7 +66,7 @@ export class BacklogQuotas {
     }
   }
 
-  /** Looks at all quotas: closes the producers, or drops the oldest part of the backlog. */
+  /** Disconnects producers or evicts the oldest messages if a quota is exceeded. */
   enforce(nowMs: number): void {
     for (const type of TYPES) {
       const quota = this.#quota(type);

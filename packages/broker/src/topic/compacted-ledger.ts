@@ -3,10 +3,10 @@ import { Entry } from "../storage/entry.ts";
 import type { EntryReader } from "../storage/ledger.ts";
 import type { LedgerStore } from "../storage/storage.ts";
 
-/** Before each stored entry: its ledger id and entry id in the topic, eight bytes each. */
+/** Each entry is prefixed with its original ledger id and entry id, 8 bytes each. */
 const PREFIX_BYTES = 16;
 
-/** Puts an entry's position in front of its bytes, as {@link CompactedLedger} reads them. */
+/** Prefixes an entry with its position, in the format that {@link CompactedLedger} reads. */
 export function withPosition(position: Position, bytes: Buffer): Buffer {
   const stored = Buffer.allocUnsafe(PREFIX_BYTES + bytes.length);
   stored.writeBigInt64BE(BigInt(position.ledgerId), 0);
@@ -15,11 +15,11 @@ export function withPosition(position: Position, bytes: Buffer): Buffer {
   return stored;
 }
 
-/** The compacted form of a topic up to its horizon: the entries that compaction left, under their old positions. */
+/** The entries that survived compaction, addressed by their original positions. */
 export class CompactedLedger implements EntryReader {
   readonly ledgerId: number;
   readonly entryCount: number;
-  /** Last position that compaction has seen; behind it the topic itself is read. */
+  /** The last compacted position. Later entries are read from the topic. */
   readonly horizon: Position;
   readonly #store: LedgerStore;
   readonly #topic: string;

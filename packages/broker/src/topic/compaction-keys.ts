@@ -12,11 +12,11 @@ import { decompressEntry } from "../storage/decompress-entry.ts";
 import type { Entry } from "../storage/entry.ts";
 import { encodePayloadPart } from "./payload-part-encoder.ts";
 
-/** Which message is the last one with each key. A key that was deleted by an empty message is not there. */
+/** Tracks the latest message for each key. An empty message deletes its key. */
 export class LatestByKey {
   readonly #latest = new Map<string, string>();
 
-  /** Takes in the messages of an entry, later ones over earlier ones. */
+  /** Records an entry's messages. Later messages replace earlier ones. */
   async add(entry: Entry): Promise<void> {
     const { metadata } = entry;
     if (!isReadableBatch(metadata)) {
@@ -32,7 +32,6 @@ export class LatestByKey {
     }
   }
 
-  /** True for the message that is to be kept of those with its key. */
   isLatest(key: string | undefined, id: string): boolean {
     return key !== undefined && this.#latest.get(key) === id;
   }
@@ -44,8 +43,8 @@ export class LatestByKey {
 }
 
 /**
- * What compaction leaves of an entry: its bytes, for a batch with the other messages emptied and marked as compacted out;
- * undefined where nothing is left. Messages without a key go, as by Pulsar's default.
+ * Returns an entry's compacted bytes, or undefined if nothing remains. Superseded messages in a batch are emptied and
+ * marked as compacted out. Messages without a key are dropped, which is Pulsar's default.
  */
 export async function compactEntry(entry: Entry, latest: LatestByKey): Promise<Buffer | undefined> {
   const { metadata } = entry;
@@ -73,12 +72,12 @@ async function rewriteBatch(entry: Entry, latest: LatestByKey): Promise<Buffer |
   return encodePayloadPart(metadata, codec.compress(rewritten.bytes()));
 }
 
-/** Encrypted batches cannot be opened: they are taken as one message. */
+/** An encrypted batch cannot be split, so it is treated as one message. */
 function isReadableBatch({ numMessagesInBatch, encryptionKeys }: MessageMetadata): boolean {
   return numMessagesInBatch !== undefined && (encryptionKeys?.length ?? 0) === 0;
 }
 
-/** An empty message is a tombstone, whether or not it says that its value is null. */
+/** An empty message is a tombstone even if `nullValue` is not set. */
 function isEmptyMessage({ metadata, bytes }: Entry): boolean {
   if (metadata.nullValue === true) return true;
   if (metadata.uncompressedSize !== undefined) return metadata.uncompressedSize === 0;

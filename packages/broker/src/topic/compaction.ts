@@ -11,7 +11,6 @@ import { CompactedLedger, withPosition } from "./compacted-ledger.ts";
 import { compactEntry, LatestByKey } from "./compaction-keys.ts";
 import type { TopicDocuments } from "./topic-documents.ts";
 
-/** What compaction reads. */
 export interface CompactionTopic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
@@ -20,12 +19,12 @@ export interface CompactionTopic {
 
 export type CompactionStatus = "NOT_RUN" | "RUNNING" | "SUCCESS" | "ERROR";
 
-/** Entries after which others get a turn. */
+/** Number of entries to process before yielding to the event loop. */
 const SLICE = 256;
 
 /**
- * Compacts a topic on request into a ledger of its own, which holds the last message of each key, and reads topic and
- * compacted ledger as one. The ledger and its horizon are kept, so that both survive a restart.
+ * Compacts a topic on demand into a separate ledger with the latest message for each key, and provides a combined view
+ * of that ledger and the topic. The ledger and its horizon survive restarts.
  */
 export class Compaction implements EntryReader {
   readonly #core: BrokerCore;
@@ -63,7 +62,7 @@ export class Compaction implements EntryReader {
     return compacted.readFrom(from) ?? this.#topic.ledger.readFrom(behind(compacted.horizon));
   }
 
-  /** @throws ServerFailure 409 while it runs */
+  /** @throws ServerFailure 409 if compaction is already running */
   start(onFinished: () => void): void {
     if (this.#status === "RUNNING") {
       throw new ServerFailure(ServerError.MetadataError, "Compaction already in progress", 409);
@@ -87,7 +86,7 @@ export class Compaction implements EntryReader {
     );
   }
 
-  /** A running compaction ends without effect. */
+  /** Cancels any running compaction. */
   close(): void {
     this.#isClosed = true;
   }
@@ -99,7 +98,7 @@ export class Compaction implements EntryReader {
     this.#compacted = undefined;
   }
 
-  /** As in `compaction` of the topic's stats. */
+  /** Returns the `compaction` section of the topic's stats. */
   stats(): { readonly [key: string]: JsonValue } {
     return {
       lastCompactionRemovedEventCount: this.#removedEvents,
@@ -122,12 +121,12 @@ export class Compaction implements EntryReader {
     if (last === undefined) return;
     const { ledgers } = this.#core.storage;
     const ledgerId = ledgers.newLedgerId();
-    // Nothing else names it yet: after a crash it would be there for good.
+    // Record the ledger now, because nothing else references it and a crash would leak it.
     this.#documents.put("compaction-leftover", ledgerId);
     let written = 0;
     try {
       let appends: Promise<void>[] = [];
-      // Kept apart, so that no append fails while nobody is waiting for it.
+      // Collect errors to avoid unhandled rejections before the appends are awaited.
       const failures: unknown[] = [];
       const settle = async (): Promise<void> => {
         await Promise.all(appends);
@@ -152,7 +151,7 @@ export class Compaction implements EntryReader {
     await this.#replace(ledgerId, written, upTo);
   }
 
-  /** Messages, neither markers nor aborted ones, of the compacted ledger and behind it. */
+  /** Yields the compacted entries and then newer ones, skipping markers and aborted messages. */
   async *#entries(upTo: Position): AsyncGenerator<Entry> {
     const { transactionBuffer } = this.#topic;
     let count = 0;
@@ -191,7 +190,7 @@ export class Compaction implements EntryReader {
     this.#compacted = new CompactedLedger(ledgers, this.#topic.ledger.name, ledgerId, entryCount, horizon);
     if (old === undefined) this.#documents.delete("compaction-leftover");
     else this.#documents.put("compaction-leftover", old.ledgerId);
-    // After a crash the document must not name a ledger that is gone.
+    // Flush first, so that a crash cannot leave the document pointing to a deleted ledger.
     await metadata.flush();
     if (old !== undefined) this.#dropLeftover(old.ledgerId);
   }
@@ -210,7 +209,7 @@ export class Compaction implements EntryReader {
     if (typeof ledgerId !== "number" || typeof entries !== "number" || !isPosition(horizon)) return undefined;
     const { ledgers } = this.#core.storage;
     if (ledgers.extent(ledgerId).entries < entries) {
-      this.#core.logger.warn("The compacted ledger of a topic is incomplete and is not used", { ledgerId });
+      this.#core.logger.warn("Ignoring an incomplete compacted ledger", { ledgerId });
       return undefined;
     }
     return new CompactedLedger(ledgers, this.#topic.ledger.name, ledgerId, entries, horizon);

@@ -6,8 +6,8 @@ import { openPersistentTopic } from "./persistent-topic.ts";
 import type { PersistentTopic } from "./topic.ts";
 
 /**
- * Makes a stored topic, or finds one again with what was stored of it: entries, subscriptions, deduplication, transactions,
- * its compacted form.
+ * Creates a persistent topic, recovering any stored entries, subscriptions, deduplication state, transactions and
+ * compacted ledger.
  *
  * @throws BrokerError STORAGE_CORRUPT
  */

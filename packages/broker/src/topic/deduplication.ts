@@ -4,7 +4,7 @@ import type { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { TopicDocuments } from "./topic-documents.ts";
 
-/** `unknown`: it is pushed to the storage but not yet stored, so that nobody can say whether this one will be a duplicate. */
+/** `unknown` means that an earlier write of this sequence id is still in flight and may yet fail. */
 export type DuplicateStatus = "new" | "duplicate" | "unknown";
 
 /** Pulsar's `brokerDeduplicationMaxNumberOfProducers`. */
@@ -13,13 +13,13 @@ const MAX_PRODUCERS = 10_000;
 const SNAPSHOT_INTERVAL = 1000;
 
 /**
- * Highest sequence id of each producer name, as pushed to the storage and as stored. A snapshot of the stored ones with the
- * position that it is good for is kept, so that a load replays only the entries behind it.
+ * Tracks the highest pushed and highest stored sequence id for each producer name. Snapshots the stored ids
+ * periodically, so that loading a topic replays only the entries after the snapshot.
  */
 export class Deduplication {
   readonly #documents: TopicDocuments;
   readonly #pushed = new Map<string, number | bigint>();
-  /** In the order of their last use, the longest unused first. */
+  /** Least recently used first. */
   readonly #stored = new Map<string, number | bigint>();
   #isEnabled = false;
   #sinceSnapshot = 0;
@@ -34,9 +34,9 @@ export class Deduplication {
   }
 
   /**
-   * Turns it on and takes over the snapshot.
+   * Enables deduplication and loads the snapshot.
    *
-   * @returns the position behind which entries are to be replayed
+   * @returns the position after which entries must be replayed
    */
   enable(): Position {
     this.#isEnabled = true;
@@ -54,14 +54,14 @@ export class Deduplication {
     return this.#lastPosition;
   }
 
-  /** Turns it off and forgets everything, so that a later start begins anew. */
+  /** Disables deduplication and discards its state, including the snapshot. */
   disable(): void {
     if (this.#isEnabled || this.#documents.get("deduplication") !== undefined) this.#documents.delete("deduplication");
     this.#isEnabled = false;
     this.#clear();
   }
 
-  /** An entry that was stored before the topic was loaded. */
+  /** Applies a previously stored entry during recovery. */
   replay(entry: Entry): void {
     const { metadata, position } = entry;
     this.#lastPosition = position;
@@ -69,7 +69,7 @@ export class Deduplication {
     this.#keep(metadata.producerName, lastSequenceIdOf(metadata));
   }
 
-  /** Says what a message is, and where it is new, takes its id as pushed. */
+  /** Classifies a message and, if it is new, records its sequence id as pushed. */
   check(
     producerName: string,
     sequenceId: number | bigint,
@@ -77,7 +77,7 @@ export class Deduplication {
     metadata: MessageMetadata,
     isChunk: boolean,
   ): DuplicateStatus {
-    // All chunks share one id: the last one stands for them.
+    // All chunks share a sequence id, so only the last one is checked.
     if (isChunk && !isLastChunk(metadata)) return "new";
     const pushed = this.#pushed.get(producerName);
     if (pushed !== undefined && sequenceId <= pushed) {
@@ -104,18 +104,18 @@ export class Deduplication {
     if (++this.#sinceSnapshot >= SNAPSHOT_INTERVAL) this.takeSnapshot();
   }
 
-  /** An append failed: what was pushed behind it will not be stored either. */
+  /** Rolls back the pushed ids, because appends after a failed one also fail. */
   onAppendFailed(): void {
     this.#pushed.clear();
     for (const [name, id] of this.#stored) this.#pushed.set(name, id);
   }
 
-  /** Highest id of a name; -1 where it has none. */
+  /** Returns -1 for an unknown producer. */
   lastSequenceId(producerName: string): number | bigint {
     return this.#pushed.get(producerName) ?? -1;
   }
 
-  /** Keeps what is stored. Cheap where nothing has changed. */
+  /** Saves the stored ids if they have changed. */
   takeSnapshot(): void {
     if (!this.#isEnabled || this.#sinceSnapshot === 0) return;
     this.#sinceSnapshot = 0;
@@ -158,7 +158,7 @@ function lastSequenceIdOf({ sequenceId, highestSequenceId }: MessageMetadata): n
   return highestSequenceId !== undefined && highestSequenceId > sequenceId ? highestSequenceId : sequenceId;
 }
 
-// Ids compare by value, but as elsewhere a small one is a number.
+// Keep the canonical form used elsewhere: a number if safe, otherwise a bigint.
 function canonical(id: bigint): number | bigint {
   return id <= Number.MAX_SAFE_INTEGER && id >= Number.MIN_SAFE_INTEGER ? Number(id) : id;
 }

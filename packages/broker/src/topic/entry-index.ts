@@ -3,14 +3,14 @@ import type { ManagedLedger } from "../storage/ledger.ts";
 import type { TopicDocuments } from "./topic-documents.ts";
 
 /**
- * Makes the broker entry metadata of a topic's entries: when the broker took them, and the index of their last message, which
- * goes on counting after a reload.
+ * Generates broker entry metadata: the arrival time and the index of the entry's last message. The index continues
+ * across reloads.
  */
 export class EntryIndex {
   #index: number;
   readonly #documents: TopicDocuments;
 
-  /** Finds the last index in the newest entry, or where trimming took that one, in what was kept before. */
+  /** Recovers the index from the newest entry, or from the saved value if that entry was trimmed. */
   constructor(ledger: ManagedLedger, documents: TopicDocuments) {
     this.#documents = documents;
     const kept = documents.get("index");
@@ -19,24 +19,24 @@ export class EntryIndex {
     this.#index = Math.max(typeof kept === "number" ? kept : -1, stored === undefined ? -1 : Number(stored));
   }
 
-  /** Index of the last message; -1 before the first. */
+  /** The last message's index, or -1 if there is none. */
   get lastIndex(): number {
     return this.#index;
   }
 
-  /** Counts the messages of the next entry and encodes its metadata. */
+  /** Advances the index and encodes the next entry's metadata. */
   next(timestampMs: number, numMessages: number): Buffer {
     this.#index += Math.max(numMessages, 1);
     return encodeTimestampAndIndex(timestampMs, this.#index);
   }
 
-  /** Keeps the index for the time when the entries that tell it are gone. */
+  /** Saves the index so that it survives trimming. */
   save(): void {
     if (this.#index >= 0 && this.#documents.get("index") !== this.#index) this.#documents.put("index", this.#index);
   }
 }
 
-/** BrokerEntryMetadata written by hand, since one goes with every entry: field 1 timestamp, field 2 index. */
+/** A specialized BrokerEntryMetadata encoder for the publish path. Field 1 is the timestamp and field 2 the index. */
 function encodeTimestampAndIndex(timestampMs: number, index: number): Buffer {
   const indexAt = 1 + varintBytes(timestampMs);
   const bytes = Buffer.allocUnsafe(indexAt + 1 + varintBytes(index));
@@ -56,7 +56,7 @@ function varintBytes(value: number): number {
 function writeVarint(bytes: Buffer, at: number, value: number): void {
   let pos = at;
   let rest = value;
-  // Above 32 bits there is no shifting.
+  // Bit shifts only work on 32-bit values.
   for (; rest > 0x7fffffff; rest = Math.floor(rest / 0x80)) bytes[pos++] = (rest % 0x80) | 0x80;
   for (; rest > 0x7f; rest >>>= 7) bytes[pos++] = (rest & 0x7f) | 0x80;
   bytes[pos] = rest;

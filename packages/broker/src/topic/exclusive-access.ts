@@ -2,16 +2,15 @@ import { ServerError } from "@pulsewire/protocol";
 import { brokerFailure, producerFenced } from "./java-wording.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-/** Keeps a topic's epoch, which grows with each producer that gets the topic for itself. */
+/** Stores the topic epoch, which increases whenever a new producer gains exclusive access. */
 export interface TopicEpochStore {
   load(): number | undefined;
   save(epoch: number): void;
 }
 
-/** Where an asking producer stands: it has the topic (alone or with others), or it waits for its turn. */
 export type AccessGrant = "granted" | "waiting";
 
-/** Access modes of a topic's producers: who has it alone, who waits, and the topic's epoch. Knows no connection. */
+/** Enforces producer access modes. Tracks the exclusive producer, the wait queue and the topic epoch. */
 export class ExclusiveAccess {
   readonly #epochs: TopicEpochStore;
   #holder: TopicProducer | undefined;
@@ -23,12 +22,12 @@ export class ExclusiveAccess {
     this.#epoch = epochs.load();
   }
 
-  /** The producer that has the topic for itself. */
+  /** The producer with exclusive access. */
   get holder(): TopicProducer | undefined {
     return this.#holder;
   }
 
-  /** Those that wait, the next one first. */
+  /** In queue order. */
   get waiting(): readonly TopicProducer[] {
     return [...this.#waiting];
   }
@@ -42,10 +41,10 @@ export class ExclusiveAccess {
   }
 
   /**
-   * Lets a producer in by its access mode.
+   * Accepts or queues a producer according to its access mode.
    *
-   * @param present the producers that the topic has now
-   * @param fenceOut cuts producers off in favour of the new one
+   * @param present the currently attached producers
+   * @param fenceOut fences the producers that the new one replaces
    * @throws ServerFailure ProducerBusy, ProducerFenced
    */
   enter(
@@ -83,10 +82,10 @@ export class ExclusiveAccess {
   }
 
   /**
-   * A producer is gone, attached or waiting.
+   * Removes an attached or waiting producer.
    *
-   * @param isEmpty no producer is attached any more
-   * @returns the waiting one that now has the topic
+   * @param isEmpty whether no attached producers remain
+   * @returns the waiting producer that gained exclusive access, if any
    */
   leave(producer: TopicProducer, isEmpty: boolean): TopicProducer | undefined {
     const at = this.#waiting.indexOf(producer);
@@ -98,7 +97,7 @@ export class ExclusiveAccess {
     return next;
   }
 
-  /** Forgets who waits and who holds: the topic is unloaded. Returns those that waited. */
+  /** Resets the state on unload and returns the producers that were waiting. */
   clear(): readonly TopicProducer[] {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -108,7 +107,7 @@ export class ExclusiveAccess {
 
   #take(producer: TopicProducer): void {
     this.#holder = producer;
-    // One that comes back keeps its epoch, be it an older one: so the real broker does it for those that waited.
+    // A reconnecting producer keeps its epoch even if it is older, as waiting producers do in Apache Pulsar.
     this.#epoch = producer.requestedTopicEpoch ?? (this.#epoch ?? -1) + 1;
     producer.topicEpoch = this.#epoch;
     this.#epochs.save(this.#epoch);

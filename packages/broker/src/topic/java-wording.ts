@@ -3,7 +3,7 @@ import { ServerFailure } from "../server-failure.ts";
 
 const BROKER_EXCEPTION = "org.apache.pulsar.broker.service.BrokerServiceException";
 
-/** A failure worded as the real broker words one that went through a future: with the name of its exception's class in front. */
+/** Prefixes the message with the Java exception class, as Apache Pulsar does for errors from a future. */
 export function brokerFailure(
   serverError: ServerFailure["serverError"],
   exception: string,
@@ -12,23 +12,22 @@ export function brokerFailure(
   return new ServerFailure(serverError, `${BROKER_EXCEPTION}$${exception}: ${message}`);
 }
 
-/** The answer to everybody while a topic is unloaded or deleted: it is worth asking again. */
+/** The retryable error for a topic that is being unloaded or deleted. */
 export function topicFenced(): ServerFailure {
   return new ServerFailure(ServerError.ServiceNotReady, "Topic is temporarily unavailable");
 }
 
-/** The answer to producers of a terminated topic. */
 export function topicTerminated(): ServerFailure {
   return brokerFailure(ServerError.TopicTerminatedError, "TopicTerminatedException", "Topic was already terminated");
 }
 
-/** The answer of admin REST to the deletion of a topic that clients are connected to. */
+/** The admin API's error for deleting a topic with connected clients. */
 export function topicInUse(clients: number): ServerFailure {
   const message = `Topic has ${clients} connected producers/consumers`;
   return new ServerFailure(ServerError.MetadataError, message, 412);
 }
 
-/** The final answer to a producer that another one keeps out. */
+/** The non-retryable error for a producer that another producer excludes. */
 export function producerFenced(message: string): ServerFailure {
   return brokerFailure(ServerError.ProducerFenced, "ProducerFencedException", message);
 }

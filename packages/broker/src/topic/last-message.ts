@@ -6,7 +6,10 @@ import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { CompactedLedger } from "./compacted-ledger.ts";
 import type { LastMessage } from "./topic.ts";
 
-/** The last message that readers can get: no marker, none of an aborted transaction; from the compacted ledger where the topic has no later one. */
+/**
+ * Returns the last readable message, skipping markers and aborted messages. Uses the compacted ledger unless the topic
+ * has a newer message.
+ */
 export function findLastMessage(
   ledger: ManagedLedger,
   buffer: TransactionBuffer,
@@ -16,7 +19,7 @@ export function findLastMessage(
   const entry = lastEntry(ledger, buffer, maxReadPosition);
   const isCompacted =
     compacted !== undefined && (entry === undefined || comparePositions(entry.position, compacted.horizon) <= 0);
-  // Where compaction has left nothing at all, there is nothing to read, although the topic still has the entries.
+  // If compaction removed everything, there is no last message even though the original entries still exist.
   const last = isCompacted ? compacted.last : entry;
   if (last === undefined) return undefined;
   return { position: last.position, batchIndex: last.isBatch ? last.messageCount - 1 : -1 };
@@ -27,7 +30,7 @@ function lastEntry(ledger: ManagedLedger, buffer: TransactionBuffer, from: Posit
     const entry = ledger.read(position);
     if (entry !== undefined && isVisible(entry, buffer)) return entry;
     const previous = ledger.previous(position);
-    // The first entry of all has (its ledger, -1) before it.
+    // Stop at the start of the topic, where `previous` returns entry -1.
     if (comparePositions(previous, position) >= 0) return undefined;
     position = previous;
   }

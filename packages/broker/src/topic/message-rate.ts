@@ -1,4 +1,4 @@
-/** Counts messages and bytes, and turns what came between two looks at the clock into rates. */
+/** Counts messages and bytes, and computes their rates between updates. */
 export class MessageRate {
   messages = 0;
   bytes = 0;

@@ -23,17 +23,16 @@ import { TopicProducers } from "./topic-producers.ts";
 import { TopicSchema } from "./topic-schema.ts";
 import { commonTopicStats, EMPTY_TOPIC_STATS, sum, updateProducerRates } from "./topic-stats.ts";
 
-/** All entries of such a topic have this id. */
+/** Non-persistent entries all share this position. */
 const NO_PLACE: Position = { ledgerId: 0, entryId: 0 };
 
-/** How a topic that stores nothing gets its subscriptions. */
 export type NonPersistentSubscriptionFactory = (
   core: BrokerCore,
   topic: Topic,
   name: string,
 ) => NonPersistentSubscription;
 
-/** Makes a topic that stores nothing: what is published goes to the consumers that are there and can take it. */
+/** Creates a topic that stores nothing and delivers only to consumers that are ready to receive. */
 export function createNonPersistentTopic(
   core: BrokerCore,
   name: TopicName,
@@ -253,7 +252,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
         if (!ProtocolError.isProtocolError(error)) {
           this.core.logger.error("A publish failed", { topic: this.name.toString(), error });
         }
-        connection.close(`SEND cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+        connection.close(`malformed SEND: ${error instanceof Error ? error.message : String(error)}`);
       }
     } finally {
       producer.onAnswered();

@@ -1,6 +1,6 @@
 import { crc32c, encodeMessageMetadata, type MessageMetadata } from "@pulsewire/protocol";
 
-/** Encodes what a SEND would carry, with a checksum: 0x0e01, CRC32-C, metadata size, metadata, payload. */
+/** Encodes a SEND payload part: 0x0e01, CRC-32C, metadata size, metadata, payload. */
 export function encodePayloadPart(metadata: MessageMetadata, payload: Uint8Array): Buffer {
   const encoded = encodeMessageMetadata(metadata);
   const bytes = Buffer.allocUnsafe(10 + encoded.length + payload.length);

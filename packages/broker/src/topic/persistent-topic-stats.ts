@@ -12,7 +12,6 @@ import { urlEncoded } from "./url-encoded.ts";
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
-/** Parts of a stored topic that its stats tell of. */
 export interface StatsParts {
   readonly ledger: ManagedLedger;
   readonly publisher: TopicPublisher;
@@ -26,7 +25,7 @@ export interface StatsParts {
   readonly nowMs: number;
 }
 
-/** The fields of Pulsar's TopicStats that only a stored topic has; `common` has the others. */
+/** Adds the TopicStats fields that are specific to persistent topics to `common`. */
 export function persistentTopicStats(common: JsonObject, parts: StatsParts): JsonObject {
   const { ledger, publisher, quotas, deduplication, compaction, transactions, nowMs } = parts;
   const oldest = quotas.oldestBacklog();
@@ -56,7 +55,7 @@ export function persistentTopicStats(common: JsonObject, parts: StatsParts): Jso
   };
 }
 
-/** As Pulsar's PersistentTopicInternalStats. */
+/** Returns stats in Pulsar's PersistentTopicInternalStats format. */
 export function persistentInternalStats(
   { ledger, publisher, compaction, createdAtMs, entriesAdded }: StatsParts,
   subscriptions: ReadonlyMap<string, Subscription>,
@@ -81,7 +80,7 @@ export function persistentInternalStats(
     pendingAddEntriesCount: publisher.pendingCount,
     lastConfirmedEntry: formatPosition(ledger.lastConfirmed),
     state: ledger.isTerminated ? "Terminated" : isClosed ? "Closed" : "LedgerOpened",
-    // What the one that is written to holds is told above.
+    // The open ledger's counts are reported in the `currentLedger*` fields instead.
     ledgers: ledgers.map(({ ledgerId, entries, sizeBytes, closedAtMs }) => ({
       ledgerId,
       entries: closedAtMs === undefined ? 0 : entries,

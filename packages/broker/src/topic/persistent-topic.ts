@@ -32,7 +32,7 @@ import { TransactionMarkers } from "./transaction-markers.ts";
 import { TransactionSnapshots } from "./transaction-snapshots.ts";
 
 /**
- * Opens a stored topic: what was stored of it is found again, otherwise it begins empty.
+ * Opens a persistent topic and recovers any stored state.
  *
  * @throws BrokerError STORAGE_CORRUPT
  */
@@ -45,8 +45,8 @@ export function openPersistentTopic(
 }
 
 /**
- * A stored topic. It owns its ledger and joins its parts: producers, subscriptions, publishing, deduplication, transactions,
- * quotas, retention, compaction. What each of them does stands in its own file.
+ * A persistent topic. Owns the managed ledger and coordinates producers, subscriptions, publishing, deduplication,
+ * transactions, quotas, retention and compaction.
  */
 class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, ProducerTerms {
   readonly isPersistent = true;
@@ -71,7 +71,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   #state: "open" | "closed" | "deleted" = "open";
   #lastUsedMs: number;
   #entriesAdded = 0;
-  /** What {@link maxReadPosition} was found for. */
+  /** The cache key for `#bound`, which {@link maxReadPosition} computes. */
   #boundedBy: Position | undefined;
   #bound: Position | undefined;
 
@@ -314,7 +314,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     this.#transactionSnapshots.enable();
   }
 
-  /** What was on its way at the termination of the topic has arrived: only now may consumers hear of the end. */
+  /** Notifies consumers of termination only after all in-flight publishes have completed. */
   onDrained(): void {
     if (!this.isTerminated || this.#state !== "open") return;
     for (const subscription of this.subscriptions.values()) subscription.onTerminated();

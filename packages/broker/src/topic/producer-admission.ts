@@ -9,21 +9,21 @@ import { type ProducerHost, TopicProducer } from "./topic-producer.ts";
 import type { TopicProducers } from "./topic-producers.ts";
 import type { TopicSchema } from "./topic-schema.ts";
 
-/** What a topic asks of a producer before it may stand among the others. */
+/** The topic state needed to validate a new producer. */
 export interface ProducerTerms extends ProducerHost {
   readonly core: BrokerCore;
   readonly topic: Topic;
   readonly policies: Policies;
   readonly schema: TopicSchema;
   readonly attachedProducers: TopicProducers;
-  /** Undefined where the topic keeps no backlog. */
+  /** Undefined for non-persistent topics. */
   readonly quotas: BacklogQuotas | undefined;
-  /** @throws ServerFailure when the topic takes no producers (any more) */
+  /** @throws ServerFailure if the topic does not accept producers */
   checkTakesProducers(): void;
 }
 
 /**
- * Checks a request to produce in the order of the real broker and makes the producer, named and with its schema's version.
+ * Runs the producer checks in the same order as Apache Pulsar, then resolves the producer's name and schema version.
  *
  * @throws ServerFailure
  */

@@ -10,8 +10,7 @@ interface Generator {
 const generators = new WeakMap<object, Generator>();
 
 /**
- * Name of a producer that has none, `<cluster>-<start>-<n>`: the number of the broker's start, from 0, keeps the names of one
- * data folder apart over restarts.
+ * Generates a name of the form `<cluster>-<start>-<n>`. The zero-based start count keeps names unique across restarts.
  */
 export function generateProducerName({ config, storage }: Pick<BrokerCore, "config" | "storage">): string {
   let generator = generators.get(storage);

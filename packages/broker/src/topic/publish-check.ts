@@ -11,10 +11,10 @@ import type { Policies } from "../catalog/policies.ts";
 import { ServerFailure } from "../server-failure.ts";
 
 /**
- * Checks the payload part of a SEND and reads its metadata.
+ * Validates a SEND's payload part and returns its metadata.
  *
- * @throws ServerFailure what a SEND_ERROR is to say: ChecksumError, NotAllowedError, MetadataError
- * @throws ProtocolError for bytes that are no message: the connection cannot be trusted any more
+ * @throws ServerFailure ChecksumError, NotAllowedError or MetadataError, to be sent as SEND_ERROR
+ * @throws ProtocolError if the payload is malformed, in which case the connection must be closed
  */
 export function checkPublish(send: CommandSend, bytes: Buffer, policies: Policies): MessageMetadata {
   if (send.messageId !== undefined) {
@@ -22,7 +22,7 @@ export function checkPublish(send: CommandSend, bytes: Buffer, policies: Policie
   }
   const part = readPayloadPart(bytes, 0, bytes.length);
   if (part.brokerEntryMetadataStart !== -1) {
-    throw new ProtocolError("INVALID_MAGIC", "a client sends broker entry metadata", { offset: 0 });
+    throw new ProtocolError("INVALID_MAGIC", "clients must not send broker entry metadata", { offset: 0 });
   }
   checkChecksum(bytes, part);
   const metadata = decodeMessageMetadata(bytes, part.metadataStart, part.metadataEnd);
@@ -45,7 +45,7 @@ function checkChecksum(bytes: Buffer, part: Parameters<typeof verifyChecksum>[1]
   }
 }
 
-/** The last sequence id of a batch; undefined where the SEND has none, or one below its first, which does not count. */
+/** Returns a batch's last sequence id, or undefined if it is absent or lower than the first. */
 export function highestSequenceIdOf({ sequenceId, highestSequenceId }: CommandSend): number | bigint | undefined {
   return highestSequenceId !== undefined && highestSequenceId >= sequenceId ? highestSequenceId : undefined;
 }

@@ -3,32 +3,30 @@ import type { ServerErrorCode } from "../server-failure.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-/** What is known of a publish. `dropped`: nobody is to be told anything, as the connection ends. */
+/** `dropped` means that no response is sent because the connection is closing. */
 export type PublishOutcome = "waiting" | "stored" | "refused" | "dropped";
 
-/** One SEND that its client has no answer to yet. Reused: valid only until its queue has dropped it. */
+/** A SEND that is awaiting its response. Instances are reused, so each is valid only while it is queued. */
 export class PendingPublish {
   producer: TopicProducer | undefined;
   sequenceId: number | bigint = 0;
-  /** Highest sequence id of a batch; undefined where the SEND had none that counts. */
+  /** Undefined unless the SEND has a valid highest sequence id. */
   highestSequenceId: number | bigint | undefined;
   numMessages = 1;
   sizeBytes = 0;
   isChunk = false;
   isTransactional = false;
-  /** The transaction that its SEND names. */
   txn: TxnId | undefined;
   outcome: PublishOutcome = "waiting";
   ledgerId = -1;
   entryId = -1;
   serverError: ServerErrorCode = 0;
   errorMessage = "";
-  /** Metadata of what was appended; its sequence id and transaction are needed once it is stored. */
+  /** Needed for deduplication once the entry is stored. */
   metadata: MessageMetadata | undefined;
-  /** What waits for the publish rate to allow it: a copy of the payload part. */
+  /** A copy of the payload part, kept while the publish is throttled. */
   throttledBytes: Buffer | undefined;
 
-  /** The id that counts: the last one of a batch. */
   get lastSequenceId(): number | bigint {
     return this.highestSequenceId ?? this.sequenceId;
   }
@@ -54,8 +52,8 @@ export class PendingPublish {
 }
 
 /**
- * The unanswered SENDs of a topic in the order in which they came: a ring of records that are used again and again, so that
- * a publish allocates nothing here. Answers leave in this order, also those that are known at once.
+ * A topic's pending SENDs, in a ring buffer of reusable records to avoid allocations. Queued SENDs are answered in
+ * arrival order, even if their outcome is known earlier.
  */
 export class PublishQueue {
   #slots: PendingPublish[];
@@ -74,7 +72,7 @@ export class PublishQueue {
     return this.#size === 0 ? undefined : this.#slots[this.#head];
   }
 
-  /** The next record, to be filled in. */
+  /** Returns the next record for the caller to fill in. */
   push(): PendingPublish {
     if (this.#size === this.#slots.length) this.#grow();
     const slot = this.#slots[(this.#head + this.#size) % this.#slots.length] as PendingPublish;
@@ -93,7 +91,6 @@ export class PublishQueue {
     this.#size--;
   }
 
-  /** Takes back what was pushed last. */
   dropNewest(): void {
     if (this.#size === 0) return;
     this.#size--;

@@ -4,8 +4,8 @@ import type { Clock, Timer } from "../util/clock.ts";
 type PublishRate = NonNullable<Policies["publishMaxMessageRate"]>;
 
 /**
- * Bounds what a topic takes per second by two token buckets of one second's size, messages and bytes. A publish takes its
- * tokens even where there are not enough left; the debt delays the next one, so that a message larger than the bucket passes.
+ * Limits a topic's publish rate with two one-second token buckets, for messages and bytes. A publish can overdraw a
+ * bucket and delay the next one, so messages larger than the bucket still get through.
  */
 export class PublishThrottle {
   readonly #clock: () => Clock;
@@ -14,7 +14,7 @@ export class PublishThrottle {
   #bytes = 0;
   #refilledAtMs = 0;
   #timer: Timer | undefined;
-  /** How often a publish had to wait. */
+  /** Number of times that publishing was throttled. */
   limitedTimes = 0;
 
   constructor(clock: () => Clock) {
@@ -33,7 +33,7 @@ export class PublishThrottle {
     this.#refilledAtMs = this.#clock().now();
   }
 
-  /** Takes the tokens of a publish; false when it has to wait for {@link whenReady}. */
+  /** Consumes tokens for a publish. Returns false if it must wait for {@link whenReady}. */
   take(messages: number, bytes: number): boolean {
     const rate = this.#rate;
     if (rate === undefined) return true;
@@ -44,7 +44,7 @@ export class PublishThrottle {
     return true;
   }
 
-  /** Calls back once, as soon as there is a token again. One call at most is outstanding. */
+  /** Calls back once tokens are available. Ignored if a callback is already pending. */
   whenReady(callback: () => void): void {
     if (this.#timer !== undefined) return;
     this.limitedTimes++;
@@ -71,7 +71,7 @@ export class PublishThrottle {
     this.#bytes = Math.min(this.#bytes + seconds * publishThrottlingRateInByte, publishThrottlingRateInByte);
   }
 
-  /** How long until both buckets, as far as they are limits, have something. */
+  /** Returns the time until every limited bucket has tokens. */
   #waitMs({ publishThrottlingRateInMsg, publishThrottlingRateInByte }: PublishRate): number {
     return Math.max(
       waitFor(this.#messages, publishThrottlingRateInMsg),
@@ -81,6 +81,6 @@ export class PublishThrottle {
 }
 
 function waitFor(tokens: number, rate: number): number {
-  // A rate of 0 or below is no limit. A token has to be there in part: rounding must not make the wait endless.
+  // A non-positive rate is unlimited. Wait slightly past zero so that rounding cannot cause an endless wait.
   return rate <= 0 || tokens > 1e-6 ? 0 : ((1e-3 - tokens) / rate) * 1000;
 }

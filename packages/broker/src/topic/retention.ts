@@ -6,7 +6,7 @@ import type { Subscription } from "../subscription/subscription.ts";
 const MINUTE_MS = 60_000;
 const MEGABYTE = 1024 * 1024;
 
-/** Where the slowest durable subscription is; undefined without one. Readers hold nothing. */
+/** Returns the slowest durable subscription's position, if any. Readers do not retain messages. */
 export function slowestPosition(subscriptions: Iterable<Subscription>): Position | undefined {
   let slowest: Position | undefined;
   for (const { isDurable, markDeletePosition } of subscriptions) {
@@ -17,8 +17,8 @@ export function slowestPosition(subscriptions: Iterable<Subscription>): Position
 }
 
 /**
- * Says of closed ledgers, asked oldest first, whether retention lets them go: past the retention time, or more than the
- * retention size would be left. A value of -1 keeps without limit in that respect.
+ * Returns a predicate to call on closed ledgers, oldest first. A ledger can be deleted if it is older than the
+ * retention time or if at least the retention size would remain. A limit of -1 is unlimited.
  */
 export function retentionAllows(
   policies: Policies,
@@ -39,7 +39,7 @@ export function retentionAllows(
   };
 }
 
-/** Bytes of the entries behind a position; within a ledger entries count as equally large. */
+/** Estimates the bytes after a position, assuming equal-sized entries within a ledger. */
 export function bytesAfter(ledger: ManagedLedger, position: Position): number {
   let bytes = 0;
   for (const { ledgerId, entries, sizeBytes } of ledger.ledgers) {

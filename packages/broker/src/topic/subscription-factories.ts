@@ -3,9 +3,8 @@ import type { Position } from "../position/position.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { PersistentTopic, SubscribeRequest } from "./topic.ts";
 
-/** How a stored topic gets its subscriptions. */
 export interface SubscriptionFactories {
-  /** Those whose cursors are stored. */
+  /** Loads the stored subscriptions. */
   open(core: BrokerCore, topic: PersistentTopic): Iterable<Subscription>;
   durable(
     core: BrokerCore,

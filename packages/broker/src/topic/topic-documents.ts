@@ -1,7 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { JsonValue, MetadataStore } from "../storage/storage.ts";
 
-/** What a stored topic keeps beside its entries, one small document each. */
+/** The metadata documents of a persistent topic. */
 export type TopicDocumentKind =
   | "compaction"
   | "compaction-leftover"
@@ -16,7 +16,7 @@ export class TopicDocuments {
   readonly #prefix: string;
   #isDeleted = false;
 
-  /** @param metadata asked at each use, since a broker's parts are made before they are joined */
+  /** @param metadata resolved lazily, because the broker's services are created before they are wired together */
   constructor(metadata: () => MetadataStore, name: TopicName) {
     this.#metadata = metadata;
     this.#prefix = `/topic-state/${name.restPath}`;
@@ -26,7 +26,7 @@ export class TopicDocuments {
     return this.#metadata().get(`${this.#prefix}/${kind}`);
   }
 
-  /** The document where it is an object. */
+  /** Returns undefined unless the document is an object. */
   getObject(kind: TopicDocumentKind): { readonly [key: string]: JsonValue } | undefined {
     const value = this.get(kind);
     return typeof value === "object" && value !== null && !Array.isArray(value)
@@ -34,7 +34,7 @@ export class TopicDocuments {
       : undefined;
   }
 
-  /** Nothing once the topic is deleted: what it still had on its way must not reach the next one of its name. */
+  /** No-op after deletion, so that late writes cannot affect a new topic with the same name. */
   put(kind: TopicDocumentKind, value: JsonValue): void {
     if (!this.#isDeleted) this.#metadata().put(`${this.#prefix}/${kind}`, value);
   }
@@ -47,7 +47,7 @@ export class TopicDocuments {
     this.#isDeleted = true;
     const metadata = this.#metadata();
     for (const path of metadata.list(this.#prefix)) {
-      // Deeper paths belong to topics of the old form, tenant/cluster/namespace/topic.
+      // Deeper paths belong to legacy tenant/cluster/namespace/topic names.
       if (!path.slice(this.#prefix.length + 1).includes("/")) metadata.delete(path);
     }
   }

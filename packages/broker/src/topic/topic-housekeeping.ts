@@ -12,7 +12,6 @@ import type { TopicProducers } from "./topic-producers.ts";
 import { updateProducerRates } from "./topic-stats.ts";
 import type { TopicSubscriptions } from "./topic-subscriptions.ts";
 
-/** What is kept in order. */
 export interface HousekeptTopic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
@@ -28,17 +27,20 @@ export interface HousekeptTopic {
 
 const MINUTE_MS = 60_000;
 
-/** A round of housekeeping may come a little before its time. */
+/** The maintenance timer may fire slightly early. */
 const TIMER_TOLERANCE_MS = 10;
 
-/** What time and policies ask of a stored topic: expiry, quotas, trimming, compaction, snapshots, rates. */
+/** Periodic maintenance for a persistent topic: expiry, quotas, trimming, compaction, snapshots and rates. */
 export class TopicHousekeeping {
   readonly #core: BrokerCore;
   readonly #topic: HousekeptTopic;
-  /** When the quotas were last looked at; a topic that was just loaded has its turn with the next round of housekeeping. */
+  /** Starts at -Infinity so that a newly loaded topic is checked on the next run. */
   #quotasCheckedAtMs = Number.NEGATIVE_INFINITY;
   #writtenLedgerId: number;
-  /** End of the oldest closed ledger: when the slowest cursor is there, it may go. Undefined while there is nothing to gain. */
+  /**
+   * The end of the oldest closed ledger. Trimming runs when the slowest cursor reaches it. Undefined if there is
+   * nothing to trim.
+   */
   #trimmableAt: Position | undefined;
 
   constructor(core: BrokerCore, topic: HousekeptTopic) {
@@ -63,11 +65,11 @@ export class TopicHousekeeping {
     index.save();
   }
 
-  /** Deletes closed ledgers that nobody needs any more. */
+  /** Deletes closed ledgers that are no longer needed. */
   trim(): void {
     const { ledger, topicSubscriptions, compaction, policies, transactionBuffer, deduplication, index } = this.#topic;
     let upTo = slowestPosition(topicSubscriptions.byName.values()) ?? ledger.lastConfirmed;
-    // What compaction has not seen yet is what the next one reads: everything, where the first one runs or is still to come.
+    // Keep the entries that the next compaction needs: all of them if the first one is running or still due.
     const { compacted, status } = compaction;
     const isFirstDue = status.status === "RUNNING" || (policies.compactionThreshold ?? 0) > 0;
     const seen = compacted?.horizon ?? (isFirstDue ? EARLIEST : undefined);
@@ -79,19 +81,19 @@ export class TopicHousekeeping {
     this.#findTrimmable();
   }
 
-  /** On the path of every acknowledgement. */
+  /** Hot path for acknowledgements. */
   onCursorMoved(): void {
     const end = this.#trimmableAt;
     if (end === undefined) return;
     const slowest = slowestPosition(this.#topic.topicSubscriptions.byName.values());
     if (slowest !== undefined && comparePositions(slowest, end) < 0) return;
     this.trim();
-    // Retention may have kept it: the next look at the clock will see.
+    // If retention kept the ledger, leave it to the next periodic run.
     if (this.#trimmableAt !== undefined && comparePositions(this.#trimmableAt, end) === 0)
       this.#trimmableAt = undefined;
   }
 
-  /** On the path of every publish. */
+  /** Hot path for publishes. */
   onEntryStored({ ledgerId }: Position): void {
     if (ledgerId === this.#writtenLedgerId) return;
     this.#writtenLedgerId = ledgerId;

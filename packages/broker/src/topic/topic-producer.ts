@@ -5,27 +5,27 @@ import { producerFenced } from "./java-wording.ts";
 import { MessageRate } from "./message-rate.ts";
 import type { AccessMode, AttachedProducer, ProducerRequest, Topic } from "./topic.ts";
 
-/** What a producer needs of the topic that it publishes to. */
+/** The topic interface used by a producer. */
 export interface ProducerHost {
   readonly topic: Topic;
-  /** For how long SENDs of a producer that the broker closed may still be on their way. */
+  /** How long to tolerate in-flight SENDs after the broker closes a producer. */
   readonly closedGraceMs: number;
   now(): number;
   publish(producer: TopicProducer, send: CommandSend, bytes: Buffer): void;
-  /** The producer is gone; called once. */
+  /** Called once per producer. */
   onClosed(producer: TopicProducer): void;
 }
 
 /**
- * - `waiting`: for exclusive access
- * - `ready`: publishes
- * - `closing`: its client closed it while receipts were outstanding
- * - `closed`: gone; what still arrives within a while is dropped
- * - `fenced`: pushed out by another; what still arrives ends the connection
+ * - `waiting`: queued for exclusive access
+ * - `ready`: can publish
+ * - `closing`: closed by the client, with receipts still pending
+ * - `closed`: SENDs are dropped during a grace period
+ * - `fenced`: replaced by another producer; a SEND closes the connection
  */
 type ProducerState = "waiting" | "ready" | "closing" | "closed" | "fenced";
 
-/** A producer attached to a topic, stored or not: its identity, its state and its counters. */
+/** The identity, state and counters of a producer on a persistent or non-persistent topic. */
 export class TopicProducer implements AttachedProducer {
   readonly connection: ClientConnection;
   readonly producerId: number | bigint;
@@ -33,7 +33,7 @@ export class TopicProducer implements AttachedProducer {
   readonly isUserProvidedName: boolean;
   readonly epoch: number | bigint;
   readonly accessMode: AccessMode;
-  /** Topic epoch that a returning producer has had. */
+  /** A reconnecting producer's previous topic epoch. */
   readonly requestedTopicEpoch: number | undefined;
   readonly schemaVersion: Buffer | undefined;
   readonly rate: MessageRate;
@@ -41,7 +41,7 @@ export class TopicProducer implements AttachedProducer {
   topicEpoch: number | undefined;
   lastSequenceId: number | bigint = -1;
   droppedMessages = 0;
-  /** Of the first message that the storage refused, until that comes again; undefined where there is none. */
+  /** The first message that failed to be stored. Cleared when it is resent. */
   failedSequenceId: number | bigint | undefined;
   readonly #host: ProducerHost;
   readonly #request: ProducerRequest;
@@ -79,14 +79,14 @@ export class TopicProducer implements AttachedProducer {
     return this.#state === "closed" || this.#state === "fenced";
   }
 
-  /** It may publish from now on. */
+  /** Allows the producer to publish. */
   attach(lastSequenceId: number | bigint): void {
     if (this.#state !== "waiting") return;
     this.lastSequenceId = lastSequenceId;
     this.#state = "ready";
   }
 
-  /** Its turn after waiting has come. */
+  /** Notifies the client that a waiting producer has gained exclusive access. */
   announceReady(): void {
     this.#request.onReady(this.topicEpoch ?? 0);
   }
@@ -98,9 +98,9 @@ export class TopicProducer implements AttachedProducer {
         this.#host.publish(this, send, bytes);
         return;
       case "closed":
-        // The client had not read the CLOSE_PRODUCER yet. It sends everything again that has no receipt.
+        // The client has not seen CLOSE_PRODUCER yet. It will resend its pending messages.
         if (this.#host.now() - this.#closedAtMs <= this.#host.closedGraceMs) return;
-        this.connection.close(`SEND for producer ${this.producerId}, which was closed a while ago`);
+        this.connection.close(`SEND for closed producer ${this.producerId}`);
         return;
       case "waiting":
       case "closing":
@@ -114,7 +114,7 @@ export class TopicProducer implements AttachedProducer {
     this.failedSequenceId = undefined;
   }
 
-  /** One of its SENDs was answered, or needs no answer any more. */
+  /** Called when a SEND is answered or dropped. */
   onAnswered(): void {
     this.#unanswered--;
     if (this.#state === "closing" && this.#unanswered === 0) this.#end("closed");
@@ -126,7 +126,7 @@ export class TopicProducer implements AttachedProducer {
       return;
     }
     if (answer !== undefined) this.#onClosed.push(answer);
-    // Nobody waits for receipts of a connection that is gone.
+    // Wait for pending receipts only if the connection is still open.
     if (this.#unanswered > 0 && this.connection.isOpen) this.#state = "closing";
     else this.#end("closed");
   }
@@ -138,8 +138,8 @@ export class TopicProducer implements AttachedProducer {
   }
 
   /**
-   * Another producer has taken the topic. A client that waits for its turn is refused; one that had it is told nothing and
-   * finds out by its next SEND.
+   * Called when another producer takes over the topic. A waiting producer gets an error. An attached one is not
+   * notified and finds out on its next SEND.
    */
   fenceOut(): void {
     if (this.isClosed) return;
@@ -148,7 +148,7 @@ export class TopicProducer implements AttachedProducer {
     if (isWaiting) this.#request.onRefused?.(producerFenced("Fenced out"));
   }
 
-  /** As in `publishers` of the topic's stats. */
+  /** Returns this producer's entry in `publishers` of the topic's stats. */
   stats(): { readonly [key: string]: JsonValue } {
     return {
       accessMode: this.accessMode,

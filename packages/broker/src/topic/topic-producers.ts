@@ -4,19 +4,21 @@ import { ExclusiveAccess, type TopicEpochStore } from "./exclusive-access.ts";
 import { brokerFailure } from "./java-wording.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-/** What decides over a topic's producers from outside. */
 export interface ProducerAdmission {
   readonly topicName: string;
   /** 0 for no limit. */
   maxProducers(): number;
-  /** @throws ServerFailure when the topic takes no producers (any more) */
+  /** @throws ServerFailure if the topic does not accept producers */
   checkOpen(): void;
   lastSequenceId(producerName: string): number | bigint;
-  /** The last producer left, or the first came. */
+  /** Called when a producer is attached or removed. */
   onPresenceChanged(): void;
 }
 
-/** The producers of a topic: one per name, admitted by access mode, replaced by their own successors only. */
+/**
+ * A topic's producers. Enforces unique names and access modes. A live producer's name can only be reused by its
+ * successor.
+ */
 export class TopicProducers {
   readonly #admission: ProducerAdmission;
   readonly #access: ExclusiveAccess;
@@ -27,12 +29,12 @@ export class TopicProducers {
     this.#access = new ExclusiveAccess(epochs);
   }
 
-  /** Those that may publish. */
+  /** Producers that can publish. */
   get attached(): readonly TopicProducer[] {
     return [...this.#byName.values()];
   }
 
-  /** Those that wait for the topic, the next one first. */
+  /** Producers waiting for exclusive access, in queue order. */
   get waiting(): readonly TopicProducer[] {
     return this.#access.waiting;
   }
@@ -53,7 +55,7 @@ export class TopicProducers {
     return this.#access.topicEpoch;
   }
 
-  /** @throws ServerFailure ProducerBusy when there are as many as the policies allow */
+  /** @throws ServerFailure ProducerBusy if the topic has reached its producer limit */
   checkLimit(): void {
     const limit = this.#admission.maxProducers();
     if (limit <= 0 || this.#byName.size < limit) return;
@@ -62,34 +64,33 @@ export class TopicProducers {
   }
 
   /**
-   * Attaches a producer or queues it. Asks the holder of its name first whether it is still alive.
+   * Attaches or queues a producer. If its name is in use, first checks whether that producer is still alive.
    *
-   * @throws ServerFailure ProducerBusy, ProducerFenced, what `checkOpen` throws
+   * @throws ServerFailure ProducerBusy, ProducerFenced, or any error from `checkOpen`
    */
   async add(producer: TopicProducer): Promise<void> {
     while (!this.#tryAdd(producer)) {
       const holder = this.#byName.get(producer.producerName);
       if (holder === undefined) continue;
       if (holder.connection === producer.connection || (await this.#isAlive(holder))) throw this.#nameTaken(producer);
-      // Its connection is gone, and with it, at the latest now, the holder.
+      // The holder's connection is dead, so release its name now.
       holder.disconnect();
     }
   }
 
-  /** The producer has closed itself, or was closed. */
   onClosed(producer: TopicProducer): void {
     if (this.#byName.get(producer.producerName) === producer) this.#byName.delete(producer.producerName);
     this.#promote(this.#access.leave(producer, this.#byName.size === 0));
     this.#admission.onPresenceChanged();
   }
 
-  /** Sends CLOSE_PRODUCER to all, the waiting ones included. */
+  /** Sends CLOSE_PRODUCER to all attached and waiting producers. */
   disconnectAll(): void {
     for (const producer of this.#access.clear()) producer.disconnect();
     for (const producer of this.attached) producer.disconnect();
   }
 
-  /** True when it was added, false when the holder of its name has to be asked. */
+  /** Returns false if the name is in use and its holder needs a liveness check. */
   #tryAdd(producer: TopicProducer): boolean {
     this.#admission.checkOpen();
     const holder = this.#byName.get(producer.producerName);
@@ -98,7 +99,7 @@ export class TopicProducers {
       for (const other of others) other.fenceOut();
     });
     if (grant === "waiting") return true;
-    // Whoever has the topic for itself found it empty, or has emptied it.
+    // Only Shared producers can conflict here, because exclusive access leaves no other producers.
     const rival = this.#byName.get(producer.producerName);
     if (rival !== undefined && !isSuccessorOf(producer, rival)) return false;
     this.#attach(producer);
@@ -128,7 +129,7 @@ export class TopicProducers {
   }
 }
 
-/** The same producer of the same connection, created once more. */
+/** Whether the client has recreated the same producer on the same connection. */
 function isSuccessorOf(producer: TopicProducer, holder: TopicProducer): boolean {
   return (
     producer.connection === holder.connection &&

@@ -21,26 +21,25 @@ import { type PendingPublish, PublishQueue } from "./publish-queue.ts";
 import { PublishThrottle } from "./publish-throttle.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-/** What publishing needs of its topic. */
 export interface PublisherTopic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
   readonly deduplication: Deduplication;
   readonly index: EntryIndex;
   readonly policies: Policies;
-  /** Why nothing may be published; undefined while it may. */
+  /** Returns the error for new publishes, or undefined if they are accepted. */
   refusal(): ServerFailure | undefined;
-  /** The first entry of a transaction goes into the topic. */
+  /** Called before a transactional entry is appended. */
   onTransactional(): void;
-  /** An entry was stored. Called for each, on the hot path. */
+  /** Called for every entry, on the hot path. */
   onEntryStored(position: Position): void;
-  /** The last of the SENDs that waited for the storage was answered. Called often. */
+  /** Called whenever the last pending SEND is answered. */
   onDrained(): void;
 }
 
 /**
- * The way of a SEND into a stored topic: checked, found new, appended, answered. Answers leave in the order of the SENDs. All
- * appends share one callback, as the ledger answers them in their order.
+ * The publish path of a persistent topic: validate, deduplicate, append, respond. Receipts are sent in SEND order. All
+ * appends share one callback because the ledger completes them in order.
  */
 export class TopicPublisher {
   readonly rate: MessageRate;
@@ -49,7 +48,7 @@ export class TopicPublisher {
   readonly #core: BrokerCore;
   readonly #topic: PublisherTopic;
   readonly #queue = new PublishQueue();
-  /** Records of the queue that wait for the publish rate; they are the last of the queue that are not decided. */
+  /** Queued publishes that are waiting for the rate limiter. They are always the newest undecided ones. */
   readonly #throttled: PendingPublish[] = [];
   readonly #onStored: (error: Error | undefined, position: Position) => void;
 
@@ -61,7 +60,6 @@ export class TopicPublisher {
     this.#onStored = (error, position) => this.#settle(error, position);
   }
 
-  /** SENDs without an answer. */
   get pendingCount(): number {
     return this.#queue.size;
   }
@@ -95,13 +93,13 @@ export class TopicPublisher {
     this.#flushThrottled();
   }
 
-  /** The rate has changed: what waits may go on at once. */
+  /** Updates the rate limit, and releases throttled publishes if it was removed. */
   onPoliciesChanged(): void {
     this.throttle.setRate(this.#topic.policies.publishMaxMessageRate);
     if (!this.throttle.isLimited) this.#flushThrottled();
   }
 
-  /** @returns undefined where the outcome is already known: a duplicate. @throws ServerFailure, ProtocolError */
+  /** Returns undefined for a duplicate. @throws ServerFailure, ProtocolError */
   #accept(
     producer: TopicProducer,
     send: CommandSend,
@@ -115,7 +113,7 @@ export class TopicPublisher {
     const txn = txnIdOf(send);
     if (txn !== undefined) {
       pending.isTransactional = true;
-      // The command says when an entry may be read, whatever the metadata says.
+      // The command's transaction id controls visibility, regardless of the metadata.
       pending.txn = txn;
       this.#checkTransaction(txn);
     }
@@ -144,7 +142,7 @@ export class TopicPublisher {
     this.#topic.onTransactional();
   }
 
-  /** What never gets as far as the storage is refused before the SENDs that still wait for it are answered, as Pulsar does. */
+  /** Like Pulsar, sends validation errors immediately, ahead of pending receipts. */
   #refuseAtOnce(pending: PendingPublish, producer: TopicProducer, { serverError, message }: ServerFailure): void {
     pending.refuse(serverError, message);
     answer(pending, producer);
@@ -157,7 +155,7 @@ export class TopicPublisher {
     if (!ProtocolError.isProtocolError(error)) {
       this.#core.logger.error("A publish failed", { topic: this.#topic.ledger.name, error });
     }
-    producer.connection.close(`SEND cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    producer.connection.close(`malformed SEND: ${error instanceof Error ? error.message : String(error)}`);
   }
 
   #append(pending: PendingPublish, bytes: Buffer, metadata: MessageMetadata): void {
@@ -168,11 +166,11 @@ export class TopicPublisher {
       : undefined;
     const { txn } = pending;
     const position = ledger.append({ bytes, brokerEntryMetadata }, metadata, this.#onStored);
-    // Known before it is stored, so that nobody reads it in between; where it is stored already this changes nothing.
+    // Register the entry before it is stored so that it cannot be read early. Harmless if it is already stored.
     if (txn !== undefined) transactionBuffer.onAppended(txn, position);
   }
 
-  /** The oldest undecided publish is the one that the ledger has answered. */
+  /** Appends complete in order, so this result belongs to the oldest pending publish. */
   #settle(error: Error | undefined, position: Position): void {
     const pending = this.#queue.oldest;
     if (pending === undefined || pending.outcome !== "waiting") return;
@@ -253,7 +251,7 @@ export class TopicPublisher {
     this.#answerDecided();
   }
 
-  /** While it waited its transaction may have ended, and a message before it may have been refused. */
+  /** While a publish was throttled, its transaction may have ended or an earlier message may have failed. */
   #refusalAfterWait(
     { producer, sequenceId, txn }: PendingPublish,
     metadata: MessageMetadata,
@@ -270,17 +268,17 @@ export class TopicPublisher {
 }
 
 /**
- * After a message that the storage refused, its producer's next ones are refused until it comes again: its client sends all of
- * them anew. Were a later one stored meanwhile, order would be lost, and deduplication would take the earlier ones for copies.
+ * After a storage failure, rejects the producer's later messages until the client resends the failed one. Storing them
+ * first would break ordering and make deduplication drop the resent messages.
  *
  * @throws ServerFailure PersistenceError
  */
 function checkInOrder(producer: TopicProducer, sequenceId: number | bigint, { chunkId = 0 }: MessageMetadata): void {
   const { failedSequenceId } = producer;
   if (failedSequenceId === undefined) return;
-  // The chunks of a message share its id: it comes again from its first one on.
+  // Chunks share a sequence id, and a resend starts from chunk 0.
   if (sequenceId > failedSequenceId || (sequenceId === failedSequenceId && chunkId > 0)) {
-    const message = `Message ${failedSequenceId} of producer ${producer.producerName} was refused and has to come first`;
+    const message = `Message ${failedSequenceId} from producer ${producer.producerName} failed and must be resent first`;
     throw new ServerFailure(ServerError.PersistenceError, message);
   }
   producer.failedSequenceId = undefined;
@@ -292,7 +290,7 @@ function answer(pending: PendingPublish, { connection, producerId }: TopicProduc
       producerId,
       sequenceId: pending.sequenceId,
       messageId: { ledgerId: pending.ledgerId, entryId: pending.entryId },
-      // What it says where the SEND had none means nothing, but is what the real broker writes.
+      // The fallback values are meaningless but match Apache Pulsar.
       highestSequenceId: pending.highestSequenceId ?? (pending.isTransactional ? 0 : -1),
     });
   } else if (pending.outcome === "refused") {

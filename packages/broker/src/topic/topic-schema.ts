@@ -6,7 +6,7 @@ import { ServerFailure } from "../server-failure.ts";
 
 const EXCEPTION = "org.apache.pulsar.broker.service.schema.exceptions.IncompatibleSchemaException";
 
-/** Schemas of a topic as its policies treat them. */
+/** Applies a topic's schema policies. */
 export class TopicSchema {
   readonly #core: BrokerCore;
   readonly #topic: string;
@@ -17,7 +17,8 @@ export class TopicSchema {
   }
 
   /**
-   * Version for a producer's schema, which is added where the policies allow it; empty for a producer without one.
+   * Returns the version of a producer's schema, registering it if the policies allow. Returns an empty buffer if the
+   * producer has no schema.
    *
    * @throws ServerFailure IncompatibleSchema
    */
@@ -30,16 +31,16 @@ export class TopicSchema {
       return Buffer.from(schemaVersionToBytes(BigInt(this.#add(schema, policies, role))));
     } catch (error) {
       if (!(error instanceof ServerFailure) || error.serverError !== ServerError.IncompatibleSchema) throw error;
-      // The real broker's text, which names the exception and then its cause, itself.
+      // Match Apache Pulsar's message, which repeats the exception as its own cause.
       const text = error.message.startsWith(EXCEPTION) ? error.message : `${EXCEPTION}: ${error.message}`;
       throw new ServerFailure(error.serverError, `${text} caused by ${text}`, error.httpStatus);
     }
   }
 
   /**
-   * Checks a consumer's schema; a topic that nothing uses takes it over.
+   * Validates a consumer's schema. An idle topic without a schema adopts it.
    *
-   * @param isIdle true while the topic has no producer, no consumer with a schema and no entry
+   * @param isIdle whether the topic has no producers, consumers or entries
    * @throws ServerFailure IncompatibleSchema
    */
   checkConsumer(schema: SchemaInfo | undefined, policies: Policies, isIdle: boolean, role: string | undefined): void {

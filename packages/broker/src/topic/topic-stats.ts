@@ -7,7 +7,7 @@ import type { TopicProducers } from "./topic-producers.ts";
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
-/** What Pulsar's TopicStats have, where there is nothing to tell. */
+/** Defaults for Pulsar's TopicStats. */
 export const EMPTY_TOPIC_STATS: JsonObject = {
   systemTopicBytesInCounter: 0,
   msgChunkPublished: false,
@@ -36,16 +36,15 @@ export const EMPTY_TOPIC_STATS: JsonObject = {
   },
 };
 
-/** The parts of a topic that {@link commonTopicStats} tells of. */
 export interface CommonStatsParts {
   readonly core: Pick<BrokerCore, "ownership">;
   readonly producers: TopicProducers;
   readonly subscriptions: ReadonlyMap<string, Subscription>;
-  /** Through all subscriptions that there ever were. */
+  /** Totals across current and past subscriptions. */
   readonly sent: Sent;
 }
 
-/** What stored and other topics say of themselves in the same way: rates in and out, publishers, subscriptions. */
+/** Returns the stats shared by persistent and non-persistent topics. */
 export function commonTopicStats(
   { core, producers, subscriptions, sent }: CommonStatsParts,
   demand: StatsDemand,
@@ -74,12 +73,11 @@ export function commonTopicStats(
   };
 }
 
-/** Ends an interval of the producers' rates. */
 export function updateProducerRates(producers: readonly TopicProducer[], nowMs: number): void {
   for (const producer of producers) producer.updateRates(nowMs);
 }
 
-/** Sum of a number over objects that may lack it. */
+/** Sums a numeric field, skipping objects that lack it. */
 export function sum(objects: readonly JsonObject[], field: string): number {
   let total = 0;
   for (const object of objects) {
@@ -89,7 +87,7 @@ export function sum(objects: readonly JsonObject[], field: string): number {
   return total;
 }
 
-/** The earliest of some times in ms since 1970, where 0 is none. */
+/** Returns the earliest positive timestamp, or 0 if there is none. */
 export function earliest(times: readonly (JsonValue | undefined)[]): number {
   const known = times.filter((time) => typeof time === "number" && time > 0) as number[];
   return known.length === 0 ? 0 : Math.min(...known);

@@ -8,11 +8,11 @@ import type { AttachedConsumer, Subscription } from "../subscription/subscriptio
 import type { SubscriptionFactories } from "./subscription-factories.ts";
 import type { PersistentTopic, SubscribeRequest } from "./topic.ts";
 
-/** Names that the broker keeps for itself. */
+/** Reserved subscription names. */
 const DEDUPLICATION_CURSOR = "pulsar.dedup";
 const REPLICATOR_PREFIX = "pulsar.repl";
 
-/** The subscriptions of a stored topic: found, made, and let go of. */
+/** Loads, creates and deletes a persistent topic's subscriptions. */
 export class TopicSubscriptions {
   readonly #core: BrokerCore;
   readonly #topic: PersistentTopic;
@@ -26,7 +26,6 @@ export class TopicSubscriptions {
     this.#factories = factories;
   }
 
-  /** Loads those whose cursors are stored. */
   load(): void {
     for (const subscription of this.#factories.open(this.#core, this.#topic)) {
       this.#byName.set(subscription.name, subscription);
@@ -37,7 +36,7 @@ export class TopicSubscriptions {
     return this.#byName;
   }
 
-  /** To the consumers of all that there ever were. */
+  /** Totals across current and past subscriptions. */
   get sent(): Sent {
     return sentToAll(this.#byName.values(), this.#sentByFormer);
   }
@@ -48,7 +47,7 @@ export class TopicSubscriptions {
     return count;
   }
 
-  /** Entries have become readable. On the hot path. */
+  /** Called on the hot path when entries become readable. */
   onReadable(): void {
     for (const subscription of this.#byName.values()) subscription.onReadable();
   }
@@ -66,7 +65,7 @@ export class TopicSubscriptions {
     }
   }
 
-  /** @throws ServerFailure 409 when it exists */
+  /** @throws ServerFailure 409 if the subscription exists */
   create(
     name: string,
     position: Position | "earliest" | "latest",
@@ -81,7 +80,7 @@ export class TopicSubscriptions {
     return subscription;
   }
 
-  /** @throws ServerFailure 404, and 412 when it has consumers and not `force` */
+  /** @throws ServerFailure 404, or 412 if it has consumers and `force` is false */
   delete(name: string, force: boolean): void {
     const subscription = this.#byName.get(name);
     if (subscription === undefined) {
@@ -93,7 +92,7 @@ export class TopicSubscriptions {
     this.#remove(subscription);
   }
 
-  /** Deletes those that nobody has used since a moment. */
+  /** Deletes subscriptions that have been inactive since `timeMs`. */
   expireUnusedSince(timeMs: number): void {
     for (const subscription of this.#byName.values()) {
       if (subscription.consumers.length > 0 || subscription.lastActiveMs >= timeMs) continue;
@@ -101,7 +100,7 @@ export class TopicSubscriptions {
     }
   }
 
-  /** Disconnects all consumers and keeps the cursors. */
+  /** Disconnects all consumers and saves the cursors. */
   async close(): Promise<void> {
     const subscriptions = [...this.#byName.values()];
     for (const subscription of subscriptions) subscription.disconnect();

@@ -7,17 +7,17 @@ import type { JsonValue } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsDemand, Subscription } from "../subscription/subscription.ts";
 import type { TransactionBuffer, TxnId } from "../transaction/transaction-buffer.ts";
 
-/** The protocol's ProducerAccessMode by name. */
+/** A producer access mode, as named in the protocol. */
 export type AccessMode = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
-/** The protocol's SubType by name. */
+/** A subscription type, as named in the protocol. */
 export type SubscriptionType = "Exclusive" | "Shared" | "Failover" | "Key_Shared";
 
-/** What PRODUCER asks for, after authorisation, names resolved. */
+/** A parsed and authorized PRODUCER command. */
 export interface ProducerRequest {
   readonly connection: ClientConnection;
   readonly producerId: number | bigint;
-  /** Undefined: the broker makes one. */
+  /** If undefined, the broker generates a name. */
   readonly producerName: string | undefined;
   readonly isUserProvidedName: boolean;
   readonly epoch: number | bigint;
@@ -28,39 +28,39 @@ export interface ProducerRequest {
   readonly metadata: Readonly<Record<string, string>>;
   readonly schema: SchemaInfo | undefined;
   readonly initialSubscriptionName: string | undefined;
-  /** Called when a producer that had to wait (WaitForExclusive) gets its turn. */
+  /** Called when a WaitForExclusive producer gains access. */
   readonly onReady: (topicEpoch: number) => void;
-  /** Called when a producer that had to wait is refused after all: another has taken the topic. */
+  /** Called when a waiting producer is fenced. */
   readonly onRefused?: (failure: ServerFailure) => void;
 }
 
-/** A producer as its connection's handlers see it. */
+/** The producer interface used by command handlers. */
 export interface AttachedProducer {
   readonly connection: ClientConnection;
   readonly producerId: number | bigint;
   readonly producerName: string;
-  /** False while it waits for exclusive access. */
+  /** False while waiting for exclusive access. */
   readonly isReady: boolean;
-  /** True once it may never publish again: closed, or pushed out by another. */
+  /** True once the producer is closed or fenced. */
   readonly isClosed: boolean;
   readonly topicEpoch: number | undefined;
   readonly lastSequenceId: number | bigint;
   readonly schemaVersion: Buffer | undefined;
   readonly topic: Topic;
   /**
-   * Publishes the payload part of a SEND; answers SEND_RECEIPT by itself in order, SEND_ERROR at once. `bytes` may be a view
-   * of a received chunk.
+   * Publishes a SEND's payload part and responds: receipts in order, validation errors immediately. `bytes` may be a
+   * view into the receive buffer.
    */
   publish(send: CommandSend, bytes: Buffer): void;
-  /** Its client has asked for it once more, and now sends again whatever has no receipt. */
+  /** Called when the client repeats its PRODUCER request, after which it resends its pending messages. */
   onAskedAgain(): void;
-  /** CLOSE_PRODUCER of the client, or its connection's end; `answer` runs after all outstanding receipts. */
+  /** Called when the client sends CLOSE_PRODUCER or disconnects. `answer` runs after all pending receipts. */
   close(answer?: () => void): void;
-  /** Sends CLOSE_PRODUCER to the client and forgets it. `assignedServiceUrl`: the broker to go to, where it is known. */
+  /** Sends CLOSE_PRODUCER and removes the producer. */
   disconnect(): void;
 }
 
-/** What SUBSCRIBE asks for, after authorisation, names resolved. */
+/** A parsed and authorized SUBSCRIBE command. */
 export interface SubscribeRequest {
   readonly connection: ClientConnection;
   readonly consumerId: number | bigint;
@@ -69,7 +69,7 @@ export interface SubscribeRequest {
   readonly type: SubscriptionType;
   readonly priorityLevel: number;
   readonly isDurable: boolean;
-  /** For non-durable subscriptions: first position wanted, with the batch index wanted first (-1 for whole entries). */
+  /** Non-durable subscriptions only. `batchIndex` is -1 for a whole entry. */
   readonly startPosition: (Position & { readonly batchIndex: number }) | undefined;
   readonly startMessageRollbackDurationMs: number;
   readonly initialPosition: "Latest" | "Earliest";
@@ -82,70 +82,74 @@ export interface SubscribeRequest {
   readonly consumerEpoch: number | bigint | undefined;
 }
 
-/** Last message of a topic as GET_LAST_MESSAGE_ID tells it: markers and aborted messages are skipped. */
+/** A topic's last message for GET_LAST_MESSAGE_ID, excluding markers and aborted messages. */
 export interface LastMessage {
   readonly position: Position;
-  /** Size of the batch - 1, or -1 for an entry that is no batch. */
+  /** The last index in the batch, or -1 if the entry is not a batch. */
   readonly batchIndex: number;
 }
 
-/** What every loaded topic can do, stored or not. */
+/** A loaded persistent or non-persistent topic. */
 export interface Topic {
   readonly name: TopicName;
   readonly isPersistent: boolean;
   readonly isTerminated: boolean;
   readonly producers: readonly AttachedProducer[];
-  /** Those that wait for exclusive access, the next one first. */
+  /** Producers waiting for exclusive access, in queue order. */
   readonly waitingProducers: readonly AttachedProducer[];
   readonly subscriptions: ReadonlyMap<string, Subscription>;
-  /** When the last producer or consumer left, in ms since 1970; undefined while one is there. */
+  /** When the last client disconnected, in epoch milliseconds. Undefined while any is connected. */
   readonly inactiveSinceMs: number | undefined;
   /** @throws ServerFailure ProducerBusy, ProducerFenced, TopicTerminatedError, IncompatibleSchema, MetadataError (encryption), ... */
   addProducer(request: ProducerRequest): Promise<AttachedProducer>;
   /** @throws ServerFailure ConsumerBusy, ConsumerAssignError, NotAllowedError, SubscriptionNotFound, IncompatibleSchema, ... */
   subscribe(request: SubscribeRequest): Promise<AttachedConsumer>;
-  /** Makes a durable subscription without a consumer (admin, initial subscription). @throws ServerFailure */
+  /** Creates a durable subscription for the admin API or as an initial subscription. @throws ServerFailure */
   createSubscription(
     name: string,
     position: Position | "earliest" | "latest",
     properties?: Readonly<Record<string, string>>,
   ): Subscription;
-  /** Deletes one and its cursor; with `force` cuts its consumers first. @throws ServerFailure */
+  /** Deletes a subscription and its cursor. `force` disconnects its consumers first. @throws ServerFailure */
   deleteSubscription(name: string, force: boolean): void;
-  /** Undefined when the topic holds no message. */
+  /** Returns undefined if the topic is empty. */
   lastMessage(): LastMessage | undefined;
-  /** Stops accepting messages; producers are closed, consumers told at their end. Returns the last position. */
+  /**
+   * Stops accepting messages and closes producers. Consumers are notified when they reach the end. Returns the last
+   * position.
+   */
   terminate(): Position;
-  /** Disconnects everybody and releases memory; state stays in the storage. */
+  /** Disconnects all clients and releases memory. Stored state is preserved. */
   unload(): Promise<void>;
-  /** Unloads and deletes everything stored. @throws ServerFailure when producers or subscriptions are there and not `force` */
+  /** Deletes the topic's data. @throws ServerFailure if clients are connected and `force` is false */
   delete(force: boolean): void;
-  /** Applies what time and policies ask for: expiry, retention, quotas, deduplication snapshots. Called now and then. */
+  /** Called periodically to apply expiry, retention and quotas, and to take snapshots. */
   housekeep(): void;
-  /** Namespace or topic policies have changed. */
+  /** Called when namespace or topic policies change. */
   onPoliciesChanged(): void;
-  /** As `GET .../stats` shows it. */
+  /** Returns the body of `GET .../stats`. */
   stats(demand?: StatsDemand): { readonly [key: string]: JsonValue };
-  /** As `GET .../internalStats` shows it, in outline. */
+  /** Returns a simplified body for `GET .../internalStats`. */
   internalStats(): { readonly [key: string]: JsonValue };
 }
 
-/** What a stored topic has beyond that. Subscriptions see their topic as this. */
 export interface PersistentTopic extends Topic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
-  /** What dispatchers may read up to: the last confirmed entry, or the one before the first open transaction. */
+  /**
+   * The last position that dispatchers may read: the last confirmed entry, or the one before the oldest open
+   * transaction.
+   */
   readonly maxReadPosition: Position;
-  /** Reads the topic, or its compacted form where it has one. */
+  /** With `readCompacted`, reads the compacted view if there is one. */
   entryReader(readCompacted: boolean): EntryReader;
-  /** Starts compaction unless it runs. @throws ServerFailure 409 while it runs */
+  /** Starts compaction. @throws ServerFailure 409 if it is already running */
   compact(): void;
-  /** As `GET .../compaction` shows it. */
+  /** The body of `GET .../compaction`. */
   readonly compactionStatus: {
     readonly status: "NOT_RUN" | "RUNNING" | "SUCCESS" | "ERROR";
     readonly lastError: string;
   };
-  /** Appends what the broker itself writes: markers. */
   appendMarker(
     metadata: MessageMetadata,
     payload: Buffer,
@@ -153,6 +157,6 @@ export interface PersistentTopic extends Topic {
   ): void;
   /** Ends a transaction on this topic: writes the marker, then makes its messages visible or drops them. */
   endTransaction(txn: TxnId, action: "commit" | "abort"): Promise<void>;
-  /** A cursor moved: what no subscription needs may be trimmed. */
+  /** Called when a cursor moves, so that consumed ledgers can be trimmed. */
   onCursorMoved(): void;
 }

@@ -6,7 +6,6 @@ import type { TransactionBuffer, TxnId } from "../transaction/transaction-buffer
 import type { EntryIndex } from "./entry-index.ts";
 import { encodePayloadPart } from "./payload-part-encoder.ts";
 
-/** What markers are written into. */
 export interface MarkerTopic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
@@ -17,11 +16,10 @@ export interface MarkerTopic {
 
 type OnStored = (error: Error | undefined, position: Position) => void;
 
-/** Producer name of what the broker itself writes. */
 const MARKER_PRODUCER = "pulsar.marker";
 const NO_PAYLOAD = Buffer.alloc(0);
 
-/** Writes the entries that the broker itself adds to a topic: markers, above all those that end transactions. */
+/** Appends broker-generated markers, mainly for transaction commits and aborts. */
 export class TransactionMarkers {
   readonly #core: BrokerCore;
   readonly #topic: MarkerTopic;
@@ -42,7 +40,7 @@ export class TransactionMarkers {
     });
   }
 
-  /** Writes the marker; when it is stored, the messages become visible or are dropped. Rejects when it cannot be stored. */
+  /** Writes the marker, then commits or discards the transaction's messages. Rejects if the write fails. */
   end(txn: TxnId, action: "commit" | "abort"): Promise<void> {
     this.#topic.onTransactional();
     const metadata: MessageMetadata = {

@@ -1,4 +1,4 @@
-/** As Java's URLEncoder writes it: `s%2F%C3%BC+x` for `s/ü x`. Pulsar names the cursors of subscriptions so. */
+/** Encodes like Java's URLEncoder (`s/ü x` becomes `s%2F%C3%BC+x`), which Pulsar uses for cursor names. */
 export function urlEncoded(text: string): string {
   return encodeURIComponent(text)
     .replaceAll("%20", "+")

@@ -1,25 +1,25 @@
 import { toBigInt } from "@pulsewire/protocol";
 
-/** Words of an `ack_set` as unsigned 64-bit numbers, bits beyond the batch and zero words at the end dropped. */
+/** An `ack_set` as unsigned 64-bit words, without trailing zero words or bits beyond the batch size. */
 export type AckWords = readonly bigint[];
 
 const ALL_ONES = (1n << 64n) - 1n;
 
-/** @param batchSize messages of the batch; 0 where it is not known */
+/** @param batchSize 0 if unknown */
 export function toAckWords(words: readonly (number | bigint)[], batchSize: number): AckWords {
   const masked = words.map((word, i) => BigInt.asUintN(64, toBigInt(word)) & maskOf(i, batchSize));
   return trimmed(masked);
 }
 
-/** What both leave unacknowledged. */
+/** Returns the indexes that are unacknowledged in both sets. */
 export function andAckWords(a: AckWords, b: AckWords): AckWords {
   return trimmed(a.slice(0, b.length).map((word, i) => word & (b[i] ?? 0n)));
 }
 
-/** True when some message of the batch is acknowledged in both. Never where the size of the batch is not known. */
+/** Whether any index is acknowledged in both sets. Always false if the batch size is unknown. */
 export function ackWordsOverlap(a: AckWords, b: AckWords, batchSize: number): boolean {
   const stated = Math.max(a.length, b.length);
-  // Behind the stated words everything is acknowledged, in both.
+  // Indexes beyond the last word are acknowledged in both sets.
   if (batchSize > stated * 64) return true;
   if (batchSize <= 0) return false;
   for (let i = 0; i < stated; i++) {
@@ -28,7 +28,7 @@ export function ackWordsOverlap(a: AckWords, b: AckWords, batchSize: number): bo
   return false;
 }
 
-/** Index of the first message left unacknowledged, -1 where none is. */
+/** Returns -1 if all indexes are acknowledged. */
 export function firstUnacknowledged(words: AckWords): number {
   const at = words.findIndex((word) => word !== 0n);
   if (at < 0) return -1;

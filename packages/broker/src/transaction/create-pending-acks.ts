@@ -4,29 +4,29 @@ import { ServerFailure } from "../server-failure.ts";
 import { type AckWords, ackWordsOverlap, andAckWords, firstUnacknowledged, toAckWords } from "./ack-words.ts";
 import { formatTxnId, type PendingAckSet, type PendingAcks, type TxnId } from "./transaction-buffer.ts";
 
-/** Entries that the open transactions of one subscription may have acknowledged. */
+/** Per subscription, across all open transactions. */
 const MAX_PENDING_ENTRIES = 1_000_000;
 
-/** Whose acknowledgements they are, for the texts of failures. */
+/** Identifies the subscription in error messages. */
 export interface PendingAcksOwner {
   readonly topic: string;
   readonly subscription: string;
 }
 
 /**
- * Makes the pending acknowledgements of one subscription, none at first. As in Pulsar, what is pending is refused to every
- * transaction, the one that holds it included; individual and cumulative acknowledgements do not look at one another; and
- * whether a message is already acknowledged for good is for the subscription to check before.
+ * As in Pulsar, acknowledging a pending message is a conflict even within the same transaction, and individual and
+ * cumulative acknowledgements are not checked against each other. The caller must first check whether the message is
+ * already acknowledged.
  */
 export function createPendingAcks(owner?: PendingAcksOwner): PendingAcks {
   return new SubscriptionPendingAcks(owner === undefined ? "" : `[${owner.topic}][${owner.subscription}] `);
 }
 
-/** One entry, and what each transaction leaves unacknowledged of it. */
+/** The indexes of an entry that each transaction leaves unacknowledged. */
 interface PendingEntry {
   readonly position: Position;
   batchSize: number;
-  /** What all of them leave. */
+  /** The intersection of `byTxn`. */
   left: AckWords;
   readonly byTxn: Map<string, AckWords>;
 }
@@ -137,7 +137,7 @@ function leftOf({ byTxn }: PendingEntry): AckWords {
   return [...byTxn.values()].reduce(andAckWords);
 }
 
-/** True when it acknowledges more than the other. The first message left decides within an entry; none left is the most. */
+/** Whether `next` acknowledges more than `current`. Within an entry, compares the first unacknowledged index. */
 function isBeyond(next: PendingCumulative, current: PendingCumulative): boolean {
   const order = comparePositions(next.position, current.position);
   if (order !== 0) return order > 0;

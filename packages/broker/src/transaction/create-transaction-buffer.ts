@@ -1,16 +1,13 @@
 import { comparePositions, type Position } from "../position/position.ts";
 import { formatTxnId, type TransactionBuffer, type TxnExtent, type TxnId } from "./transaction-buffer.ts";
 
-/**
- * Makes the memory of one stored topic's transactions. It holds one small record for each open transaction, and for each
- * aborted one of which entries are still stored.
- */
+/** Holds one small record for each open transaction, and for each aborted one that still has stored entries. */
 export function createTransactionBuffer(): TransactionBuffer {
   return new OpenTransactions();
 }
 
 class OpenTransactions implements TransactionBuffer {
-  // Entries come in the order of the topic, so the oldest open transaction is the first of the map.
+  // Entries arrive in topic order, so the map's first transaction is the oldest.
   readonly open = new Map<string, TxnExtent>();
   readonly aborted = new Map<string, TxnExtent>();
   readonly endCounts = { commit: 0, abort: 0 };
@@ -22,7 +19,7 @@ class OpenTransactions implements TransactionBuffer {
 
   onAppended(txn: TxnId, position: Position): void {
     const key = formatTxnId(txn);
-    // What follows the abort marker belongs to no transaction that could still be committed: it must not hold up readers.
+    // An entry after the abort marker must not reopen the transaction, which would block readers.
     const known = this.open.get(key) ?? this.aborted.get(key);
     if (known !== undefined) {
       known.last = position;

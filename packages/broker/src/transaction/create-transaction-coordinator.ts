@@ -17,24 +17,22 @@ import {
   type TransactionSubscription,
 } from "./transaction-record.ts";
 
-/** What a coordinator needs of the broker. */
 export type TransactionCoordinatorCore = Pick<BrokerCore, "storage" | "clock" | "logger">;
 
-/** Bounds of what clients can make a coordinator remember. */
+/** Limits the state that clients can create in the coordinator. */
 export interface TransactionLimits {
-  /** Transactions that are not ended. Default 100 000. */
+  /** Maximum active transactions. Default: 100,000. */
   readonly maxTransactions?: number;
-  /** Topics and subscriptions of one transaction. Default 10 000. */
+  /** Maximum topics and subscriptions per transaction. Default: 10,000. */
   readonly maxParticipants?: number;
 }
 
-/** Ids that are set aside with one write, so that a hard stop can never lead to an id being given out twice. */
+/** Ids are reserved in blocks so that a crash cannot cause one to be reused. */
 const ID_BLOCK = 1000;
 
 /**
- * Opens the coordinator kept in the core's metadata store. What was decided before a restart is carried out, what was open
- * stays open until its timeout. At the limit of transactions, where Pulsar does not answer at all, NEW_TXN is refused with
- * ServiceNotReady.
+ * Opens the coordinator from the metadata store. Decided transactions are completed, and open ones remain open until
+ * they time out. At the transaction limit, NEW_TXN fails with ServiceNotReady, whereas Pulsar does not respond.
  */
 export function createTransactionCoordinator(
   core: TransactionCoordinatorCore,
@@ -150,12 +148,12 @@ class StoredTransactionCoordinator implements TransactionCoordinator {
       this.#core.clock.clearTimeout(timer);
       finisher?.close();
     }
-    // After an orderly stop no id is left out.
+    // Return the unused ids so that a clean shutdown leaves no gap.
     if (this.#nextId !== this.#idLimit) putIdLimit(this.#core.storage.metadata, this.#nextId);
   }
 
   #takeId(): number {
-    // Set aside early, so that the block is durable long before its first id is used.
+    // Reserve the next block early so that it is durable well before it is used.
     if (this.#nextId + ID_BLOCK / 2 >= this.#idLimit) {
       this.#idLimit = this.#nextId + ID_BLOCK;
       putIdLimit(this.#core.storage.metadata, this.#idLimit);
@@ -169,7 +167,7 @@ class StoredTransactionCoordinator implements TransactionCoordinator {
     const action = record.status === "COMMITTING" ? "commit" : record.status === "ABORTING" ? "abort" : undefined;
     if (action === undefined) return;
     const finisher = this.#decide(transaction, action);
-    // The topics that it reaches for are made after the coordinator.
+    // Defer, because the topics are not available until the core is fully constructed.
     queueMicrotask(() => finisher.run());
   }
 
@@ -180,14 +178,14 @@ class StoredTransactionCoordinator implements TransactionCoordinator {
     return transaction;
   }
 
-  /** Aborts the transaction at its timeout. */
+  /** Aborts the transaction when it times out. */
   #watch(transaction: Transaction): void {
     const { record } = transaction;
     const remainingMs = record.openTimestamp + record.timeoutMs - this.#core.clock.now();
     transaction.timer = this.#core.clock.setTimeout(
       () => {
         if (record.status !== "OPEN" || this.#isClosed) return;
-        // Clocks shorten waits that are too long for them, and may be set back.
+        // The timer can fire early if the delay was clamped or the clock was set back.
         if (record.openTimestamp + record.timeoutMs > this.#core.clock.now()) this.#watch(transaction);
         else this.#decide(transaction, "abort").run();
       },
@@ -258,7 +256,7 @@ function invalidStatus(txn: TxnId, expected: TransactionStatus, actual: Transact
   );
 }
 
-/** A name that is none could never be ended. */
+/** A transaction with an invalid topic name could never complete. */
 function requireTopicName(topic: string): void {
   try {
     TopicName.parse(topic);

@@ -1,12 +1,12 @@
 import type { Position } from "../position/position.ts";
 
-/** Id of a transaction: most bits name the coordinator, least bits count. */
+/** `mostBits` identifies the coordinator and `leastBits` is a counter. */
 export interface TxnId {
   readonly mostBits: number | bigint;
   readonly leastBits: number | bigint;
 }
 
-/** `(most,least)`, as Pulsar writes it; also good as a Map key. */
+/** Returns `(most,least)`, Pulsar's format. Also usable as a Map key. */
 export function formatTxnId({ mostBits, leastBits }: TxnId): string {
   return `(${mostBits},${leastBits})`;
 }
@@ -18,7 +18,7 @@ export interface TxnExtent {
   last: Position;
 }
 
-/** What a stored topic knows of transactions: which are open, from where, and which were aborted. Does no I/O. */
+/** Tracks a persistent topic's open and aborted transactions. Performs no I/O. */
 export interface TransactionBuffer {
   /** Open transactions by {@link formatTxnId}, oldest first. */
   readonly open: ReadonlyMap<string, TxnExtent>;
@@ -26,37 +26,37 @@ export interface TransactionBuffer {
   readonly aborted: ReadonlyMap<string, TxnExtent>;
   /** Number of ended transactions, for the topic's stats. */
   readonly endCounts: Record<"commit" | "abort", number>;
-  /** An entry of a transaction was appended (also when a topic is loaded and its entries are read again). */
+  /** Called when a transactional entry is appended or replayed during recovery. */
   onAppended(txn: TxnId, position: Position): void;
-  /** A commit or abort marker was stored. */
+  /** Called when a commit or abort marker is stored. */
   onEnded(txn: TxnId, action: "commit" | "abort"): void;
-  /** True once the transaction is known here to have been aborted: its entries are not to be delivered. */
+  /** An aborted transaction's entries must not be delivered. */
   isAborted(txn: TxnId): boolean;
   isOpen(txn: TxnId): boolean;
-  /** First entry of the oldest open transaction: nothing from here on may be delivered. Undefined when none is open. */
+  /** The first entry of the oldest open transaction, if any. Delivery stops before it. */
   readonly firstOpenPosition: Position | undefined;
-  /** Entries before this are gone: what concerned only them is forgotten. */
+  /** Drops aborted transactions whose entries all precede `firstPosition`. */
   onTrimmed(firstPosition: Position): void;
 }
 
-/** The acknowledgements that open transactions hold on one subscription. Does no I/O; the subscription applies the outcome. */
+/** A subscription's uncommitted acknowledgements. Performs no I/O: the subscription applies the outcome. */
 export interface PendingAcks {
   /**
-   * Takes an individual acknowledgement into a transaction.
-   * @param ackSet words of the batch indexes that stay unacknowledged, empty for a whole entry
-   * @throws ServerFailure TransactionConflict when another open transaction has it
+   * Adds an individual acknowledgement to a transaction.
+   * @param ackSet the batch indexes that remain unacknowledged, or empty to acknowledge the whole entry
+   * @throws ServerFailure TransactionConflict if the acknowledgement is already pending
    */
   individual(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[], batchSize: number): void;
   /** @throws ServerFailure TransactionConflict */
   cumulative(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[]): void;
-  /** True when open transactions have all of this entry acknowledged, so that it must not be delivered again meanwhile. */
+  /** Whether open transactions have acknowledged the whole entry, which prevents its redelivery. */
   isPending(position: Position): boolean;
   /**
-   * Words of the batch indexes that open transactions leave unacknowledged, to be combined by AND with the cursor's before the
-   * entry is delivered; empty for all of the entry, undefined when none has any of it.
+   * Returns the batch indexes that open transactions leave unacknowledged, to be ANDed with the cursor's before
+   * delivery. Empty if the whole entry is pending, and undefined if none of it is.
    */
   pendingAckSet(position: Position): readonly bigint[] | undefined;
-  /** Removes the transaction and returns what it had, to be applied (commit) or delivered again (abort). */
+  /** Removes and returns a transaction's acknowledgements, to apply on commit or redeliver on abort. */
   end(txn: TxnId): PendingAckSet | undefined;
 }
 

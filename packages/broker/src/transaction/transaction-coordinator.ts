@@ -1,10 +1,10 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { TxnId } from "./transaction-buffer.ts";
 
-/** State as `GET /admin/v3/transactions/transactionMetadata/...` shows it. */
+/** As reported by `GET /admin/v3/transactions/transactionMetadata/...`. */
 export type TransactionStatus = "OPEN" | "COMMITTING" | "COMMITTED" | "ABORTING" | "ABORTED" | "TIME_OUT";
 
-/** The broker's one transaction coordinator (id 0). Outcomes survive a restart with a data folder. */
+/** The broker's only transaction coordinator (id 0). With `dataDir`, outcomes survive a process restart. */
 export interface TransactionCoordinator {
   /** Number of coordinators: the partitions of `transaction_coordinator_assign`. */
   readonly count: number;
@@ -17,9 +17,9 @@ export interface TransactionCoordinator {
     txn: TxnId,
     subscriptions: readonly { readonly topic: string; readonly subscription: string }[],
   ): void;
-  /** Ends it on all its topics and subscriptions. @throws ServerFailure TransactionNotFound, InvalidTxnStatus */
+  /** Commits or aborts on all participants. @throws ServerFailure TransactionNotFound, InvalidTxnStatus */
   end(txn: TxnId, action: "commit" | "abort"): Promise<void>;
-  /** Whether a topic is to take messages of this transaction. */
+  /** Whether topics should accept this transaction's messages. */
   isOpen(txn: TxnId): boolean;
   metadata(txn: TxnId):
     | {
@@ -35,7 +35,7 @@ export interface TransactionCoordinator {
   close(): void;
 }
 
-/** What the coordinator needs of the rest, so that it can be tested alone. */
+/** Decouples the coordinator from topics so that it can be tested in isolation. */
 export interface TransactionParticipants {
   endOnTopic(topic: TopicName, txn: TxnId, action: "commit" | "abort"): Promise<void>;
   endOnSubscription(topic: TopicName, subscription: string, txn: TxnId, action: "commit" | "abort"): Promise<void>;

@@ -10,7 +10,7 @@ import type { TransactionRecord } from "./transaction-record.ts";
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 60_000;
 
-// Failures that Pulsar's coordinator tries again without telling the client.
+// Errors that Pulsar's coordinator retries without reporting them to the client.
 const PASSING: ReadonlySet<number> = new Set([
   ServerError.MetadataError,
   ServerError.PersistenceError,
@@ -26,8 +26,8 @@ interface Waiter {
 type Participant = () => Promise<void>;
 
 /**
- * Ends one decided transaction on everything that takes part in it, however often that takes: a participant that fails is
- * tried again later, those that succeeded are not. Owns its retry timer; made and closed by the coordinator.
+ * Commits or aborts a transaction on all participants, retrying those that fail until they succeed. Owns its retry
+ * timer. The coordinator creates and closes it.
  */
 export class TransactionFinisher {
   readonly #core: Pick<BrokerCore, "storage" | "clock" | "logger">;
@@ -65,7 +65,7 @@ export class TransactionFinisher {
     ];
   }
 
-  /** Starts an attempt unless one runs. */
+  /** Starts an attempt unless one is in progress. */
   run(): void {
     if (this.#isRunning || this.#isClosed) return;
     this.#core.clock.clearTimeout(this.#retry);
@@ -77,14 +77,14 @@ export class TransactionFinisher {
     );
   }
 
-  /** Resolves when the transaction is ended everywhere. Rejects with ServerFailure where a participant refuses for good. */
+  /** Resolves once all participants have finished. Rejects with ServerFailure on a non-retryable error. */
   finished(): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#waiters.push({ resolve, reject });
     });
   }
 
-  /** Stops trying; who waits is told to come again. */
+  /** Stops retrying and rejects waiters with a retryable error. */
   close(): void {
     this.#isClosed = true;
     this.#core.clock.clearTimeout(this.#retry);
@@ -92,7 +92,7 @@ export class TransactionFinisher {
   }
 
   async #attempt(): Promise<void> {
-    // The decision comes to the storage before anybody acts on it.
+    // Make the decision durable before acting on it.
     await this.#core.storage.metadata.flush();
     const tried = this.#remaining;
     const outcomes = await Promise.allSettled(tried.map((participant) => participant()));
@@ -113,7 +113,7 @@ export class TransactionFinisher {
   #onFailed(error: unknown): void {
     this.#isRunning = false;
     if (this.#isClosed) return;
-    this.#core.logger.warn("a transaction could not be ended everywhere yet", {
+    this.#core.logger.warn("failed to complete a transaction, retrying", {
       txn: formatTxnId(this.#txn),
       error: error instanceof Error ? error.message : String(error),
       retryMs: this.#retryMs,

@@ -2,13 +2,12 @@ import { readObject } from "../catalog/metadata-paths.ts";
 import type { JsonValue, MetadataStore } from "../storage/storage.ts";
 import type { TransactionStatus } from "./transaction-coordinator.ts";
 
-/** A subscription that takes part in a transaction. */
 export interface TransactionSubscription {
   readonly topic: string;
   readonly subscription: string;
 }
 
-/** A transaction as its coordinator keeps it: in memory, and after each change as a document. */
+/** The coordinator's state for one transaction, persisted after every change. */
 export interface TransactionRecord {
   readonly leastBits: number;
   readonly openTimestamp: number;
@@ -16,14 +15,14 @@ export interface TransactionRecord {
   readonly owner: string | undefined;
   status: TransactionStatus;
   readonly partitions: Set<string>;
-  /** By topic and name together. */
+  /** Keyed by `subscriptionKey`. */
   readonly subscriptions: Map<string, TransactionSubscription>;
 }
 
 const COORDINATOR_PATH = "/transaction-coordinator/0";
 const path = (leastBits: number): string => `${COORDINATOR_PATH}/${leastBits}`;
 
-/** One text for a topic and a subscription; topics have no line feed in their names. */
+/** A newline is a safe separator because topic names cannot contain one. */
 export function subscriptionKey({ topic, subscription }: TransactionSubscription): string {
   return `${topic}\n${subscription}`;
 }
@@ -43,7 +42,7 @@ export function deleteTransaction(metadata: MetadataStore, leastBits: number): v
   metadata.delete(path(leastBits));
 }
 
-/** The transactions that were open or not finished when the broker stopped, oldest first. */
+/** Returns the transactions that were unfinished when the broker stopped, oldest first. */
 export function storedTransactions(metadata: MetadataStore): TransactionRecord[] {
   const records: TransactionRecord[] = [];
   for (const at of metadata.list(COORDINATOR_PATH)) {
@@ -54,7 +53,7 @@ export function storedTransactions(metadata: MetadataStore): TransactionRecord[]
   return records.sort((a, b) => a.leastBits - b.leastBits);
 }
 
-/** The number up to which ids may have been given out. */
+/** Returns the upper bound of the ids that may have been allocated. */
 export function storedIdLimit(metadata: MetadataStore): number {
   const limit = readObject(metadata, COORDINATOR_PATH)?.["idLimit"];
   return typeof limit === "number" ? limit : 0;

@@ -1,7 +1,7 @@
-/** Named values that go with a log line. */
+/** Structured fields for a log message. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Where log lines go. `console` fits as it is. What it throws or rejects with is dropped. */
+/** A logger, such as `console`. Errors and rejections from its methods are ignored. */
 export interface Logger {
   debug(message: string, fields?: LogFields): void;
   info(message: string, fields?: LogFields): void;
@@ -9,7 +9,6 @@ export interface Logger {
   error(message: string, fields?: LogFields): void;
 }
 
-/** Drops every line: the default. */
 export const silentLogger: Logger = {
   debug: () => {},
   info: () => {},
@@ -17,7 +16,7 @@ export const silentLogger: Logger = {
   error: () => {},
 };
 
-/** A logger that a failure of the given one does not leave: there is nobody left to tell. */
+/** Ignores a logger's own errors, because there is nowhere to report them. */
 export function safeLogger(logger: Logger): Logger {
   const guarded =
     (level: keyof Logger) =>

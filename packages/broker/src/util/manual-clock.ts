@@ -3,25 +3,24 @@ import { now } from "./timers.ts";
 
 interface ManualTimer {
   readonly dueAtMs: number;
-  /** Breaks ties: timers due at the same moment fire in the order in which they were set. */
+  /** Timers due at the same time fire in creation order. */
   readonly order: number;
   readonly fn: () => void;
 }
 
-// A callback that keeps setting timers due at once would otherwise hang the caller.
+// Prevents a hang when a callback keeps scheduling zero-delay timers.
 const MAX_TIMERS_PER_ADVANCE = 1_000_000;
 
 /**
- * A clock that stands still until it is told to move: time-outs, delayed messages and expiry happen when a test says so, in
- * the order of their time, before {@link ManualClock.advance} returns. What those timers start asynchronously (writing to
- * a socket, say) goes on afterwards.
+ * A clock that only moves when a test advances it. Timers for timeouts, delayed messages and expiry fire in order
+ * before {@link ManualClock.advance} returns. Any asynchronous work they start, such as socket writes, finishes later.
  */
 export class ManualClock implements Clock {
   #nowMs: number;
   #nextOrder = 0;
   readonly #timers = new Set<ManualTimer>();
 
-  /** @param startMs the time it shows first, in ms since 1970; default the present, rounded down to a second */
+  /** @param startMs the initial time in epoch milliseconds. Default: now, rounded down to a second. */
   constructor(startMs: number = Math.floor(now() / 1000) * 1000) {
     this.#nowMs = requireTime(startMs, "startMs");
   }
@@ -31,7 +30,7 @@ export class ManualClock implements Clock {
   }
 
   setTimeout(fn: () => void, ms: number): Timer {
-    // As timers of Node do, what is no number counts as 0.
+    // Like Node, treat NaN as no delay.
     const delayMs = Number.isNaN(ms) ? 0 : Math.max(ms, 0);
     const timer: ManualTimer = { dueAtMs: this.#nowMs + delayMs, order: this.#nextOrder++, fn };
     this.#timers.add(timer);
@@ -42,33 +41,30 @@ export class ManualClock implements Clock {
     if (timer !== undefined) this.#timers.delete(timer as ManualTimer);
   }
 
-  /** Timers that wait. */
+  /** The number of scheduled timers. */
   get pendingTimers(): number {
     return this.#timers.size;
   }
 
-  /** When the next timer is due, in ms since 1970; undefined when none waits. */
+  /** When the next timer is due, in epoch milliseconds, or undefined if there is none. */
   get nextTimerAtMs(): number | undefined {
     return this.#next()?.dueAtMs;
   }
 
   /**
-   * Moves on by `ms` and runs what becomes due, each timer at its own time; what those timers set is run as well if it is
-   * due by then. A throwing callback does not stop the others: its error is thrown at the end.
+   * Advances by `ms` and runs each due timer at its scheduled time, including timers created along the way. If a
+   * callback throws, the others still run and the first error is rethrown.
    *
    * @throws RangeError for a negative or infinite duration
    */
   advance(ms: number): void {
     if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) {
-      throw new RangeError(`a clock moves on by a finite number of ms from 0, not by ${ms}`);
+      throw new RangeError(`ms must be a finite non-negative number, got ${ms}`);
     }
     this.#moveTo(this.#nowMs + ms);
   }
 
-  /**
-   * Moves to a point in time. Forwards, everything due on the way runs; backwards, waiting timers keep the moment for which
-   * they were set.
-   */
+  /** Sets the time. Moving forward runs all due timers. Moving backward leaves their due times unchanged. */
   set(timeMs: number): void {
     requireTime(timeMs, "timeMs");
     if (timeMs < this.#nowMs) this.#nowMs = timeMs;
@@ -81,7 +77,7 @@ export class ManualClock implements Clock {
     for (let timer = this.#next(); timer !== undefined && timer.dueAtMs <= timeMs; timer = this.#next()) {
       if (++fired > MAX_TIMERS_PER_ADVANCE) {
         throw new RangeError(
-          `${MAX_TIMERS_PER_ADVANCE} timers fired and more are due: one sets itself again and again`,
+          `aborted after ${MAX_TIMERS_PER_ADVANCE} timers: a timer is probably rescheduling itself in a loop`,
         );
       }
       this.#timers.delete(timer);
@@ -108,5 +104,5 @@ export class ManualClock implements Clock {
 
 function requireTime(timeMs: number, name: string): number {
   if (Number.isFinite(timeMs)) return timeMs;
-  throw new RangeError(`${name} must be a time in ms since 1970, was ${timeMs}`);
+  throw new RangeError(`${name} must be a finite timestamp in milliseconds, got ${timeMs}`);
 }

@@ -1,6 +1,6 @@
 /*
- * The timers of this computer as they were when the package was loaded. A test that fakes timers later means those of the code that it
- * tests; to the broker, which may as well be another process, that is nothing.
+ * Captures the real timers at load time. Fake timers installed later are meant for the code under test, and the broker
+ * should behave like a separate process.
  */
 export const setTimeout: typeof globalThis.setTimeout = globalThis.setTimeout;
 export const clearTimeout: typeof globalThis.clearTimeout = globalThis.clearTimeout;
@@ -9,7 +9,7 @@ export const clearInterval: typeof globalThis.clearInterval = globalThis.clearIn
 export const setImmediate: typeof globalThis.setImmediate = globalThis.setImmediate;
 export const queueMicrotask: typeof globalThis.queueMicrotask = globalThis.queueMicrotask;
 export const nextTick: typeof process.nextTick = process.nextTick.bind(process);
-/** Milliseconds since 1970. */
+/** Epoch milliseconds. */
 export const now: () => number = Date.now;
-/** Milliseconds since some fixed moment, never going back. */
+/** Monotonic milliseconds from an arbitrary origin. */
 export const monotonicNow: () => number = performance.now.bind(performance);

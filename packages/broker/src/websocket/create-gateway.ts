@@ -8,7 +8,7 @@ import { peerCertificate } from "../server/http-peer.ts";
 const UNAUTHENTICATED: Refusal = { status: 401, reason: "Authentication required" };
 const UNAUTHORIZED: Refusal = { status: 403, reason: "Not authorized" };
 
-/** A gateway to the broker itself, which it reaches as any client does, with the credentials of each session. */
+/** Creates a gateway that connects to this broker as a regular client, using each session's credentials. */
 export function createGateway(core: BrokerCore, serviceUrl: string, options: BrokerWebSocketOptions): WebSocketGateway {
   const { authentication, logger } = core;
   return new WebSocketGateway({
@@ -20,8 +20,8 @@ export function createGateway(core: BrokerCore, serviceUrl: string, options: Bro
 }
 
 /**
- * Checks the credentials before anything else, and what the role of a producer or reader may do before its parameters, as
- * Pulsar does. A consumer's permission is checked when it subscribes.
+ * Like Pulsar, authenticates first, then authorizes producers and readers before validating their parameters. Consumers
+ * are authorized when they subscribe.
  */
 async function authorize(
   { authentication, authorization }: BrokerCore,
@@ -39,7 +39,7 @@ async function authorize(
   return topic === undefined || authorization.mayUse(role, topic, action) ? undefined : UNAUTHORIZED;
 }
 
-/** Undefined for a name that is none: the session will be refused for that. */
+/** Returns undefined for an invalid name, which the gateway rejects later. */
 function readTopic(name: string): TopicName | undefined {
   try {
     return TopicName.parse(name);

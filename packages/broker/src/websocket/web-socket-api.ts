@@ -5,23 +5,22 @@ import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
 import type { HttpListener } from "../server/http-listener.ts";
 import { peerCertificate } from "../server/http-peer.ts";
 
-/** The WebSocket API of one front, at /ws of its HTTP listeners. */
+/** An endpoint's WebSocket API, mounted at `/ws` on its HTTP listeners. */
 export interface WebSocketApi {
   /**
-   * Takes no more sessions and ends the open ones: with their replies and a close frame, while the rest of the broker still
-   * works, or at once.
+   * Stops accepting sessions and closes the open ones, allowing `timeoutMs` for pending replies and close frames. A
+   * graceful close requires the rest of the broker to be running.
    */
   close(how: { readonly timeoutMs: number }): Promise<void>;
 }
 
-/** What the API is served with. */
 export interface WebSocketApiOptions extends BrokerWebSocketOptions {
-  /** Where the sessions' producers, consumers and readers connect to. */
+  /** The URL that the gateway's clients connect to. */
   readonly serviceUrl: string;
   readonly listeners: readonly HttpListener[];
 }
 
-/** Serves Pulsar's WebSocket API. Its code, which is a client's too, is loaded with the first session. */
+/** Serves Pulsar's WebSocket API. Loads the gateway and its client lazily, on the first session. */
 export function serveWebSocketApi(
   core: BrokerCore,
   { serviceUrl, listeners, ...options }: WebSocketApiOptions,
@@ -37,7 +36,7 @@ export function serveWebSocketApi(
       load().then(
         (gateway) => gateway.handleUpgrade(request, socket, head),
         (error: unknown) => {
-          core.logger.error("The WebSocket API cannot be loaded", { error });
+          core.logger.error("Failed to load the WebSocket API", { error });
           socket.destroy();
         },
       );
@@ -52,8 +51,8 @@ export function serveWebSocketApi(
 }
 
 /**
- * The gateway cannot show the broker the certificate of its client, who has the key. Whoever comes with nothing else gets a token
- * in its place.
+ * The gateway cannot present a client's certificate without its private key, so clients with no other credential get an
+ * internal token instead.
  */
 function givePass({ authentication }: BrokerCore, { headers, url = "", socket }: IncomingMessage): void {
   if (headers.authorization !== undefined || /[?&]token=/.test(url)) return;

@@ -45,7 +45,8 @@ function run(...args: readonly string[]): Run {
   };
   const printed = async (text: string): Promise<string> => {
     while (!output.includes(text)) {
-      if (child.exitCode !== null) throw new Error(`exited with code ${child.exitCode}: ${output}`);
+      const exit = child.exitCode ?? child.signalCode;
+      if (exit !== null) throw new Error(`exited with ${exit}: ${output}`);
       await Promise.race([once(child, "printed"), closed]);
     }
     return output;
@@ -55,7 +56,7 @@ function run(...args: readonly string[]): Run {
 
 it("prints its URLs, serves clients and shuts down gracefully on Ctrl-C", { timeout: LONG_MS }, async () => {
   const { child, printed, ended } = run(...anyPorts);
-  const banner = await printed("Ctrl-C ends it");
+  const banner = await printed("Press Ctrl-C to stop");
   const serviceUrl = /service URL +(pulsar:\/\/127\.0\.0\.1:\d+)/.exec(banner)?.[1] ?? "";
   const webServiceUrl = /web service URL +(http:\/\/127\.0\.0\.1:\d+)/.exec(banner)?.[1] ?? "";
   expect((await fetch(`${webServiceUrl}/admin/v2/brokers/health`)).status).toBe(200);
@@ -74,7 +75,7 @@ it("keeps messages in its data folder when it is killed", { timeout: LONG_MS }, 
   cleanups.push(async () => rmSync(dataDir, { recursive: true, force: true }));
   const first = run(...anyPorts, "--data-dir", dataDir);
   const urlOf = (banner: string): string => /pulsar:\/\/127\.0\.0\.1:\d+/.exec(banner)?.[0] ?? "";
-  const before = new PulsarClient({ serviceUrl: urlOf(await first.printed("Ctrl-C ends it")) });
+  const before = new PulsarClient({ serviceUrl: urlOf(await first.printed("Press Ctrl-C to stop")) });
   cleanups.push(() => before.close());
   await before.subscribe({ topic: "t", subscription: "s" });
   const producer = await before.createProducer({ topic: "t", schema: Schema.string });
@@ -83,7 +84,7 @@ it("keeps messages in its data folder when it is killed", { timeout: LONG_MS }, 
   await first.ended();
 
   const second = run(...anyPorts, "--data-dir", dataDir);
-  const after = new PulsarClient({ serviceUrl: urlOf(await second.printed("Ctrl-C ends it")) });
+  const after = new PulsarClient({ serviceUrl: urlOf(await second.printed("Press Ctrl-C to stop")) });
   cleanups.push(() => after.close());
   const consumer = await after.subscribe({ topic: "t", subscription: "s", schema: Schema.string });
   expect((await consumer.receive({ timeoutMs: 10_000 })).value).toBe("kept");

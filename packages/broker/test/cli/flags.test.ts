@@ -87,9 +87,9 @@ it.each([
   [["--max-memory", "lots"], "--max-memory must be a size such as"],
   [["--tls-cert", "x"], "TLS needs both --tls-cert and --tls-key"],
   [["--tls-port", "1"], "TLS needs both"],
-  [["--token-secret", "/nowhere/at/all"], 'cannot be read from "/nowhere/at/all": there is no such file'],
+  [["--token-secret", "/nowhere/at/all"], 'cannot be read from "/nowhere/at/all": no such file'],
   [["--partitions", "0"], "--partitions must be an integer from 1"],
-  [["--set", "x"], "--set must be given NAME=VALUE"],
+  [["--set", "x"], "--set must be NAME=VALUE"],
 ])("rejects %j with a usage error", (args, message) => {
   const attempt = (): unknown => optionsOf(...args);
   expect(attempt).toThrow(UsageError);
@@ -98,7 +98,7 @@ it.each([
 
 it("suggests the nearest name for an unknown setting", () => {
   expect(() => resolveOptions(optionsOf("--set", "deduplicationEnable=true"))).toThrow(
-    "did you mean config.deduplicationEnabled?",
+    'did you mean "config.deduplicationEnabled"?',
   );
 });
 

@@ -85,11 +85,11 @@ describe("command faults", () => {
   it("reject invalid arguments and suggest the nearest name", () => {
     const { faults } = setUp();
     expect(() => faults.incoming("SNED" as "SEND")).toThrow("did you mean SEND?");
-    expect(() => faults.outgoing("LOOKUP" as "MESSAGE")).toThrow("there is no outgoing command");
-    expect(() => faults.incoming("SEND", { nth: 0 })).toThrow("nth must be an integer from 1");
-    expect(() => faults.incoming("SEND", { times: 1.5 })).toThrow("times must be an integer from 1, or Infinity");
+    expect(() => faults.outgoing("LOOKUP" as "MESSAGE")).toThrow("unknown outgoing command");
+    expect(() => faults.incoming("SEND", { nth: 0 })).toThrow("nth must be a positive integer");
+    expect(() => faults.incoming("SEND", { times: 1.5 })).toThrow("times must be a positive integer or Infinity");
     expect(() => faults.incoming("SEND", { topic: "a/b" })).toThrow("a name without domain");
-    expect(() => faults.incoming("SEND").delay(-1)).toThrow("delay must be a number of ms from 0");
+    expect(() => faults.incoming("SEND").delay(-1)).toThrow("delay must be a non-negative number of milliseconds");
     expect(() => faults.incoming("LOOKUP").refuse("ServiceNotRead" as "ServiceNotReady")).toThrow("ServiceNotReady?");
     expect(() => faults.incoming("SEND").corrupt("head" as "payload")).toThrow("part to corrupt");
     expect(() => faults.stall({ forMs: Number.NaN })).toThrow("forMs");
@@ -139,7 +139,7 @@ describe("immediate faults", () => {
   it("drops one connection or all", () => {
     const { faults, closed } = setUp();
     expect(faults.dropConnections({ connection: { id: 2 } })).toBe(1);
-    expect(closed).toEqual(["2: dropped by a fault switch"]);
+    expect(closed).toEqual(["2: dropped by an injected fault"]);
     expect(faults.dropConnections()).toBe(2);
   });
 

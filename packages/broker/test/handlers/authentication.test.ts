@@ -98,7 +98,7 @@ describe("a client with a token", () => {
     await client.expect("AUTH_CHALLENGE");
     fake.clock.advance(CHECK_MS);
     await client.closed;
-    expect(fake.closeReasons).toEqual(["the client has shown no fresh credential"]);
+    expect(fake.closeReasons).toEqual(["the client did not refresh its credential"]);
     expect(fake.clock.pendingTimers).toBe(0);
   });
 
@@ -116,7 +116,7 @@ describe("a client with a token", () => {
     answer(client, { sub: "mallory", exp: nowS + 900 });
     await client.closed;
     expect(client.received).toEqual([]);
-    expect(fake.closeReasons).toEqual([expect.stringContaining("another role")]);
+    expect(fake.closeReasons).toEqual([expect.stringContaining("a different role")]);
   });
 
   it("is rejected if its refreshed token is invalid", async () => {

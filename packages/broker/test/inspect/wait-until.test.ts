@@ -13,12 +13,12 @@ it("polls until there is a result", async () => {
 it("describes the last state on timeout", async () => {
   const wait = waitUntil(
     () => undefined,
-    () => "the backlog is 7, not 0",
+    () => "a backlog of 0 (found 7)",
     { timeoutMs: 5 },
   );
   await expect(wait).rejects.toMatchObject({
     code: "TIMEOUT",
-    message: "waited 5 ms in vain: the backlog is 7, not 0",
+    message: "timed out after 5 ms waiting for a backlog of 0 (found 7)",
   });
 });
 

@@ -83,33 +83,36 @@ it("lists every problem at once", () => {
   });
   for (const part of [
     "port must be an integer from 0 to 65535, got 70000",
-    'host must be a host name or an IP address, without scheme and port, got "pulsar://localhost"',
-    "maxMemoryBytes must be an integer from 1048576, got 5",
+    'host must be a host name or IP address without a scheme or port, got "pulsar://localhost"',
+    "maxMemoryBytes must be an integer of at least 1048576, got 5",
     'fsync must be true or false, got "yes"',
     "clock must be an object with now",
-    'config.clusterName must be a text of at least one character, got ""',
-    "config.maxConnections must be an integer from 1, got 0",
+    'config.clusterName must be a non-empty string, got ""',
+    "config.maxConnections must be an integer of at least 1, got 0",
     'config.schemaCompatibilityStrategy must be "UNDEFINED"',
-    "tls.key must be given",
+    "tls.key is required",
   ]) {
     expect(message).toContain(part);
   }
 });
 
 it.each([
-  [{ prot: 1 }, "prot is no option: did you mean port?"],
-  [{ datadir: "x" }, "datadir is no option: did you mean dataDir?"],
-  [{ config: { deduplicationEnable: true } }, "did you mean config.deduplicationEnabled?"],
-  [{ tls: { cert: "c", key: "k", ports: 1 } }, "tls.ports is no option: did you mean tls.port?"],
-  [{ somethingElse: 1 }, "somethingElse is no option"],
+  [{ prot: 1 }, 'unknown option "prot": did you mean "port"?'],
+  [{ datadir: "x" }, 'unknown option "datadir": did you mean "dataDir"?'],
+  [{ config: { deduplicationEnable: true } }, 'did you mean "config.deduplicationEnabled"?'],
+  [{ tls: { cert: "c", key: "k", ports: 1 } }, 'unknown option "tls.ports": did you mean "tls.port"?'],
+  [{ somethingElse: 1 }, 'unknown option "somethingElse"'],
   [{ port: 6650, webServicePort: 6650 }, "webServicePort must differ from port, both are 6650"],
   [{ webSocket: { cryptoKeyReader: "key.pem" } }, "webSocket.cryptoKeyReader must be an object with getPublicKey"],
-  [{ authorization: {} }, "authorization needs authentication"],
-  [{ authentication: {} }, "nobody could connect"],
-  [{ authentication: { token: {} } }, "authentication.token.secretKey must be given, or publicKey"],
-  [{ authentication: { tls: true } }, "authentication.tls needs the option tls with ca"],
-  [{ authentication: { basic: { users: { "a:b": "x" } } } }, "a name has no colon"],
-  [{ authentication: { token: { secretKey: "s" } }, authorization: { superUserRoles: "admin" } }, "an array of texts"],
+  [{ authorization: {} }, "authorization requires authentication"],
+  [{ authentication: {} }, "authentication.token is required unless basic or tls is set"],
+  [{ authentication: { token: {} } }, "authentication.token.secretKey is required unless publicKey is set"],
+  [{ authentication: { tls: true } }, "authentication.tls requires tls.ca"],
+  [{ authentication: { basic: { users: { "a:b": "x" } } } }, "usernames (without colons)"],
+  [
+    { authentication: { token: { secretKey: "s" } }, authorization: { superUserRoles: "admin" } },
+    "an array of non-empty strings",
+  ],
   [null, "options must be an object, got null"],
   [{ tls: 1 }, "tls must be an object, got 1"],
 ])("rejects %j", (options, problem) => {

@@ -63,7 +63,7 @@ describe("an old client", () => {
     connection?.send("CLOSE_PRODUCER", { producerId: 1, requestId: -1 });
     await client.closed;
     expect(client.received).toEqual([]);
-    expect(fake.closeReasons).toEqual([expect.stringContaining("too old")]);
+    expect(fake.closeReasons).toEqual([expect.stringContaining("protocol version does not support")]);
   });
 
   it("does not receive newer commands", async () => {

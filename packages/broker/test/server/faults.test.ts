@@ -114,7 +114,7 @@ describe("fault switches", () => {
     fake.faults.onIncoming = first("LOOKUP", { kind: "close-connection" });
     disturbed.send("LOOKUP", lookup(1));
     await disturbed.closed;
-    expect(fake.closeReasons).toEqual(["a fault switch cut the connection"]);
+    expect(fake.closeReasons).toEqual(["closed by an injected fault"]);
   });
 
   it("neither reads nor writes while a connection is stalled, and loses nothing", async () => {

@@ -29,7 +29,7 @@ describe("the handshake", () => {
 
   it.each([
     ["before-connect", 0, "LOOKUP before the handshake"],
-    ["double-connect", 1, "a second CONNECT"],
+    ["double-connect", 1, "duplicate CONNECT"],
   ])("closes the connection without a response: %s", async (scenario, answers, reason) => {
     const { fake, open } = await startFixture();
     const client = await open();
@@ -68,7 +68,7 @@ describe("the handshake", () => {
     const { fake, open } = await startFixture({ config: { handshakeTimeoutMs: 30 } });
     const client = await open();
     await client.closed;
-    expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
+    expect(fake.closeReasons).toEqual(["the handshake timed out"]);
   });
 
   it("times out when the first frame arrives too slowly", async () => {
@@ -80,7 +80,7 @@ describe("the handshake", () => {
     await client.closed;
     clearInterval(drip);
     expect(sent).toBeLessThan(frame.length);
-    expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
+    expect(fake.closeReasons).toEqual(["the handshake timed out"]);
   });
 
   it("rejects clients over the connection limit until one disconnects", async () => {

@@ -47,7 +47,7 @@ describe("hostile input", () => {
     const hostile = await client();
     hostile.send("PRODUCER_SUCCESS", { requestId: 1, producerName: "p" });
     await hostile.closed;
-    expect(fake.closeReasons).toEqual(["PRODUCER_SUCCESS is no command of clients"]);
+    expect(fake.closeReasons).toEqual(["PRODUCER_SUCCESS is not a client command"]);
   });
 
   it("survives every prefix of a valid stream", async () => {

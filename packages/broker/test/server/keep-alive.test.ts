@@ -34,7 +34,7 @@ it("responds to PING", async () => {
 it("closes a connection whose handshake is not finished at the first tick", async () => {
   const { fake, open } = await startFixture({ config: { keepAliveIntervalMs: 30 } });
   await (await open()).closed;
-  expect(fake.closeReasons).toEqual(["the handshake was not finished in time"]);
+  expect(fake.closeReasons).toEqual(["the handshake timed out"]);
 });
 
 it("shares one PING between concurrent liveness checks", async () => {
@@ -56,6 +56,6 @@ it("closes the connection when a liveness check times out", async () => {
   expect(connection.isOpen).toBe(false);
   await dead.expect("PING");
   await dead.closed;
-  expect(fake.closeReasons).toEqual(["the client did not answer when it was asked whether it is alive"]);
+  expect(fake.closeReasons).toEqual(["the client did not answer a liveness check"]);
   expect(await connection.checkAlive()).toBe(false);
 });

@@ -26,7 +26,7 @@ it("generates unique topic names", () => {
   const names = new Set([fixture.topic(), fixture.topic(), fixture.topic("orders")]);
   expect(names.size).toBe(3);
   expect([...names].at(-1)).toMatch(/^persistent:\/\/public\/default\/orders-3-[0-9a-f]{8}$/);
-  expect(() => fixture.topic("a/b")).toThrow("is no name");
+  expect(() => fixture.topic("a/b")).toThrow("invalid topic name");
 });
 
 it.each([
@@ -42,5 +42,5 @@ it.each([
   const { broker } = other;
   await run[1]?.();
   expect(broker.isClosed).toBe(true);
-  expect(() => other.broker).toThrow("inside tests and hooks only");
+  expect(() => other.broker).toThrow("only available inside tests and hooks");
 });

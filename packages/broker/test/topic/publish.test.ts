@@ -60,7 +60,7 @@ describe("publishing to a persistent topic", () => {
   it("closes the connection on a malformed message", async () => {
     const { connection, producer, topic } = await attached();
     producer.publish({ producerId: producer.producerId, sequenceId: 0 }, Buffer.from([0, 0, 0, 9, 1]));
-    expect(connection.closeReason).toMatch(/SEND cannot be read/);
+    expect(connection.closeReason).toMatch(/malformed SEND/);
     expect(topic.ledger.entryCount).toBe(0);
   });
 

@@ -83,5 +83,5 @@ it("throws on an endless chain of zero-delay timers", () => {
     clock.setTimeout(again, 0);
   };
   again();
-  expect(() => clock.advance(1)).toThrow("again and again");
+  expect(() => clock.advance(1)).toThrow("rescheduling itself");
 });

@@ -17,15 +17,13 @@ const isAlnum = any(isAlpha, isDigit);
 const isGraph = range("!", "~");
 const isWhite: CharacterTest = (c) => c === 0x20 || (c >= 0x09 && c <= 0x0d);
 
-/** Letters, digits and the underscore, of ASCII. */
+/** ASCII letters, digits and underscore. */
 export const isWordCharacter: CharacterTest = (c) => isAlnum(c) || c === 0x5f;
 
-/** All but the test's characters. */
 export function not(test: CharacterTest): CharacterTest {
   return (c) => !test(c);
 }
 
-/** Classes that an escape stands for: `\d`, `\W`, ... */
 export const ESCAPED_CLASSES: Readonly<Record<string, CharacterTest>> = {
   d: isDigit,
   D: not(isDigit),
@@ -35,7 +33,7 @@ export const ESCAPED_CLASSES: Readonly<Record<string, CharacterTest>> = {
   S: not(isWhite),
 };
 
-/** POSIX classes by the names of `[:alpha:]`; Java's `\p{Alpha}` means the same. */
+/** POSIX classes such as `[:alpha:]`, which Java writes as `\p{Alpha}`. */
 const POSIX_CLASSES: Readonly<Record<string, CharacterTest>> = {
   alnum: isAlnum,
   alpha: isAlpha,
@@ -56,11 +54,11 @@ const POSIX_CLASSES: Readonly<Record<string, CharacterTest>> = {
 /** @throws UnsupportedPattern */
 export function posixClass(name: string): CharacterTest {
   const test = Object.hasOwn(POSIX_CLASSES, name) ? POSIX_CLASSES[name] : undefined;
-  if (test === undefined) throw new UnsupportedPattern(`no class [:${name}:]`);
+  if (test === undefined) throw new UnsupportedPattern(`unknown class [:${name}:]`);
   return test;
 }
 
-/** A class of Unicode or of POSIX, as `\p{name}` has it. @throws UnsupportedPattern */
+/** Resolves `\p{name}` to a Unicode or POSIX class. @throws UnsupportedPattern */
 export function propertyClass(name: string): CharacterTest {
   const posix = name.toLowerCase();
   if (name.length > 2 && Object.hasOwn(POSIX_CLASSES, posix)) return posixClass(posix);
@@ -72,11 +70,10 @@ export function propertyClass(name: string): CharacterTest {
     }
   });
   const [matcher] = matchers;
-  if (matcher === undefined || !/^\w+$/.test(name)) throw new UnsupportedPattern(`no class \\p{${name}}`);
+  if (matcher === undefined || !/^\w+$/.test(name)) throw new UnsupportedPattern(`unknown class \\p{${name}}`);
   return (c) => matcher.test(String.fromCodePoint(c));
 }
 
-/** The test without regard to upper and lower case. */
 export function ignoringCase(test: CharacterTest): CharacterTest {
   return (c) => {
     if (test(c)) return true;

@@ -1,7 +1,6 @@
-/** Says whether a character (a code point) is meant. */
 export type CharacterTest = (codePoint: number) => boolean;
 
-/** A regular expression, taken apart. */
+/** A node in a regular expression's syntax tree. */
 export type PatternNode =
   | { readonly kind: "character"; readonly test: CharacterTest }
   | { readonly kind: "sequence"; readonly nodes: readonly PatternNode[] }
@@ -9,10 +8,10 @@ export type PatternNode =
   | { readonly kind: "repeat"; readonly node: PatternNode; readonly min: number; readonly max: number }
   | { readonly kind: "assertion"; readonly holds: Assertion };
 
-/** Places that a pattern may ask for: start or end of the text, a border of a word, or none. */
+/** A zero-width assertion. */
 export type Assertion = "start" | "end" | "word-border" | "no-word-border";
 
-/** A construct that this matcher leaves to others: look-around, back references, and whatever is malformed. */
+/** Thrown for lookaround, backreferences and malformed patterns. */
 export class UnsupportedPattern extends Error {
   override readonly name = "UnsupportedPattern";
 }

@@ -1,7 +1,7 @@
 import { ESCAPED_CLASSES, ignoringCase, not, posixClass, propertyClass } from "./character-classes.ts";
 import { type CharacterTest, type PatternNode, UnsupportedPattern } from "./pattern-node.ts";
 
-/** Groups within groups, and repetitions that a quantifier may name. */
+/** Limits on group nesting and quantifier counts. */
 const MAX_DEPTH = 100;
 const MAX_REPEAT = 1000;
 
@@ -13,9 +13,9 @@ interface Flags {
 }
 
 /**
- * Reads a pattern as RE2 and Java understand it, as far as both agree.
+ * Parses the regular expression syntax common to RE2 and Java.
  *
- * @throws UnsupportedPattern for what a linear matcher cannot do, and for what is malformed
+ * @throws UnsupportedPattern if the pattern is malformed or cannot be matched in linear time
  */
 export function parsePattern(text: string): PatternNode {
   return new PatternParser(Array.from(text)).parse();
@@ -37,9 +37,9 @@ class PatternParser {
     return node;
   }
 
-  /** Alternatives up to the end of the group; flags set within hold up to there. */
+  /** Parses alternatives up to the end of the group, which is also the scope of inline flags. */
   #choice(): PatternNode {
-    if (++this.#depth > MAX_DEPTH) throw new UnsupportedPattern("groups nested too deep");
+    if (++this.#depth > MAX_DEPTH) throw new UnsupportedPattern("groups are nested too deeply");
     const flags = this.#flags;
     const nodes = [this.#sequence()];
     while (this.#take("|")) nodes.push(this.#sequence());
@@ -66,7 +66,7 @@ class PatternParser {
   #quantified(node: PatternNode): PatternNode {
     const bounds = this.#quantifier();
     if (bounds === undefined) return node;
-    // Greedy or reluctant, a whole match is the same; possessive it is not.
+    // Greedy and lazy quantifiers are equivalent for a full match. Possessive ones are not.
     this.#take("?");
     if (this.#peek() === "+" || this.#quantifier() !== undefined) throw new UnsupportedPattern("nested quantifiers");
     return { kind: "repeat", node, ...bounds };
@@ -78,12 +78,12 @@ class PatternParser {
     if (this.#take("?")) return { min: 0, max: 1 };
     if (this.#peek() !== "{") return undefined;
     const found = /^\{(\d{1,4})(,(\d{1,4})?)?\}/.exec(this.#text.slice(this.#pos, this.#pos + 12).join(""));
-    if (found === null) throw new UnsupportedPattern("a { that counts nothing");
+    if (found === null) throw new UnsupportedPattern("invalid quantifier");
     this.#pos += found[0].length;
     const min = Number(found[1]);
     const max = found[2] === undefined ? min : Number(found[3] ?? Number.POSITIVE_INFINITY);
     if (min > max || min > MAX_REPEAT || (max > MAX_REPEAT && Number.isFinite(max))) {
-      throw new UnsupportedPattern("a quantifier out of range");
+      throw new UnsupportedPattern("quantifier out of range");
     }
     return { min, max };
   }
@@ -109,7 +109,7 @@ class PatternParser {
       case "+":
       case "?":
       case "{":
-        throw new UnsupportedPattern("a quantifier of nothing");
+        throw new UnsupportedPattern("nothing to repeat");
       default:
         return this.#character(literal(character));
     }
@@ -124,7 +124,7 @@ class PatternParser {
     return node;
   }
 
-  /** What follows `(?`. False when that was all of the group: flags for what follows it. */
+  /** Parses what follows `(?`. Returns false for a flags-only group such as `(?i)`. */
   #groupHead(): boolean {
     const head = this.#text.slice(this.#pos, this.#pos + 64).join("");
     const name = /^P?<[A-Za-z]\w*>/.exec(head);
@@ -160,7 +160,7 @@ class PatternParser {
     }
   }
 
-  /** Characters that `\` and this one stand for, inside or outside of a class. */
+  /** Parses an escape sequence inside or outside a character class. */
   #escapedTest(character: string): CharacterTest {
     const code = this.#escapedCode(character);
     if (code !== undefined) return (c) => c === code;
@@ -175,7 +175,7 @@ class PatternParser {
     return (character === "P") === (found[1] === "^") ? test : not(test);
   }
 
-  /** The one character that `\` and this one stand for; undefined where they stand for several. */
+  /** Returns the code point of a single-character escape, or undefined for a class escape. */
   #escapedCode(character: string): number | undefined {
     if (/[^A-Za-z0-9]/.test(character)) return character.codePointAt(0);
     if (Object.hasOwn(CONTROL_CHARACTERS, character)) return CONTROL_CHARACTERS[character];
@@ -188,7 +188,7 @@ class PatternParser {
     return Number.parseInt(found[1] ?? found[2] ?? "", 16);
   }
 
-  /** A bracketed class, after its `[`. */
+  /** Parses a character class after its `[`. */
   #class(): CharacterTest {
     const isNegated = this.#take("^");
     const tests: CharacterTest[] = [];
@@ -199,8 +199,8 @@ class PatternParser {
         tests.push(posixClass(this.#text.slice(this.#pos, end).join("")));
         this.#pos = end + 2;
       } else if (this.#peek() === "[" || this.#takeAll("&&")) {
-        // Java's unions and intersections; RE2 takes the same text for something else.
-        throw new UnsupportedPattern("a class within a class");
+        // Java reads these as unions and intersections, but RE2 does not.
+        throw new UnsupportedPattern("nested character class");
       } else {
         tests.push(this.#classItem());
       }
@@ -219,7 +219,7 @@ class PatternParser {
     this.#pos++;
     const last = this.#next();
     const to = last === "\\" ? this.#classEscape() : (last.codePointAt(0) ?? 0);
-    if (typeof to !== "number" || to < from) throw new UnsupportedPattern("a range that is none");
+    if (typeof to !== "number" || to < from) throw new UnsupportedPattern("invalid character range");
     return (c) => c >= from && c <= to;
   }
 
@@ -228,7 +228,7 @@ class PatternParser {
     return this.#escapedCode(character) ?? this.#escapedTest(character);
   }
 
-  /** The characters of `\Q...\E`, after the `\Q`. */
+  /** Parses `\Q...\E` after the `\Q`. */
   #quoted(): PatternNode[] {
     const literals: PatternNode[] = [];
     while (this.#pos < this.#text.length && !this.#takeAll("\\E"))
@@ -246,7 +246,7 @@ class PatternParser {
 
   #next(): string {
     const character = this.#text[this.#pos++];
-    if (character === undefined) throw new UnsupportedPattern("the pattern ends too early");
+    if (character === undefined) throw new UnsupportedPattern("unexpected end of pattern");
     return character;
   }
 

@@ -1,7 +1,7 @@
 import { isWordCharacter } from "./character-classes.ts";
 import { type Assertion, type CharacterTest, type PatternNode, UnsupportedPattern } from "./pattern-node.ts";
 
-/** Steps that a pattern may be made of: counted repetitions of counted repetitions would have no end. */
+/** Limits the program size, which grows exponentially with nested counted repetitions. */
 const MAX_STEPS = 5000;
 
 type Step =
@@ -11,19 +11,19 @@ type Step =
   | { readonly kind: "match" };
 
 /**
- * A pattern as an automaton. It looks at each character of a text once, in all states it may be in, so that its time grows with
- * the length of the text and of the pattern and never faster.
+ * A pattern compiled to an NFA. Matching tracks all states at once instead of backtracking, so it is linear in both the
+ * input length and the program size.
  */
 export class PatternProgram {
   readonly #steps: Step[] = [{ kind: "match" }];
   readonly #start: number;
 
-  /** @throws UnsupportedPattern for a pattern that would need too many steps */
+  /** @throws UnsupportedPattern if the program would be too large */
   constructor(node: PatternNode) {
     this.#start = this.#compile(node, 0);
   }
 
-  /** True when the whole text matches. */
+  /** Whether the entire string matches. */
   matches(text: string): boolean {
     const characters = Array.from(text, (character) => character.codePointAt(0) ?? 0);
     let states = this.#reach([this.#start], characters, 0);
@@ -39,7 +39,7 @@ export class PatternProgram {
     return states.includes(0);
   }
 
-  /** States that these lead to without a character. */
+  /** Returns the states reachable without consuming a character (the epsilon closure). */
   #reach(from: readonly number[], characters: readonly number[], pos: number): number[] {
     const reached = new Set<number>();
     const open = [...from];
@@ -53,7 +53,7 @@ export class PatternProgram {
     return [...reached];
   }
 
-  /** Adds the steps of a node that go on at `next`; returns the first of them. */
+  /** Compiles a node that continues at `next` and returns its first step. */
   #compile(node: PatternNode, next: number): number {
     switch (node.kind) {
       case "character":

@@ -3,12 +3,12 @@ import { UnsupportedPattern } from "./pattern-node.ts";
 import { parsePattern } from "./pattern-parser.ts";
 import { PatternProgram } from "./pattern-program.ts";
 
-/** Says whether a topic, given by its full name, is meant. */
+/** Tests a fully qualified topic name. */
 export type TopicPattern = (topic: string) => boolean;
 
 /**
- * A pattern of topics, with a domain in front or without: it must match the rest of the full name, of a partition that of its
- * topic. Undefined for one that this broker does not evaluate, which clients then do themselves.
+ * Compiles a topic pattern. Matching ignores the domain and the partition suffix. Returns undefined for an unsupported
+ * pattern, which the client then evaluates itself.
  */
 export function createTopicPattern(text: string): TopicPattern | undefined {
   try {

@@ -6,14 +6,14 @@ import { type AvroField, type AvroRecord, type AvroSchema, AvroSchemaError, isNa
 interface Aliases {
   /** Full name by alias. */
   readonly names: Map<string, string>;
-  /** Field by alias, by full name of the record. */
+  /** Maps a record's full name to its field names by alias. */
   readonly fields: Map<string, Map<string, string>>;
   readonly budget: StepBudget;
 }
 
-/** The writer's schema with the names that the reader's schema has for the same things. @throws AvroSchemaError */
+/** Rewrites the writer's schema using the reader's aliases. @throws AvroSchemaError */
 export function applyAliases(writer: AvroSchema, reader: AvroSchema): AvroSchema {
-  // A schema always reads itself, whatever its aliases are.
+  // A schema can always read itself, regardless of its aliases.
   if (avroIdentity(writer) === avroIdentity(reader)) return writer;
   const aliases: Aliases = { names: new Map(), fields: new Map(), budget: new StepBudget() };
   collect(reader, aliases, new Set());
@@ -65,14 +65,14 @@ function renameRecord(record: AvroRecord, aliases: Aliases, seen: Map<AvroSchema
       schema: rename(field.schema, aliases, seen),
     }),
   );
-  // Java makes the fields anew, and looks at default values as it does so.
+  // Java recreates the fields here, which validates their defaults.
   for (const field of result.fields) {
     if (field.default !== undefined && !isValidDefault(field.schema, field.default, aliases.budget)) {
       throw new AvroSchemaError(`Invalid default for field ${field.name}: ${JSON.stringify(field.default)}`, false);
     }
   }
   if (new Set(result.fields.map(({ name }) => name)).size < result.fields.length) {
-    throw new AvroSchemaError(`Several fields of ${record.fullName} have an alias of the same field`, false);
+    throw new AvroSchemaError(`Multiple fields of ${record.fullName} are aliased to the same name`, false);
   }
   return result;
 }

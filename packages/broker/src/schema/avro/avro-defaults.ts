@@ -6,12 +6,12 @@ import { isNamed } from "./avro-schema.ts";
 type JsonObject = { readonly [key: string]: JsonValue };
 
 interface Checked {
-  /** Results by record and value. Without them, nested records of two fields each take exponential time. */
+  /** Memoizes results by record and value. Otherwise nested two-field records take exponential time. */
   readonly results: Map<AvroRecord, Map<JsonValue, boolean>>;
   readonly budget: StepBudget;
 }
 
-/** True when a value can stand for a missing field of this schema; for a union only its first branch counts. */
+/** A union's default must match its first branch. */
 export function isValidDefault(schema: AvroSchema, value: JsonValue | undefined, budget: StepBudget): boolean {
   return isValid(schema, value, { results: new Map(), budget });
 }
@@ -57,7 +57,7 @@ function isValidRecord(record: AvroRecord, value: JsonObject, checked: Checked):
   return isEach;
 }
 
-/** The first field of all records of a schema whose default is none for its type. */
+/** Returns the first field, at any depth, whose default does not match its type. */
 export function findInvalidDefault(
   schema: AvroSchema,
   seen: Set<AvroSchema> = new Set(),

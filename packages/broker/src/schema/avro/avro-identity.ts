@@ -3,8 +3,8 @@ import type { AvroField, AvroSchema } from "./avro-schema.ts";
 import { isNamed } from "./avro-schema.ts";
 
 /**
- * A text that two schemas share exactly when Avro for Java holds them for equal: names, types, order of fields, default values
- * and extra properties count, whereas documentation, aliases, an enum's default and white space do not.
+ * Returns a key that is equal for two schemas exactly when Java Avro considers them equal. It covers names, types,
+ * field order, defaults and custom properties, but not docs, aliases, enum defaults or whitespace.
  */
 export function avroIdentity(schema: AvroSchema): string {
   return JSON.stringify(identityOf(schema, new Set()));
@@ -33,7 +33,7 @@ function identityOfField(field: AvroField, seen: Set<string>): JsonValue {
   return [field.name, identityOf(field.schema, seen), value, field.order, sorted(field.props)];
 }
 
-/** Objects are equal in whatever order their keys come. */
+/** Key order does not affect equality. */
 function sorted(value: JsonValue): JsonValue {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return (value as readonly JsonValue[]).map(sorted);

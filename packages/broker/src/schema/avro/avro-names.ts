@@ -1,17 +1,16 @@
 import { AVRO_PRIMITIVES, type AvroEnum, type AvroFixed, type AvroRecord, AvroSchemaError } from "./avro-schema.ts";
 
-/** For all full names of a definition together: a namespace is copied into every name, alias and reference in it. */
+/** Limits the total length of full names, because a namespace is copied into every name, alias and reference. */
 const MAX_CHARACTERS = 10_000_000;
 
-/** A name taken apart. */
 export interface AvroName {
   readonly name: string;
-  /** Undefined: the null namespace. */
+  /** Undefined for the null namespace. */
   readonly space: string | undefined;
   readonly full: string;
 }
 
-/** Reads a name that may have its namespace in front; without one it belongs to `space`. @throws AvroSchemaError */
+/** Parses a name. An unqualified name belongs to `space`. @throws AvroSchemaError */
 function toAvroName(text: string, space: string | undefined): AvroName {
   const dot = text.lastIndexOf(".");
   const name = checkedName(text.slice(dot + 1));
@@ -19,7 +18,7 @@ function toAvroName(text: string, space: string | undefined): AvroName {
   return { name, space: ownSpace, full: ownSpace === undefined ? name : `${ownSpace}.${name}` };
 }
 
-/** @throws AvroSchemaError where a text cannot be the name of a type, field or symbol */
+/** @throws AvroSchemaError if the string is not a valid type, field or symbol name */
 export function checkedName(text: string): string {
   if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(text)) return text;
   if (text === "") throw new AvroSchemaError("Empty name");
@@ -28,13 +27,13 @@ export function checkedName(text: string): string {
   return text;
 }
 
-/** The names that a definition has given so far, and the namespace it is in. */
+/** Tracks the current namespace and the named types defined so far. */
 export class AvroNames {
   space: string | undefined;
   #characters = 0;
   readonly #schemas = new Map<string, AvroFixed | AvroEnum | AvroRecord>();
 
-  /** Like {@link toAvroName}, but counts the name against the limit of the definition. */
+  /** Like {@link toAvroName}, but counts the name against `MAX_CHARACTERS`. */
   qualify(text: string, space: string | undefined): AvroName {
     const name = toAvroName(text, space);
     this.#characters += name.full.length;
@@ -51,12 +50,12 @@ export class AvroNames {
     this.#schemas.set(schema.fullName, schema);
   }
 
-  /** A name by itself may also mean one without namespace. */
+  /** An unqualified name falls back to the null namespace. */
   find(text: string): AvroFixed | AvroEnum | AvroRecord | undefined {
     return this.#schemas.get(this.qualify(text, this.space).full) ?? this.#schemas.get(toAvroName(text, "").full);
   }
 
-  /** As the type of an object, a name means exactly the one in its namespace. */
+  /** A name in `{"type": name}` does not fall back to the null namespace. */
   findExact(text: string): AvroFixed | AvroEnum | AvroRecord | undefined {
     return this.#schemas.get(this.qualify(text, this.space).full);
   }

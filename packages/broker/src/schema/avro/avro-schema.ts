@@ -3,7 +3,7 @@ import type { JsonValue } from "../../storage/storage.ts";
 export const AVRO_PRIMITIVES = ["null", "boolean", "int", "long", "float", "double", "bytes", "string"] as const;
 export type AvroPrimitiveType = (typeof AVRO_PRIMITIVES)[number];
 
-/** What a definition says beyond Avro's own words, `logicalType` included. Part of a schema's identity. */
+/** Non-reserved attributes, including `logicalType`. They are part of a schema's identity. */
 export type AvroProps = Readonly<Record<string, JsonValue>>;
 
 export interface AvroPrimitive {
@@ -28,7 +28,7 @@ export interface AvroUnion {
   readonly types: readonly AvroSchema[];
 }
 
-/** What records, enums and fixed have in common. */
+/** Fields shared by record, enum and fixed types. */
 export interface AvroNamed {
   /** Name without namespace. */
   readonly name: string;
@@ -53,14 +53,14 @@ export interface AvroEnum extends AvroNamed {
 export interface AvroRecord extends AvroNamed {
   readonly type: "record";
   readonly isError: boolean;
-  /** Filled in after the record itself is known, as a record may contain itself. */
+  /** Assigned after the record is registered, because records can be recursive. */
   fields: readonly AvroField[];
 }
 
 export interface AvroField {
   readonly name: string;
   readonly schema: AvroSchema;
-  /** Undefined: there is none, which is not the same as null. */
+  /** Undefined means no default, which differs from a default of null. */
   readonly default: JsonValue | undefined;
   readonly order: string;
   readonly aliases: readonly string[];
@@ -68,12 +68,12 @@ export interface AvroField {
   readonly props: AvroProps;
 }
 
-/** A definition in which every name is resolved: a named schema is one object wherever it is referred to. */
+/** A schema with all names resolved. References to a named type share one object. */
 export type AvroSchema = AvroPrimitive | AvroArray | AvroMap | AvroUnion | AvroFixed | AvroEnum | AvroRecord;
 
-/** A definition that is no Avro schema. */
+/** Thrown for an invalid Avro schema. */
 export class AvroSchemaError extends Error {
-  /** True where Java's parser has its own class for it; the others come from the schema's parts. */
+  /** Whether Java would throw a SchemaParseException. */
   readonly isParseError: boolean;
 
   constructor(message: string, isParseError = true) {
@@ -83,7 +83,6 @@ export class AvroSchemaError extends Error {
   }
 }
 
-/** True for the schemas that have a name. */
 export function isNamed(schema: AvroSchema): schema is AvroFixed | AvroEnum | AvroRecord {
   return schema.type === "record" || schema.type === "enum" || schema.type === "fixed";
 }

@@ -6,14 +6,14 @@ const MAX_LENGTH = 100_000;
 
 type Parts = [string, JsonValue][];
 
-/** A definition as Avro for Java writes it over several lines, for the texts of failures. */
+/** Pretty-prints a schema as Java Avro does, for error messages. */
 export function avroText(schema: AvroSchema): string {
   const output = { text: "" };
   print(toJson(schema, undefined, new Set()), "", output);
   return output.text.length <= MAX_LENGTH ? output.text : `${output.text.slice(0, MAX_LENGTH)}...`;
 }
 
-/** Objects are kept as lists of pairs, so that their order is that of Java's writer whatever the keys are. */
+/** Stores pairs to preserve Java's key order, which a plain object would not do for numeric keys. */
 class JsonObject {
   readonly parts: [string, JsonValue | JsonObject | JsonList][];
 

@@ -3,7 +3,7 @@ import { applyAliases } from "./apply-aliases.ts";
 import { isValidDefault } from "./avro-defaults.ts";
 import type { AvroPrimitiveType, AvroRecord, AvroSchema, AvroUnion } from "./avro-schema.ts";
 
-/** How something written is read: whether that fails, and how its parts are read. */
+/** The result of resolving a writer schema against a reader schema. */
 interface Resolution {
   isError: boolean;
   readonly parts: Resolution[];
@@ -18,11 +18,11 @@ const PROMOTIONS: { readonly [type in AvroPrimitiveType]?: readonly string[] } =
 };
 
 /**
- * True when data of the writer's schema can be read with the reader's, as Avro 1.11 for Java decides it. Symbols that the
- * reader's enum lacks are no obstacle, since only data shows whether they occur; and names of records count only where a union
- * has to choose.
+ * Whether the reader schema can read the writer schema's data, according to Java Avro 1.11. Enum symbols missing from
+ * the reader are allowed, because they may never occur in the data. Record names matter only for selecting a union
+ * branch.
  *
- * @throws AvroSchemaError where the reader's aliases give two fields of the writer one name
+ * @throws AvroSchemaError if the reader's aliases map two writer fields to one name
  */
 export function canRead(writer: AvroSchema, reader: AvroSchema): boolean {
   const resolver = new Resolver();
@@ -54,7 +54,7 @@ class Resolver {
     if (known !== undefined) return known;
     this.#budget.spend(1 + writer.fields.length + reader.fields.length);
     const result: Resolution = { isError: false, parts: [] };
-    // Known before its fields are, as they may contain it.
+    // Cache the result before resolving the fields, which may refer back to this record.
     ofWriter.set(reader, result);
     const readerFields = new Map(reader.fields.map((field) => [field.name, field]));
     for (const field of writer.fields) {
@@ -78,7 +78,10 @@ class Resolver {
     return match === undefined ? outcome(false) : parts(this.resolve(writer, match));
   }
 
-  /** The branch of the same type and name; for a record also one that fits, best with the same short name; else a promotion. */
+  /**
+   * Prefers a branch with the same type and name, then a compatible record (ideally with the same short name), then a
+   * promotion.
+   */
   #matchingBranch(writer: Exclude<AvroSchema, AvroUnion>, branches: readonly AvroSchema[]): AvroSchema | undefined {
     // Looked up first, so that adding a branch to a large union does not compare every pair of records.
     this.#budget.spend(branches.length / 100);
@@ -108,7 +111,7 @@ function promotes({ type }: AvroSchema, reader: AvroSchema): boolean {
   return PROMOTIONS[type as AvroPrimitiveType]?.includes(reader.type) ?? false;
 }
 
-/** Unions of the same shape, short names included, are read branch by branch without a further look. */
+/** Structurally identical unions with matching short names need no further resolution. */
 function isSameShape(
   a: AvroSchema,
   b: AvroSchema,

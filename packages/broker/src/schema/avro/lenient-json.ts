@@ -2,7 +2,7 @@ import { endOfJsonString, parseDefinitionJson } from "@pulsewire/protocol";
 import type { JsonValue } from "../../storage/storage.ts";
 import { AvroSchemaError } from "./avro-schema.ts";
 
-/** Reads JSON in which comments are allowed, as Avro's parser does. @throws AvroSchemaError */
+/** Parses JSON with comments, as Avro does. @throws AvroSchemaError */
 export function parseLenientJson(text: string): JsonValue {
   let value: JsonValue;
   try {
@@ -10,11 +10,11 @@ export function parseLenientJson(text: string): JsonValue {
   } catch (error) {
     throw new AvroSchemaError(error instanceof Error ? error.message : String(error));
   }
-  // Keys of the language's own objects must not be taken for parts of a definition.
+  // Inherited properties such as `constructor` must not be mistaken for schema attributes.
   return withoutPrototypes(value);
 }
 
-/** Not a regular expression, which takes quadratic time on unterminated strings and comments. */
+/** Avoids a regular expression, which would take quadratic time on unterminated strings and comments. */
 function withoutComments(text: string): string {
   const parts: string[] = [];
   let copied = 0;
@@ -32,7 +32,7 @@ function withoutComments(text: string): string {
   return [...parts, text.slice(copied)].join(" ");
 }
 
-/** In place: copies without prototype would be dictionaries, which are slow and large. */
+/** Mutates in place, because null-prototype copies would use V8's slower, larger dictionary mode. */
 function withoutPrototypes(value: JsonValue): JsonValue {
   if (typeof value !== "object" || value === null) return value;
   if (!Array.isArray(value)) Object.setPrototypeOf(value, null);

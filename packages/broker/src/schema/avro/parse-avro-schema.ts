@@ -23,7 +23,7 @@ const FIELD_RESERVED = ["default", "doc", "name", "order", "type", "aliases"];
 const NO_PROPS: AvroProps = Object.freeze({});
 const ORDERS = ["ASCENDING", "DESCENDING", "IGNORE"];
 
-/** Reads a definition by the rules of Java's parser, which checks names but not default values. @throws AvroSchemaError */
+/** Like Java's parser, validates names but not default values. @throws AvroSchemaError */
 export function parseAvroSchema(text: string): AvroSchema {
   return parse(parseLenientJson(text), new AvroNames());
 }
@@ -65,7 +65,7 @@ function parseObject(json: JsonObject, names: AvroNames): AvroSchema {
   }
 }
 
-/** What is inside of a named schema is in its namespace unless it says otherwise. */
+/** Nested types inherit the enclosing type's namespace by default. */
 function inNamespace(json: JsonObject, names: AvroNames, parseNamed: (name: AvroName) => AvroSchema): AvroSchema {
   const outer = names.space;
   const name = names.qualify(requiredText(json, "name", "No name in schema"), optionalText(json, "namespace") ?? outer);
@@ -102,7 +102,7 @@ function parseField(value: JsonValue, names: AvroNames): AvroField {
   }
   const schema = parse(type, names);
   const order = json["order"] === undefined ? "ASCENDING" : (optionalText(json, "order") ?? "").toUpperCase();
-  if (!ORDERS.includes(order)) throw new AvroSchemaError(`No such order of a field: ${order}`, false);
+  if (!ORDERS.includes(order)) throw new AvroSchemaError(`Invalid field order: ${order}`, false);
   return {
     name: checkedName(name),
     schema,
@@ -118,7 +118,7 @@ function defaultOf(json: JsonObject, { type }: AvroSchema): JsonValue | undefine
   const value = json["default"];
   if ((type !== "float" && type !== "double") || typeof value !== "string") return value;
   const number = Number(value);
-  if (Number.isNaN(number) && value.trim() !== "NaN") throw new AvroSchemaError(`No number: ${value}`, false);
+  if (Number.isNaN(number) && value.trim() !== "NaN") throw new AvroSchemaError(`Not a number: ${value}`, false);
   return number;
 }
 
@@ -195,7 +195,7 @@ function propsOf(json: JsonObject, reserved: readonly string[]): AvroProps {
   let props: { [key: string]: JsonValue } | undefined;
   for (const key of Object.keys(json)) {
     if (reserved.includes(key)) continue;
-    // Without a prototype, as a key may be called like what objects have of it.
+    // Use a null prototype because keys may collide with inherited properties.
     props ??= Object.create(null) as { [key: string]: JsonValue };
     props[key] = json[key] ?? null;
   }

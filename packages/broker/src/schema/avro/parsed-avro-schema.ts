@@ -1,16 +1,16 @@
 import type { AvroSchema } from "./avro-schema.ts";
 import { parseAvroSchema } from "./parse-avro-schema.ts";
 
-/** Definitions that are kept parsed, and how long each may be: together a few MiB. */
+/** Together, these limit the cache to a few MiB. */
 const MAX_KEPT = 64;
 const MAX_KEPT_LENGTH = 32_000;
 
-/** By text; the one that was asked for last is the last. */
+/** LRU cache keyed by definition, with the most recently used entry last. */
 const kept = new Map<string, AvroSchema>();
 
 /**
- * As {@link parseAvroSchema}, but remembers the latest definitions: many producers and consumers come with the same one, and
- * each is compared with those that the topic has. @throws AvroSchemaError
+ * A cached {@link parseAvroSchema}. Many clients send the same schema, and each is compared with the topic's stored
+ * versions. @throws AvroSchemaError
  */
 export function parsedAvroSchema(text: string): AvroSchema {
   const known = kept.get(text);

@@ -2,7 +2,7 @@ import type { JsonValue, NewEntry, OnStored } from "../storage.ts";
 import type { FileLedger, Location } from "./file-ledger.ts";
 import { ENTRY_HEADER_BYTES, NO_METADATA, RECORD_HEADER_BYTES, RecordKind, sealRecord } from "./record-format.ts";
 
-/** An entry on its way to the disk, for the first time (`onStored`) or from a segment that is to go (no `onStored`). */
+/** A pending entry write: either a new entry (with `onStored`) or one moved by compaction (without). */
 export interface EntryItem {
   readonly kind: "entry";
   readonly ledger: FileLedger;
@@ -10,7 +10,7 @@ export interface EntryItem {
   readonly offset: number;
   readonly recordBytes: number;
   readonly onStored: OnStored | undefined;
-  /** Where a moved entry was; it is left alone when it is not there any more. */
+  /** A moved entry's old location. The move is ignored if the entry is no longer there. */
   readonly movedFrom: Location | undefined;
 }
 
@@ -22,7 +22,7 @@ export interface DocumentItem {
   readonly recordBytes: number;
 }
 
-/** A ledger id that was given out, or a ledger that was deleted. */
+/** An allocated ledger id or a deleted ledger. */
 export interface LedgerItem {
   readonly kind: "ledger" | "delete-ledger";
   readonly ledgerId: number;
@@ -30,7 +30,6 @@ export interface LedgerItem {
 
 export type CommitItem = EntryItem | DocumentItem | LedgerItem;
 
-/** Someone who waits for a commit. */
 export interface CommitWaiter {
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
@@ -38,13 +37,13 @@ export interface CommitWaiter {
 
 const FIRST_BYTES = 64 * 1024;
 
-/** Records of one write, encoded one after another into one buffer as they come. */
+/** Encodes the records for one write into a single buffer. */
 export class CommitBatch {
   readonly commit: number;
   readonly #salt: number;
   readonly items: CommitItem[] = [];
   readonly waiters: CommitWaiter[] = [];
-  /** The disk has to confirm this write whatever the storage's rule is. */
+  /** Forces an fsync even if the `fsync` option is off. */
   mustSync = false;
   #buffer: Buffer;
   #length = 0;
@@ -59,7 +58,7 @@ export class CommitBatch {
     return this.#length;
   }
 
-  /** For the next batch, once this one is written. */
+  /** Can be reused once this batch is written. */
   get buffer(): Buffer {
     return this.#buffer;
   }
@@ -114,14 +113,14 @@ export class CommitBatch {
     this.items.push({ kind, ledgerId });
   }
 
-  /** Ends the batch. Returns all its bytes, good until the buffer is given to another batch. */
+  /** Seals the batch and returns its bytes, which are valid until the buffer is reused. */
   finish(kind: typeof RecordKind.COMMIT | typeof RecordKind.CLOSE): Buffer {
     this.#reserve(0);
     this.#seal(0, kind);
     return this.#buffer.subarray(0, this.#length);
   }
 
-  /** Makes room for a record and returns where its body begins. */
+  /** Reserves space for a record and returns the offset of its body. */
   #reserve(bodyBytes: number): number {
     const needed = this.#length + RECORD_HEADER_BYTES + bodyBytes;
     if (needed > this.#buffer.length) {

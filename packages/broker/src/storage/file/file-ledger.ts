@@ -1,7 +1,7 @@
 import type { OnStored } from "../storage.ts";
 import { ENTRY_HEADER_BYTES, RECORD_HEADER_BYTES } from "./record-format.ts";
 
-/** Place of a record: number of its segment times 2^32, plus its offset there. */
+/** A record's location: segment number * 2^32 + offset. */
 export type Location = number;
 
 const SEGMENT_FACTOR = 2 ** 32;
@@ -19,27 +19,25 @@ export function offsetOf(location: Location): number {
   return location % SEGMENT_FACTOR;
 }
 
-/** An append that was refused and has to wait until those before it are answered. */
+/** A rejected append whose callback must wait for earlier appends. */
 export interface RefusedAppend {
   readonly error: Error;
   readonly onStored: OnStored;
 }
 
-/** Bytes of a ledger's record that are not the entry itself. */
 export const ENTRY_OVERHEAD_BYTES: number = RECORD_HEADER_BYTES + ENTRY_HEADER_BYTES;
 
-/** Where the entries of one ledger are: twelve bytes of memory for each. */
+/** Indexes the locations of a ledger's entries, using 12 bytes of memory per entry. */
 export class FileLedger {
   readonly id: number;
-  /** Id that the next append must have. */
   nextEntryId = 0;
-  /** Set when an append was lost: what follows it must not be stored. */
+  /** Set when an append fails. Later entries must not be stored. */
   failure: Error | undefined;
-  /** Appends on their way to the disk. */
+  /** Number of appends in flight. */
   pending = 0;
-  /** Told once none is pending; while there are any, nothing else is taken. */
+  /** Notified once no appends are in flight. Until then, new appends are rejected too. */
   refused: RefusedAppend[] = [];
-  /** Bytes that the records of entries take, stored or on their way. */
+  /** Total record size of stored and in-flight entries. */
   usedBytes = 0;
   isDeleted = false;
   /** Bytes of stored entries. */
@@ -54,12 +52,12 @@ export class FileLedger {
     this.id = id;
   }
 
-  /** Entries from the first on without a gap. */
+  /** Number of contiguous entries, starting at entry 0. */
   get storedEntries(): number {
     return this.#stored;
   }
 
-  /** First entry that is missing although a later one is there. */
+  /** The first missing entry that precedes a stored one. */
   get firstGap(): number | undefined {
     return this.#stored < this.#end ? this.#stored : undefined;
   }
@@ -73,7 +71,7 @@ export class FileLedger {
     return this.#recordBytes[entryId] ?? 0;
   }
 
-  /** Notes where an entry is, for the first time or after it was moved. Returns where it was before. */
+  /** Records the location of a new or moved entry and returns its previous location. */
   place(entryId: number, location: Location, recordBytes: number): Location | undefined {
     this.#reserve(entryId + 1);
     const before = this.locationOf(entryId);

@@ -15,37 +15,36 @@ import { makeFolder } from "./make-folder.ts";
 import { RecordReader } from "./record-reader.ts";
 import { SegmentAppender } from "./segment-appender.ts";
 
-/** Options of {@link openFileStorage}. */
 export interface FileStorageOptions {
-  /** Folder that holds everything; made when it is not there. One process at a time. */
+  /** Created if necessary. Only one process can use it at a time. */
   readonly dataDir: string;
   /**
-   * Entries and documents count as stored when the disk has confirmed them (default). False: when the system has taken them;
-   * the end of the process loses nothing then, the end of the computer may, and may leave damage that is refused.
+   * Waits for fsync before treating writes as stored. Without it, data survives a process crash, but a system crash can
+   * lose data or corrupt the log so that it cannot be opened. Default: true.
    */
   readonly fsync?: boolean;
-  /** Bytes that entries may take, those not counted that compaction will free. Default: no limit. */
+  /** Maximum total size of entries, excluding garbage. Default: no limit. */
   readonly maxBytes?: number;
   readonly logger: Logger;
-  /** Size from which on the log goes on in another file. Default 64 MiB, at most 1 GiB. */
+  /** The size at which the log rolls over to a new file. Default: 64 MiB. Maximum: 1 GiB. */
   readonly segmentBytes?: number;
 }
 
 const DEFAULT_SEGMENT_BYTES = 64 * 1024 * 1024;
-// Offsets have 32 bits, and a segment is read whole when the storage is opened.
+// Offsets are 32-bit, and recovery reads each segment into memory.
 const MAX_SEGMENT_BYTES = 1024 * 1024 * 1024;
 
 /**
- * Opens a folder as storage, with all that was stored there before.
+ * Opens a data directory and recovers its contents.
  *
- * @throws BrokerError STORAGE_IN_USE while another process has it, STORAGE_CORRUPT when what was stored is damaged or of a
- * format of another release, STORAGE_IO when it cannot be read or written
+ * @throws BrokerError STORAGE_IN_USE if it is locked, STORAGE_CORRUPT if it is corrupt or has an unsupported format, or
+ * STORAGE_IO on an I/O error
  */
 export function openFileStorage(options: FileStorageOptions): Promise<Storage> {
   return openFileStorageOn(logFiles, options);
 }
 
-/** The same over other file operations. */
+/** Like {@link openFileStorage}, with custom file operations. */
 export async function openFileStorageOn(files: LogFiles, options: FileStorageOptions): Promise<Storage> {
   const { dataDir: folder, logger } = options;
   let lock: FolderLock | undefined;
@@ -104,7 +103,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
   readonly #reader: RecordReader;
   readonly #compactor: LogCompactor;
   #usedBytes = 0;
-  /** Nothing is taken any more. */
+  /** Once set, no more writes are accepted. */
   #isEnding = false;
   #closing: Promise<void> | undefined;
 
@@ -165,7 +164,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     this.#writer.addEntry(ledger, entryId, entry, onStored);
   }
 
-  /** @throws BrokerError STORAGE_CORRUPT, STORAGE_IO when a stored entry cannot be read back */
+  /** @throws BrokerError STORAGE_CORRUPT or STORAGE_IO if the entry cannot be read */
   read(ledgerId: number, entryId: number): NewEntry | undefined {
     const ledger = this.#index.ledger(ledgerId);
     const location = ledger?.locationOf(entryId);
@@ -266,7 +265,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     try {
       onStored(error);
     } catch (thrown) {
-      this.#logger.error("A callback of an append threw", { error: thrown });
+      this.#logger.error("Append callback failed", { error: thrown });
     }
   }
 
@@ -277,10 +276,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     const refusedBefore = ledger.refused[0];
     if (refusedBefore !== undefined) return refusedBefore.error;
     if (ledger.nextEntryId !== entryId) {
-      return new BrokerError(
-        "STORAGE_IO",
-        `Ledger ${ledgerId} goes on with entry ${ledger.nextEntryId}, not ${entryId}`,
-      );
+      return new BrokerError("STORAGE_IO", `Ledger ${ledgerId} expected entry ${ledger.nextEntryId}, got ${entryId}`);
     }
     if (this.#usedBytes + size <= this.maxBytes) return undefined;
     return new BrokerError(
@@ -316,7 +312,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
   }
 }
 
-/** Answers of a ledger come in the order of its appends, so that a refusal waits for those before it. */
+/** Callbacks must run in append order, so a rejection waits for earlier appends. */
 function refuse(ledger: FileLedger | undefined, error: Error, onStored: OnStored): void {
   if (ledger !== undefined && (ledger.pending > 0 || ledger.refused.length > 0))
     ledger.refused.push({ error, onStored });

@@ -2,7 +2,7 @@ import fs from "node:fs";
 import path from "node:path";
 import { BrokerError } from "../../errors.ts";
 
-/** A folder that no other storage may open; of any process, and of any copy of this package in this one. */
+/** An exclusive lock on a directory, across processes and across copies of this package in one process. */
 export interface FolderLock {
   release(): void;
 }
@@ -11,10 +11,10 @@ const LOCK_NAME = "lock";
 const ATTEMPTS = 3;
 
 /**
- * Takes the folder. The lock of a process that does not run any more is taken over, also when another process has its
- * number by now (where the system tells when a process was started).
+ * Locks a directory. Takes over a dead process's lock, even if its pid has been reused (on systems that report process
+ * start times).
  *
- * @throws BrokerError STORAGE_IN_USE naming the process that has it
+ * @throws BrokerError STORAGE_IN_USE with the owner's pid
  */
 export function lockFolder(folder: string): FolderLock {
   const real = fs.realpathSync(folder);
@@ -45,7 +45,7 @@ function inUse(folder: string, pid: number): BrokerError {
   return new BrokerError("STORAGE_IN_USE", `The data folder ${folder} is in use by ${owner}`);
 }
 
-/** The name appears with its text in it, so that nobody reads half a lock. False where it is there already. */
+/** Creates the lock file atomically so that it is never read half-written. Returns false if it exists. */
 function tryCreate(file: string, text: string): boolean {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
   fs.writeFileSync(draft, text);
@@ -61,7 +61,7 @@ function tryCreate(file: string, text: string): boolean {
   }
 }
 
-/** For file systems without links. */
+/** For file systems without hard links. */
 function createWithoutLink(file: string, text: string): boolean {
   try {
     fs.writeFileSync(file, text, { flag: "wx" });
@@ -72,7 +72,9 @@ function createWithoutLink(file: string, text: string): boolean {
   }
 }
 
-/** Renames before it deletes and looks at what it got: two that find the same stale lock must not delete a fresh one. */
+/**
+ * Renames and checks the lock before deleting it, so that processes racing on a stale lock cannot delete a fresh one.
+ */
 function removeStale(file: string, owner: string | undefined): void {
   const aside = `${file}.stale.${process.pid}`;
   try {
@@ -92,7 +94,7 @@ function tryRestore(aside: string, file: string): void {
 
 function isAlive(pid: number, owner: string): boolean {
   if (!Number.isSafeInteger(pid) || pid <= 0) return false;
-  // Same number, other start: a process of an earlier boot or container, or one that got a freed number.
+  // A different start time means that the pid was reused, or belongs to an earlier boot or container.
   if (startOf(pid) !== undefined && ownerText(pid) !== owner) return false;
   if (pid === process.pid) return startOf(pid) !== undefined;
   try {
@@ -107,12 +109,12 @@ function ownerText(pid: number): string {
   return `${pid}\n${startOf(pid) ?? ""}\n`;
 }
 
-/** When a process was started, as the system words it; undefined where it does not tell. */
+/** Returns an opaque process start time, or undefined if it is unavailable. */
 function startOf(pid: number): string | undefined {
   const stat = readText(`/proc/${pid}/stat`);
   const boot = readText("/proc/sys/kernel/random/boot_id");
   if (stat === undefined || boot === undefined) return undefined;
-  // The second field is the program's name in brackets and may hold anything; the start is the 22nd.
+  // Field 2 is the program name in parentheses and can contain any character. Field 22 is the start time.
   const start = stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19];
   return start === undefined ? undefined : `${boot.trim()} ${start}`;
 }

@@ -11,7 +11,6 @@ import { entryOfBody, type RecordReader } from "./record-reader.ts";
 import type { SegmentAppender } from "./segment-appender.ts";
 import { scanSegment } from "./segment-scan.ts";
 
-/** Parts of a storage that a compactor works on. */
 export interface CompactorParts {
   readonly folder: string;
   readonly files: LogFiles;
@@ -21,18 +20,18 @@ export interface CompactorParts {
   readonly appender: SegmentAppender;
   readonly reader: RecordReader;
   readonly salt: number;
-  /** Garbage below this is left alone. */
+  /** Compaction ignores less garbage than this. */
   readonly minGarbageBytes: number;
 }
 
 const GARBAGE_SHARE = 0.5;
-// Moved records go through the same log as new ones; these wait for no more than this at a time.
+// Moved records share the log with new ones, so this bounds how long a new write waits.
 const STEP_BYTES = 1024 * 1024;
 
 /**
- * Gets rid of the oldest segment while too much of the log is garbage: what is still alive there is written again at the
- * end of the log; once that is on the disk the manifest moves on; then the file is removed. Always the oldest: so what a
- * deletion deletes never outlives the record of the deletion. A crash at any point leaves a log that reads the same.
+ * Reclaims the oldest segment while the log has too much garbage: copies its live records to the end of the log, syncs,
+ * updates the manifest and removes the file. Compacting oldest first ensures that deleted data never outlives its
+ * tombstone. A crash at any step leaves the log's contents unchanged.
  */
 export class LogCompactor {
   readonly #parts: CompactorParts;
@@ -43,18 +42,18 @@ export class LogCompactor {
     this.#parts = parts;
   }
 
-  /** Starts if there is something to do; cheap when there is not. */
+  /** Starts compaction if needed. Cheap otherwise. */
   check(): void {
     if (this.#running !== undefined || this.#isStopped || this.#next() === undefined) return;
     this.#running = this.#run();
   }
 
-  /** Nothing starts any more; what runs goes no further than it has come. */
+  /** Stops compaction without waiting for the current step. */
   halt(): void {
     this.#isStopped = true;
   }
 
-  /** Resolves when nothing runs any more; nothing starts afterwards. */
+  /** Stops compaction and waits for the current step. */
   async stop(): Promise<void> {
     this.halt();
     await this.#running;
@@ -78,9 +77,9 @@ export class LogCompactor {
         await this.#dropSegment(segment);
       }
     } catch (error) {
-      // The writer was halted under it.
+      // An error is expected if the writer was halted during compaction.
       if (!this.#isStopped) this.#parts.logger.error("The log could not be compacted", { error });
-      // A damaged segment stays damaged; a disk that failed may work again when the next records come.
+      // Corruption is permanent, but I/O errors are retried after the next write.
       if (BrokerError.is(error) && error.code === "STORAGE_CORRUPT") this.#isStopped = true;
     }
     this.#running = undefined;
@@ -95,7 +94,7 @@ export class LogCompactor {
       const { ending, goodEnd } = scanSegment(bytes, salt, (kind, start) => {
         if (kind === RecordKind.ENTRY || kind === RecordKind.PUT) starts.push(start);
       });
-      if (ending !== "clean") throw new BrokerError("STORAGE_CORRUPT", `${file} is damaged at offset ${goodEnd}`);
+      if (ending !== "clean") throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${goodEnd}`);
       let step = 0;
       for (const start of starts) {
         step += this.#moveRecord(bytes, segment, start);
@@ -109,7 +108,7 @@ export class LogCompactor {
     await writer.flush(true);
   }
 
-  /** Writes a record again if it is alive at this moment; what happens to it later comes after it in the log. */
+  /** Rewrites a record if it is still live. Later changes follow it in the log, so they take precedence. */
   #moveRecord(bytes: Buffer, segment: number, start: number): number {
     const { index, writer } = this.#parts;
     const location = toLocation(segment, start);
@@ -124,7 +123,7 @@ export class LogCompactor {
     }
     const path = bytes.toString("utf8", bodyStart + 4, bodyStart + 4 + bytes.readUInt32BE(bodyStart));
     if (!index.isDocumentAt(path, location)) return 0;
-    // The present document, which may be newer than this record: its own record is then waiting before this one.
+    // Write the current value. A newer record may already be queued, and the old value would overwrite it.
     const document = index.documents.get(path);
     if (document === undefined) return 0;
     writer.addPut(path, document);
@@ -133,7 +132,7 @@ export class LogCompactor {
 
   async #dropSegment(segment: number): Promise<void> {
     const { index, folder, files, reader, salt } = this.#parts;
-    if (index.liveBytesOf(segment) !== 0) throw new Error(`Segment ${segment} still holds records that are alive`);
+    if (index.liveBytesOf(segment) !== 0) throw new Error(`Segment ${segment} still contains live records`);
     await writeManifest(files, folder, { firstSegment: segment + 1, salt });
     index.forgetSegment(segment);
     reader.forgetSegment(segment);

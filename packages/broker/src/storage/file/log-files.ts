@@ -2,7 +2,7 @@ import fs from "node:fs";
 import { type FileHandle, open, rename, unlink } from "node:fs/promises";
 import path from "node:path";
 
-/** The changes to files that a log makes; a test puts another in its place to see what a failing disk does. */
+/** The log's file operations. Tests replace them to simulate disk failures. */
 export interface LogFiles {
   create(file: string): Promise<FileHandle>;
   openExisting(file: string): Promise<FileHandle>;
@@ -10,14 +10,13 @@ export interface LogFiles {
   write(handle: FileHandle, bytes: Buffer, offset: number): Promise<void>;
   sync(handle: FileHandle): Promise<void>;
   truncate(handle: FileHandle, size: number): Promise<void>;
-  /** Replaces a small file so that after a crash either the old or the new one is there. */
+  /** Atomically replaces a small file. */
   replace(file: string, text: string): Promise<void>;
   remove(file: string): Promise<void>;
-  /** Makes created, renamed and removed names of a folder durable. */
+  /** Makes file creations, renames and deletions in a directory durable. */
   syncFolder(folder: string): Promise<void>;
 }
 
-/** The real files. */
 export const logFiles: LogFiles = {
   create: (file) => open(file, "w+"),
   openExisting: (file) => open(file, "r+"),
@@ -44,7 +43,7 @@ export const logFiles: LogFiles = {
   },
   remove: (file) => unlink(file),
   async syncFolder(folder) {
-    // Windows cannot open a folder; there the file system keeps its own journal of names.
+    // Windows cannot open a directory, but its file system journals directory changes.
     if (process.platform === "win32") return;
     const handle = await open(folder, fs.constants.O_RDONLY);
     try {
@@ -55,12 +54,12 @@ export const logFiles: LogFiles = {
   },
 };
 
-/** `log-0000000012`: segments sort by number. */
+/** Zero-pads the number (`log-0000000012`) so that names sort in order. */
 export function segmentFile(folder: string, segment: number): string {
   return path.join(folder, `log-${String(segment).padStart(10, "0")}`);
 }
 
-/** Number of a segment by its file name; undefined for other files. */
+/** Parses a segment's file name. Returns undefined for other files. */
 export function segmentNumber(fileName: string): number | undefined {
   const match = /^log-(\d{10})$/.exec(fileName);
   return match === null ? undefined : Number(match[1]);

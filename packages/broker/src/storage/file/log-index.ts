@@ -12,7 +12,7 @@ interface DocumentRecord {
   readonly recordBytes: number;
 }
 
-/** What the log says: where each live record is, the documents themselves, and how much of each segment is garbage. */
+/** The log's in-memory index: live record locations, documents, and the amount of garbage per segment. */
 export class LogIndex {
   readonly documents: DocumentTree = new DocumentTree();
   lastLedgerId = 0;
@@ -34,7 +34,7 @@ export class LogIndex {
     return this.#ledgers.values();
   }
 
-  /** The segment with the lowest number: they come in order. */
+  /** Segments are inserted in ascending order. */
   get oldestSegment(): number | undefined {
     for (const segment of this.#segments.keys()) return segment;
     return undefined;
@@ -61,7 +61,7 @@ export class LogIndex {
     return this.#ledgers.get(ledgerId);
   }
 
-  /** A ledger that may or may not be known already. */
+  /** Returns the ledger, adding it if necessary. */
   addLedger(ledgerId: number): FileLedger {
     let ledger = this.#ledgers.get(ledgerId);
     if (ledger === undefined) {
@@ -87,14 +87,14 @@ export class LogIndex {
     return ledger;
   }
 
-  /** Notes where the newest record of a document is. */
+  /** Records the location of a document's latest record. */
   placeDocument(path: string, location: Location, recordBytes: number): void {
     this.#dropDocumentRecord(path);
     this.#documentRecords.set(path, { location, recordBytes });
     this.#addLive(segmentOf(location), recordBytes);
   }
 
-  /** Notes that the deletion of a document is written. */
+  /** Called once a document's tombstone is written. */
   removeDocument(path: string): void {
     this.#dropDocumentRecord(path);
     this.#documentRecords.delete(path);

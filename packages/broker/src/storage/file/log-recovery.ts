@@ -11,26 +11,25 @@ import { RecordKind, SEGMENT_HEADER_BYTES, segmentHeaderProblem } from "./record
 import type { AppenderStart } from "./segment-appender.ts";
 import { scanSegment } from "./segment-scan.ts";
 
-/** What was found in a folder. */
 export interface RecoveredLog {
   readonly index: LogIndex;
-  /** Undefined where no segment is. */
+  /** Undefined if there are no segments. */
   readonly end: AppenderStart | undefined;
   readonly manifest: Manifest;
   readonly lastCommit: number;
 }
 
 /**
- * Reads the log of a folder. A write at its end that a crash cut short is cut off, with a warning.
+ * Replays the log. Truncates a torn final write and logs a warning.
  *
- * @throws BrokerError STORAGE_CORRUPT naming file and offset for any other damage
+ * @throws BrokerError STORAGE_CORRUPT with the file and offset of any other corruption
  */
 export async function recoverLog(folder: string, files: LogFiles, logger: Logger): Promise<RecoveredLog> {
   const names = await readdir(folder);
   const found = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
   let manifest = await readManifest(folder);
   if (manifest === undefined) {
-    if (found.length > 0) throw new BrokerError("STORAGE_CORRUPT", `${folder} has segments of a log but no manifest`);
+    if (found.length > 0) throw new BrokerError("STORAGE_CORRUPT", `${folder} has log segments but no manifest`);
     manifest = { firstSegment: 1, salt: randomInt(2 ** 32) };
     await writeManifest(files, folder, manifest);
   }
@@ -44,11 +43,11 @@ export async function recoverLog(folder: string, files: LogFiles, logger: Logger
     const bytes = await readFile(file);
     const problem = segmentHeaderProblem(bytes, segment);
     if (problem !== undefined) {
-      // A segment gets its first records only after its header is on the disk.
+      // Records are written only after the header is synced, so only an empty last segment can have a torn header.
       if (!isLast || bytes.length > SEGMENT_HEADER_BYTES || isOtherVersion(bytes)) {
-        throw new BrokerError("STORAGE_CORRUPT", `${file} cannot be used at offset 0: ${problem}`);
+        throw new BrokerError("STORAGE_CORRUPT", `${file} is invalid at offset 0: ${problem}`);
       }
-      logger.warn("Removed a segment of the log that a crash kept from being started", { file });
+      logger.warn("Removed an incomplete log segment left by a crash", { file });
       await files.remove(file);
       continue;
     }
@@ -56,7 +55,7 @@ export async function recoverLog(folder: string, files: LogFiles, logger: Logger
       replay(index, { bytes, segment, file }, kind, start, bodyStart, recordEnd),
     );
     if (result.ending === "damage" || (result.ending === "cut" && !isLast)) {
-      throw new BrokerError("STORAGE_CORRUPT", `${file} is damaged at offset ${result.goodEnd}`);
+      throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${result.goodEnd}`);
     }
     if (isLast) await cutOff(file, result.goodEnd, bytes.length, files, logger);
     index.addBytes(segment, result.goodEnd);
@@ -67,7 +66,7 @@ export async function recoverLog(folder: string, files: LogFiles, logger: Logger
   return { index, end, manifest, lastCommit };
 }
 
-/** Removes what a compaction left behind; what is left must have no hole. */
+/** Removes segments left over from compaction and checks that the rest are contiguous. */
 async function keepLive(folder: string, files: LogFiles, found: number[], firstSegment: number): Promise<number[]> {
   for (const segment of found) if (segment < firstSegment) await files.remove(segmentFile(folder, segment));
   const live = found.filter((segment) => segment >= firstSegment);
@@ -85,7 +84,7 @@ function isOtherVersion(bytes: Buffer): boolean {
 
 async function cutOff(file: string, goodEnd: number, size: number, files: LogFiles, logger: Logger): Promise<void> {
   if (goodEnd < size) {
-    logger.warn("Dropped the end of the log, which a crash cut short", {
+    logger.warn("Truncated an incomplete write left by a crash", {
       file,
       offset: goodEnd,
       bytes: size - goodEnd,
@@ -94,7 +93,7 @@ async function cutOff(file: string, goodEnd: number, size: number, files: LogFil
   const handle = await files.openExisting(file);
   try {
     if (goodEnd < size) await files.truncate(handle, goodEnd);
-    // Also what a run without fsync left to the system has to be there before anything builds on it.
+    // The previous run may not have used fsync, so sync its data before appending to it.
     await files.sync(handle);
   } finally {
     await handle.close();
@@ -150,14 +149,14 @@ function parseDocument(text: string, file: string, offset: number): JsonValue {
   try {
     return JSON.parse(text) as JsonValue;
   } catch (cause) {
-    throw new BrokerError("STORAGE_CORRUPT", `${file} holds no document at offset ${offset}`, { cause });
+    throw new BrokerError("STORAGE_CORRUPT", `${file} has an invalid document at offset ${offset}`, { cause });
   }
 }
 
 function checkLedgers(folder: string, index: LogIndex): void {
   for (const ledger of index.ledgers) {
     if (ledger.firstGap !== undefined) {
-      throw new BrokerError("STORAGE_CORRUPT", `${folder} lacks entry ${ledger.firstGap} of ledger ${ledger.id}`);
+      throw new BrokerError("STORAGE_CORRUPT", `${folder} is missing entry ${ledger.firstGap} of ledger ${ledger.id}`);
     }
     ledger.nextEntryId = ledger.storedEntries;
     ledger.usedBytes = 0;

@@ -6,22 +6,22 @@ import type { FileLedger, Location } from "./file-ledger.ts";
 import { RecordKind } from "./record-format.ts";
 import type { SegmentAppender } from "./segment-appender.ts";
 
-/** What a writer tells its storage; in the order of the records, before anyone else is told. */
+/** Receives write results in record order, before any waiter is notified. */
 export interface CommitListener {
   onCommitted(items: readonly CommitItem[], segment: number, offset: number, batchBytes: number): void;
-  /** None of the items is stored. The storage says again, by `add...`, what has to be written some time. */
+  /** None of the items were stored. The storage re-adds those that should be retried. */
   onLost(items: readonly CommitItem[], error: Error): void;
-  /** Nobody will know whether the items are stored: the log was halted. Nothing can be added any more. */
+  /** The log was halted, so the items may or may not have been stored. No more can be added. */
   onHalted(items: readonly CommitItem[], error: Error): void;
 }
 
-// One write takes no more than this, but for a larger entry: what comes later waits for less.
+// Limits the latency of later writes. A large entry can exceed it.
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 const RETRY_MS = 1000;
 
 /**
- * Group commit: while one write (and its fsync) runs, records gather in the next batch. A tick's records go together.
- * After a failed write everything that was waiting is lost too, so that order is kept; what comes later is tried anew.
+ * Implements group commit: records added in one tick, or during a write and its fsync, form one batch. A failed write
+ * also fails all queued batches, to preserve order. Later writes are still attempted.
  */
 export class LogWriter {
   readonly #appender: SegmentAppender;
@@ -70,9 +70,9 @@ export class LogWriter {
   }
 
   /**
-   * Resolves when everything added before is written (on the disk for certain, with `mustSync`).
+   * Resolves once all earlier records are written, and synced if `mustSync` is set.
    *
-   * @throws BrokerError STORAGE_IO when it could not be written
+   * @throws BrokerError STORAGE_IO if the write fails
    */
   flush(mustSync: boolean): Promise<void> {
     if (this.#isHalted || (!mustSync && this.#open === undefined && this.#running === undefined)) {
@@ -86,7 +86,7 @@ export class LogWriter {
     });
   }
 
-  /** Gives up what waits. A write that the system has taken already cannot be called back; nobody hears of its end. */
+  /** Discards queued writes. A write in flight cannot be cancelled, but is never reported as stored. */
   halt(): void {
     this.#isHalted = true;
     const waiting = this.#full.splice(0);
@@ -95,7 +95,7 @@ export class LogWriter {
     this.#giveUp(waiting);
   }
 
-  /** Writes what waits and the mark of an orderly end, unless it was halted. Nothing may be added afterwards. */
+  /** Flushes and writes a clean shutdown marker, unless halted. Do not add records afterwards. */
   async close(): Promise<void> {
     try {
       const isOrderly = !this.#isHalted;
@@ -182,7 +182,8 @@ export class LogWriter {
     const lost = [batch, ...this.#full.splice(0)];
     if (this.#open !== undefined) lost.push(this.#open);
     this.#open = undefined;
-    // Adding schedules nothing while this runs: a disk that fails is not tried in a loop but with the next append or in a while.
+    // Records re-added here do not schedule a write. That avoids a hot retry loop: the next append or the timer retries
+    // them.
     const waiters = lost.flatMap((each) => each.waiters);
     this.#listener.onLost(
       lost.flatMap((each) => each.items),

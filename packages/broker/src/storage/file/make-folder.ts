@@ -2,8 +2,8 @@ import { mkdir, stat } from "node:fs/promises";
 import path from "node:path";
 
 /**
- * Makes a folder and those above it, and returns the first one made; undefined where it is there already. Goes up step by
- * step, since a recursive `mkdir` of Node 20 never ends where a folder is there but takes none inside, as `/proc` does.
+ * Creates a directory and its parents. Returns the first one created, or undefined if it already exists. Avoids
+ * recursive `mkdir`, which hangs on Node 20 under directories such as `/proc`.
  */
 export async function makeFolder(folder: string): Promise<string | undefined> {
   try {

@@ -4,11 +4,10 @@ import { BrokerError } from "../../errors.ts";
 import type { LogFiles } from "./log-files.ts";
 import { FORMAT_VERSION } from "./record-format.ts";
 
-/** What a log is read with. */
 export interface Manifest {
-  /** Number of the first segment that counts. */
+  /** The oldest live segment. */
   readonly firstSegment: number;
-  /** What the checksums of records begin with. */
+  /** The seed for record checksums. */
   readonly salt: number;
 }
 
@@ -19,9 +18,9 @@ export function manifestFile(folder: string): string {
 }
 
 /**
- * The manifest of a folder; undefined for a new one.
+ * Returns undefined for a new directory.
  *
- * @throws BrokerError STORAGE_CORRUPT when it is damaged or of another format version
+ * @throws BrokerError STORAGE_CORRUPT if the manifest is corrupt or has an unsupported version
  */
 export async function readManifest(folder: string): Promise<Manifest | undefined> {
   const file = manifestFile(folder);
@@ -34,26 +33,26 @@ export async function readManifest(folder: string): Promise<Manifest | undefined
   }
   const fields = parse(text);
   if (fields === undefined || fields["format"] !== FORMAT_NAME) {
-    throw new BrokerError("STORAGE_CORRUPT", `${file} is damaged or not of a broker's storage`);
+    throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt or is not a broker storage manifest`);
   }
   if (fields["version"] !== FORMAT_VERSION) {
     throw new BrokerError(
       "STORAGE_CORRUPT",
-      `${file} is of format version ${String(fields["version"])}, this release knows ${FORMAT_VERSION}`,
+      `${file} has format version ${String(fields["version"])}, but this release supports ${FORMAT_VERSION}`,
     );
   }
   const first = fields["firstSegment"];
   if (typeof first !== "number" || !Number.isSafeInteger(first) || first < 1) {
-    throw new BrokerError("STORAGE_CORRUPT", `${file} names no first segment`);
+    throw new BrokerError("STORAGE_CORRUPT", `${file} has no valid firstSegment`);
   }
   const salt = fields["salt"];
   if (typeof salt !== "number" || !Number.isSafeInteger(salt)) {
-    throw new BrokerError("STORAGE_CORRUPT", `${file} names no salt`);
+    throw new BrokerError("STORAGE_CORRUPT", `${file} has no valid salt`);
   }
   return { firstSegment: first, salt };
 }
 
-/** Puts a manifest in the place of the one before, durably. */
+/** Atomically and durably replaces the manifest. */
 export function writeManifest(files: LogFiles, folder: string, { firstSegment, salt }: Manifest): Promise<void> {
   const manifest = { format: FORMAT_NAME, version: FORMAT_VERSION, firstSegment, salt };
   return files.replace(manifestFile(folder), `${JSON.stringify(manifest)}\n`);

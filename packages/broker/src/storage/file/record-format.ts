@@ -1,47 +1,45 @@
 import { crc32c } from "@pulsewire/protocol";
 
 /**
- * Layout of a segment: its header, then records one after another. Numbers are big-endian.
+ * A segment is a header followed by records. Numbers are big-endian.
  *
  * | offset | size | segment header            |   | offset | size | record                              |
  * | ------ | ---- | ------------------------- | - | ------ | ---- | ----------------------------------- |
  * | 0      | 8    | "PULSEWLG"                |   | 0      | 4    | "PWRC"                              |
- * | 8      | 4    | format version            |   | 4      | 4    | CRC-32C of all that follows, salted |
- * | 12     | 4    | number of the segment     |   | 8      | 4    | size of the body                    |
- * | 16     | 4    | CRC-32C of the 16 before  |   | 12     | 6    | number of the commit it belongs to  |
+ * | 8      | 4    | format version            |   | 4      | 4    | salted CRC-32C of the rest          |
+ * | 12     | 4    | segment number            |   | 8      | 4    | body size                           |
+ * | 16     | 4    | CRC-32C of bytes 0-15     |   | 12     | 6    | commit number                       |
  * |        |      |                           |   | 18     | 1    | kind                                |
  * |        |      |                           |   | 19     | 1    | 0                                   |
  * |        |      |                           |   | 20     |      | body                                |
  *
- * Records of one write share a commit number and end with a record of kind COMMIT; commit numbers only grow. That tells a
- * write that a crash cut short from damage to what was complete. The salt is a number that each storage makes up for itself
- * (its manifest has it): bytes of a message can look like a record, but not like one of this storage.
+ * The records of one write share an increasing commit number and end with a COMMIT record, which lets recovery
+ * distinguish a torn write from corruption. Each storage has a random salt in its manifest, so message payloads cannot
+ * be mistaken for its records.
  */
 export const FORMAT_VERSION = 1;
 export const SEGMENT_HEADER_BYTES = 20;
 export const RECORD_HEADER_BYTES = 20;
-/** Body of an ENTRY: ledger id (6), entry id (6), size of the broker entry metadata or NO_METADATA (4), both byte strings. */
+/** ENTRY body: ledger id (6), entry id (6), broker entry metadata size or NO_METADATA (4), metadata, entry. */
 export const ENTRY_HEADER_BYTES = 16;
 export const NO_METADATA = 0xffffffff;
 
-/** What a record is. */
 export const RecordKind = {
   ENTRY: 1,
-  /** Size of the path (4), path, document as JSON. */
+  /** Body: path size (4), path, JSON document. */
   PUT: 2,
-  /** Path. */
+  /** Body: path. */
   DELETE: 3,
-  /** A ledger id was given out (6). */
+  /** Body: allocated ledger id (6). */
   LEDGER: 4,
-  /** A ledger was deleted (6). */
+  /** Body: deleted ledger id (6). */
   DELETE_LEDGER: 5,
   COMMIT: 6,
-  /** The storage was closed in order; a commit by itself. */
+  /** Marks a clean shutdown. Forms its own commit. */
   CLOSE: 7,
 } as const;
 
 const SEGMENT_MAGIC = Buffer.from("PULSEWLG", "latin1");
-/** What each record begins with. */
 export const RECORD_MAGIC: Buffer = Buffer.from("PWRC", "latin1");
 const RECORD_MAGIC_WORD = RECORD_MAGIC.readUInt32BE(0);
 const MAX_KIND = RecordKind.CLOSE;
@@ -55,18 +53,19 @@ export function encodeSegmentHeader(segment: number): Buffer {
   return header;
 }
 
-/** Why a segment's header cannot be used; undefined when it can. */
+/** Returns the reason why a segment header is invalid, or undefined if it is valid. */
 export function segmentHeaderProblem(bytes: Buffer, segment: number): string | undefined {
-  if (bytes.length < SEGMENT_HEADER_BYTES) return "its header is cut short";
-  if (SEGMENT_MAGIC.compare(bytes, 0, 8) !== 0) return "it is no log of a broker";
+  if (bytes.length < SEGMENT_HEADER_BYTES) return "its header is truncated";
+  if (SEGMENT_MAGIC.compare(bytes, 0, 8) !== 0) return "it is not a broker log";
   const version = bytes.readUInt32BE(8);
-  if (version !== FORMAT_VERSION) return `its format version is ${version}, this release knows ${FORMAT_VERSION}`;
-  if (bytes.readUInt32BE(16) !== crc32c(bytes, 0, 16)) return "its header's checksum is wrong";
-  if (bytes.readUInt32BE(12) !== segment) return `it says that it is segment ${bytes.readUInt32BE(12)}`;
+  if (version !== FORMAT_VERSION)
+    return `its format version is ${version}, but this release supports ${FORMAT_VERSION}`;
+  if (bytes.readUInt32BE(16) !== crc32c(bytes, 0, 16)) return "header checksum mismatch";
+  if (bytes.readUInt32BE(12) !== segment) return `its header identifies it as segment ${bytes.readUInt32BE(12)}`;
   return undefined;
 }
 
-/** Writes the header of a record whose body is in place behind it. */
+/** Writes the header of a record whose body is already in the buffer. */
 export function sealRecord(
   buffer: Buffer,
   start: number,
@@ -84,7 +83,7 @@ export function sealRecord(
   buffer.writeUInt32BE(crc32c(buffer, start + 8, end, salt), start + 4);
 }
 
-/** Size of the record at `start` when it is complete and undamaged, else 0. */
+/** Returns the size of the record at `start`, or 0 if it is incomplete or corrupt. */
 export function validRecordBytes(buffer: Buffer, start: number, end: number, salt: number): number {
   if (start + RECORD_HEADER_BYTES > end || buffer.readUInt32BE(start) !== RECORD_MAGIC_WORD) return 0;
   const total = RECORD_HEADER_BYTES + buffer.readUInt32BE(start + 8);

@@ -15,8 +15,8 @@ interface Window {
 }
 
 /**
- * Reads entries back from the segments, synchronously, at known places. What was read beyond an entry is kept for the
- * next ones, newest windows first, up to a fixed number of bytes; written bytes never change, so that a window stays good.
+ * Reads entries from segments synchronously. Keeps read-ahead windows in a size-limited LRU cache. Written bytes never
+ * change, so cached windows stay valid.
  */
 export class RecordReader {
   readonly #folder: string;
@@ -31,15 +31,11 @@ export class RecordReader {
     this.#salt = salt;
   }
 
-  /**
-   * The entry of a record.
-   *
-   * @throws BrokerError STORAGE_CORRUPT when the record's checksum is wrong, STORAGE_IO when it cannot be read
-   */
+  /** @throws BrokerError STORAGE_CORRUPT on a checksum mismatch, or STORAGE_IO if the read fails */
   readEntry(location: Location, recordBytes: number): NewEntry {
     let window = this.#windowWith(location, recordBytes);
     if (!this.#isIntact(window, location, recordBytes)) {
-      // A window over the end of the log may have been read while what follows it was being written.
+      // A window at the end of the log may have been read during a write, so reload it.
       this.#forget(window);
       window = this.#windowWith(location, recordBytes);
     }
@@ -47,14 +43,14 @@ export class RecordReader {
       this.#forget(window);
       throw new BrokerError(
         "STORAGE_CORRUPT",
-        `${this.#file(location)} is damaged at offset ${offsetOf(location)}: an entry's checksum is wrong`,
+        `${this.#file(location)} is corrupt at offset ${offsetOf(location)}: entry checksum mismatch`,
       );
     }
     const start = location - window.location;
     return entryOfBody(window.bytes, start + RECORD_HEADER_BYTES, start + recordBytes);
   }
 
-  /** Forgets a segment that is about to be removed. */
+  /** Call before removing a segment. */
   forgetSegment(segment: number): void {
     const descriptor = this.#descriptors.get(segment);
     if (descriptor !== undefined) fs.closeSync(descriptor);
@@ -75,7 +71,7 @@ export class RecordReader {
   #windowWith(location: Location, recordBytes: number): Window {
     const last = this.#last;
     if (last !== undefined && holds(last, location, recordBytes)) return last;
-    // Windows begin at multiples of their size where the record allows it, so that readers of one region share them.
+    // Align windows if the record fits, so that nearby reads share them.
     const base = location - (offsetOf(location) % WINDOW_BYTES);
     const aligned = this.#windows.get(base);
     if (aligned !== undefined && holds(aligned, location, recordBytes)) return this.#use(aligned);
@@ -159,7 +155,7 @@ function holds(window: Window, location: Location, recordBytes: number): boolean
   return location >= window.location && location + recordBytes <= window.location + window.bytes.length;
 }
 
-/** The entry in the body of an ENTRY record; views of the given bytes. */
+/** Decodes the body of an ENTRY record without copying. */
 export function entryOfBody(bytes: Buffer, bodyStart: number, end: number): NewEntry {
   const metadataBytes = bytes.readUInt32BE(bodyStart + 12);
   const metadataStart = bodyStart + ENTRY_HEADER_BYTES;

@@ -2,16 +2,15 @@ import type { FileHandle } from "node:fs/promises";
 import { type LogFiles, segmentFile } from "./log-files.ts";
 import { encodeSegmentHeader, SEGMENT_HEADER_BYTES } from "./record-format.ts";
 
-/** Where the last write of a former run ended. */
+/** Where the previous run stopped writing. */
 export interface AppenderStart {
   readonly segment: number;
   readonly size: number;
 }
 
 /**
- * The end of the log: writes whole batches to the newest segment and starts the next one when it is full. After a write
- * that failed nobody knows what is on the disk behind the last good byte, so it cuts the segment there and leaves it
- * before it writes anything else.
+ * Appends batches to the newest segment and rolls over when it is full. A failed write leaves the tail in an unknown
+ * state, so the next write first truncates the segment and rolls over.
  */
 export class SegmentAppender {
   readonly #folder: string;
@@ -20,11 +19,11 @@ export class SegmentAppender {
   readonly #fsync: boolean;
   #handle: FileHandle | undefined;
   #segment: number;
-  /** Bytes of the segment that were written well. */
+  /** Bytes successfully written to the segment. */
   #size: number;
   #isSuspect = false;
 
-  /** `start` undefined: nothing was ever written; segments count from `firstSegment`. */
+  /** `start` is undefined for an empty log, which begins at `firstSegment`. */
   constructor(
     options: {
       readonly folder: string;
@@ -48,7 +47,7 @@ export class SegmentAppender {
     return this.#segment;
   }
 
-  /** Writes a batch in one piece and returns where it begins. What it rejects with came from the file system. */
+  /** Writes a batch contiguously and returns its location. Rejects with the file system's error. */
   async write(bytes: Buffer, mustSync: boolean): Promise<{ readonly segment: number; readonly offset: number }> {
     if (this.#isSuspect) await this.#cut();
     if (this.#size >= this.#segmentBytes) await this.#startSegment();
@@ -83,7 +82,7 @@ export class SegmentAppender {
 
   async #startSegment(): Promise<void> {
     const segment = this.#segment + 1;
-    // Only the newest segment may end in the middle of a write: the one before must be complete on the disk by then.
+    // Only the newest segment may have a torn write, so sync this one before creating the next.
     if (this.#handle !== undefined) await this.#files.sync(this.#handle);
     const handle = await this.#files.create(segmentFile(this.#folder, segment));
     try {

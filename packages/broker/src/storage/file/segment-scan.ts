@@ -8,23 +8,20 @@ import {
   validRecordBytes,
 } from "./record-format.ts";
 
-/** Called for each undamaged record: its kind, where it starts, and where its body is. */
+/** Called for each valid record. */
 export type OnRecord = (kind: number, start: number, bodyStart: number, end: number) => void;
 
-/** What a scan found beside records. */
 export interface ScanResult {
-  /** Where the last undamaged record before any damage ends. */
+  /** The end of the last valid record before any corruption. */
   readonly goodEnd: number;
-  /**
-   * `cut`: what follows `goodEnd` is a write that a crash cut short. `damage`: what follows was complete once.
-   */
+  /** What follows `goodEnd`: nothing, a write interrupted by a crash, or committed data that is now corrupt. */
   readonly ending: "clean" | "cut" | "damage";
   readonly lastCommit: number;
 }
 
 const SECTOR_BYTES = 512;
 
-/** Goes through the records of a segment whose header was checked. */
+/** Scans a segment's records. The caller must validate the header first. */
 export function scanSegment(bytes: Buffer, salt: number, onRecord: OnRecord): ScanResult {
   let start = SEGMENT_HEADER_BYTES;
   let lastCommit = 0;
@@ -47,9 +44,8 @@ export function scanSegment(bytes: Buffer, salt: number, onRecord: OnRecord): Sc
 }
 
 /**
- * A commit is written after the one before it is complete. So bytes that cannot be read were cut by a crash only when
- * nothing of a later commit follows. Parts of the same commit may follow when the disk wrote its sectors out of order;
- * then a sector that was not written reads as zeros.
+ * Commits are written sequentially, so invalid bytes are a torn write only if no later commit follows them. Records of
+ * the same commit may follow if the disk wrote sectors out of order, in which case the unwritten sectors read as zeros.
  */
 function classifyDamage(
   bytes: Buffer,
@@ -75,7 +71,7 @@ function classifyDamage(
   return "cut";
 }
 
-/** True when a sector that ends inside the gap is all zeros from the gap's beginning on. */
+/** Whether any sector that ends within the gap is all zeros, ignoring bytes before the gap. */
 function hasUnwrittenSector(bytes: Buffer, from: number, to: number): boolean {
   for (let sector = from - (from % SECTOR_BYTES); sector + SECTOR_BYTES <= to; sector += SECTOR_BYTES) {
     let i = Math.max(sector, from);

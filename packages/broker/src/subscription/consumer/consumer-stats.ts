@@ -1,7 +1,7 @@
 import type { JsonValue } from "../../storage/storage.ts";
 import type { Consumer } from "./consumer.ts";
 
-/** A consumer as Pulsar's ConsumerStats show it. */
+/** Returns a consumer's stats in Pulsar's ConsumerStats format. */
 export function consumerStatsJson(
   consumer: Consumer,
   nowMs: number,

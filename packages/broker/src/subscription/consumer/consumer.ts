@@ -16,25 +16,25 @@ import type { Sent } from "../sent.ts";
 import type { AttachedConsumer, Subscription } from "../subscription.ts";
 import { RateMeter } from "./rate-meter.ts";
 
-/** What a consumer asks of the subscription that it is attached to. */
+/** The subscription methods that a consumer calls. */
 export interface ConsumerOwner extends Subscription {
   onFlow(consumer: Consumer): void;
   acknowledge(consumer: Consumer, ack: CommandAck): Promise<void> | undefined;
   redeliver(consumer: Consumer, ids: readonly MessageIdData[], epoch: number | bigint | undefined): void;
   seek(target: MessageIdData | { readonly publishTimeMs: number }): Promise<void>;
   unsubscribe(consumer: Consumer, force: boolean): void;
-  /** Takes the consumer out; what it had unacknowledged goes to others. Nothing happens the second time. */
+  /** Removes the consumer and redelivers its unacknowledged messages to others. Idempotent. */
   detach(consumer: Consumer): void;
 }
 
-// Version 5 brought CLOSE_CONSUMER of the broker, 9 REACHED_END_OF_TOPIC, 12 ACTIVE_CONSUMER_CHANGE.
+// Minimum protocol versions for CLOSE_CONSUMER from the broker, REACHED_END_OF_TOPIC and ACTIVE_CONSUMER_CHANGE.
 const CLOSE_VERSION = 5;
 const END_OF_TOPIC_VERSION = 9;
 const ACTIVE_CONSUMER_VERSION = 12;
 
 /**
- * One consumer of one subscription: what it may still be sent (permits, counted in messages), and what it was sent and has
- * not acknowledged. Dispatchers decide what it gets; it forwards what its client says to the subscription.
+ * Tracks one consumer's permits and unacknowledged messages, and forwards its client's commands to the subscription.
+ * The dispatcher decides what it receives.
  */
 export class Consumer implements AttachedConsumer {
   readonly connection: ClientConnection;
@@ -48,13 +48,13 @@ export class Consumer implements AttachedConsumer {
   readonly keySharedMeta: KeySharedMeta | undefined;
   readonly connectedSinceMs: number;
   /**
-   * Entries sent and not acknowledged, for Shared and Key_Shared: messages left in the entry x 65536 + sticky key hash, one
-   * number so that nothing is allocated per entry.
+   * Unacknowledged entries (Shared and Key_Shared only). Each value is `remaining messages * 65536 + sticky key hash`,
+   * packed to avoid an allocation per entry.
    */
   readonly pendingAcks: PositionMap<number> = new PositionMap();
-  /** Messages that may be sent; negative after a batch larger than what was left. */
+  /** Counted in messages. Goes negative if a batch exceeds the remaining permits. */
   permits = 0;
-  /** Messages sent and not acknowledged, for Shared and Key_Shared. */
+  /** Tracked only for Shared and Key_Shared. */
   unackedMessages = 0;
   /** Paused for having too many unacknowledged messages. */
   isBlocked = false;
@@ -100,15 +100,14 @@ export class Consumer implements AttachedConsumer {
     return { messages: this.msgOutCounter, bytes: this.bytesOutCounter };
   }
 
-  /** True while a dispatcher may send to it. */
   get canTake(): boolean {
     return this.permits > 0 && !this.isBlocked && this.connection.isWritable;
   }
 
   /**
-   * Sends an entry and charges its permits.
-   * @param messages messages of it that are not acknowledged
-   * @param ackSet words for a partly acknowledged batch
+   * Sends an entry and deducts its permits.
+   * @param messages the number of unacknowledged messages in the entry
+   * @param ackSet the bitset of a partially acknowledged batch
    */
   send(
     entry: Entry,
@@ -141,7 +140,7 @@ export class Consumer implements AttachedConsumer {
 
   flow(permits: number): void {
     if (!this.isAttached) return;
-    if (permits <= 0) throw new ServerFailure(ServerError.UnknownError, "FLOW must ask for at least one message");
+    if (permits <= 0) throw new ServerFailure(ServerError.UnknownError, "FLOW requires at least one permit");
     this.permits += permits;
     this.hasFlowed = true;
     this.lastFlowMs = this.#clock.now();
@@ -174,19 +173,18 @@ export class Consumer implements AttachedConsumer {
     this.sendClose();
   }
 
-  /** Tells the client that it is no longer attached. */
   sendClose(): void {
     if (this.connection.protocolVersion < CLOSE_VERSION) this.connection.close("the consumer was closed by the broker");
     else this.connection.send("CLOSE_CONSUMER", { consumerId: this.consumerId, requestId: -1 });
   }
 
-  /** Tells a Failover consumer whether it is the active one. */
+  /** Notifies a Failover consumer whether it is active. */
   sendActiveChange(isActive: boolean): void {
     if (this.connection.protocolVersion < ACTIVE_CONSUMER_VERSION) return;
     this.connection.send("ACTIVE_CONSUMER_CHANGE", { consumerId: this.consumerId, isActive });
   }
 
-  /** Tells the client, once, that nothing will follow. */
+  /** Sends REACHED_END_OF_TOPIC at most once. */
   sendEndOfTopic(): void {
     if (this.#knowsEndOfTopic || !this.hasFlowed || this.connection.protocolVersion < END_OF_TOPIC_VERSION) return;
     this.#knowsEndOfTopic = true;

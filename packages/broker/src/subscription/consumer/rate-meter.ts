@@ -1,6 +1,6 @@
 const WINDOW_MS = 60_000;
 
-/** Events per second over the last full window, which is how Pulsar's stats give rates. */
+/** Measures events per second over the last full window, like Pulsar's stats. */
 export class RateMeter {
   #count = 0;
   #windowStartMs: number;

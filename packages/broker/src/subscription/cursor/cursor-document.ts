@@ -5,19 +5,19 @@ import type { CursorState } from "./cursor.ts";
 import { EntryRanges } from "./entry-ranges.ts";
 import { PositionMap } from "./position-map.ts";
 
-/** Ranges and batches beyond this are not stored: their messages come again after a restart, as in Pulsar. */
+/** As in Pulsar, further ranges and batches are not stored, so their messages are redelivered after a restart. */
 const MAX_STORED_RANGES = 10_000;
 
-/** What is stored of a subscription. */
+/** A subscription's persisted state. */
 export interface CursorDocument {
   readonly state: CursorState;
   readonly properties: Readonly<Record<string, string>>;
   readonly isReplicated: boolean;
-  /** Acknowledgements of open transactions, in a form of their own. */
+  /** Serialized acknowledgements of open transactions. */
   readonly pendingAcks: readonly JsonValue[];
 }
 
-/** The document as JSON: positions as pairs, ranges as one flat list of (ledger, first, last), words of sets as text. */
+/** Encodes positions as pairs, ranges as flat (ledger, first, last) triples, and bitset words as strings. */
 export function toCursorJson({ state, properties, isReplicated, pendingAcks }: CursorDocument): JsonValue {
   const deleted: number[] = [];
   state.deleted.forEachRange((ledgerId, start, end) => {
@@ -30,7 +30,7 @@ export function toCursorJson({ state, properties, isReplicated, pendingAcks }: C
   return { markDelete: toPair(state.markDelete), deleted, batches, properties, isReplicated, pendingAcks };
 }
 
-/** Undefined for anything that {@link toCursorJson} has not made. */
+/** Inverse of {@link toCursorJson}. Returns undefined for an invalid document. */
 export function fromCursorJson(json: JsonValue | undefined): CursorDocument | undefined {
   if (typeof json !== "object" || json === null || !("markDelete" in json)) return undefined;
   const markDelete = fromPair(json["markDelete"]);
@@ -69,7 +69,7 @@ function listOf(json: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(json) ? json : [];
 }
 
-/** Words have 64 bits; small ones as numbers, which is the canonical form of the protocol. */
+/** Parses a 64-bit word into its canonical form: a number if safe, otherwise a bigint. */
 function wordOf(json: JsonValue): number | bigint {
   const word = BigInt(typeof json === "string" ? json : 0);
   return word >= -9007199254740991n && word <= 9007199254740991n ? Number(word) : word;

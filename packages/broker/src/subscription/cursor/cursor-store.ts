@@ -4,17 +4,16 @@ import type { Clock, Timer } from "../../util/clock.ts";
 
 const WRITE_DELAY_MS = 1000;
 
-/** Where the cursors of a topic are stored. */
 export function cursorsPath(topic: TopicName): string {
   return `/cursors/${topic.restPath}`;
 }
 
-/** Where the cursor of a subscription is stored. Names are percent-encoded, so a path has one reading. */
+/** Percent-encodes the subscription name to keep the path unambiguous. */
 export function cursorPath(topic: TopicName, subscription: string): string {
   return `${cursorsPath(topic)}/${encodeURIComponent(subscription)}`;
 }
 
-/** Writes a cursor's document now and then: about a second after a change, and when it is told to. */
+/** Persists a cursor about a second after it changes, or on demand. */
 export class CursorStore {
   readonly #metadata: MetadataStore;
   readonly #clock: Clock;
@@ -31,14 +30,14 @@ export class CursorStore {
     this.#document = document;
   }
 
-  /** The document has changed. */
+  /** Schedules a write. */
   changed(): void {
     this.#isDirty = true;
     if (this.#timer === undefined && !this.#isDeleted)
       this.#timer = this.#clock.setTimeout(this.#onTimer, WRITE_DELAY_MS);
   }
 
-  /** Writes what has changed. */
+  /** Writes pending changes immediately. */
   write(): void {
     this.#clock.clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -47,7 +46,7 @@ export class CursorStore {
     this.#metadata.put(this.#path, this.#document());
   }
 
-  /** Removes what is stored; nothing is written any more. */
+  /** Deletes the document and disables further writes. */
   delete(): void {
     this.#isDeleted = true;
     this.write();

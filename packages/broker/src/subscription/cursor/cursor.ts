@@ -6,7 +6,7 @@ import { PositionMap } from "./position-map.ts";
 
 type Words = readonly (number | bigint)[];
 
-/** What a cursor remembers between two lives. */
+/** A cursor's persisted state. */
 export interface CursorState {
   readonly markDelete: Position;
   readonly deleted: EntryRanges;
@@ -14,9 +14,9 @@ export interface CursorState {
 }
 
 /**
- * How far one subscription has come in a topic: all entries up to the mark-delete position are acknowledged, above it single
- * entries and single messages of batches may be. Also holds the read position, from where new entries are dispatched.
- * Positions that are unknown, gone or not yet written are acknowledged without any effect.
+ * Tracks a subscription's progress. All entries up to the mark-delete position are acknowledged. Beyond it, individual
+ * entries and batch indexes may be. New entries are dispatched from the read position. Acknowledging an unknown,
+ * deleted or future position has no effect.
  */
 export class Cursor {
   readonly #ledger: ManagedLedger;
@@ -27,13 +27,13 @@ export class Cursor {
   readonly #batches: PositionMap<AckSet>;
   #markDelete: Position;
   #readPosition: Position;
-  // Entries of the closed ledger asked for last, as acknowledgements of one ledger come in a row.
+  // Caches one closed ledger's entry count, because consecutive acks usually target the same ledger.
   #closedLedgerId = -1;
   #closedEntries = 0;
 
   /**
-   * @param onChange an acknowledgement or a move changed what {@link Cursor.state} says
-   * @param onLedgerDone the mark-delete position has reached the end of a ledger
+   * @param onChange called when {@link Cursor.state} changes
+   * @param onLedgerDone called when the mark-delete position reaches the end of a ledger
    */
   constructor(
     ledger: ManagedLedger,
@@ -65,12 +65,12 @@ export class Cursor {
     return { markDelete: this.#markDelete, deleted: this.#deleted, batches: this.#batches };
   }
 
-  /** Entries acknowledged one by one, above the mark-delete position. */
+  /** Individually acknowledged entries after the mark-delete position. */
   get individuallyDeleted(): EntryRanges {
     return this.#deleted;
   }
 
-  /** Entries not acknowledged. */
+  /** Number of unacknowledged entries. */
   get backlog(): number {
     this.#skipTrimmed();
     const last = this.#ledger.lastConfirmed;
@@ -84,12 +84,12 @@ export class Cursor {
     return this.#deleted.size > 0 && this.#deleted.has(ledgerId, entryId);
   }
 
-  /** Which messages of a partly acknowledged batch are left; undefined for any other entry. */
+  /** Returns the remaining messages of a partially acknowledged batch, or undefined for any other entry. */
   ackSetOf(ledgerId: number, entryId: number): AckSet | undefined {
     return this.#batches.get(ledgerId, entryId);
   }
 
-  /** Acknowledges an entry. True when it was not before. */
+  /** Returns true if the entry was newly acknowledged. */
   acknowledge(ledgerId: number, entryId: number): boolean {
     if (!this.#canAcknowledge(ledgerId, entryId)) return false;
     if (this.#batches.size > 0) this.#batches.delete(ledgerId, entryId);
@@ -104,7 +104,7 @@ export class Cursor {
     return true;
   }
 
-  /** Acknowledges the messages of a batch whose bits are 0. Returns how many were not before. */
+  /** Acknowledges the batch indexes whose bits are 0. Returns the number newly acknowledged. */
   acknowledgeBatch(ledgerId: number, entryId: number, words: Words): number {
     if (!this.#batchIndexAckEnabled || !this.#canAcknowledge(ledgerId, entryId)) return 0;
     const known = this.#batches.get(ledgerId, entryId);
@@ -121,8 +121,8 @@ export class Cursor {
   }
 
   /**
-   * Acknowledges everything up to and including an entry; with words, of that entry only the messages whose bits are 0
-   * (none, where batch indexes are not acknowledged one by one). True when the cursor moved or the batch changed.
+   * Acknowledges everything up to and including an entry. With `words`, acknowledges only that entry's indexes whose
+   * bits are 0, or none if batch index acknowledgement is disabled. Returns true if anything changed.
    */
   acknowledgeCumulative(position: Position, words: Words = []): boolean {
     if (comparePositions(position, this.#ledger.lastConfirmed) > 0) return false;
@@ -136,7 +136,7 @@ export class Cursor {
     return moved;
   }
 
-  /** Moves the mark-delete position forward; an earlier one changes nothing. */
+  /** Advances the mark-delete position. Ignores earlier positions. */
   moveTo(position: Position): void {
     if (comparePositions(position, this.#markDelete) <= 0) return;
     this.#advanceTo(position);
@@ -144,19 +144,18 @@ export class Cursor {
     this.#onChange();
   }
 
-  /** What comes next is read from here on. */
   advanceReadPosition(ledgerId: number, entryId: number): void {
     this.#readPosition = { ledgerId, entryId };
   }
 
-  /** Reads again whatever is not acknowledged. */
+  /** Moves the read position back to just after the mark-delete position. */
   rewind(): void {
     this.#readPosition = after(this.#markDelete);
   }
 
   /**
-   * Moves to where `position` is the next entry, forgetting all single acknowledgements; with words, only the messages of it
-   * whose bits are 1 come.
+   * Makes `position` the next entry and clears individual acknowledgements. With `words`, delivers only that entry's
+   * indexes whose bits are 1.
    */
   reset(position: Position, words: Words = []): void {
     this.#deleted.clear();
@@ -172,13 +171,13 @@ export class Cursor {
     this.#onLedgerDone();
   }
 
-  /** A set for all messages of an entry; undefined where there is no such entry or it is no sound batch. */
+  /** Returns a set with all of an entry's messages, or undefined if the entry is missing or malformed. */
   newAckSet(ledgerId: number, entryId: number): AckSet | undefined {
     try {
       const entry = this.#ledger.read({ ledgerId, entryId });
       return entry === undefined ? undefined : AckSet.ofSize(entry.messageCount);
     } catch {
-      // A batch that claims an impossible size, or metadata that nobody can read: it can only be acknowledged as a whole.
+      // A batch with an invalid size or unreadable metadata can only be acknowledged as a whole.
       return undefined;
     }
   }
@@ -195,7 +194,7 @@ export class Cursor {
     return entryId < this.#closedEntries;
   }
 
-  /** Takes a new mark-delete position, moves on over what is acknowledged after it, and forgets what lies below. */
+  /** Sets the mark-delete position, extends it over adjacent acknowledged entries, and drops the state below it. */
   #advanceTo(position: Position): void {
     const before = this.#markDelete;
     let done = position;
@@ -224,14 +223,14 @@ export class Cursor {
     }
   }
 
-  /** Whichever takes fewer steps: what was moved over is looked at, or all batches. */
+  /** Iterates over the skipped entries or over all batches, whichever is smaller. */
   #forgetBatches(before: Position, done: Position): void {
     const { ledgerId, entryId } = done;
     if (ledgerId !== before.ledgerId || entryId - before.entryId > this.#batches.size) this.#batches.deleteUpTo(done);
     else for (let each = before.entryId + 1; each <= entryId; each++) this.#batches.delete(ledgerId, each);
   }
 
-  /** Ledgers may be trimmed under a cursor; what it knew of their entries must not count against those that are left. */
+  /** Drops acknowledgements in trimmed ledgers, which would otherwise be subtracted from the backlog. */
   #skipTrimmed(): void {
     const first = this.#ledger.firstPosition();
     if (this.#markDelete.ledgerId >= first.ledgerId || this.#deleted.size === 0) return;

@@ -1,7 +1,7 @@
 import type { Position } from "../../position/position.ts";
 import { lastAtOrBefore, RangeList } from "./range-list.ts";
 
-/** A set of entries, kept as ranges per ledger: small where entries lie side by side, which acknowledged ones mostly do. */
+/** A set of entries stored as ranges per ledger. Compact because acknowledged entries are mostly contiguous. */
 export class EntryRanges {
   readonly #byLedger = new Map<number, RangeList>();
   /** Ledgers that have ranges, ascending. */
@@ -9,7 +9,7 @@ export class EntryRanges {
   #size = 0;
   #rangeCount = 0;
 
-  /** Entries in the set. */
+  /** Number of entries. */
   get size(): number {
     return this.#size;
   }
@@ -22,12 +22,12 @@ export class EntryRanges {
     return this.rangeEnd(ledgerId, entryId) >= 0;
   }
 
-  /** Last entry of the range that holds this entry; -1 where none does. */
+  /** Returns the last entry id of the range that contains this entry, or -1. */
   rangeEnd(ledgerId: number, entryId: number): number {
     return this.#byLedger.get(ledgerId)?.endOf(entryId) ?? -1;
   }
 
-  /** True when the entry was not in the set. */
+  /** Returns false if the entry was already present. */
   add(ledgerId: number, entryId: number): boolean {
     const ranges = this.#rangesOf(ledgerId);
     const { count } = ranges;
@@ -37,7 +37,7 @@ export class EntryRanges {
     return true;
   }
 
-  /** Adds a whole range, which must lie after all of its ledger: for reading what was stored. */
+  /** Appends a range when loading a cursor. It must follow the ledger's existing ranges. */
   addLast(ledgerId: number, start: number, end: number): void {
     const ranges = this.#rangesOf(ledgerId);
     const { count, size } = ranges;
@@ -47,7 +47,7 @@ export class EntryRanges {
     this.#dropIfEmpty(ledgerId, ranges);
   }
 
-  /** True when the entry was in the set. */
+  /** Returns false if the entry was not present. */
   remove(ledgerId: number, entryId: number): boolean {
     const ranges = this.#byLedger.get(ledgerId);
     if (ranges === undefined) return false;
@@ -73,7 +73,7 @@ export class EntryRanges {
     }
   }
 
-  /** The first entry of the set at or after a place; undefined where there is none. */
+  /** Returns the first entry at or after a position, if any. */
   firstFrom(ledgerId: number, entryId: number): Position | undefined {
     for (const candidate of this.#ledgerIds) {
       if (candidate < ledgerId) continue;
@@ -83,7 +83,7 @@ export class EntryRanges {
     return undefined;
   }
 
-  /** Calls back for each range in order. */
+  /** Visits the ranges in order. */
   forEachRange(visit: (ledgerId: number, start: number, end: number) => void): void {
     for (const ledgerId of this.#ledgerIds) {
       this.#byLedger.get(ledgerId)?.forEach((start, end) => {

@@ -1,10 +1,10 @@
 import type { Position } from "../../position/position.ts";
 
-/** A map from entries to values, without a key object or text per entry. */
+/** A map keyed by position that does not allocate a key per entry. */
 export class PositionMap<V> {
   readonly #byLedger = new Map<number, Map<number, V>>();
   #size = 0;
-  // Most accesses in a row are to one ledger.
+  // Consecutive accesses usually hit the same ledger.
   #lastLedgerId = -1;
   #lastEntries: Map<number, V> | undefined;
 
@@ -33,7 +33,7 @@ export class PositionMap<V> {
     this.#size += entries.size - before;
   }
 
-  /** Removes an entry. True when it was there. */
+  /** Returns false if the entry was not present. */
   delete(ledgerId: number, entryId: number): boolean {
     const entries = this.#entriesOf(ledgerId);
     if (entries?.delete(entryId) !== true) return false;
@@ -42,7 +42,7 @@ export class PositionMap<V> {
     return true;
   }
 
-  /** Removes all entries at or before a position; tells of each before it goes. */
+  /** Removes all entries at or before a position, calling `onDelete` before each removal. */
   deleteUpTo(upTo: Position, onDelete?: (value: V, ledgerId: number, entryId: number) => void): void {
     for (const [ledgerId, entries] of this.#byLedger) {
       if (ledgerId > upTo.ledgerId) continue;

@@ -1,4 +1,4 @@
-/** Ranges of one chunk, so that a change moves few of many. */
+/** Maximum ranges per chunk, which bounds the cost of a splice. */
 const MAX_CHUNK = 512;
 
 /** Never empty while it is in a list. */
@@ -10,8 +10,8 @@ interface Chunk {
 }
 
 /**
- * A set of whole numbers as ranges that neither touch nor overlap, in chunks: what it costs to add, find or remove one does
- * not grow with their count, whatever the order is that they come and go in.
+ * A set of integers stored as disjoint, non-adjacent ranges. Chunking keeps inserts, lookups and removals fast
+ * regardless of size or access order.
  */
 export class RangeList {
   /** Ascending. */
@@ -19,17 +19,17 @@ export class RangeList {
   #count = 0;
   #size = 0;
 
-  /** Ranges. */
+  /** Number of ranges. */
   get count(): number {
     return this.#count;
   }
 
-  /** Numbers in the set. */
+  /** Number of values. */
   get size(): number {
     return this.#size;
   }
 
-  /** Last number of the range that holds this one; -1 where none does. */
+  /** Returns the end of the range that contains the value, or -1. */
   endOf(value: number): number {
     const chunk = this.#chunks[this.#chunkOf(value)];
     if (chunk === undefined) return -1;
@@ -37,7 +37,7 @@ export class RangeList {
     return end >= value ? end : -1;
   }
 
-  /** True when it was not in the set. */
+  /** Returns false if the value was already present. */
   add(value: number): boolean {
     const at = this.#chunkOf(value);
     const chunk = this.#chunks[at];
@@ -59,7 +59,7 @@ export class RangeList {
     return true;
   }
 
-  /** Adds a whole range, which must lie after all others; otherwise nothing happens. */
+  /** Appends a range. Ignored unless it follows all existing ranges. */
   addLast(start: number, end: number): void {
     const last = this.#chunks.length - 1;
     const chunk = this.#chunks[last];
@@ -68,7 +68,7 @@ export class RangeList {
     this.#insert(last, chunk?.starts.length ?? 0, start, end);
   }
 
-  /** True when it was in the set. */
+  /** Returns false if the value was not present. */
   remove(value: number): boolean {
     const at = this.#chunkOf(value);
     const chunk = this.#chunks[at];
@@ -89,7 +89,7 @@ export class RangeList {
     return true;
   }
 
-  /** Removes all numbers up to and including one. */
+  /** Removes all values up to and including `value`. */
   removeUpTo(value: number): void {
     for (let chunk = this.#chunks[0]; chunk !== undefined; chunk = this.#chunks[0]) {
       const { starts, ends } = chunk;
@@ -109,7 +109,7 @@ export class RangeList {
     }
   }
 
-  /** The smallest number of the set that is not below one; undefined where there is none. */
+  /** Returns the smallest member that is at least `value`, if any. */
   firstFrom(value: number): number | undefined {
     const at = this.#chunkOf(value);
     const chunk = this.#chunks[at];
@@ -119,14 +119,14 @@ export class RangeList {
     return chunk.starts[index + 1] ?? this.#chunks[at + 1]?.starts[0];
   }
 
-  /** Calls back for each range in order. */
+  /** Visits the ranges in order. */
   forEach(visit: (start: number, end: number) => void): void {
     for (const { starts, ends } of this.#chunks) {
       for (let i = 0; i < starts.length; i++) visit(starts[i] as number, ends[i] as number);
     }
   }
 
-  /** Index of the last chunk that begins at or before a number; -1 where there is none. */
+  /** Returns the index of the last chunk that starts at or before `value`, or -1. */
   #chunkOf(value: number): number {
     let low = 0;
     let high = this.#chunks.length;
@@ -139,14 +139,14 @@ export class RangeList {
     return low - 1;
   }
 
-  /** Puts a range into a chunk; before the first one, into that. */
+  /** Inserts a range into chunk `at`, or into the first chunk if `at` is -1. */
   #insert(at: number, index: number, start: number, end: number): void {
     this.#count++;
     const target = Math.max(at, 0);
     const chunk = this.#chunks[target];
     const isFull = chunk !== undefined && chunk.starts.length >= MAX_CHUNK;
     if (chunk === undefined || (isFull && index === MAX_CHUNK)) {
-      // What is added in ascending order leaves full chunks behind.
+      // Start a new chunk instead of splitting, so that ascending inserts leave chunks full.
       this.#chunks.splice(chunk === undefined ? target : target + 1, 0, { starts: [start], ends: [end] });
       return;
     }
@@ -173,7 +173,7 @@ function firstOf(chunk: Chunk | undefined): number {
   return chunk?.starts[0] as number;
 }
 
-/** Index of the last value that is at most `value`, in an ascending list; -1 where there is none. */
+/** Returns the index of the last element that is at most `value` in a sorted array, or -1. */
 export function lastAtOrBefore(values: readonly number[], value: number): number {
   let low = 0;
   let high = values.length;

@@ -4,8 +4,8 @@ import type { Consumer } from "../consumer/consumer.ts";
 const POINTS_PER_CONSUMER = 100;
 
 /**
- * The consumer of a Failover subscription that gets the messages: among those of the best (lowest) priority level, ordered
- * by name, the partition index picks one; on a topic that is no partition, a hash ring over their names does.
+ * Picks a Failover subscription's active consumer from those with the highest priority (lowest level), sorted by name.
+ * Partitions select by partition index, and other topics use a hash ring of consumer names.
  */
 export function pickActiveConsumer(topic: TopicName, consumers: readonly Consumer[]): Consumer | undefined {
   let best = Number.POSITIVE_INFINITY;
@@ -20,7 +20,7 @@ function byName(a: Consumer, b: Consumer): number {
   return a.consumerName < b.consumerName ? -1 : a.consumerName > b.consumerName ? 1 : 0;
 }
 
-/** Index of the consumer that has the first point at or after the topic's own hash, else the very first point. */
+/** Returns the index of the consumer that owns the first point at or after the topic's hash, wrapping around. */
 function ringIndex(topic: TopicName, candidates: readonly Consumer[]): number {
   const target = murmur3Hash32(topic.toString());
   let first = Number.POSITIVE_INFINITY;
@@ -30,7 +30,7 @@ function ringIndex(topic: TopicName, candidates: readonly Consumer[]): number {
   for (let i = 0; i < candidates.length; i++) {
     for (let point = 0; point < POINTS_PER_CONSUMER; point++) {
       const hash = murmur3Hash32(`${candidates[i]?.consumerName}${point}`);
-      // Of two consumers with the same point the later one has it.
+      // The later consumer wins a collision.
       if (hash <= first) {
         first = hash;
         firstIndex = i;

@@ -3,7 +3,7 @@ import { ServerFailure } from "../../server-failure.ts";
 import type { Topic } from "../../topic/topic.ts";
 import type { SubscriptionCore } from "./dispatch-source.ts";
 
-/** @throws ServerFailure ConsumerBusy when a subscription has as many consumers as the policies allow */
+/** @throws ServerFailure ConsumerBusy if the subscription has reached its consumer limit */
 export function checkConsumerLimit(
   host: { readonly core: Pick<SubscriptionCore, "catalog">; readonly topic: Pick<Topic, "name"> },
   consumers: number,

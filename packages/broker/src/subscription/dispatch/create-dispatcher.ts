@@ -5,7 +5,6 @@ import { KeySharedDispatcher } from "./key-shared-dispatcher.ts";
 import { SharedDispatcher } from "./shared-dispatcher.ts";
 import { SingleActiveDispatcher } from "./single-active-dispatcher.ts";
 
-/** Makes the dispatcher for consumers that share a subscription in this way. */
 export function createDispatcher(host: DispatchHost, mode: SharingMode): Dispatcher {
   switch (mode.type) {
     case "Exclusive":

@@ -1,17 +1,17 @@
 import type { Clock, Timer } from "../../util/clock.ts";
 
-/** Entries that are not to be delivered before their time: a heap by time, and one timer for the first of them. */
+/** A min-heap of delayed entries by delivery time, with one timer for the earliest. */
 export class DelayedEntries {
   readonly #clock: Clock;
   readonly #onDue: () => void;
-  // One heap in three lists, so that an entry costs no object.
+  // Parallel arrays avoid allocating an object per entry.
   readonly #times: number[] = [];
   readonly #ledgerIds: number[] = [];
   readonly #entryIds: number[] = [];
   #timer: Timer | undefined;
   #timerAt = Number.POSITIVE_INFINITY;
 
-  /** @param onDue something can be taken */
+  /** @param onDue called when at least one entry is due */
   constructor(clock: Clock, onDue: () => void) {
     this.#clock = clock;
     this.#onDue = onDue;
@@ -35,7 +35,7 @@ export class DelayedEntries {
     this.#setTimer();
   }
 
-  /** Takes all that are due and calls back for each, in the order of their times. */
+  /** Removes and visits all due entries, earliest first. */
   takeDue(take: (ledgerId: number, entryId: number) => void): void {
     const now = this.#clock.now();
     while (this.#times.length > 0 && (this.#times[0] as number) <= now) {
@@ -91,7 +91,7 @@ export class DelayedEntries {
   readonly #onTimer = (): void => {
     this.#timer = undefined;
     this.#timerAt = Number.POSITIVE_INFINITY;
-    // A timer may fire early: the longest one that a computer's clock can set is shorter than some delays.
+    // The timer fires early if the delay exceeds the maximum timeout.
     if (this.#times.length > 0 && (this.#times[0] as number) <= this.#clock.now()) this.#onDue();
     else this.#setTimer();
   };

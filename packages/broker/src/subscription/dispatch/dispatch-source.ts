@@ -7,25 +7,21 @@ import type { PersistentTopic } from "../../topic/topic.ts";
 import type { PendingAcks } from "../../transaction/transaction-buffer.ts";
 import type { Cursor } from "../cursor/cursor.ts";
 
-/** The parts of the broker that subscriptions use. */
 export type SubscriptionCore = Pick<BrokerCore, "config" | "clock" | "logger" | "storage" | "catalog">;
 
-/** What a dispatcher needs of its subscription. */
+/** The subscription state that a dispatcher uses. */
 export interface DispatchHost {
   readonly core: SubscriptionCore;
   readonly topic: PersistentTopic;
   readonly name: string;
   readonly cursor: Cursor;
-  /** Acknowledgements of open transactions; undefined while there were none. */
+  /** Undefined until the first transactional acknowledgement. */
   readonly pendingAcks: PendingAcks | undefined;
-  /** Everything was sent and acknowledged, and the topic was terminated: tells the consumers. */
+  /** Notifies consumers if the topic is terminated and the backlog is empty. */
   checkEndOfTopic(): void;
 }
 
-/**
- * Acknowledges and drops what is no message for a consumer: markers, entries of aborted transactions, entries whose metadata
- * nobody can read. True for an entry that may be sent.
- */
+/** Returns false for markers, aborted entries and entries with unreadable metadata, and acknowledges them. */
 export function isDeliverable(host: DispatchHost, entry: Entry): boolean {
   let isMessage: boolean;
   try {
@@ -50,7 +46,7 @@ export function isDeliverable(host: DispatchHost, entry: Entry): boolean {
   return isMessage;
 }
 
-/** True while open transactions have acknowledged all that is left of an entry. */
+/** Whether open transactions have acknowledged all of an entry's remaining messages. */
 export function isHeldByTransactions({ pendingAcks, cursor }: DispatchHost, position: Position): boolean {
   const pending = pendingAcks?.pendingAckSet(position);
   if (pending === undefined || pending.length === 0) return pending !== undefined;
@@ -59,7 +55,7 @@ export function isHeldByTransactions({ pendingAcks, cursor }: DispatchHost, posi
   return left?.isEmpty === true;
 }
 
-/** Takes the next entry that is not acknowledged from the read position, up to a position, and moves the read position on. */
+/** Returns the next deliverable entry up to `maxRead` and advances the read position. */
 export function takeNext(host: DispatchHost, reader: EntryReader, maxRead: Position): Entry | undefined {
   const { cursor } = host;
   for (;;) {

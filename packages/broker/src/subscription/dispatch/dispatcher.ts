@@ -2,30 +2,29 @@ import type { Position } from "../../position/position.ts";
 import type { SubscriptionType } from "../../topic/topic.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 
-/** Decides which consumer of a subscription gets which entry, and when. One per subscription and type of its consumers. */
+/** Distributes a subscription's entries to its consumers according to the subscription type. */
 export interface Dispatcher {
   readonly type: SubscriptionType;
   readonly consumers: readonly Consumer[];
-  /** The one that gets the messages, where only one does. */
+  /** Exclusive and Failover only. */
   readonly activeConsumer: Consumer | undefined;
-  /** Messages sent and not acknowledged; counted for Shared and Key_Shared. */
+  /** Tracked only for Shared and Key_Shared. */
   readonly unackedMessages: number;
   readonly isBlockedOnUnacked: boolean;
-  /** Entries that wait for their time, and entries to be sent again. */
   readonly delayedEntries: number;
   readonly replayEntries: number;
-  /** Key_Shared: hashes that wait for their old consumer. */
+  /** Number of Key_Shared hashes that are waiting for their previous consumer. */
   readonly drainingHashes: number;
   /** @throws ServerFailure ConsumerBusy, ConsumerAssignError */
   addConsumer(consumer: Consumer): Promise<void>;
   removeConsumer(consumer: Consumer): void;
-  /** Takes all out at once, so that nothing is sent to those that go next. */
+  /** Removes all consumers at once, so that nothing is redelivered to one that is about to be removed. */
   removeAll(): Consumer[];
-  /** Dispatches soon, if there is what and to whom. */
+  /** Schedules a dispatch. */
   schedule(): void;
-  /** Permits came, or room in a socket. */
+  /** Called when a consumer can receive more messages. */
   onFlow(consumer: Consumer): void;
-  /** Messages of an entry were acknowledged; `isDone` when none of it is left. */
+  /** `isDone` means that the whole entry is now acknowledged. */
   onAcknowledged(
     consumer: Consumer | undefined,
     ledgerId: number,
@@ -33,13 +32,13 @@ export interface Dispatcher {
     messages: number,
     isDone: boolean,
   ): void;
-  /** The mark-delete position has jumped over entries that were not acknowledged one by one. */
+  /** Called when the mark-delete position skips entries that were not acknowledged individually. */
   onMarkDeleteJump(markDelete: Position): void;
   redeliverAll(consumer: Consumer, epoch: number | bigint | undefined): void;
   redeliver(consumer: Consumer, positions: readonly Position[], epoch: number | bigint | undefined): void;
-  /** Delivers again what a transaction has given back, whoever had it. */
+  /** Redelivers entries released by an aborted transaction, regardless of which consumer had them. */
   release(positions: readonly Position[]): void;
-  /** What the stats of one consumer say beyond the consumer itself. */
+  /** Returns a consumer's hash ranges for stats. */
   keyHashRanges(consumer: Consumer): readonly (readonly [number, number])[] | undefined;
   close(): void;
 }

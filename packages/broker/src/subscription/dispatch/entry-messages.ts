@@ -2,14 +2,14 @@ import type { AckSet } from "@pulsewire/protocol";
 import type { Entry } from "../../storage/entry.ts";
 import type { DispatchHost } from "./dispatch-source.ts";
 
-/** Messages of an entry that are still to be delivered, which is what it costs in permits. */
+/** Returns the number of messages left to deliver, which is the entry's cost in permits. */
 export function messagesLeft(entry: Entry, ackSet: AckSet | undefined): number {
   return ackSet === undefined ? Math.max(1, entry.messageCount) : ackSet.remaining;
 }
 
 /**
- * Which messages of a batch are still to be delivered, where some are acknowledged, for good or by an open transaction;
- * undefined where all are to be.
+ * Returns a batch's remaining messages, accounting for both committed and pending acknowledgements. Returns undefined
+ * if all remain.
  */
 export function ackSetToSend(host: DispatchHost, entry: Entry): AckSet | undefined {
   const { cursor, pendingAcks } = host;

@@ -10,13 +10,13 @@ import type { Dispatcher } from "./dispatcher.ts";
 import { ackSetToSend, messagesLeft } from "./entry-messages.ts";
 import { runOncePerTick } from "./run-once-per-tick.ts";
 
-/** Above the sticky key hash in a consumer's pending acknowledgement stands the count of messages. */
+/** A pending ack is packed as `messages * HASHES + sticky key hash`. */
 const HASHES = 65_536;
 
 /**
- * What Shared and Key_Shared have in common: several consumers, each answerable for the entries it was sent, until it
- * acknowledges them, gives them back or leaves. Entries to be sent again wait in the replay set, those whose time has not
- * come among the delayed ones. Which consumer gets an entry is up to the subclass.
+ * Base class for Shared and Key_Shared. A delivered entry stays pending on its consumer until the consumer acknowledges
+ * it, requests redelivery or disconnects. Redeliveries wait in the replay set and delayed entries in a heap. Subclasses
+ * choose the consumer.
  */
 export abstract class IndividualAckDispatcher implements Dispatcher {
   abstract readonly type: "Shared" | "Key_Shared";
@@ -157,7 +157,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   release(positions: readonly Position[]): void {
     for (const position of positions) {
       const { ledgerId, entryId } = position;
-      // What was not sent yet comes by itself.
+      // Entries that have not been read yet are dispatched normally.
       if (comparePositions(position, this.host.cursor.readPosition) >= 0) continue;
       const owner = this.#ownerOf(undefined, ledgerId, entryId);
       if (owner !== undefined) this.redeliver(owner, [position]);
@@ -179,18 +179,18 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.#waitForRoom.clear();
   }
 
-  /** Sends what can be sent. Called with limits fresh and the subscription not blocked. */
+  /** Sends as much as possible. Called after refreshing the limits, and only if the subscription is not blocked. */
   protected abstract dispatch(nowMs: number): void;
 
-  /** Something that waited for a consumer may be sent now. */
+  /** Called when a consumer may be able to receive again. */
   protected onAvailable(): void {}
 
   protected onConsumersChanged(): void {}
 
-  /** A consumer is no longer answerable for an entry of this sticky key hash. */
+  /** Called when an entry with this hash is no longer pending on the consumer. */
   protected onPendingGone(_consumer: Consumer, _hash: number): void {}
 
-  /** An entry is to be sent (again). Its hash is undefined where nobody has computed it yet. */
+  /** Queues an entry for delivery. The hash is undefined if it has not been computed yet. */
   protected addReplay(ledgerId: number, entryId: number, _hash: number | undefined): void {
     this.replay.add(ledgerId, entryId);
   }
@@ -199,7 +199,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.replay.remove(ledgerId, entryId);
   }
 
-  /** Reads an entry of the replay set; undefined when it is not to be sent any more. */
+  /** Reads an entry in the replay set. Returns undefined if it is no longer deliverable. */
   protected readReplayed(position: Position): Entry | undefined {
     const { cursor, topic } = this.host;
     if (cursor.isAcknowledged(position.ledgerId, position.entryId)) return undefined;
@@ -208,7 +208,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     return entry !== undefined && isDeliverable(this.host, entry) ? entry : undefined;
   }
 
-  /** Puts an entry aside whose time has not come. */
+  /** Defers an entry that is not due yet and returns true. */
   protected delays(entry: Entry, nowMs: number): boolean {
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined || deliverAtTime <= nowMs || !this.#isDelayActive) return false;
@@ -216,7 +216,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     return true;
   }
 
-  /** Sends an entry, and makes the consumer answerable for it. */
+  /** Sends an entry and tracks it as pending on the consumer. */
   protected deliver(consumer: Consumer, entry: Entry, hash: number, nowMs: number): void {
     const { ledgerId, entryId } = entry.position;
     const ackSet = ackSetToSend(this.host, entry);
@@ -231,7 +231,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     if (this.#maxUnacked > 0 && this.#unackedMessages >= this.#maxUnacked) this.#isBlocked = true;
   }
 
-  /** Dispatches again when the socket has room. */
+  /** Dispatches again once the socket is writable. */
   protected awaitRoom(consumer: Consumer): void {
     if (consumer.permits <= 0 || consumer.connection.isWritable || !consumer.connection.isOpen) return;
     if (this.#waitForRoom.has(consumer)) return;
@@ -279,7 +279,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     }
   }
 
-  /** Sends again all that a consumer is answerable for. What one that leaves had does not count as redelivered. */
+  /** Requeues a consumer's pending entries. A disconnect does not increment their redelivery count. */
   #replayAll(consumer: Consumer, counts: boolean): void {
     consumer.pendingAcks.forEach((pending, ledgerId, entryId) => {
       if (counts) this.#countRedelivery(ledgerId, entryId);
@@ -289,7 +289,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.schedule();
   }
 
-  /** Forgets what a consumer is answerable for. */
+  /** Clears a consumer's pending entries. */
   #releaseAll(consumer: Consumer): void {
     const { pendingAcks } = consumer;
     if (pendingAcks.size === 0) return;
@@ -300,7 +300,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     this.#countAcknowledged(consumer, consumer.unackedMessages);
   }
 
-  /** With the last consumer goes what is known of redeliveries: the next one gets all that is not acknowledged, as new. */
+  /** Clears redelivery state after the last consumer leaves. The next one receives the backlog as new messages. */
   #startAnew(): void {
     for (;;) {
       const first = this.replay.firstFrom(-1, 0);

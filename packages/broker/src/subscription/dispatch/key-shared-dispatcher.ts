@@ -11,27 +11,27 @@ import { checkConsumerLimit } from "./consumer-limit.ts";
 import { type DispatchHost, takeNext } from "./dispatch-source.ts";
 import { IndividualAckDispatcher } from "./individual-ack-dispatcher.ts";
 
-// How many entries may wait for their consumers before reading on stops: per consumer, and of all together.
+// Reading pauses when the replay set reaches either limit.
 const LOOK_AHEAD_PER_CONSUMER = 2000;
 const LOOK_AHEAD = 20_000;
 const UNKNOWN_HASH = -1;
 
 /**
- * Key_Shared: all messages of a key go to one consumer, in order. An entry whose consumer cannot take it waits in the replay
- * set and holds back all later ones of its hash, while reading goes on for the other consumers. Where a consumer that came
- * or went makes a hash move, it moves only when the old owner is done with what it has (unless the consumers do not care).
+ * Delivers each key's messages to one consumer, in order. If that consumer cannot receive, the entry and later ones
+ * with the same hash wait in the replay set while other consumers continue. A reassigned hash must first drain from its
+ * previous consumer, unless out-of-order delivery is allowed.
  */
 export class KeySharedDispatcher extends IndividualAckDispatcher {
   readonly type = "Key_Shared";
   readonly #selector: StickyKeySelector<Consumer>;
   readonly #isOrdered: boolean;
   readonly #draining = new DrainingHashes();
-  /** Hash of each entry of the replay set, and how many of each hash there are. */
+  /** The hash of each entry in the replay set. `#waiting` counts those entries by hash. */
   readonly #replayHashes = new PositionMap<number>();
   readonly #waiting = new Map<number, number>();
-  /** Hashes met in one walk over the replay set that cannot be sent. */
+  /** Hashes found to be blocked during the current pass over the replay set. */
   readonly #blocked = new Set<number>();
-  /** Something has changed that may let an entry of the replay set go. */
+  /** Set when a change may have unblocked an entry in the replay set. */
   #mayReplay = false;
 
   constructor(host: DispatchHost, mode: SharingMode) {
@@ -118,7 +118,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     for (const consumer of this.consumers) this.awaitRoom(consumer);
   }
 
-  /** Walks over the replay set in order; once an entry cannot go, none of its hash behind it may. */
+  /** Dispatches the replay set in order. A blocked entry blocks all later entries with its hash. */
   #dispatchReplay(maxRead: Position, nowMs: number): void {
     this.#blocked.clear();
     let next = this.replay.firstFrom(-1, 0);
@@ -158,11 +158,11 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
       this.deliver(target, entry, hash, nowMs);
       if (!target.canTake) takers--;
     }
-    // What was put aside here cannot go before something else changes.
+    // Entries deferred in this pass stay blocked until something else changes.
     this.#mayReplay = mayReplay;
   }
 
-  /** The consumer that can take an entry of this hash now. */
+  /** Returns the hash's consumer if it can receive the entry now. */
   #targetOf(hash: number): Consumer | undefined {
     const consumer = this.#selector.select(hash);
     if (consumer === undefined || !consumer.canTake) return undefined;

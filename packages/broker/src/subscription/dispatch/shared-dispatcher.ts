@@ -4,12 +4,12 @@ import type { Consumer } from "../consumer/consumer.ts";
 import { takeNext } from "./dispatch-source.ts";
 import { IndividualAckDispatcher } from "./individual-ack-dispatcher.ts";
 
-/** Chunked messages of which chunks are still to come; beyond it the oldest is forgotten, as producers may give up midway. */
+/** Limits the tracking of incomplete chunked messages, which producers may abandon. The oldest is evicted. */
 const MAX_OPEN_CHUNKED_MESSAGES = 10_000;
 
 /**
- * Shared: entries go round the consumers that have permits, those of the lowest priority level first. Entries to be sent
- * again go before new ones. All chunks of a message go to one consumer.
+ * Delivers round-robin to consumers with permits, lowest priority level first. Redeliveries precede new entries. All
+ * chunks of a message go to the same consumer.
  */
 export class SharedDispatcher extends IndividualAckDispatcher {
   readonly type = "Shared";
@@ -27,7 +27,7 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     const { topic } = this.host;
     const maxRead = topic.maxReadPosition;
     const reader = topic.entryReader(false);
-    // Chunks whose consumer cannot take them now wait apart, so that the loop does not meet them again.
+    // Keep blocked chunks out of the replay set until the loop ends, so that it does not revisit them.
     let heldBack: Position[] | undefined;
     const maxHeldBack = this.host.core.config.dispatcherMaxReadBatchSize;
     try {

@@ -10,12 +10,12 @@ import type { Dispatcher } from "./dispatcher.ts";
 import { ackSetToSend, messagesLeft } from "./entry-messages.ts";
 import { runOncePerTick } from "./run-once-per-tick.ts";
 
-// A holder that is found dead again and again while its place stays taken is given up on.
+// Limits retries when the exclusive slot is still taken after closing a dead consumer.
 const MAX_LIVENESS_CHECKS = 5;
 
 /**
- * Exclusive and Failover: one consumer gets all messages in order. When another becomes the active one, everything that is
- * not acknowledged is sent again, to it.
+ * Delivers all messages in order to one Exclusive or Failover consumer. When the active consumer changes,
+ * unacknowledged messages are redelivered to the new one.
  */
 export class SingleActiveDispatcher implements Dispatcher {
   readonly type: "Exclusive" | "Failover";
@@ -44,7 +44,7 @@ export class SingleActiveDispatcher implements Dispatcher {
 
   async addConsumer(consumer: Consumer): Promise<void> {
     if (this.type === "Failover") checkConsumerLimit(this.#host, this.consumers.length);
-    // Looked at again after each wait: another one may have come in meanwhile.
+    // Recheck after each await, because another consumer may have joined.
     else for (let checks = 1; this.consumers.length > 0; checks++) await this.#makePlace(checks);
     if (this.#isClosed) throw new ServerFailure(ServerError.ServiceNotReady, "Subscription is fenced");
     this.consumers.push(consumer);
@@ -79,7 +79,7 @@ export class SingleActiveDispatcher implements Dispatcher {
     this.schedule();
   }
 
-  /** The ids do not matter here: everything comes again, in order. */
+  /** Ignores the positions and redelivers everything, to preserve order. */
   redeliver(consumer: Consumer, _positions: readonly Position[], epoch: number | bigint | undefined): void {
     this.redeliverAll(consumer, epoch);
   }
@@ -99,7 +99,7 @@ export class SingleActiveDispatcher implements Dispatcher {
     this.#switchTimer = undefined;
   }
 
-  /** Takes the holder of the one place out if it turns out to be dead. */
+  /** Closes the current exclusive consumer if it is dead, and throws otherwise. */
   async #makePlace(checks: number): Promise<void> {
     const holder = this.consumers[0];
     if (holder === undefined) return;
@@ -109,7 +109,7 @@ export class SingleActiveDispatcher implements Dispatcher {
     holder.close();
   }
 
-  /** Chooses the active consumer anew. True when it is another one now. */
+  /** Reselects the active consumer. Returns true if it changed. */
   #pick(): boolean {
     const picked =
       this.type === "Exclusive" ? this.consumers[0] : pickActiveConsumer(this.#host.topic.name, this.consumers);
@@ -121,7 +121,7 @@ export class SingleActiveDispatcher implements Dispatcher {
       this.#switchTimer = undefined;
     } else if (this.type === "Exclusive" || config.activeConsumerFailoverDelayMs <= 0) this.#startActive();
     else if (this.#switchTimer === undefined) {
-      // Consumers of one client come one by one: the delay keeps messages from being sent to each of them in turn.
+      // Consumers often connect in quick succession. The delay avoids sending the same messages to each in turn.
       this.#switchTimer = clock.setTimeout(this.#onSwitchTimer, config.activeConsumerFailoverDelayMs);
     }
     return true;

@@ -3,8 +3,9 @@ import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";
 
 /**
- * AUTO_SPLIT over a hash ring. Each consumer has points at the hashes of (its name, its number among those of that name, the
- * number of the point), joined by NUL; a point that is taken is left out. A hash belongs to the first point at or after it.
+ * AUTO_SPLIT with consistent hashing. Each point is the hash of the consumer's name, its index among consumers with
+ * that name, and the point number, joined by NUL. Colliding points are skipped. A key maps to the first point at or
+ * after its hash.
  */
 export class ConsistentHashSelector<C extends KeyConsumer> implements StickyKeySelector<C> {
   readonly #pointsPerConsumer: number;

@@ -7,7 +7,7 @@ import { RangeSplitSelector } from "./range-split-selector.ts";
 import type { StickyKeySelector } from "./sticky-key-selector.ts";
 import { StickyRangeSelector } from "./sticky-range-selector.ts";
 
-/** The selector for consumers that name their ranges (STICKY), or for those that leave it to the broker (AUTO_SPLIT). */
+/** Creates the selector for STICKY (explicit ranges) or AUTO_SPLIT mode. */
 export function createSelector(config: BrokerConfig, isSticky: boolean): StickyKeySelector<Consumer> {
   if (isSticky) return new StickyRangeSelector();
   return config.subscriptionKeySharedUseConsistentHashing
@@ -16,7 +16,7 @@ export function createSelector(config: BrokerConfig, isSticky: boolean): StickyK
 }
 
 /**
- * Gives a consumer its part. One in its way that turns out to be dead is taken out.
+ * Assigns hash ranges to a consumer, closing any conflicting consumers that are dead.
  * @throws ServerFailure ConsumerAssignError
  */
 export async function assignKeys(selector: StickyKeySelector<Consumer>, consumer: Consumer): Promise<void> {
@@ -31,7 +31,7 @@ export async function assignKeys(selector: StickyKeySelector<Consumer>, consumer
       );
     }
     holder.close();
-    // Whoever is in the way and has left already is no consumer of the subscription any more.
+    // `close` does nothing if the consumer was already detached, so remove it explicitly.
     selector.remove(holder);
   }
   selector.add(consumer);

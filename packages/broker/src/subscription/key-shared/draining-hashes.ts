@@ -9,9 +9,8 @@ interface DrainingHash {
 }
 
 /**
- * Hashes that have moved to another consumer while the one before still has entries of theirs unacknowledged. Nothing of
- * such a hash is sent to anybody else until the old owner has acknowledged those, given them back or left: that keeps the
- * order per key.
+ * Tracks reassigned hashes whose previous consumer still has unacknowledged entries. To preserve per-key order, a hash
+ * is blocked until that consumer acknowledges them, requests redelivery or disconnects.
  */
 export class DrainingHashes {
   readonly #hashes = new Map<number, DrainingHash>();
@@ -20,14 +19,14 @@ export class DrainingHashes {
     return this.#hashes.size;
   }
 
-  /** True while a consumer must not be sent entries of this hash. It may be when the hash has come back to its old owner. */
+  /** A draining hash blocks every consumer except its previous owner. */
   blocks(hash: number, consumer: Consumer): boolean {
     if (this.#hashes.size === 0) return false;
     const draining = this.#hashes.get(hash);
     return draining !== undefined && draining.owner !== consumer;
   }
 
-  /** The assignment of hashes has changed. */
+  /** Call when hash assignments change. */
   rebuild(consumers: readonly Consumer[], selector: StickyKeySelector<Consumer>): void {
     this.#hashes.clear();
     for (const consumer of consumers) {
@@ -41,7 +40,7 @@ export class DrainingHashes {
     }
   }
 
-  /** A consumer is no longer answerable for an entry. True when that makes the hash free. */
+  /** Called when an entry is no longer pending. Returns true if its hash has finished draining. */
   onPendingGone(consumer: Consumer, hash: number): boolean {
     const draining = this.#hashes.get(hash);
     if (draining === undefined || draining.owner !== consumer) return false;

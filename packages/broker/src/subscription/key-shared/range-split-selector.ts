@@ -4,14 +4,17 @@ import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";
 
 interface Range<C> {
-  /** Hashes up to here belong to it, from where the range before it ends. */
+  /** Inclusive. The range starts after the previous one ends. */
   end: number;
   readonly consumer: C;
 }
 
-/** AUTO_SPLIT by ranges: one that comes takes the lower half of the largest range, one that goes leaves its to a neighbour. */
+/**
+ * AUTO_SPLIT with range splitting. A new consumer takes the lower half of the largest range. A removed consumer's range
+ * merges into an adjacent one.
+ */
 export class RangeSplitSelector<C extends KeyConsumer> implements StickyKeySelector<C> {
-  /** Ascending; together they hold all hashes. */
+  /** Sorted, and covers the whole hash space. */
   readonly #ranges: Range<C>[] = [];
 
   hashOf(source: StickyKeySource): number {
@@ -50,7 +53,7 @@ export class RangeSplitSelector<C extends KeyConsumer> implements StickyKeySelec
     if (at < 0) return;
     const [removed] = this.#ranges.splice(at, 1);
     const last = this.#ranges.at(-1);
-    // The topmost range goes to the one below it, any other to the one above, which begins where the one before ends.
+    // The last range merges into the previous one. Any other merges implicitly into the next.
     if (removed !== undefined && last !== undefined && at === this.#ranges.length) last.end = removed.end;
   }
 

@@ -1,6 +1,6 @@
 import { type StickyKeySource, stickyKeyOf } from "@pulsewire/protocol";
 
-/** Hash of a message's sticky key; keys that are text are hashed without being copied first. */
+/** Hashes a message's sticky key. Avoids copying string keys. */
 export function hashStickyKey(source: StickyKeySource, hash: (key: string | Uint8Array) => number): number {
   const { orderingKey, partitionKey, partitionKeyB64Encoded } = source;
   if (orderingKey === undefined && partitionKey !== undefined && partitionKeyB64Encoded !== true)

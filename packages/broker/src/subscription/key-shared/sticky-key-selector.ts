@@ -1,21 +1,20 @@
 import type { KeySharedMeta, StickyKeySource } from "@pulsewire/protocol";
 
-/** The consumers that keys are spread over, as far as that needs them. */
 export interface KeyConsumer {
   readonly consumerName: string;
   readonly keySharedMeta: KeySharedMeta | undefined;
 }
 
-/** Which consumer of a Key_Shared subscription a key belongs to. Keys are hashed to 0 to 65535. */
+/** Maps keys to Key_Shared consumers. Hashes range from 0 to 65535. */
 export interface StickyKeySelector<C extends KeyConsumer> {
   hashOf(source: StickyKeySource): number;
-  /** A consumer whose part this one would take away, where that is not allowed. @throws ServerFailure ConsumerAssignError */
+  /** Returns an existing consumer whose ranges conflict with this one's. @throws ServerFailure ConsumerAssignError */
   conflictWith(consumer: C): C | undefined;
   /** @throws ServerFailure ConsumerAssignError */
   add(consumer: C): void;
   remove(consumer: C): void;
-  /** Undefined where no consumer takes this hash. */
+  /** Returns undefined if the hash is unassigned. */
   select(hash: number): C | undefined;
-  /** First and last hash of each range that a consumer takes. */
+  /** Returns a consumer's inclusive hash ranges. */
   rangesOf(consumer: C): readonly (readonly [number, number])[];
 }

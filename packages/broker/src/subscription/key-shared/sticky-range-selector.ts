@@ -3,7 +3,7 @@ import { ServerFailure } from "../../server-failure.ts";
 import { hashStickyKey } from "./sticky-key-hash.ts";
 import type { KeyConsumer, StickyKeySelector } from "./sticky-key-selector.ts";
 
-/** STICKY: consumers name the ranges they take, both ends included. Hashes that nobody takes wait. */
+/** STICKY mode: consumers specify inclusive hash ranges. Messages with unassigned hashes wait. */
 export class StickyRangeSelector<C extends KeyConsumer> implements StickyKeySelector<C> {
   #ranges: { readonly range: IntRange; readonly consumer: C }[] = [];
 

@@ -239,7 +239,7 @@ describe("file storage", { timeout: 60_000 }, () => {
     fs.writeFileSync(manifest, fs.readFileSync(manifest, "utf8").replace('"version":1', '"version":2'));
     await expect(open(folder)).rejects.toMatchObject({
       code: "STORAGE_CORRUPT",
-      message: expect.stringContaining("format version 2, this release knows 1"),
+      message: expect.stringContaining("format version 2, but this release supports 1"),
     });
   });
 
