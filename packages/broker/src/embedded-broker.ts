@@ -22,7 +22,7 @@ export class EmbeddedBroker extends BrokerHandle {
 
   private constructor(runtime: BrokerRuntime, events: BrokerEvents) {
     super(runtime, events);
-    const { address } = runtime.front(0);
+    const { address } = runtime.endpoint(0);
     this.serviceUrl = address.serviceUrl;
     this.serviceUrlTls = address.serviceUrlTls;
     this.webServiceUrl = address.webServiceUrl;

@@ -9,7 +9,7 @@ import { topicOf } from "./topic-target.ts";
  * The permission a route requires: none, any authenticated role, superuser, admin of the tenant in the path, or an
  * action on the topic in the path.
  */
-export type Access = "anybody" | "known" | "superuser" | "tenant-admin" | "lookup" | "produce" | "consume";
+export type Access = "public" | "authenticated" | "superuser" | "tenant-admin" | "lookup" | "produce" | "consume";
 
 /** @throws ServerFailure 401 if the role lacks the route's permission */
 export function checkAccess(
@@ -17,7 +17,7 @@ export function checkAccess(
   access: Access,
   request: AdminRequest,
 ): void {
-  if (access === "anybody" || access === "known") return;
+  if (access === "public" || access === "authenticated") return;
   const { role } = request;
   // A proxy may forward its client's own credential over HTTP, in which case the header repeats the role.
   const originalPrincipal = request.originalPrincipal === role ? undefined : request.originalPrincipal;
@@ -30,7 +30,7 @@ export function checkAccess(
 
 function checkRole(
   authorization: Authorization,
-  access: Exclude<Access, "anybody" | "known">,
+  access: Exclude<Access, "public" | "authenticated">,
   request: AdminRequest,
   role: string | undefined,
 ): void {

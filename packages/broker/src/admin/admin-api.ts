@@ -1,8 +1,8 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import { checkAccess } from "./access.ts";
 import { adminRoutes } from "./admin-routes.ts";
+import { reasonResponse, toResponse } from "./http-errors.ts";
 import type { AdminRequest, HttpRequest, HttpResponse } from "./http-exchange.ts";
-import { reasonResponse, toResponse } from "./refusal.ts";
 import { Router } from "./router.ts";
 
 /** Handles admin REST, lookup and metrics requests. Never throws or rejects. */
@@ -30,7 +30,7 @@ export function createAdminApi(core: BrokerCore): AdminApi {
       };
     }
     const { route, params } = match;
-    const role = route.access === "anybody" ? undefined : await roleOf(core, request);
+    const role = route.access === "public" ? undefined : await roleOf(core, request);
     const adminRequest: AdminRequest = {
       ...request,
       role,

@@ -1,5 +1,5 @@
 import type { BrokerCore } from "../core/broker-core.ts";
-import { bareText, type HttpResponse, json } from "./http-exchange.ts";
+import { type HttpResponse, json, textResponse } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
 
 /** The Apache Pulsar version that this broker emulates. */
@@ -21,12 +21,12 @@ export function brokerRoutes(core: BrokerCore): Route[] {
     handle,
   });
   return [
-    get("", "known", listBrokers),
-    get("/:cluster", "known", listBrokers),
-    get("/health", "known", () => bareText("ok")),
-    get("/ready", "anybody", () => bareText("ok")),
-    get("/version", "anybody", () => bareText(PULSAR_VERSION)),
-    get("/leaderBroker", "known", () => {
+    get("", "authenticated", listBrokers),
+    get("/:cluster", "authenticated", listBrokers),
+    get("/health", "authenticated", () => textResponse("ok")),
+    get("/ready", "public", () => textResponse("ok")),
+    get("/version", "public", () => textResponse(PULSAR_VERSION)),
+    get("/leaderBroker", "authenticated", () => {
       const [leader] = core.ownership.brokers;
       const url = leader?.webServiceUrl ?? "";
       return json({ serviceUrl: url, brokerId: brokerName(url) });

@@ -1,6 +1,6 @@
 import type { BrokerCore } from "../core/broker-core.ts";
+import { httpError } from "./http-errors.ts";
 import { json } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
 import type { Route } from "./router.ts";
 
 /** `/admin/v2/clusters`. There is only one cluster. */
@@ -9,17 +9,17 @@ export function clusterRoutes(core: Pick<BrokerCore, "config" | "ownership">): R
     {
       method: "GET",
       pattern: "/admin/v2/clusters",
-      access: "known",
+      access: "authenticated",
       handle: () => json([core.config.clusterName]),
     },
     {
       method: "GET",
       pattern: "/admin/v2/clusters/:cluster",
-      access: "known",
+      access: "authenticated",
       handle: (request) => {
         const [broker] = core.ownership.brokers;
         if (request.param("cluster") !== core.config.clusterName || broker === undefined) {
-          throw refusal(404, "Cluster does not exist");
+          throw httpError(404, "Cluster does not exist");
         }
         return json({
           serviceUrl: broker.webServiceUrl,

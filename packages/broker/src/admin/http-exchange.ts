@@ -45,6 +45,6 @@ export function json(value: JsonValue, status = 200): HttpResponse {
 }
 
 /** Pulsar labels plain-text responses as JSON. */
-export function bareText(body: string): HttpResponse {
+export function textResponse(body: string): HttpResponse {
   return { status: 200, headers: { "content-type": "application/json" }, body };
 }

@@ -1,6 +1,6 @@
 import { packKeyValue, parseDefinitionJson, type SchemaInfo, unpackKeyValue } from "@pulsewire/protocol";
 import type { JsonValue } from "../storage/storage.ts";
-import { refusal } from "./refusal.ts";
+import { httpError } from "./http-errors.ts";
 import { isObject } from "./request-body.ts";
 
 /**
@@ -14,7 +14,7 @@ export function keyValueDataToText({ schemaData }: SchemaInfo): string {
 /** Inverse of `keyValueDataToText`. @throws ServerFailure 422 if the input is malformed */
 export function keyValueTextToData(text: string): Uint8Array {
   const parsed = parse(text);
-  if (!isObject(parsed)) throw refusal(422, "A key-value schema must be a JSON object with key and value");
+  if (!isObject(parsed)) throw httpError(422, "A key-value schema must be a JSON object with key and value");
   return packKeyValue({ key: bytesOf(parsed["key"]), value: bytesOf(parsed["value"]) });
 }
 
@@ -25,7 +25,7 @@ function definitionOf(bytes: Uint8Array | null): JsonValue {
 }
 
 function bytesOf(definition: JsonValue | undefined): Uint8Array {
-  if (definition === undefined) throw refusal(422, "A key-value schema must have key and value");
+  if (definition === undefined) throw httpError(422, "A key-value schema must have key and value");
   return Buffer.from(typeof definition === "string" ? definition : JSON.stringify(definition), "utf8");
 }
 

@@ -2,8 +2,8 @@ import { bundleRangeOf, DEFAULT_BUNDLES } from "../catalog/bundles.ts";
 import type { BrokerAddress } from "../catalog/ownership.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
-import { type AdminRequest, bareText, type HttpResponse, json } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
+import { httpError } from "./http-errors.ts";
+import { type AdminRequest, type HttpResponse, json, textResponse } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
 import { topicOf } from "./topic-target.ts";
 
@@ -17,7 +17,7 @@ export function lookupRoutes(core: BrokerCore): Route[] {
         method: "GET",
         pattern: `${pattern}/bundle`,
         access: "lookup",
-        handle: (request) => bareText(bundleRangeOf(topicOf(request), DEFAULT_BUNDLES)),
+        handle: (request) => textResponse(bundleRangeOf(topicOf(request), DEFAULT_BUNDLES)),
       },
     ];
   });
@@ -28,8 +28,8 @@ function lookUp(core: BrokerCore, request: AdminRequest): HttpResponse {
   const listener = request.query.get("listenerName") ?? "";
   const { advertisedListeners } = request;
   const advertised = Object.hasOwn(advertisedListeners, listener) ? advertisedListeners[listener] : undefined;
-  if (listener !== "" && advertised === undefined) throw refusal(500, `the broker do not have ${listener} listener`);
-  if (!core.catalog.hasNamespace(topic.namespace)) throw refusal(404, "Namespace not found");
+  if (listener !== "" && advertised === undefined) throw httpError(500, `the broker do not have ${listener} listener`);
+  if (!core.catalog.hasNamespace(topic.namespace)) throw httpError(404, "Namespace not found");
   const present = core.ownership.ownerOf(topic);
   if (present !== undefined) return found(present, present.brokerId === request.brokerId ? advertised : undefined);
   const owner = core.ownership.acquire(topic, request.brokerId);

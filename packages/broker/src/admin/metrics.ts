@@ -63,7 +63,7 @@ const BROKER_METRICS: readonly (readonly [metric: string, topicMetric: string])[
 
 /** `/metrics`: Prometheus text format, with Pulsar's metric names. */
 export function metricsRoutes(core: BrokerCore): Route[] {
-  return [{ method: "GET", pattern: "/metrics", access: "anybody", handle: () => metricsResponse(core) }];
+  return [{ method: "GET", pattern: "/metrics", access: "public", handle: () => metricsResponse(core) }];
 }
 
 function metricsResponse(core: BrokerCore): HttpResponse {

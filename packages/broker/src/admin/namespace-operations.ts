@@ -2,9 +2,9 @@ import { bundleBoundaries, bundleRangeOf, DEFAULT_BUNDLES } from "../catalog/bun
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Topic } from "../topic/topic.ts";
 import { brokerName } from "./brokers.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { bundlesDocument } from "./namespace-document.ts";
-import { refusal } from "./refusal.ts";
 import type { Route } from "./router.ts";
 import { existingNamespace, isPersistent } from "./topic-target.ts";
 
@@ -57,9 +57,9 @@ export function namespaceOperationRoutes(core: BrokerCore): Route[] {
 }
 
 function checkBundle(bundle: string): void {
-  const borders = bundleBoundaries(DEFAULT_BUNDLES);
-  const isKnown = borders.some((start, index) => `${start}_${borders[index + 1]}` === bundle);
-  if (!isKnown) throw refusal(412, `Invalid bundle range: ${bundle}`);
+  const boundaries = bundleBoundaries(DEFAULT_BUNDLES);
+  const isKnown = boundaries.some((start, index) => `${start}_${boundaries[index + 1]}` === bundle);
+  if (!isKnown) throw httpError(412, `Invalid bundle range: ${bundle}`);
 }
 
 /** Resolves `destinationBroker` to a broker id. @throws ServerFailure 404 for an unknown broker */
@@ -67,6 +67,6 @@ function destinationOf({ ownership }: BrokerCore, request: AdminRequest): number
   const wanted = request.query.get("destinationBroker");
   if (wanted === null || wanted === "") return undefined;
   const broker = ownership.brokers.find(({ webServiceUrl }) => brokerName(webServiceUrl) === brokerName(wanted));
-  if (broker === undefined) throw refusal(404, `Broker ${wanted} not found`);
+  if (broker === undefined) throw httpError(404, `Broker ${wanted} not found`);
   return broker.brokerId;
 }

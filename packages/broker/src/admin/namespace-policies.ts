@@ -2,11 +2,11 @@ import type { NamespaceName } from "@pulsewire/protocol";
 import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, EMPTY_OK, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { NAMESPACE_POLICY_FIELDS, type PolicyField, policyToJson } from "./policy-fields.ts";
 import { quotaMapToJson, readQuota, readQuotaType, withQuota } from "./policy-values.ts";
-import { refusal } from "./refusal.ts";
-import { asTexts, readJson, readObject } from "./request-body.ts";
+import { asStrings, readJson, readObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { existingNamespace, namespaceOf } from "./topic-target.ts";
 
@@ -105,7 +105,7 @@ function quotaRoutes(core: BrokerCore): Route[] {
 function permissionRoutes(core: BrokerCore): Route[] {
   const pattern = `${PATTERN}/permissions/:role`;
   const grant = (request: AdminRequest): HttpResponse => {
-    const actions = asTexts(readJson(request) ?? [], "The actions");
+    const actions = asStrings(readJson(request) ?? [], "The actions");
     const namespace = namespaceToChange(core, request);
     const { authPolicies } = core.catalog.namespacePolicies(namespace);
     return change(core, request, { authPolicies: { ...authPolicies, [request.param("role")]: actions } });
@@ -136,7 +136,7 @@ function change(core: BrokerCore, request: AdminRequest, policies: Partial<Polic
 
 function namespaceToChange({ catalog }: BrokerCore, request: AdminRequest): NamespaceName {
   const namespace = namespaceOf(request);
-  if (catalog.tenant(namespace.tenant) === undefined) throw refusal(404, "Tenant does not exist");
-  if (!catalog.hasNamespace(namespace)) throw refusal(404, "Namespace does not exist");
+  if (catalog.tenant(namespace.tenant) === undefined) throw httpError(404, "Tenant does not exist");
+  if (!catalog.hasNamespace(namespace)) throw httpError(404, "Namespace does not exist");
   return namespace;
 }

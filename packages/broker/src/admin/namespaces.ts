@@ -1,8 +1,8 @@
 import { type NamespaceName, ProtocolError } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { namespaceDocument, policiesFromDocument } from "./namespace-document.ts";
-import { refusal } from "./refusal.ts";
 import { flag, readOptionalObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { existingNamespace, isSystemTopic, namespaceOf } from "./topic-target.ts";
@@ -21,8 +21,8 @@ export function namespaceRoutes(core: BrokerCore): Route[] {
   };
   const remove = (request: AdminRequest): HttpResponse => {
     const namespace = namespaceOf(request);
-    if (flag(request, "force")) throw refusal(405, "Broker doesn't allow forced deletion of namespaces");
-    if (!catalog.hasNamespace(namespace)) throw refusal(404, `Namespace ${namespace.toString()} does not exist.`);
+    if (flag(request, "force")) throw httpError(405, "Broker doesn't allow forced deletion of namespaces");
+    if (!catalog.hasNamespace(namespace)) throw httpError(404, `Namespace ${namespace.toString()} does not exist.`);
     catalog.deleteNamespace(namespace);
     return NO_CONTENT;
   };
@@ -30,7 +30,7 @@ export function namespaceRoutes(core: BrokerCore): Route[] {
     const namespace = existingNamespace(core, request);
     const wanted = request.query.get("mode") ?? "PERSISTENT";
     const mode = MODES.find((known) => known === wanted);
-    if (mode === undefined) throw refusal(404, "HTTP 404 Not Found");
+    if (mode === undefined) throw httpError(404, "HTTP 404 Not Found");
     const names = topics.list(namespace, mode);
     return json(flag(request, "includeSystemTopic") ? names : names.filter((name) => !isSystemTopic(name)));
   };
@@ -41,7 +41,7 @@ export function namespaceRoutes(core: BrokerCore): Route[] {
       access: "tenant-admin",
       handle: (request) => {
         const tenant = request.param("tenant");
-        if (catalog.tenant(tenant) === undefined) throw refusal(404, "Tenant not found");
+        if (catalog.tenant(tenant) === undefined) throw httpError(404, "Tenant not found");
         return json(catalog.namespaces(tenant));
       },
     },
@@ -62,7 +62,7 @@ function validNamespace(request: AdminRequest): NamespaceName {
   try {
     return namespaceOf(request);
   } catch (error) {
-    if (error instanceof ProtocolError) throw refusal(412, "Namespace name is not valid");
+    if (error instanceof ProtocolError) throw httpError(412, "Namespace name is not valid");
     throw error;
   }
 }

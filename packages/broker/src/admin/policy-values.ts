@@ -2,7 +2,7 @@ import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.
 import type { BacklogQuota, BacklogQuotaType, Policies } from "../catalog/policies.ts";
 import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/schema-registry.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import { refusal } from "./refusal.ts";
+import { httpError } from "./http-errors.ts";
 import { isObject, type JsonObject } from "./request-body.ts";
 
 /** Parses a policy value from a request. Undefined unsets the policy. @throws ServerFailure 400 or 412 */
@@ -12,8 +12,8 @@ export type PolicyReader = (value: JsonValue | undefined) => Partial<Policies>;
 export function readCount(key: keyof Policies, reason: string): PolicyReader {
   return (value) => {
     if (value === undefined || value === null) return { [key]: undefined };
-    if (typeof value !== "number" || !Number.isSafeInteger(value)) throw refusal(400, "The body must be an integer");
-    if (value < 0) throw refusal(412, reason);
+    if (typeof value !== "number" || !Number.isSafeInteger(value)) throw httpError(400, "The body must be an integer");
+    if (value < 0) throw httpError(412, reason);
     return { [key]: value };
   };
 }
@@ -21,7 +21,7 @@ export function readCount(key: keyof Policies, reason: string): PolicyReader {
 export function readBoolean(key: keyof Policies): PolicyReader {
   return (value) => {
     if (value === undefined || value === null) return { [key]: undefined };
-    if (typeof value !== "boolean") throw refusal(400, "The body must be true or false");
+    if (typeof value !== "boolean") throw httpError(400, "The body must be true or false");
     return { [key]: value };
   };
 }
@@ -37,7 +37,7 @@ export const readRetention: PolicyReader = (value) => {
     isHalfOff(retentionSizeInMB, retentionTimeInMinutes) ||
     Math.min(retentionTimeInMinutes, retentionSizeInMB) < -1
   ) {
-    throw refusal(
+    throw httpError(
       400,
       "Invalid retention policy: Setting a single time or size limit to 0 is invalid when one of the limits has a non-zero value. " +
         "Use the value of -1 instead of 0 to ignore a specific limit. To disable retention both limits must be set to 0.",
@@ -88,7 +88,7 @@ export const readDelayedDelivery: PolicyReader = (value) => {
   if (value === undefined || value === null) return { delayedDelivery: undefined };
   const given = asObject(value);
   const tickTime = integer(given, "tickTime", 1000);
-  if (tickTime <= 0) throw refusal(412, "Tick time must be > 0");
+  if (tickTime <= 0) throw httpError(412, "Tick time must be > 0");
   return { delayedDelivery: { active: given["active"] === true, tickTime } };
 };
 
@@ -97,10 +97,10 @@ export const readInactiveTopicPolicies: PolicyReader = (value) => {
   const given = asObject(value);
   const mode = given["inactiveTopicDeleteMode"] ?? "delete_when_no_subscriptions";
   if (mode !== "delete_when_no_subscriptions" && mode !== "delete_when_subscriptions_caught_up") {
-    throw refusal(400, "Unknown inactiveTopicDeleteMode");
+    throw httpError(400, "Unknown inactiveTopicDeleteMode");
   }
   const maxInactiveDurationSeconds = integer(given, "maxInactiveDurationSeconds", 0);
-  if (maxInactiveDurationSeconds <= 0) throw refusal(412, "maxInactiveDurationSeconds must be > 0");
+  if (maxInactiveDurationSeconds <= 0) throw httpError(412, "maxInactiveDurationSeconds must be > 0");
   return {
     inactiveTopicPolicies: {
       inactiveTopicDeleteMode: mode,
@@ -127,7 +127,7 @@ const QUOTA_POLICIES = ["producer_request_hold", "producer_exception", "consumer
 /** Parses the `backlogQuotaType` query parameter. @throws ServerFailure 404 for an unknown type */
 export function readQuotaType(text: string | null): BacklogQuotaType {
   const type = QUOTA_TYPES.find((known) => known === (text ?? "destination_storage"));
-  if (type === undefined) throw refusal(404, "HTTP 404 Not Found");
+  if (type === undefined) throw httpError(404, "HTTP 404 Not Found");
   return type;
 }
 
@@ -135,7 +135,7 @@ export function readQuotaType(text: string | null): BacklogQuotaType {
 export function readQuota(given: JsonObject, of: string): BacklogQuota {
   const policy = QUOTA_POLICIES.find((known) => known === given["policy"]);
   if (policy === undefined) {
-    throw refusal(
+    throw httpError(
       400,
       `Set ${of} backlog quota failed because the data validation failed. the attribute policy cannot be null`,
     );
@@ -163,18 +163,18 @@ export function withQuota(policies: Policies, type: BacklogQuotaType, quota: Bac
 }
 
 function asObject(value: JsonValue): JsonObject {
-  if (!isObject(value)) throw refusal(400, "The body must be a JSON object");
+  if (!isObject(value)) throw httpError(400, "The body must be a JSON object");
   return value;
 }
 
-function integer(given: JsonObject, name: string, byDefault: number): number {
-  const text = given[name] ?? byDefault;
+function integer(given: JsonObject, name: string, defaultValue: number): number {
+  const text = given[name] ?? defaultValue;
   // Pulsar also accepts numeric strings.
   const value = typeof text === "string" && /^-?\d{1,15}$/.test(text) ? Number(text) : text;
-  if (typeof value !== "number" || !Number.isInteger(value)) throw refusal(400, `${name} must be an integer`);
+  if (typeof value !== "number" || !Number.isInteger(value)) throw httpError(400, `${name} must be an integer`);
   return value;
 }
 
 function invalidAutoCreation(detail: string): Error {
-  return refusal(412, `Invalid configuration for autoTopicCreationOverride. the detail is ${detail}`);
+  return httpError(412, `Invalid configuration for autoTopicCreationOverride. the detail is ${detail}`);
 }

@@ -2,9 +2,9 @@ import { isSchemaType, parseDefinitionJson, type SchemaInfo, TopicName } from "@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy, StoredSchema } from "../schema/schema-registry.ts";
 import { ServerFailure } from "../server-failure.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
 import { keyValueDataToText, keyValueTextToData } from "./key-value-schema-text.ts";
-import { refusal } from "./refusal.ts";
 import { asProperties, flag, integerParam, type JsonObject, readObject } from "./request-body.ts";
 import type { Handler, Method, Route } from "./router.ts";
 import { namespaceOf } from "./topic-target.ts";
@@ -37,20 +37,20 @@ function schemaTopic(request: AdminRequest): string {
 }
 
 function show(stored: StoredSchema | undefined): HttpResponse {
-  if (stored === undefined || stored.isDeleted) throw refusal(404, "Schema not found");
+  if (stored === undefined || stored.isDeleted) throw httpError(404, "Schema not found");
   return json(toJson(stored));
 }
 
 function showAll({ schemas }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = schemaTopic(request);
-  const isGone = schemas.latest(topic)?.isDeleted ?? true;
-  const shown = isGone ? [] : schemas.all(topic).filter(({ isDeleted }) => !isDeleted);
+  const isSchemaDeleted = schemas.latest(topic)?.isDeleted ?? true;
+  const shown = isSchemaDeleted ? [] : schemas.all(topic).filter(({ isDeleted }) => !isDeleted);
   return json({ getSchemaResponses: shown.map(toJson) });
 }
 
 function post(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = schemaTopic(request);
-  if (!core.catalog.hasNamespace(namespaceOf(request))) throw refusal(404, "Namespace not found");
+  if (!core.catalog.hasNamespace(namespaceOf(request))) throw httpError(404, "Namespace not found");
   const schema = readSchema(request, topic);
   const version = core.schemas.getOrAdd(topic, schema, strategyOf(core, topic), true, request.role);
   return json({ version: { version } });
@@ -68,7 +68,7 @@ function checkCompatibility(core: BrokerCore, request: AdminRequest): HttpRespon
   const schema = readSchema(request, topic);
   if (!core.schemas.isCompatible(topic, schema, strategy)) {
     // Pulsar 4.0.7 responds with 500 for an incompatible schema.
-    throw refusal(500, `Incompatible schema: the check with strategy ${strategy} failed`);
+    throw httpError(500, `Incompatible schema: the check with strategy ${strategy} failed`);
   }
   return json({ schemaCompatibilityStrategy: strategy, compatibility: true }, 202);
 }
@@ -87,8 +87,8 @@ function readSchema(request: AdminRequest, topic: string): SchemaInfo {
   const body = readObject(request);
   const { type, schema = "" } = body;
   if (typeof type !== "string" || !isSchemaType(type))
-    throw refusal(422, `Unknown schema type ${JSON.stringify(type)}`);
-  if (typeof schema !== "string") throw refusal(422, "The schema must be a string");
+    throw httpError(422, `Unknown schema type ${JSON.stringify(type)}`);
+  if (typeof schema !== "string") throw httpError(422, "The schema must be a string");
   const properties = asProperties(body["properties"]);
   const name = topic.slice(topic.indexOf("://") + 3);
   if (type === "KEY_VALUE") return { name, type, schemaData: keyValueTextToData(schema), properties };

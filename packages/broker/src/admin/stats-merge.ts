@@ -4,7 +4,7 @@ import { isObject, type JsonObject } from "./request-body.ts";
 /** Limits, timestamps and averages cannot be summed, so the maximum is used. */
 const NOT_SUMMED = /Timestamp|TimeStamp|Limit$|LimitSize|LimitTime|oldest|averageMsgSize/;
 /** Fields that apply only to a single topic. */
-const LEFT_OUT: ReadonlySet<string> = new Set(["deduplicationStatus", "ownerBroker", "topicEpoch"]);
+const OMITTED: ReadonlySet<string> = new Set(["deduplicationStatus", "ownerBroker", "topicEpoch"]);
 /** Fields that are 0 in aggregated stats. */
 const NOT_MERGED = /^last(?:Consumed|Acked|MarkDelete)|^avgMessagesPerEntry$|^producerId$/;
 
@@ -12,7 +12,7 @@ const NOT_MERGED = /^last(?:Consumed|Acked|MarkDelete)|^avgMessagesPerEntry$|^pr
 export function mergeTopicStats(all: readonly JsonObject[]): JsonObject {
   let merged: JsonObject = {};
   for (const stats of all) {
-    const shared = Object.fromEntries(Object.entries(stats).filter(([key]) => !LEFT_OUT.has(key)));
+    const shared = Object.fromEntries(Object.entries(stats).filter(([key]) => !OMITTED.has(key)));
     merged = mergeObjects(merged, shared);
   }
   return merged;
@@ -41,9 +41,9 @@ function mergeValues(key: string, a: JsonValue | undefined, b: JsonValue): JsonV
  */
 function mergeMembers(a: readonly JsonValue[], b: readonly JsonValue[]): JsonValue[] {
   const merged = [...a];
-  for (const [place, member] of b.entries()) {
-    const present = merged[place];
-    if (isObject(member)) merged[place] = mergeObjects(isObject(present) ? present : {}, numbersOf(member));
+  for (const [index, member] of b.entries()) {
+    const present = merged[index];
+    if (isObject(member)) merged[index] = mergeObjects(isObject(present) ? present : {}, numbersOf(member));
   }
   return merged;
 }

@@ -1,8 +1,8 @@
 import type { TenantInfo } from "../catalog/catalog.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, json, NO_CONTENT } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
-import { asTexts, flag, readOptionalObject } from "./request-body.ts";
+import { asStrings, flag, readOptionalObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 
 const TENANT_NAME = /^[-=:.\w]+$/;
@@ -12,18 +12,18 @@ export function tenantRoutes({ catalog, config }: Pick<BrokerCore, "catalog" | "
   const pattern = "/admin/v2/tenants/:tenant";
   const readInfo = (request: AdminRequest): TenantInfo => {
     const body = readOptionalObject(request);
-    if (body === undefined) throw refusal(412, "TenantInfo is null");
+    if (body === undefined) throw httpError(412, "TenantInfo is null");
     const adminRoles = body["adminRoles"] ?? [];
     const allowedClusters = body["allowedClusters"] ?? [];
     const info = {
-      adminRoles: asTexts(adminRoles, "adminRoles"),
-      allowedClusters: asTexts(allowedClusters, "allowedClusters"),
+      adminRoles: asStrings(adminRoles, "adminRoles"),
+      allowedClusters: asStrings(allowedClusters, "allowedClusters"),
     };
     if (info.allowedClusters.length === 0 || info.allowedClusters.includes("")) {
-      throw refusal(412, "Clusters cannot be empty or blank");
+      throw httpError(412, "Clusters cannot be empty or blank");
     }
     if (info.allowedClusters.some((cluster) => cluster !== config.clusterName)) {
-      throw refusal(412, "Clusters do not exist");
+      throw httpError(412, "Clusters do not exist");
     }
     return info;
   };
@@ -35,7 +35,7 @@ export function tenantRoutes({ catalog, config }: Pick<BrokerCore, "catalog" | "
       access: "tenant-admin",
       handle: (request) => {
         const info = catalog.tenant(request.param("tenant"));
-        if (info === undefined) throw refusal(404, "Tenant does not exist");
+        if (info === undefined) throw httpError(404, "Tenant does not exist");
         return json({ adminRoles: info.adminRoles, allowedClusters: info.allowedClusters });
       },
     },
@@ -45,9 +45,9 @@ export function tenantRoutes({ catalog, config }: Pick<BrokerCore, "catalog" | "
       access: "superuser",
       handle: (request) => {
         const name = request.param("tenant");
-        if (!TENANT_NAME.test(name)) throw refusal(412, "Tenant name is not valid");
+        if (!TENANT_NAME.test(name)) throw httpError(412, "Tenant name is not valid");
         const info = readInfo(request);
-        if (catalog.tenant(name) !== undefined) throw refusal(409, "Tenant already exist");
+        if (catalog.tenant(name) !== undefined) throw httpError(409, "Tenant already exist");
         catalog.putTenant(name, info);
         return NO_CONTENT;
       },
@@ -59,7 +59,7 @@ export function tenantRoutes({ catalog, config }: Pick<BrokerCore, "catalog" | "
       handle: (request) => {
         const name = request.param("tenant");
         const info = readInfo(request);
-        if (catalog.tenant(name) === undefined) throw refusal(404, `Tenant ${name} not found`);
+        if (catalog.tenant(name) === undefined) throw httpError(404, `Tenant ${name} not found`);
         catalog.putTenant(name, info);
         return NO_CONTENT;
       },
@@ -69,7 +69,7 @@ export function tenantRoutes({ catalog, config }: Pick<BrokerCore, "catalog" | "
       pattern,
       access: "superuser",
       handle: (request) => {
-        if (flag(request, "force")) throw refusal(405, "Broker doesn't allow forced deletion of tenants");
+        if (flag(request, "force")) throw httpError(405, "Broker doesn't allow forced deletion of tenants");
         catalog.deleteTenant(request.param("tenant"));
         return NO_CONTENT;
       },

@@ -2,16 +2,16 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { EARLIEST, LATEST, type Position } from "../position/position.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { Topic } from "../topic/topic.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, NO_CONTENT } from "./http-exchange.ts";
 import { type NamedPosition, positionFromJson } from "./position-json.ts";
-import { refusal } from "./refusal.ts";
 import { integerParam, readObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import {
   existingPersistentTopic,
   isPersistent,
-  refusePartitioned,
+  requireNonPartitioned,
   subscriptionsOf,
   topicOf,
   topicOrPartitions,
@@ -35,7 +35,7 @@ export function topicCursorRoutes(core: BrokerCore): Route[] {
 
 function skip(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  refusePartitioned(core, name, "Skip messages on a partitioned topic is not allowed");
+  requireNonPartitioned(core, name, "Skip messages on a partitioned topic is not allowed");
   const count = integerParam(request, "count");
   for (const { subscription } of subscriptionsOf(core, name, request.param("subscription"))) {
     if (count > 0) subscription.skip(count);
@@ -58,7 +58,7 @@ function resetToTime(core: BrokerCore, request: AdminRequest): HttpResponse {
 
 function resetToPosition(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  refusePartitioned(core, name, "Reset-cursor at position is not allowed for partitioned-topic");
+  requireNonPartitioned(core, name, "Reset-cursor at position is not allowed for partitioned-topic");
   const body = readObject(request);
   const named = positionFromJson(body);
   for (const { topic, subscription } of subscriptionsOf(core, name, request.param("subscription"))) {
@@ -96,7 +96,7 @@ function expire({ clock }: BrokerCore, request: AdminRequest, targets: readonly 
   const idle = targets.filter(({ subscription }) => !subscription.expireBefore(publishTimeMs));
   const [first] = idle;
   if (first === undefined) return NO_CONTENT;
-  throw refusal(
+  throw httpError(
     409,
     `Expire message by timestamp not issued on topic ${first.topic.name.toString()} for subscription ${first.subscription.name} due to ` +
       "ongoing message expiration not finished or subscription almost catch  up. If it's performed on a partitioned topic " +
@@ -106,7 +106,7 @@ function expire({ clock }: BrokerCore, request: AdminRequest, targets: readonly 
 
 function expireToPosition(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  refusePartitioned(core, name, "Expire message at position is not supported for partitioned-topic");
+  requireNonPartitioned(core, name, "Expire message at position is not supported for partitioned-topic");
   const named = positionFromJson(readObject(request));
   for (const { subscription } of subscriptionsOf(core, name, request.param("subscription"))) {
     const { ledger } = existingPersistentTopic(core, name);

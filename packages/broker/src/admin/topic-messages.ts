@@ -3,14 +3,14 @@ import { comparePositions, type Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { PersistentTopic } from "../topic/topic.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
 import { messageResponse } from "./message-response.ts";
 import { messageIdToJson } from "./position-json.ts";
-import { refusal } from "./refusal.ts";
 import { integerParam } from "./request-body.ts";
 import type { Handler, Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
-import { existingPersistentTopic, existingTopic, refusePartitioned, topicOf } from "./topic-target.ts";
+import { existingPersistentTopic, existingTopic, requireNonPartitioned, topicOf } from "./topic-target.ts";
 
 /** Routes that read messages without consuming them. */
 export function topicMessageRoutes(core: BrokerCore): Route[] {
@@ -27,16 +27,16 @@ export function topicMessageRoutes(core: BrokerCore): Route[] {
 
 function peek(core: BrokerCore, request: AdminRequest): Promise<HttpResponse> {
   const name = topicOf(request);
-  refusePartitioned(core, name, "Peek messages on a partitioned topic is not allowed");
+  requireNonPartitioned(core, name, "Peek messages on a partitioned topic is not allowed");
   const nth = integerParam(request, "position");
-  if (nth < 1) throw refusal(412, "The message position must be at least 1");
+  if (nth < 1) throw httpError(412, "The message position must be at least 1");
   const topic = existingPersistentTopic(core, name);
   const subscriptionName = request.param("subscription");
   // Pulsar creates the subscription if it does not exist.
   const subscription =
     topic.subscriptions.get(subscriptionName) ?? topic.createSubscription(subscriptionName, "earliest");
   const entry = nthUnacknowledged(topic, subscription, nth);
-  if (entry === undefined) throw refusal(404, "Message not found");
+  if (entry === undefined) throw httpError(404, "Message not found");
   return respond(topic, entry);
 }
 
@@ -79,23 +79,23 @@ function readById(core: BrokerCore, request: AdminRequest): Promise<HttpResponse
   const ledgerId = integerParam(request, "ledger");
   const entryId = integerParam(request, "entry");
   const name = topicOf(request);
-  refusePartitioned(core, name, "GetMessageById is not allowed on partitioned-topic");
+  requireNonPartitioned(core, name, "GetMessageById is not allowed on partitioned-topic");
   const topic = existingPersistentTopic(core, name);
   const entry = topic.ledger.read({ ledgerId, entryId });
-  if (entry === undefined) throw refusal(404, "Message id not found");
+  if (entry === undefined) throw httpError(404, "Message id not found");
   return respond(topic, entry);
 }
 
 function examine(core: BrokerCore, request: AdminRequest): Promise<HttpResponse> {
   const name = topicOf(request);
-  refusePartitioned(
+  requireNonPartitioned(
     core,
     name,
     "Examine messages on a partitioned topic is not allowed, please try examine message on specific topic partition",
   );
   const topic = existingPersistentTopic(core, name);
   const { entryCount, lastConfirmed } = topic.ledger;
-  if (entryCount === 0) throw refusal(412, "Could not examine messages due to the total message is zero");
+  if (entryCount === 0) throw httpError(412, "Could not examine messages due to the total message is zero");
   const given = Math.floor(Number(request.query.get("messagePosition") ?? 1)) || 1;
   const steps = Math.min(Math.max(given, 1), entryCount) - 1;
   const isFromStart = request.query.get("initialPosition") === "earliest";
@@ -104,13 +104,13 @@ function examine(core: BrokerCore, request: AdminRequest): Promise<HttpResponse>
     position = isFromStart ? topic.ledger.next(position) : topic.ledger.previous(position);
   }
   const entry = topic.ledger.readFrom(position);
-  if (entry === undefined) throw refusal(404, "Message not found");
+  if (entry === undefined) throw httpError(404, "Message not found");
   return respond(topic, entry);
 }
 
 function findByTime(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  refusePartitioned(
+  requireNonPartitioned(
     core,
     name,
     "Get message ID by timestamp on a partitioned topic is not allowed, please try do it on specific topic partition",
@@ -125,7 +125,7 @@ function lastMessageId(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
   if (!name.isPersistent) {
     existingTopic(core, name);
-    throw refusal(405, "GetLastMessageId on a non-persistent topic is not allowed");
+    throw httpError(405, "GetLastMessageId on a non-persistent topic is not allowed");
   }
   const topic = existingPersistentTopic(core, name);
   const last = topic.lastMessage();

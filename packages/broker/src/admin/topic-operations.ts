@@ -1,15 +1,15 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { httpError, topicNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { messageIdToJson } from "./position-json.ts";
-import { refusal, topicNotFound } from "./refusal.ts";
 import type { Handler, Method, Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import {
   existingPersistentTopic,
   isPersistent,
   partitionNames,
-  refusePartitioned,
+  requireNonPartitioned,
   topicOf,
   topicOrPartitions,
 } from "./topic-target.ts";
@@ -27,8 +27,8 @@ export function topicOperationRoutes(core: BrokerCore): Route[] {
     ...topicRoute("PUT", "/compaction", "produce", (request) => compact(core, request)),
     ...topicRoute("GET", "/compaction", "lookup", (request) => compactionStatus(core, request)),
     ...on("DELETE", "/truncate", truncate),
-    ...on("PUT", "/offload", refuseOffload),
-    ...on("GET", "/offload", refuseOffload),
+    ...on("PUT", "/offload", offloadNotSupported),
+    ...on("GET", "/offload", offloadNotSupported),
   ];
 }
 
@@ -43,15 +43,15 @@ async function unload(core: BrokerCore, request: AdminRequest): Promise<HttpResp
 
 function terminate(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  if (!name.isPersistent) throw refusal(406, "Need to provide a persistent topic name");
-  refusePartitioned(core, name, "Termination of a partitioned topic is not allowed");
+  if (!name.isPersistent) throw httpError(406, "Need to provide a persistent topic name");
+  requireNonPartitioned(core, name, "Termination of a partitioned topic is not allowed");
   return json(messageIdToJson(existingPersistentTopic(core, name).terminate()));
 }
 
 function terminatePartitions(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
   if (core.catalog.partitions(name) === undefined) {
-    throw refusal(
+    throw httpError(
       405,
       "Termination of a non-partitioned topic is not allowed using partitioned-terminate, please use terminate commands",
     );
@@ -65,7 +65,7 @@ function terminatePartitions(core: BrokerCore, request: AdminRequest): HttpRespo
 
 function compact(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  if (!name.isPersistent) throw refusal(405, "Compaction of a non-persistent topic is not allowed");
+  if (!name.isPersistent) throw httpError(405, "Compaction of a non-persistent topic is not allowed");
   for (const topic of topicOrPartitions(core, name)) if (isPersistent(topic)) topic.compact();
   return NO_CONTENT;
 }
@@ -78,7 +78,7 @@ function compactionStatus(core: BrokerCore, request: AdminRequest): HttpResponse
 /** Clears every subscription's backlog and trims the ledgers, regardless of retention. */
 function truncate(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
-  if (!name.isPersistent) throw refusal(406, "Need to provide a persistent topic name");
+  if (!name.isPersistent) throw httpError(406, "Need to provide a persistent topic name");
   for (const topic of topicOrPartitions(core, name)) {
     if (!isPersistent(topic)) continue;
     for (const subscription of topic.subscriptions.values()) subscription.clearBacklog();
@@ -89,6 +89,6 @@ function truncate(core: BrokerCore, request: AdminRequest): HttpResponse {
   return NO_CONTENT;
 }
 
-function refuseOffload(): never {
-  throw refusal(501, "This broker does not offload ledgers");
+function offloadNotSupported(): never {
+  throw httpError(501, "This broker does not offload ledgers");
 }

@@ -1,13 +1,13 @@
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { httpError, topicNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
-import { refusal, topicNotFound } from "./refusal.ts";
 import { asProperties, flag, isObject, readJson } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { partitionNames, topicOf } from "./topic-target.ts";
-import { deleteTopic, refuseConnected } from "./topics.ts";
+import { deleteTopic, requireNoClients } from "./topics.ts";
 
 export function topicPartitionRoutes(core: BrokerCore): Route[] {
   return [
@@ -36,7 +36,7 @@ function create({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
   const body = readJson(request);
   const partitions = countOf(isObject(body) ? body["partitions"] : body);
   const properties = isObject(body) && isObject(body["properties"]) ? asProperties(body["properties"]) : undefined;
-  if (catalog.partitions(topic) !== undefined) throw refusal(409, "This topic already exists");
+  if (catalog.partitions(topic) !== undefined) throw httpError(409, "This topic already exists");
   catalog.setPartitions(topic, partitions, properties);
   return NO_CONTENT;
 }
@@ -45,7 +45,7 @@ function expand({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const partitions = countOf(readJson(request));
   if (catalog.partitions(topic) === undefined) {
-    throw refusal(409, `Topic ${topic.toString()} is not the partitioned topic.`);
+    throw httpError(409, `Topic ${topic.toString()} is not the partitioned topic.`);
   }
   catalog.setPartitions(topic, partitions);
   return NO_CONTENT;
@@ -56,8 +56,8 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const count = catalog.partitions(topic);
   if (count === undefined) {
-    if (!topics.has(topic)) throw refusal(404, `Topic ${topic.toString()} not found.`);
-    throw refusal(
+    if (!topics.has(topic)) throw httpError(404, `Topic ${topic.toString()} not found.`);
+    throw httpError(
       409,
       `${topic.toString()} is a non-partitioned topic. Instead of calling delete-partitioned-topic please call delete.`,
     );
@@ -67,7 +67,7 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   // Check every partition before deleting any.
   for (const name of partitions) {
     const loaded = topics.loadedTopic(name);
-    if (loaded !== undefined) refuseConnected(loaded, force);
+    if (loaded !== undefined) requireNoClients(loaded, force);
   }
   for (const name of partitions) deleteTopic(core, name, true);
   catalog.deletePartitions(topic);
@@ -78,16 +78,16 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
 function createMissed({ catalog, topics }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
   const count = catalog.partitions(topic);
-  if (count === undefined) throw refusal(404, `Topic ${topic.toString()} does not exist`);
+  if (count === undefined) throw httpError(404, `Topic ${topic.toString()} does not exist`);
   topics.store(partitionNames(topic, count));
   return NO_CONTENT;
 }
 
 function countOf(value: JsonValue | undefined): number {
   if (typeof value !== "number" || !Number.isInteger(value)) {
-    throw refusal(400, "The body must be the number of partitions");
+    throw httpError(400, "The body must be the number of partitions");
   }
-  if (value <= 0) throw refusal(406, "Number of partitions should be more than 0");
-  if (value > MAX_PARTITIONS) throw refusal(406, TOO_MANY_PARTITIONS);
+  if (value <= 0) throw httpError(406, "Number of partitions should be more than 0");
+  if (value > MAX_PARTITIONS) throw httpError(406, TOO_MANY_PARTITIONS);
   return value;
 }

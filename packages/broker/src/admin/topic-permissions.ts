@@ -1,8 +1,8 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
-import { asProperties, asTexts, readJson, readObject } from "./request-body.ts";
+import { asProperties, asStrings, readJson, readObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import { topicOf, topicOrPartitions } from "./topic-target.ts";
@@ -35,8 +35,8 @@ function show({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
 
 function grant({ catalog }: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = topicOf(request);
-  if (!catalog.hasNamespace(topic.namespace)) throw refusal(404, "Namespace does not exist");
-  const actions = asTexts(readJson(request) ?? [], "The actions");
+  if (!catalog.hasNamespace(topic.namespace)) throw httpError(404, "Namespace does not exist");
+  const actions = asStrings(readJson(request) ?? [], "The actions");
   const policies = catalog.topicPolicies(topic);
   const authPolicies = { ...policies.authPolicies, [request.param("role")]: actions };
   catalog.setTopicPolicies(topic, { ...policies, authPolicies });

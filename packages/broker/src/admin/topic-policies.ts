@@ -3,10 +3,10 @@ import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { BrokerConfig } from "../options/broker-config.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { httpError, topicNotFound } from "./http-errors.ts";
 import { type AdminRequest, EMPTY_OK, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { type PolicyField, policyToJson, TOPIC_POLICY_FIELDS } from "./policy-fields.ts";
 import { quotaMapToJson, readQuota, readQuotaType, withQuota } from "./policy-values.ts";
-import { refusal, topicNotFound } from "./refusal.ts";
 import { flag, readJson, readObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -108,7 +108,7 @@ function topicWithPolicies({ catalog, topics }: BrokerCore, request: AdminReques
 
 function checkMessageSize({ maxMessageSize }: Partial<Policies>, config: BrokerConfig): void {
   if (maxMessageSize === undefined || maxMessageSize <= config.maxMessageSizeBytes) return;
-  throw refusal(
+  throw httpError(
     412,
     "topic-level maxMessageSize must be greater than or equal to 0 and must be smaller than that in the broker-level",
   );

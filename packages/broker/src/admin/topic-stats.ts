@@ -1,10 +1,10 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { StatsDemand } from "../subscription/subscription.ts";
+import type { StatsOptions } from "../subscription/subscription.ts";
 import { brokerName } from "./brokers.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
 import { flag, isObject, type JsonObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { mergeTopicStats } from "./stats-merge.ts";
@@ -14,7 +14,7 @@ import { existingTopic, topicOf, topicOrPartitions } from "./topic-target.ts";
 export function topicStatsRoutes(core: BrokerCore): Route[] {
   const stats = (request: AdminRequest): HttpResponse => {
     const topic = existingTopic(core, topicOf(request));
-    return json(withOwner(core, request, topic.name, wanted(request, topic.stats(demandOf(request)))));
+    return json(withOwner(core, request, topic.name, applyExclusions(request, topic.stats(statsOptionsOf(request)))));
   };
   const internalStats = (request: AdminRequest): HttpResponse =>
     json(existingTopic(core, topicOf(request)).internalStats());
@@ -23,7 +23,7 @@ export function topicStatsRoutes(core: BrokerCore): Route[] {
     const metadata = partitionedMetadata(core, name);
     const each = topicOrPartitions(core, name).map((topic) => ({
       name: topic.name,
-      stats: wanted(request, topic.stats(demandOf(request))),
+      stats: applyExclusions(request, topic.stats(statsOptionsOf(request))),
     }));
     const partitions: Record<string, JsonValue> = {};
     if (request.query.get("perPartition") !== "false") {
@@ -47,21 +47,21 @@ export function topicStatsRoutes(core: BrokerCore): Route[] {
   ];
 }
 
-function demandOf(request: AdminRequest): StatsDemand {
+function statsOptionsOf(request: AdminRequest): StatsOptions {
   return { earliestTimeInBacklog: flag(request, "getEarliestTimeInBacklog") };
 }
 
 /** Applies the `excludePublishers` and `excludeConsumers` query parameters. */
-function wanted(request: AdminRequest, stats: JsonObject): JsonObject {
-  const leaves: Record<string, JsonValue> = {};
-  if (flag(request, "excludePublishers")) leaves["publishers"] = [];
+function applyExclusions(request: AdminRequest, stats: JsonObject): JsonObject {
+  const overrides: Record<string, JsonValue> = {};
+  if (flag(request, "excludePublishers")) overrides["publishers"] = [];
   const subscriptions = stats["subscriptions"];
   if (flag(request, "excludeConsumers") && isObject(subscriptions)) {
-    leaves["subscriptions"] = Object.fromEntries(
+    overrides["subscriptions"] = Object.fromEntries(
       Object.entries(subscriptions).map(([name, own]) => [name, isObject(own) ? { ...own, consumers: [] } : own]),
     );
   }
-  return { ...stats, ...leaves };
+  return { ...stats, ...overrides };
 }
 
 function withOwner({ ownership }: BrokerCore, request: AdminRequest, topic: TopicName, stats: JsonObject): JsonObject {
@@ -76,7 +76,7 @@ function partitionedMetadata({ catalog }: BrokerCore, name: TopicName): JsonObje
       name.domain === "persistent"
         ? `Partitioned Topic ${name.toString()} not found`
         : `Partitioned topic not found ${name.toString()}`;
-    throw refusal(404, what);
+    throw httpError(404, what);
   }
   const properties = catalog.topicProperties(name);
   return { partitions, deleted: false, ...(properties === undefined ? {} : { properties }) };

@@ -1,8 +1,8 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { PersistentTopic } from "../topic/topic.ts";
+import { httpError, subscriptionNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { positionFromJson } from "./position-json.ts";
-import { refusal, subscriptionNotFound } from "./refusal.ts";
 import { asProperties, flag, readObject, readOptionalObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -31,7 +31,7 @@ function create(core: BrokerCore, request: AdminRequest): HttpResponse {
   const name = topicOf(request);
   const subscription = request.param("subscription");
   if (!name.isPersistent) {
-    throw refusal(400, "Create subscription on non-persistent topic can only be done through client");
+    throw httpError(400, "Create subscription on non-persistent topic can only be done through client");
   }
   const body = readOptionalObject(request);
   const hasPosition = body !== undefined && body["ledgerId"] !== undefined;
@@ -40,7 +40,7 @@ function create(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topics = topicsToSubscribe(core, request);
   const missing = topics.filter((topic) => !topic.subscriptions.has(subscription));
   // Like Pulsar, add the subscription to any partitions that lack it.
-  if (missing.length === 0) throw refusal(409, "Subscription already exists for topic");
+  if (missing.length === 0) throw httpError(409, "Subscription already exists for topic");
   for (const topic of missing) topic.createSubscription(subscription, position, properties);
   return NO_CONTENT;
 }
@@ -60,12 +60,12 @@ function remove(core: BrokerCore, request: AdminRequest): HttpResponse {
   if (!isPartitioned && !core.topics.has(name)) throw subscriptionNotFound(subscription, name);
   const topics = topicOrPartitions(core, name).filter((topic) => topic.subscriptions.has(subscription));
   if (topics.length === 0) {
-    throw isPartitioned ? refusal(404, "Subscription not found") : subscriptionNotFound(subscription, name);
+    throw isPartitioned ? httpError(404, "Subscription not found") : subscriptionNotFound(subscription, name);
   }
   // Pulsar never requires force for a non-persistent subscription, which has no backlog to lose.
   const force = flag(request, "force") || !name.isPersistent;
   const isBusy = topics.some((topic) => (topic.subscriptions.get(subscription)?.consumers.length ?? 0) > 0);
-  if (isBusy && !force) throw refusal(412, "Subscription has active connected consumers");
+  if (isBusy && !force) throw httpError(412, "Subscription has active connected consumers");
   for (const topic of topics) topic.deleteSubscription(subscription, force);
   return NO_CONTENT;
 }

@@ -2,8 +2,8 @@ import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { PersistentTopic, Topic } from "../topic/topic.ts";
+import { httpError, subscriptionNotFound, topicNotFound } from "./http-errors.ts";
 import type { AdminRequest } from "./http-exchange.ts";
-import { refusal, subscriptionNotFound, topicNotFound } from "./refusal.ts";
 
 /** @throws ProtocolError if the namespace in the path is invalid */
 export function namespaceOf(request: AdminRequest): NamespaceName {
@@ -23,7 +23,7 @@ export function topicOf(request: AdminRequest): TopicName {
 /** @throws ServerFailure 404 if the namespace does not exist */
 export function existingNamespace(core: Pick<BrokerCore, "catalog">, request: AdminRequest): NamespaceName {
   const namespace = namespaceOf(request);
-  if (!core.catalog.hasNamespace(namespace)) throw refusal(404, "Namespace does not exist");
+  if (!core.catalog.hasNamespace(namespace)) throw httpError(404, "Namespace does not exist");
   return namespace;
 }
 
@@ -37,7 +37,7 @@ export function existingTopic(core: Pick<BrokerCore, "topics">, name: TopicName)
 /** @throws ServerFailure 404, or 405 for a non-persistent topic */
 export function existingPersistentTopic(core: Pick<BrokerCore, "topics">, name: TopicName): PersistentTopic {
   const topic = existingTopic(core, name);
-  if (!isPersistent(topic)) throw refusal(405, "This operation is not allowed on a non-persistent topic");
+  if (!isPersistent(topic)) throw httpError(405, "This operation is not allowed on a non-persistent topic");
   return topic;
 }
 
@@ -53,8 +53,8 @@ export function partitionNames(name: TopicName, count: number): TopicName[] {
 }
 
 /** @throws ServerFailure 405 if the topic is partitioned */
-export function refusePartitioned(core: Pick<BrokerCore, "catalog">, name: TopicName, reason: string): void {
-  if (core.catalog.partitions(name) !== undefined) throw refusal(405, reason);
+export function requireNonPartitioned(core: Pick<BrokerCore, "catalog">, name: TopicName, reason: string): void {
+  if (core.catalog.partitions(name) !== undefined) throw httpError(405, reason);
 }
 
 /** Finds the subscription on the topic or its partitions. @throws ServerFailure 404 if none has it */

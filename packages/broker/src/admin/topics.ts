@@ -2,8 +2,8 @@ import type { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { bundleRangeOf, DEFAULT_BUNDLES } from "../catalog/bundles.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Topic } from "../topic/topic.ts";
+import { httpError, topicNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
-import { refusal, topicNotFound } from "./refusal.ts";
 import { asProperties, flag, readOptionalObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
@@ -20,7 +20,7 @@ export function topicRoutes(core: BrokerCore): Route[] {
   const remove = (request: AdminRequest): HttpResponse => {
     const topic = topicOf(request);
     if (core.catalog.partitions(topic) !== undefined) {
-      throw refusal(
+      throw httpError(
         409,
         `${topic.toString()} is a partitioned topic, instead of calling delete topic, please call delete-partitioned-topic.`,
       );
@@ -44,16 +44,16 @@ export function deleteTopic(core: Pick<BrokerCore, "topics">, name: TopicName, f
   // Pulsar reports success for a non-persistent topic that does not exist.
   if (topic === undefined && !name.isPersistent) return;
   if (topic === undefined) throw topicNotFound(name);
-  refuseConnected(topic, force);
+  requireNoClients(topic, force);
   core.topics.delete(name, true);
 }
 
 /** @throws ServerFailure 412 if clients are connected and `force` is false */
-export function refuseConnected(topic: Topic, force: boolean): void {
+export function requireNoClients(topic: Topic, force: boolean): void {
   if (force) return;
   let connected = topic.producers.length;
   for (const { consumers } of topic.subscriptions.values()) connected += consumers.length;
-  if (connected > 0) throw refusal(412, `Topic has ${connected} connected producers/consumers`);
+  if (connected > 0) throw httpError(412, `Topic has ${connected} connected producers/consumers`);
 }
 
 function listRoutes(core: BrokerCore, domain: TopicName["domain"]): Route[] {

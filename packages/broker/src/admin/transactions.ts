@@ -1,8 +1,8 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
+import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
-import { refusal } from "./refusal.ts";
 import { integerParam } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { existingTopic, isPersistent, topicOf } from "./topic-target.ts";
@@ -23,7 +23,7 @@ export function transactionRoutes(core: BrokerCore): Route[] {
     {
       method: "GET",
       pattern: `${PATTERN}/transactionMetadata/:mostSigBits/:leastSigBits`,
-      access: "known",
+      access: "authenticated",
       handle: (request) => showMetadata(core, request),
     },
     {
@@ -48,7 +48,7 @@ function showMetadata(core: BrokerCore, request: AdminRequest): HttpResponse {
   const txn = knownTxn(core, request);
   const metadata = core.transactions.metadata(txn);
   if (metadata === undefined) {
-    throw refusal(404, `The transaction with this txdID \`(${txn.mostBits},${txn.leastBits})\`not found `);
+    throw httpError(404, `The transaction with this txdID \`(${txn.mostBits},${txn.leastBits})\`not found `);
   }
   const producedPartitions: Record<string, JsonValue> = {};
   for (const partition of metadata.partitions)
@@ -70,14 +70,14 @@ function showMetadata(core: BrokerCore, request: AdminRequest): HttpResponse {
 
 function showInBuffer(core: BrokerCore, request: AdminRequest): HttpResponse {
   const topic = existingTopic(core, topicOf(request));
-  if (!isPersistent(topic)) throw refusal(405, "Transactions are not supported on non-persistent topics");
+  if (!isPersistent(topic)) throw httpError(405, "Transactions are not supported on non-persistent topics");
   return json({ aborted: topic.transactionBuffer.isAborted(readTxn(request)) });
 }
 
 function knownTxn({ transactions }: BrokerCore, request: AdminRequest): TxnId {
   const txn = readTxn(request);
   if (Number(txn.mostBits) >= transactions.count) {
-    throw refusal(404, `Transaction coordinator with id ${txn.mostBits} not found!`);
+    throw httpError(404, `Transaction coordinator with id ${txn.mostBits} not found!`);
   }
   return txn;
 }

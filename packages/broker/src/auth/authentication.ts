@@ -21,5 +21,5 @@ export interface Authentication {
    * Returns a token that lets the WebSocket gateway connect on behalf of a TLS-authenticated client. It is valid for
    * the broker's lifetime. Returns undefined if TLS authentication is disabled or the peer sent no certificate.
    */
-  passFor(peer: PeerCertificate): string | undefined;
+  internalTokenFor(peer: PeerCertificate): string | undefined;
 }

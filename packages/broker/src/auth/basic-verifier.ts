@@ -7,14 +7,14 @@ export type BasicVerifier = (credential: string) => Principal | undefined;
 /** Verifies `user:password`. An unknown user takes as long to reject as a wrong password. */
 export function createBasicVerifier(users: Readonly<Record<string, string>>): BasicVerifier {
   const digests = new Map(Object.entries(users).map(([user, password]) => [user, digest(password)]));
-  const nobody = digest("");
+  const dummyDigest = digest("");
   return (credential) => {
     const colon = credential.indexOf(":");
     if (colon < 1) return undefined;
     const user = credential.slice(0, colon);
     const known = digests.get(user);
-    const isRight = timingSafeEqual(digest(credential.slice(colon + 1)), known ?? nobody);
-    return isRight && known !== undefined ? { role: user, expiresAtMs: undefined } : undefined;
+    const isMatch = timingSafeEqual(digest(credential.slice(colon + 1)), known ?? dummyDigest);
+    return isMatch && known !== undefined ? { role: user, expiresAtMs: undefined } : undefined;
   };
 }
 

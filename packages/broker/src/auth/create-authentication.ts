@@ -4,14 +4,14 @@ import type { Clock } from "../util/clock.ts";
 import type { Authentication, PeerCertificate, Principal } from "./authentication.ts";
 import type { AuthenticationOptions } from "./authentication-options.ts";
 import { createBasicVerifier } from "./basic-verifier.ts";
-import { Passes } from "./passes.ts";
+import { InternalTokens } from "./internal-tokens.ts";
 import { createTokenVerifier } from "./token-verifier.ts";
 
-const NOBODY_CHECKS: Authentication = {
+const AUTHENTICATION_DISABLED: Authentication = {
   isEnabled: false,
   authenticate: () => ({ role: "", expiresAtMs: undefined }),
   authenticateHttp: () => ({ role: "", expiresAtMs: undefined }),
-  passFor: () => undefined,
+  internalTokenFor: () => undefined,
 };
 
 /**
@@ -21,15 +21,15 @@ const NOBODY_CHECKS: Authentication = {
  */
 export function createAuthentication(options: AuthenticationOptions | undefined, clock: Clock): Authentication {
   const { token, basic, tls = false } = options ?? {};
-  if (token === undefined && basic === undefined && !tls) return NOBODY_CHECKS;
+  if (token === undefined && basic === undefined && !tls) return AUTHENTICATION_DISABLED;
   const verifyToken = token === undefined ? undefined : createTokenVerifier(token, clock);
   const verifyBasic = basic === undefined ? undefined : createBasicVerifier(basic.users);
 
-  const passes = new Passes();
+  const internalTokens = new InternalTokens();
   const byToken = async (text: string): Promise<Principal> => {
-    const role = passes.roleOf(text);
+    const role = internalTokens.roleOf(text);
     if (role !== undefined) return { role, expiresAtMs: undefined };
-    if (verifyToken === undefined) throw refused("token");
+    if (verifyToken === undefined) throw methodNotEnabled("token");
     try {
       return await verifyToken(text);
     } catch (error) {
@@ -37,13 +37,13 @@ export function createAuthentication(options: AuthenticationOptions | undefined,
     }
   };
   const byPassword = (text: string): Principal => {
-    if (verifyBasic === undefined) throw refused("basic");
+    if (verifyBasic === undefined) throw methodNotEnabled("basic");
     const principal = verifyBasic(text);
     if (principal === undefined) throw failure("invalid username or password");
     return principal;
   };
   const byCertificate = ({ commonName }: PeerCertificate): Principal => {
-    if (!tls) throw refused("tls");
+    if (!tls) throw methodNotEnabled("tls");
     if (commonName === undefined) throw failure("no trusted client certificate");
     return { role: commonName, expiresAtMs: undefined };
   };
@@ -59,7 +59,7 @@ export function createAuthentication(options: AuthenticationOptions | undefined,
         case "tls":
           return byCertificate(peer);
         default:
-          throw refused(method);
+          throw methodNotEnabled(method);
       }
     },
     authenticateHttp: (authorization, peer) => {
@@ -74,11 +74,11 @@ export function createAuthentication(options: AuthenticationOptions | undefined,
           throw failure("the Authorization header is neither Bearer nor Basic");
       }
     },
-    passFor: ({ commonName }) => (tls && commonName !== undefined ? passes.of(commonName) : undefined),
+    internalTokenFor: ({ commonName }) => (tls && commonName !== undefined ? internalTokens.of(commonName) : undefined),
   };
 }
 
-function refused(method: string): ServerFailure {
+function methodNotEnabled(method: string): ServerFailure {
   return failure(`authentication method ${JSON.stringify(method.slice(0, 40))} is not enabled`);
 }
 

@@ -10,7 +10,7 @@ const LAST_HASH = HASH_RANGE - 1;
 export function bundleBoundaries(count: number): string[] {
   const size = Math.floor(HASH_RANGE / count);
   const starts = Array.from({ length: count }, (_, index) => index * size);
-  return [...starts, LAST_HASH].map((border) => `0x${border.toString(16).padStart(8, "0")}`);
+  return [...starts, LAST_HASH].map((boundary) => `0x${boundary.toString(16).padStart(8, "0")}`);
 }
 
 /** Maps the CRC-32 of the full topic name onto equal-sized ranges, as Pulsar's clients and tools do. */
@@ -22,7 +22,7 @@ export function bundleIndexOf(topic: TopicName, count: number): number {
 
 /** Returns the topic's bundle range, such as `0x40000000_0x80000000`. */
 export function bundleRangeOf(topic: TopicName, count: number): string {
-  const borders = bundleBoundaries(count);
+  const boundaries = bundleBoundaries(count);
   const index = bundleIndexOf(topic, count);
-  return `${borders[index]}_${borders[index + 1]}`;
+  return `${boundaries[index]}_${boundaries[index + 1]}`;
 }

@@ -78,7 +78,7 @@ export interface TopicRegistry {
     onChange: (created: readonly string[], deleted: readonly string[]) => void,
   ): () => void;
   /** Runs maintenance on all loaded topics and deletes inactive ones. */
-  housekeep(): void;
+  runMaintenance(): void;
   /** Unloads all topics. */
   close(): Promise<void>;
 }

@@ -61,9 +61,9 @@ class LoadedTopicRegistry implements TopicRegistry {
     const present = this.get(topic);
     if (present !== undefined) return present;
     this.#checkNamespace(topic);
-    const whole = topic.isPartition ? this.#core.catalog.partitions(topic.partitionedTopic) : undefined;
-    if (whole !== undefined) {
-      if (topic.partitionIndex >= whole) throw notFound(`Topic not found ${topic.toString()}`);
+    const partitionCount = topic.isPartition ? this.#core.catalog.partitions(topic.partitionedTopic) : undefined;
+    if (partitionCount !== undefined) {
+      if (topic.partitionIndex >= partitionCount) throw notFound(`Topic not found ${topic.toString()}`);
     } else if (!mayCreate || autoCreationOf(this.#core, topic).kind === "refused") {
       throw notFound(`Topic ${topic.toString()} does not exist`);
     }
@@ -82,7 +82,7 @@ class LoadedTopicRegistry implements TopicRegistry {
   store(topics: readonly TopicName[]): void {
     const created = topics.filter((topic) => topic.isPersistent && !this.has(topic));
     for (const topic of created) this.#core.storage.metadata.put(paths.topic(topic), {});
-    this.#watchers.tell("created", created);
+    this.#watchers.notify("created", created);
   }
 
   partitionsOrCreate(topic: TopicName, mayCreate: boolean): number {
@@ -92,9 +92,10 @@ class LoadedTopicRegistry implements TopicRegistry {
     if (present !== undefined) return present;
     if (this.has(topic)) return 0;
     if (topic.isPartition) {
-      const whole = catalog.partitions(topic.partitionedTopic);
-      if (whole !== undefined && topic.partitionIndex >= whole) throw notFound(`Topic not found ${topic.toString()}`);
-      if (whole !== undefined || mayCreate) return 0;
+      const partitionCount = catalog.partitions(topic.partitionedTopic);
+      if (partitionCount !== undefined && topic.partitionIndex >= partitionCount)
+        throw notFound(`Topic not found ${topic.toString()}`);
+      if (partitionCount !== undefined || mayCreate) return 0;
       throw notFound(`Topic not found ${topic.toString()}`);
     }
     if (!mayCreate) throw notFound("");
@@ -116,13 +117,13 @@ class LoadedTopicRegistry implements TopicRegistry {
       this.#core.catalog.setTopicPolicies(topic, {});
       if (this.#core.schemas.latest(topic.toString()) !== undefined) this.#core.schemas.delete(topic.toString(), true);
     }
-    this.#watchers.tell("deleted", [topic]);
+    this.#watchers.notify("deleted", [topic]);
   }
 
   async unload(topic: TopicName): Promise<void> {
     const key = topic.toString();
-    const underWay = this.#unloading.get(key);
-    if (underWay !== undefined) return underWay;
+    const inProgress = this.#unloading.get(key);
+    if (inProgress !== undefined) return inProgress;
     const present = this.#loaded.get(key);
     if (present === undefined) return;
     this.#loaded.delete(key);
@@ -152,10 +153,10 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#watchers.add(namespace, onChange);
   }
 
-  housekeep(): void {
+  runMaintenance(): void {
     for (const topic of Array.from(this.#loaded.values())) {
       try {
-        topic.housekeep();
+        topic.runMaintenance();
         if (isInactive(this.#core, topic)) this.#deleteInactive(topic);
       } catch (error) {
         this.#core.logger.error("Topic maintenance failed", { topic: topic.name.toString(), error });
@@ -184,7 +185,7 @@ class LoadedTopicRegistry implements TopicRegistry {
   #create(topic: TopicName): Topic {
     const created = this.#load(topic);
     if (topic.isPersistent) this.#core.storage.metadata.put(paths.topic(topic), {});
-    this.#watchers.tell("created", [topic]);
+    this.#watchers.notify("created", [topic]);
     return created;
   }
 

@@ -8,7 +8,7 @@ import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "./partition-limit.ts";
 import { subscribeAddedPartitions } from "./partition-subscriptions.ts";
 import type { Policies } from "./policies.ts";
 import { isEmptyPolicies, mergePolicies, policiesFromJson, policiesToJson } from "./policies-documents.ts";
-import { tellPoliciesChanged } from "./policies-listeners.ts";
+import { notifyPoliciesChanged } from "./policies-listeners.ts";
 import { seedCatalog } from "./seed-catalog.ts";
 
 const MAX_CACHED_POLICIES = 10_000;
@@ -43,8 +43,8 @@ class MetadataCatalog implements Catalog {
     const document = readObject(this.#metadata, paths.tenant(name));
     if (document === undefined) return undefined;
     return {
-      adminRoles: texts(document["adminRoles"]),
-      allowedClusters: texts(document["allowedClusters"]),
+      adminRoles: stringsOf(document["adminRoles"]),
+      allowedClusters: stringsOf(document["allowedClusters"]),
     };
   }
 
@@ -104,7 +104,7 @@ class MetadataCatalog implements Catalog {
     if (!this.hasNamespace(namespace)) throw missing("Namespace does not exist");
     this.#metadata.put(paths.namespace(namespace), policiesToJson(policies));
     this.#merged.clear();
-    tellPoliciesChanged(this.#core, (topic) => topic.namespace.equals(namespace));
+    notifyPoliciesChanged(this.#core, (topic) => topic.namespace.equals(namespace));
   }
 
   topicPolicies(topic: TopicName): Policies {
@@ -112,11 +112,11 @@ class MetadataCatalog implements Catalog {
   }
 
   setTopicPolicies(topic: TopicName, policies: Policies): void {
-    const whole = topic.partitionedTopic;
-    if (isEmptyPolicies(policies)) this.#metadata.delete(paths.topicPolicies(whole));
-    else this.#metadata.put(paths.topicPolicies(whole), policiesToJson(policies));
+    const partitionedTopic = topic.partitionedTopic;
+    if (isEmptyPolicies(policies)) this.#metadata.delete(paths.topicPolicies(partitionedTopic));
+    else this.#metadata.put(paths.topicPolicies(partitionedTopic), policiesToJson(policies));
     this.#merged.clear();
-    tellPoliciesChanged(this.#core, (loaded) => loaded.partitionedTopic.equals(whole));
+    notifyPoliciesChanged(this.#core, (loaded) => loaded.partitionedTopic.equals(partitionedTopic));
   }
 
   policiesOf(topic: TopicName): Policies {
@@ -199,7 +199,7 @@ class MetadataCatalog implements Catalog {
   }
 }
 
-function texts(value: JsonValue | undefined): string[] {
+function stringsOf(value: JsonValue | undefined): string[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === "string") : [];
 }
 

@@ -18,12 +18,12 @@ export function isEmptyPolicies(policies: Policies): boolean {
 export function mergePolicies(levels: readonly Policies[]): Policies {
   let merged: Policies = {};
   for (const level of levels.toReversed()) {
-    const said = withoutUndefined(level) as Policies;
+    const defined = withoutUndefined(level) as Policies;
     const quotas =
-      said.backlogQuotaMap === undefined
+      defined.backlogQuotaMap === undefined
         ? merged.backlogQuotaMap
-        : { ...merged.backlogQuotaMap, ...said.backlogQuotaMap };
-    merged = { ...merged, ...said, ...(quotas === undefined ? {} : { backlogQuotaMap: quotas }) };
+        : { ...merged.backlogQuotaMap, ...defined.backlogQuotaMap };
+    merged = { ...merged, ...defined, ...(quotas === undefined ? {} : { backlogQuotaMap: quotas }) };
   }
   return Object.freeze(merged);
 }

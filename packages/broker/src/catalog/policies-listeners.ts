@@ -2,12 +2,12 @@ import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 
 /** Notifies loaded topics of a policy change. If one throws, logs the error and continues. */
-export function tellPoliciesChanged(
+export function notifyPoliciesChanged(
   { topics, logger }: Pick<BrokerCore, "topics" | "logger">,
-  concerns: (topic: TopicName) => boolean,
+  isAffected: (topic: TopicName) => boolean,
 ): void {
   for (const topic of Array.from(topics.loaded)) {
-    if (!concerns(topic.name)) continue;
+    if (!isAffected(topic.name)) continue;
     try {
       topic.onPoliciesChanged();
     } catch (error) {

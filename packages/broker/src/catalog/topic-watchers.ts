@@ -26,7 +26,7 @@ export class TopicWatchers {
   }
 
   /** Reports a completed change to topics in one namespace. Like Pulsar, reports only persistent topics. */
-  tell(change: "created" | "deleted", topics: readonly TopicName[]): void {
+  notify(change: "created" | "deleted", topics: readonly TopicName[]): void {
     const stored = topics.filter((topic) => topic.isPersistent);
     const [first] = stored;
     if (first === undefined) return;

@@ -44,10 +44,10 @@ export async function webSocketOptionsFromFlags(flags: FlagValues): Promise<Brok
 function port(
   flags: FlagValues,
   name: "port" | "web-service-port" | "tls-port" | "tls-web-service-port",
-  byDefault: number,
+  defaultValue: number,
 ): number {
   const text = flags[name];
-  if (text === undefined) return byDefault;
+  if (text === undefined) return defaultValue;
   return integer(`--${name}`, text, 0, 65_535);
 }
 
@@ -122,10 +122,10 @@ function settings(flags: FlagValues): BrokerOptions["config"] {
 
 /** Parses a value as the type of the setting's default. Invalid values stay strings, which the broker rejects. */
 function setting(name: string, text: string): unknown {
-  const byDefault: unknown = Object.entries(DEFAULT_BROKER_CONFIG).find(([known]) => known === name)?.[1];
-  if (typeof byDefault === "boolean" && (text === "true" || text === "false")) return text === "true";
-  if (typeof byDefault === "number" && /^\d+$/.test(text)) return Number(text);
-  if (typeof byDefault === "object") {
+  const defaultValue: unknown = Object.entries(DEFAULT_BROKER_CONFIG).find(([known]) => known === name)?.[1];
+  if (typeof defaultValue === "boolean" && (text === "true" || text === "false")) return text === "true";
+  if (typeof defaultValue === "number" && /^\d+$/.test(text)) return Number(text);
+  if (typeof defaultValue === "object") {
     try {
       return JSON.parse(text);
     } catch {}

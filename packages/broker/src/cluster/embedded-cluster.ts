@@ -1,7 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
 import type { BrokerAddress } from "../catalog/ownership.ts";
+import type { EndpointPorts } from "../core/broker-endpoint.ts";
 import { BrokerEvents } from "../core/broker-events.ts";
-import type { FrontPorts } from "../core/broker-front.ts";
 import { BrokerHandle, type RestartOptions } from "../core/broker-handle.ts";
 import { BrokerRuntime } from "../core/broker-runtime.ts";
 import { BrokerError } from "../errors.ts";
@@ -17,7 +17,7 @@ export interface ClusterOptions extends Omit<BrokerOptions, "port" | "webService
 }
 
 const MAX_BROKERS = 16;
-const ANY_PORT: FrontPorts = { port: 0, webServicePort: 0, tlsPort: 0, tlsWebServicePort: 0 };
+const ANY_PORT: EndpointPorts = { port: 0, webServicePort: 0, tlsPort: 0, tlsWebServicePort: 0 };
 
 /**
  * Runs several brokers in one process, for testing redirects and broker failures. They share tenants, topics and
@@ -41,7 +41,7 @@ export class EmbeddedCluster extends BrokerHandle {
 
   /** The running brokers. */
   get brokers(): readonly BrokerAddress[] {
-    return this.runtime.fronts.map(({ address }) => address);
+    return this.runtime.endpoints.map(({ address }) => address);
   }
 
   /** A URL that lists all running brokers: `pulsar://host:port,host:port`. */
@@ -62,7 +62,7 @@ export class EmbeddedCluster extends BrokerHandle {
    * @throws BrokerError NOT_FOUND
    */
   async unload(topic: string, { to }: { readonly to?: number | undefined } = {}): Promise<void> {
-    if (to !== undefined) this.runtime.front(to);
+    if (to !== undefined) this.runtime.endpoint(to);
     const { catalog } = this.runtime.parts;
     const name = parseTopic(topic);
     const partitions = catalog.partitions(name);
@@ -78,11 +78,11 @@ export class EmbeddedCluster extends BrokerHandle {
    * @throws BrokerError NOT_FOUND, or NOT_ALLOWED for the last running broker
    */
   stopBroker(brokerId: number, { kill = false }: RestartOptions = {}): Promise<void> {
-    return this.runtime.stopFront(brokerId, kill);
+    return this.runtime.stopEndpoint(brokerId, kill);
   }
 
   /** Starts a stopped broker on its previous ports. @throws BrokerError NOT_FOUND */
   startBroker(brokerId: number): Promise<void> {
-    return this.runtime.startFront(brokerId);
+    return this.runtime.startEndpoint(brokerId);
   }
 }

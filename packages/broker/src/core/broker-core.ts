@@ -2,7 +2,7 @@ import type { Authentication } from "../auth/authentication.ts";
 import type { Authorization } from "../auth/authorization.ts";
 import type { Catalog, TopicRegistry } from "../catalog/catalog.ts";
 import type { Ownership } from "../catalog/ownership.ts";
-import type { FaultSwitches } from "../faults/fault-switches.ts";
+import type { FaultInjector } from "../faults/fault-injector.ts";
 import type { BrokerConfig } from "../options/broker-config.ts";
 import type { SchemaRegistry } from "../schema/schema-registry.ts";
 import type { Storage } from "../storage/storage.ts";
@@ -26,5 +26,5 @@ export interface BrokerCore {
   readonly transactions: TransactionCoordinator;
   readonly authentication: Authentication;
   readonly authorization: Authorization;
-  readonly faults: FaultSwitches;
+  readonly faults: FaultInjector;
 }

@@ -39,7 +39,7 @@ export abstract class BrokerHandle implements AsyncDisposable {
     this.topics = inspectTopics(runtime.parts);
     this.faults = createBrokerFaults({
       core: runtime.parts,
-      switches: runtime.faults,
+      injector: runtime.faults,
       connections: () => runtime.connections(),
     });
   }

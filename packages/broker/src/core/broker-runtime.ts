@@ -1,23 +1,23 @@
 import type { BrokerAddress } from "../catalog/ownership.ts";
 import { BrokerError } from "../errors.ts";
-import { createFaultSwitches, type FaultControl } from "../faults/create-fault-switches.ts";
+import { createFaultInjector, type FaultControl } from "../faults/create-fault-injector.ts";
 import type { ResolvedBrokerOptions } from "../options/resolve-options.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { createMemoryStorage } from "../storage/memory-storage.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { BrokerCore } from "./broker-core.ts";
+import { type BrokerEndpoint, type EndpointPorts, startEndpoint } from "./broker-endpoint.ts";
 import type { BrokerEvents } from "./broker-events.ts";
-import { type BrokerFront, type FrontPorts, startFront } from "./broker-front.ts";
 import { type ComposedCore, createBrokerCore } from "./create-broker-core.ts";
 import { DetachableStorage } from "./detachable-storage.ts";
-import { startHousekeeping } from "./housekeeping.ts";
+import { startMaintenance } from "./maintenance.ts";
 
 interface Running {
   readonly core: ComposedCore;
   readonly storage: DetachableStorage;
   readonly brokers: BrokerAddress[];
-  readonly fronts: Map<number, BrokerFront>;
-  readonly stopHousekeeping: () => void;
+  readonly endpoints: Map<number, BrokerEndpoint>;
+  readonly stopMaintenance: () => void;
 }
 
 /** The services that the public API uses. */
@@ -41,14 +41,14 @@ export class BrokerRuntime {
   #storage: Storage;
   #state: State = { kind: "stopped" };
   /** Each endpoint's ports. Replaced by the bound ports on start, so that a restart reuses them. */
-  #ports: FrontPorts[];
+  #ports: EndpointPorts[];
   /** Serializes starts, restarts and shutdowns. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
     options: ResolvedBrokerOptions,
     storage: Storage,
-    ports: readonly FrontPorts[],
+    ports: readonly EndpointPorts[],
     events: BrokerEvents,
   ) {
     this.options = options;
@@ -56,13 +56,13 @@ export class BrokerRuntime {
     this.parts = liveParts(() => this.#running().core);
     this.#storage = storage;
     this.#ports = [...ports];
-    this.faults = createFaultSwitches(options.clock);
+    this.faults = createFaultInjector(options.clock);
   }
 
   /** @throws BrokerError ADDRESS_IN_USE, LISTEN_FAILED, STORAGE_IN_USE, STORAGE_CORRUPT, STORAGE_IO */
   static async start(
     options: ResolvedBrokerOptions,
-    ports: readonly FrontPorts[],
+    ports: readonly EndpointPorts[],
     events: BrokerEvents,
   ): Promise<BrokerRuntime> {
     const runtime = new BrokerRuntime(options, await openStorage(options), ports, events);
@@ -80,25 +80,25 @@ export class BrokerRuntime {
   }
 
   /** The running endpoints, sorted by broker id. */
-  get fronts(): readonly BrokerFront[] {
+  get endpoints(): readonly BrokerEndpoint[] {
     if (this.#state.kind !== "running") return [];
-    return [...this.#state.running.fronts.values()].sort((a, b) => a.address.brokerId - b.address.brokerId);
+    return [...this.#state.running.endpoints.values()].sort((a, b) => a.address.brokerId - b.address.brokerId);
   }
 
   /** @throws BrokerError NOT_FOUND if the broker is not running */
-  front(brokerId: number): BrokerFront {
-    const front = this.#running().fronts.get(brokerId);
-    if (front === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} is not running`);
-    return front;
+  endpoint(brokerId: number): BrokerEndpoint {
+    const endpoint = this.#running().endpoints.get(brokerId);
+    if (endpoint === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} is not running`);
+    return endpoint;
   }
 
   *connections(): Iterable<ClientConnection> {
-    for (const front of this.fronts) yield* front.connections();
+    for (const endpoint of this.endpoints) yield* endpoint.connections();
   }
 
   /** Restarts with the same ports and storage. @see close for `kill` */
   restart({ kill }: { readonly kill: boolean }): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (this.#state.kind === "closed") throw closedError();
       await this.#stop(kill);
       if (this.options.dataDir !== undefined) {
@@ -111,7 +111,7 @@ export class BrokerRuntime {
 
   /** Idempotent. With `kill`, clients are not notified and unsaved state is lost. */
   close({ kill = false }: { readonly kill?: boolean } = {}): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (this.#state.kind === "closed") return;
       try {
         await this.#stop(kill);
@@ -124,15 +124,20 @@ export class BrokerRuntime {
   }
 
   /** Starts an endpoint on its previous ports, unless it is already running. @throws BrokerError NOT_FOUND */
-  startFront(brokerId: number): Promise<void> {
-    return this.#inTurn(async () => {
-      const { brokers, fronts, core } = this.#running();
+  startEndpoint(brokerId: number): Promise<void> {
+    return this.#enqueue(async () => {
+      const { brokers, endpoints, core } = this.#running();
       const ports = this.#ports[brokerId];
       if (ports === undefined) throw new BrokerError("NOT_FOUND", `broker ${brokerId} does not exist`);
-      if (fronts.has(brokerId)) return;
-      const front = await startFront(core, this.options, { brokerId, ports, events: this.#events, isAlone: false });
-      fronts.set(brokerId, front);
-      brokers.push(front.address);
+      if (endpoints.has(brokerId)) return;
+      const endpoint = await startEndpoint(core, this.options, {
+        brokerId,
+        ports,
+        events: this.#events,
+        isSingleBroker: false,
+      });
+      endpoints.set(brokerId, endpoint);
+      brokers.push(endpoint.address);
     });
   }
 
@@ -142,20 +147,20 @@ export class BrokerRuntime {
    * @param kill whether to skip notifying clients
    * @throws BrokerError NOT_FOUND, or NOT_ALLOWED for the last endpoint
    */
-  stopFront(brokerId: number, kill: boolean): Promise<void> {
-    return this.#inTurn(async () => {
-      const { brokers, fronts, core } = this.#running();
-      const front = this.front(brokerId);
-      if (fronts.size === 1)
+  stopEndpoint(brokerId: number, kill: boolean): Promise<void> {
+    return this.#enqueue(async () => {
+      const { brokers, endpoints, core } = this.#running();
+      const endpoint = this.endpoint(brokerId);
+      if (endpoints.size === 1)
         throw new BrokerError("NOT_ALLOWED", "cannot stop the last broker: close the cluster instead");
       const owned = [...core.topics.loaded].filter(({ name }) => core.ownership.ownerOf(name)?.brokerId === brokerId);
-      brokers.splice(brokers.indexOf(front.address), 1);
-      fronts.delete(brokerId);
-      if (kill) await front.close();
-      else await front.drain();
+      brokers.splice(brokers.indexOf(endpoint.address), 1);
+      endpoints.delete(brokerId);
+      if (kill) await endpoint.close();
+      else await endpoint.drain();
       for (const { name } of owned) core.ownership.release(name);
       await Promise.all(owned.map(({ name }) => core.topics.unload(name)));
-      await front.close();
+      await endpoint.close();
     });
   }
 
@@ -163,41 +168,46 @@ export class BrokerRuntime {
     const brokers: BrokerAddress[] = [];
     const storage = new DetachableStorage(this.#storage);
     const core = createBrokerCore({ options: this.options, storage, faults: this.faults, brokers });
-    const fronts = new Map<number, BrokerFront>();
+    const endpoints = new Map<number, BrokerEndpoint>();
     try {
       for (const [brokerId, ports] of this.#ports.entries()) {
-        const isAlone = this.#ports.length === 1;
-        const front = await startFront(core, this.options, { brokerId, ports, events: this.#events, isAlone });
-        fronts.set(brokerId, front);
-        brokers.push(front.address);
-        this.#ports[brokerId] = front.ports;
+        const isSingleBroker = this.#ports.length === 1;
+        const endpoint = await startEndpoint(core, this.options, {
+          brokerId,
+          ports,
+          events: this.#events,
+          isSingleBroker,
+        });
+        endpoints.set(brokerId, endpoint);
+        brokers.push(endpoint.address);
+        this.#ports[brokerId] = endpoint.ports;
       }
     } catch (error) {
-      await Promise.all([...fronts.values()].map((front) => front.close()));
+      await Promise.all([...endpoints.values()].map((endpoint) => endpoint.close()));
       throw error;
     }
-    const stopHousekeeping = startHousekeeping(core);
-    this.#state = { kind: "running", running: { core, storage, brokers, fronts, stopHousekeeping } };
+    const stopMaintenance = startMaintenance(core);
+    this.#state = { kind: "running", running: { core, storage, brokers, endpoints, stopMaintenance } };
   }
 
   async #stop(kill: boolean): Promise<void> {
     if (this.#state.kind !== "running") return;
-    const { core, storage, fronts, stopHousekeeping } = this.#state.running;
+    const { core, storage, endpoints, stopMaintenance } = this.#state.running;
     this.#state = { kind: "stopped" };
-    stopHousekeeping();
+    stopMaintenance();
     if (kill) {
       // Detach before the first await, because a killed process cannot write anything more.
       storage.detach();
       if (this.options.dataDir !== undefined) this.#storage.halt?.();
-      for (const front of fronts.values()) {
-        for (const connection of front.connections()) connection.close("the broker was killed");
+      for (const endpoint of endpoints.values()) {
+        for (const connection of endpoint.connections()) connection.close("the broker was killed");
       }
     }
-    if (!kill) await Promise.all([...fronts.values()].map((front) => front.drain()));
+    if (!kill) await Promise.all([...endpoints.values()].map((endpoint) => endpoint.drain()));
     // Let topics notify their clients and save their cursors before the connections close.
     await core.topics.close();
     core.transactions.close();
-    await Promise.all([...fronts.values()].map((front) => front.close()));
+    await Promise.all([...endpoints.values()].map((endpoint) => endpoint.close()));
     await storage.flush();
     storage.detach();
   }
@@ -207,9 +217,9 @@ export class BrokerRuntime {
     throw closedError();
   }
 
-  #inTurn(step: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(step);
-    this.#turn = done.catch(() => {});
+  #enqueue(step: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(step);
+    this.#queue = done.catch(() => {});
     return done;
   }
 }

@@ -7,7 +7,7 @@ import type { Catalog, TopicRegistry } from "../catalog/catalog.ts";
 import { createTopicRegistry } from "../catalog/loaded-topic-registry.ts";
 import { createCatalog } from "../catalog/metadata-catalog.ts";
 import type { BrokerAddress, Ownership } from "../catalog/ownership.ts";
-import type { FaultControl } from "../faults/create-fault-switches.ts";
+import type { FaultControl } from "../faults/create-fault-injector.ts";
 import type { BrokerConfig } from "../options/broker-config.ts";
 import type { ResolvedBrokerOptions } from "../options/resolve-options.ts";
 import { createSchemaRegistry } from "../schema/create-schema-registry.ts";
@@ -72,12 +72,12 @@ class Composition implements ComposedCore {
     this.authentication = createAuthentication(options.authentication, this.clock);
     this.authorization = createAuthorization(options.authorization, this.catalog);
     // Try to free retained data before rejecting a producer.
-    storage.onPressure = onceAtATime(() => this.topics.housekeep());
+    storage.onPressure = nonReentrant(() => this.topics.runMaintenance());
   }
 }
 
 /** Prevents re-entry: freeing space can write data, which can trigger the callback again. */
-function onceAtATime(action: () => void): () => void {
+function nonReentrant(action: () => void): () => void {
   let isRunning = false;
   return () => {
     if (isRunning) return;

@@ -3,7 +3,7 @@ import { BrokerError } from "../errors.ts";
 /** Converts a listen failure to an actionable error. */
 export function listenError(cause: unknown, what: string, host: string, port: number): BrokerError {
   const code = typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : "";
-  const place = `${host}:${port}`;
+  const address = `${host}:${port}`;
   switch (code) {
     case "EADDRINUSE":
       return new BrokerError(
@@ -14,7 +14,7 @@ export function listenError(cause: unknown, what: string, host: string, port: nu
     case "EACCES":
       return new BrokerError(
         "LISTEN_FAILED",
-        `permission denied for ${what} ${place}: choose a port above 1023 (0 picks a free one)`,
+        `permission denied for ${what} ${address}: choose a port above 1023 (0 picks a free one)`,
         { cause },
       );
     case "EADDRNOTAVAIL":
@@ -23,7 +23,7 @@ export function listenError(cause: unknown, what: string, host: string, port: nu
     default:
       return new BrokerError(
         "LISTEN_FAILED",
-        `cannot listen on ${what} ${place}: ${cause instanceof Error ? cause.message : String(cause)}`,
+        `cannot listen on ${what} ${address}: ${cause instanceof Error ? cause.message : String(cause)}`,
         { cause },
       );
   }

@@ -8,7 +8,7 @@ type AdministeredCore = Pick<BrokerCore, "catalog" | "config" | "topics">;
 
 /** Creates a namespace, and its tenant if necessary. @throws BrokerError ALREADY_EXISTS */
 export function createNamespace(core: AdministeredCore, namespace: string, policies?: Policies): void {
-  refusing(() => {
+  withBrokerErrors(() => {
     const name = NamespaceName.parse(namespace);
     if (core.catalog.hasNamespace(name)) {
       throw new BrokerError("ALREADY_EXISTS", `namespace ${namespace} already exists`);
@@ -22,17 +22,17 @@ export function createNamespace(core: AdministeredCore, namespace: string, polic
 
 /** @throws BrokerError ALREADY_EXISTS, or NOT_FOUND for a missing namespace */
 export function createTopic(core: AdministeredCore, topic: string): void {
-  refusing(() => core.topics.create(TopicName.parse(topic)));
+  withBrokerErrors(() => core.topics.create(TopicName.parse(topic)));
 }
 
 /** Creates or expands a partitioned topic. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
 export function createPartitionedTopic(core: AdministeredCore, topic: string, partitions: number): void {
-  refusing(() => core.catalog.setPartitions(TopicName.parse(topic), partitions));
+  withBrokerErrors(() => core.catalog.setPartitions(TopicName.parse(topic), partitions));
 }
 
 /** Deletes a topic and its data, and disconnects its clients. @throws BrokerError NOT_FOUND */
 export function deleteTopic(core: AdministeredCore, topic: string): void {
-  refusing(() => {
+  withBrokerErrors(() => {
     const name = TopicName.parse(topic);
     for (const each of existing(core, name)) core.topics.delete(each, true);
     if (core.catalog.partitions(name) !== undefined) core.catalog.deletePartitions(name);
@@ -41,7 +41,7 @@ export function deleteTopic(core: AdministeredCore, topic: string): void {
 
 /** Returns the last message id. @throws BrokerError NOT_FOUND, or NOT_ALLOWED for a partitioned topic */
 export function terminateTopic(core: AdministeredCore, topic: string): MessageId {
-  return refusing(() => {
+  return withBrokerErrors(() => {
     const name = TopicName.parse(topic);
     if (core.catalog.partitions(name) !== undefined) {
       throw new BrokerError("NOT_ALLOWED", `${name.toString()} is partitioned: terminate its partitions one by one`);
@@ -55,7 +55,7 @@ export function terminateTopic(core: AdministeredCore, topic: string): MessageId
 
 /** Unloads a topic or all its partitions, which makes clients reconnect. @throws BrokerError NOT_FOUND */
 export async function unloadTopic(core: AdministeredCore, topic: string): Promise<void> {
-  const names = refusing(() => existing(core, TopicName.parse(topic)));
+  const names = withBrokerErrors(() => existing(core, TopicName.parse(topic)));
   await Promise.all(names.map((each) => core.topics.unload(each)));
 }
 
@@ -72,7 +72,7 @@ function noTopic(name: TopicName): BrokerError {
   return new BrokerError("NOT_FOUND", `topic ${name.toString()} does not exist`);
 }
 
-function refusing<T>(action: () => T): T {
+function withBrokerErrors<T>(action: () => T): T {
   try {
     return action();
   } catch (error) {

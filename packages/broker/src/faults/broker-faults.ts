@@ -3,9 +3,9 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { unloadTopic } from "../core/topic-administration.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { type CommandFault, type IncomingFault, incomingFault, outgoingFault } from "./command-fault.ts";
-import { isTopicMeant } from "./command-subject.ts";
+import { matchesTopic } from "./command-subject.ts";
 import type { IncomingCommand, OutgoingCommand } from "./command-types.ts";
-import type { FaultControl } from "./create-fault-switches.ts";
+import type { FaultControl } from "./create-fault-injector.ts";
 import type { FaultHandle } from "./fault-handle.ts";
 import {
   checkCount,
@@ -65,21 +65,21 @@ export interface BrokerFaults {
 
 export interface FaultsContext {
   readonly core: Pick<BrokerCore, "topics" | "catalog" | "config">;
-  readonly switches: FaultControl;
+  readonly injector: FaultControl;
   readonly connections: () => Iterable<ClientConnection>;
 }
 
-export function createBrokerFaults({ core, switches, connections }: FaultsContext): BrokerFaults {
+export function createBrokerFaults({ core, injector, connections }: FaultsContext): BrokerFaults {
   const loaded = (name: string) => {
-    const meant = parseTopic(name);
-    return [...core.topics.loaded].filter((topic) => isTopicMeant(meant, topic.name));
+    const target = parseTopic(name);
+    return [...core.topics.loaded].filter((topic) => matchesTopic(target, topic.name));
   };
   return {
-    incoming: (type, options = {}) => incomingFault(core, switches, type, options),
-    outgoing: (type, options = {}) => outgoingFault(core, switches, type, options),
+    incoming: (type, options = {}) => incomingFault(core, injector, type, options),
+    outgoing: (type, options = {}) => outgoingFault(core, injector, type, options),
     stall: ({ connection: only, forMs } = {}) => {
       if (forMs !== undefined) checkDelay("forMs", forMs);
-      return switches.stall((connection) => only === undefined || only.id === connection.id, forMs);
+      return injector.stall((connection) => only === undefined || only.id === connection.id, forMs);
     },
     dropConnections: ({ connection: only } = {}) => {
       const dropped = [...connections()].filter(({ id, isOpen }) => isOpen && (only === undefined || only.id === id));
@@ -104,31 +104,31 @@ export function createBrokerFaults({ core, switches, connections }: FaultsContex
     },
     unload: (topic) => unloadTopic(core, topic),
     refuseLookups: ({ error = "ServiceNotReady", ...options } = {}) =>
-      incomingFault(core, switches, "LOOKUP", options).refuse(error),
-    redirectLookups: (to, options = {}) => redirectLookups(core, switches, to, options),
-    clear: () => switches.clear(),
+      incomingFault(core, injector, "LOOKUP", options).refuse(error),
+    redirectLookups: (to, options = {}) => redirectLookups(core, injector, to, options),
+    clear: () => injector.clear(),
   };
 }
 
 /** A lookup response has no topic field, so filtering by topic requires tracking request ids. */
 function redirectLookups(
   core: FaultsContext["core"],
-  switches: FaultControl,
+  injector: FaultControl,
   to: { readonly serviceUrl: string; readonly serviceUrlTls?: string | undefined },
   { times = 1, topic }: LookupFaultOptions,
 ): FaultHandle {
   checkCount("times", times, true);
   const requests = new Set<string>();
-  const noting =
-    topic === undefined ? undefined : noteLookups(switches, matcherOf<"LOOKUP">(core, { topic }), requests);
-  return switches.add({
+  const tracking =
+    topic === undefined ? undefined : trackLookups(injector, matcherOf<"LOOKUP">(core, { topic }), requests);
+  return injector.add({
     description: "redirect lookups",
     direction: "outgoing",
     type: "LOOKUP_RESPONSE",
     nth: 1,
     times,
     matches: (connection, body) => topic === undefined || requests.delete(requestKey(connection, body)),
-    fate: (_connection, body) => {
+    action: (_connection, body) => {
       const redirect: Partial<CommandLookupTopicResponse> = {
         response: LookupType.Redirect,
         brokerServiceUrl: to.serviceUrl,
@@ -141,16 +141,16 @@ function redirectLookups(
       Object.assign(body as CommandLookupTopicResponse, redirect);
       return { kind: "pass" };
     },
-    onEnded: () => noting?.remove(),
+    onEnded: () => tracking?.remove(),
   });
 }
 
-function noteLookups(
-  switches: FaultControl,
+function trackLookups(
+  injector: FaultControl,
   matches: (connection: ClientConnection, body: unknown) => boolean,
   requests: Set<string>,
 ): FaultHandle {
-  return switches.add({
+  return injector.add({
     description: "track lookups to redirect",
     direction: "incoming",
     type: "LOOKUP",
@@ -160,7 +160,7 @@ function noteLookups(
       if (matches(connection, body)) requests.add(requestKey(connection, body));
       return false;
     },
-    fate: () => ({ kind: "pass" }),
+    action: () => ({ kind: "pass" }),
   });
 }
 

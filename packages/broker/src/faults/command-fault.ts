@@ -1,8 +1,9 @@
 import type { CommandType } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { commandsOf, type IncomingCommand, type OutgoingCommand } from "./command-types.ts";
-import type { CommandDirection, FaultControl } from "./create-fault-switches.ts";
+import type { CommandDirection, FaultControl } from "./create-fault-injector.ts";
 import type { FaultHandle } from "./fault-handle.ts";
+import type { FaultAction } from "./fault-injector.ts";
 import {
   checkCount,
   checkDelay,
@@ -12,7 +13,6 @@ import {
   type ServerErrorName,
   serverErrorNumber,
 } from "./fault-options.ts";
-import type { CommandFate } from "./fault-switches.ts";
 
 /** Faults for incoming or outgoing commands. Call one of these methods to activate the fault. */
 export interface CommandFault {
@@ -39,11 +39,11 @@ export interface IncomingFault extends CommandFault {
 /** @throws BrokerError INVALID_OPTIONS */
 export function incomingFault<T extends IncomingCommand>(
   core: Pick<BrokerCore, "topics">,
-  switches: FaultControl,
+  injector: FaultControl,
   type: T,
   options: FaultOptions<T>,
 ): IncomingFault {
-  const add = adder(core, switches, "incoming", type, options);
+  const add = adder(core, injector, "incoming", type, options);
   return {
     ...commandFault(add),
     refuse: (error, message = "refused by an injected fault") =>
@@ -54,14 +54,14 @@ export function incomingFault<T extends IncomingCommand>(
 /** @throws BrokerError INVALID_OPTIONS */
 export function outgoingFault<T extends OutgoingCommand>(
   core: Pick<BrokerCore, "topics">,
-  switches: FaultControl,
+  injector: FaultControl,
   type: T,
   options: FaultOptions<T>,
 ): CommandFault {
-  return commandFault(adder(core, switches, "outgoing", type, options));
+  return commandFault(adder(core, injector, "outgoing", type, options));
 }
 
-function commandFault(add: (fate: CommandFate) => FaultHandle): CommandFault {
+function commandFault(add: (action: FaultAction) => FaultHandle): CommandFault {
   return {
     swallow: () => add({ kind: "swallow" }),
     delay: (ms) => add({ kind: "delay", ms: checkDelay("delay", ms) }),
@@ -77,17 +77,17 @@ function commandFault(add: (fate: CommandFate) => FaultHandle): CommandFault {
 
 function adder<T extends CommandType>(
   core: Pick<BrokerCore, "topics">,
-  switches: FaultControl,
+  injector: FaultControl,
   direction: CommandDirection,
   type: T,
   options: FaultOptions<T>,
-): (fate: CommandFate) => FaultHandle {
+): (action: FaultAction) => FaultHandle {
   checkName(`${direction} command`, type, commandsOf(direction));
   const nth = checkCount("nth", options.nth ?? 1, false);
   const times = checkCount("times", options.times ?? 1, true);
   const matches = matcherOf(core, options);
-  return (fate) => {
-    const description = `${fate.kind} ${direction} ${type}`;
-    return switches.add({ description, direction, type, nth, times, matches, fate: () => fate });
+  return (action) => {
+    const description = `${action.kind} ${direction} ${type}`;
+    return injector.add({ description, direction, type, nth, times, matches, action: () => action });
   };
 }

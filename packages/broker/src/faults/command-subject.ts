@@ -48,8 +48,8 @@ export function subjectOf(
 }
 
 /** A partitioned topic's name also matches its partitions. */
-export function isTopicMeant(meant: TopicName, topic: TopicName): boolean {
-  return topic.equals(meant) || topic.partitionedTopic.equals(meant);
+export function matchesTopic(target: TopicName, topic: TopicName): boolean {
+  return topic.equals(target) || topic.partitionedTopic.equals(target);
 }
 
 function producerOf(topic: Topic, connection: ClientConnection, fields: SubjectFields): CommandSubject | undefined {

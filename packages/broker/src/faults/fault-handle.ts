@@ -58,7 +58,7 @@ export class CountingFaultHandle implements FaultHandle {
   }
 
   /** Records a hit and removes the fault once it reaches `times`. */
-  strike(times: number): void {
+  recordHit(times: number): void {
     this.#hits++;
     for (const waiter of this.#waiters) {
       if (this.#hits < waiter.count) continue;

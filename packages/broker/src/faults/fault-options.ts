@@ -3,7 +3,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
 import { nearestName } from "../options/nearest-name.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
-import { isTopicMeant, subjectOf } from "./command-subject.ts";
+import { matchesTopic, subjectOf } from "./command-subject.ts";
 
 /** Selects the commands that a fault affects. A command must match every filter. */
 export interface FaultOptions<T extends CommandType = CommandType> {
@@ -62,12 +62,12 @@ export function matcherOf<T extends CommandType>(
 ): (connection: ClientConnection, body: unknown) => boolean {
   const { producerName, subscription, consumerName, connection: only, where } = options;
   const topic = options.topic === undefined ? undefined : parseTopic(options.topic);
-  const asksForSubject = [topic, producerName, subscription, consumerName].some((wanted) => wanted !== undefined);
+  const filtersBySubject = [topic, producerName, subscription, consumerName].some((wanted) => wanted !== undefined);
   return (connection, body) => {
     if (only !== undefined && only.id !== connection.id) return false;
-    if (asksForSubject) {
+    if (filtersBySubject) {
       const subject = subjectOf(core, connection, body);
-      if (topic !== undefined && (subject.topic === undefined || !isTopicMeant(topic, subject.topic))) return false;
+      if (topic !== undefined && (subject.topic === undefined || !matchesTopic(topic, subject.topic))) return false;
       if (producerName !== undefined && producerName !== subject.producerName) return false;
       if (subscription !== undefined && subscription !== subject.subscription) return false;
       if (consumerName !== undefined && consumerName !== subject.consumerName) return false;

@@ -7,7 +7,7 @@ export function onCloseConsumer({ consumers, connection }: Session, body: Comman
   const slot = consumers.get(consumerId);
   if (slot !== undefined) {
     consumers.remove(consumerId, slot);
-    if (slot.open === undefined) slot.endedBy = "client";
+    if (slot.open === undefined) slot.closedBy = "client";
     else slot.open.consumer.close();
   }
   connection.send("SUCCESS", { requestId });

@@ -11,6 +11,6 @@ export function onCloseProducer({ producers, connection }: Session, body: Comman
     slot.producer.close(answer);
     return;
   }
-  if (slot !== undefined) slot.endedBy = "client";
+  if (slot !== undefined) slot.closedBy = "client";
   answer();
 }

@@ -29,7 +29,7 @@ export function onConnect(session: Session, body: CommandConnect): Promise<void>
     accept(session, body, principal);
     return undefined;
   }
-  return principal.then((proven) => accept(session, body, proven));
+  return principal.then((verified) => accept(session, body, verified));
 }
 
 /**

@@ -12,7 +12,7 @@ export interface ConsumerSlot {
   /** Undefined while the consumer is being created. */
   open: OpenConsumer | undefined;
   /** Set if the consumer was closed during creation. */
-  endedBy: "client" | "broker" | undefined;
+  closedBy: "client" | "broker" | undefined;
 }
 
 export class ConsumerSlots {
@@ -33,7 +33,7 @@ export class ConsumerSlots {
 
   /** Reserves an unused id while its consumer is being created. */
   reserve(consumerId: Int64): ConsumerSlot {
-    const slot: ConsumerSlot = { open: undefined, endedBy: undefined };
+    const slot: ConsumerSlot = { open: undefined, closedBy: undefined };
     this.#slots.set(consumerId, slot);
     return slot;
   }
@@ -47,7 +47,7 @@ export class ConsumerSlots {
   onClosedByBroker(consumerId: Int64): void {
     const slot = this.#slots.get(consumerId);
     if (slot === undefined) return;
-    if (slot.open === undefined) slot.endedBy ??= "broker";
+    if (slot.open === undefined) slot.closedBy ??= "broker";
     this.#slots.delete(consumerId);
   }
 
@@ -55,7 +55,7 @@ export class ConsumerSlots {
   clear(): AttachedConsumer[] {
     const consumers: AttachedConsumer[] = [];
     for (const slot of this.#slots.values()) {
-      if (slot.open === undefined) slot.endedBy ??= "client";
+      if (slot.open === undefined) slot.closedBy ??= "client";
       else consumers.push(slot.open.consumer);
     }
     this.#slots.clear();

@@ -83,13 +83,13 @@ export function dispatch(session: Session, command: Command, payload: Buffer | u
       return;
     }
     const pending = handler(session, command.body);
-    if (pending !== undefined) pending.catch((error: unknown) => answerError(session, command, error));
+    if (pending !== undefined) pending.catch((error: unknown) => respondWithError(session, command, error));
   } catch (error) {
-    answerError(session, command, error);
+    respondWithError(session, command, error);
   }
 }
 
-function answerError(session: Session, command: Command, error: unknown): void {
+function respondWithError(session: Session, command: Command, error: unknown): void {
   let failure = toServerFailure(error);
   if (failure === undefined) {
     session.core.logger.error("a command failed", { command: command.type, error });

@@ -7,7 +7,7 @@ export interface ProducerSlot {
   /** Undefined while the producer is being created. */
   producer: AttachedProducer | undefined;
   /** Set if the producer was closed during creation. */
-  endedBy: "client" | "broker" | undefined;
+  closedBy: "client" | "broker" | undefined;
   pendingPublishes: number;
 }
 
@@ -42,7 +42,7 @@ export class ProducerSlots {
   }
 
   /** Whether reading can resume. */
-  get hasRoom(): boolean {
+  get canResume(): boolean {
     return this.#pending <= this.#limits.maxPending / 2 && this.#pendingBytes < this.#limits.maxPendingBytes;
   }
 
@@ -52,7 +52,7 @@ export class ProducerSlots {
 
   /** Reserves an unused id while its producer is being created. */
   reserve(producerId: Int64): ProducerSlot {
-    const slot: ProducerSlot = { producer: undefined, endedBy: undefined, pendingPublishes: 0 };
+    const slot: ProducerSlot = { producer: undefined, closedBy: undefined, pendingPublishes: 0 };
     this.#slots.set(producerId, slot);
     this.#recentlyClosed.delete(producerId);
     return slot;
@@ -70,7 +70,7 @@ export class ProducerSlots {
   onClosedByBroker(producerId: Int64): void {
     const slot = this.#slots.get(producerId);
     if (slot === undefined) return;
-    if (slot.producer === undefined) slot.endedBy ??= "broker";
+    if (slot.producer === undefined) slot.closedBy ??= "broker";
     this.remove(producerId, slot);
     const now = monotonicNow();
     for (const [id, until] of this.#recentlyClosed) {
@@ -105,7 +105,7 @@ export class ProducerSlots {
   clear(): AttachedProducer[] {
     const producers: AttachedProducer[] = [];
     for (const slot of this.#slots.values()) {
-      if (slot.producer === undefined) slot.endedBy ??= "client";
+      if (slot.producer === undefined) slot.closedBy ??= "client";
       else producers.push(slot.producer);
     }
     this.#slots.clear();

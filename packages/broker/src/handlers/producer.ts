@@ -31,7 +31,7 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
     // The producer was fenced, so treat this as a new request.
     producers.remove(body.producerId, present);
   } else if (present !== undefined) {
-    answerAgain(session, body, present);
+    respondToRetry(session, body, present);
     return;
   }
   checkOwned(session, topicName);
@@ -46,12 +46,12 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
   } catch (error) {
     producers.remove(body.producerId, slot);
     // The client has closed the producer and no longer expects a response.
-    if (slot.endedBy === "client") return;
+    if (slot.closedBy === "client") return;
     throw error;
   }
-  if (slot.endedBy !== undefined) {
+  if (slot.closedBy !== undefined) {
     producer.close();
-    if (slot.endedBy === "client") return;
+    if (slot.closedBy === "client") return;
     throw new ServerFailure(ServerError.ServiceNotReady, "The producer was closed while it was being created");
   }
   slot.producer = producer;
@@ -93,11 +93,11 @@ function accessModeOf({ producerAccessMode }: CommandProducer): AccessMode {
 }
 
 /** Answers a retried request with the existing producer, but without its last sequence id. */
-function answerAgain(session: Session, body: CommandProducer, { producer }: ProducerSlot): void {
+function respondToRetry(session: Session, body: CommandProducer, { producer }: ProducerSlot): void {
   if (producer === undefined || !producer.isReady) {
     throw new ServerFailure(ServerError.ServiceNotReady, "Producer is already present on the connection");
   }
-  producer.onAskedAgain();
+  producer.onRequestRepeated();
   session.connection.send("PRODUCER_SUCCESS", {
     requestId: body.requestId,
     producerName: producer.producerName,

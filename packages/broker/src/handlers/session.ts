@@ -13,7 +13,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
 import { type Connection, ReadHold } from "../server/connection.ts";
 import type { ConnectionListener } from "../server/connection-listener.ts";
-import { refusalOf } from "../server/refusals.ts";
+import { errorResponseFor } from "../server/error-responses.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import { ConsumerSlots } from "./consumer-slots.ts";
 import { dispatch } from "./dispatch.ts";
@@ -103,7 +103,7 @@ export class Session implements ConnectionListener {
   }
 
   refuse(command: Command, failure: ServerFailure): void {
-    const answer = refusalOf(command.type, command.body, failure);
+    const answer = errorResponseFor(command.type, command.body, failure);
     if (answer !== undefined) this.connection.send(answer.type, answer.body);
     const isHandshake = command.type === "CONNECT" || command.type === "AUTH_RESPONSE";
     if (isHandshake) this.connection.close(`refused: ${failure.message}`);
@@ -112,19 +112,19 @@ export class Session implements ConnectionListener {
   onSending<T extends CommandType>(type: T, body: CommandBodies[T]): boolean {
     if (type === "SEND_RECEIPT" || type === "SEND_ERROR") {
       this.producers.onAnswered((body as CommandSendReceipt).producerId);
-      this.#readOn();
+      this.#resumeReading();
       return true;
     }
     const version = this.connection.protocolVersion;
     if (type === "CLOSE_PRODUCER") {
       this.producers.onClosedByBroker((body as CommandCloseProducer).producerId);
       // Its pending publishes will never be answered, so they no longer count against the limit.
-      this.#readOn();
-      return this.#knowsClose(version);
+      this.#resumeReading();
+      return this.#checkSupportsClose(version);
     }
     if (type === "CLOSE_CONSUMER") {
       this.consumers.onClosedByBroker((body as CommandCloseConsumer).consumerId);
-      return this.#knowsClose(version);
+      return this.#checkSupportsClose(version);
     }
     if (type === "ACTIVE_CONSUMER_CHANGE") return version >= ACTIVE_CONSUMER_VERSION;
     return type !== "REACHED_END_OF_TOPIC" || version >= END_OF_TOPIC_VERSION;
@@ -132,27 +132,27 @@ export class Session implements ConnectionListener {
 
   onClosed(): void {
     this.transitionTo({ kind: "closed" });
-    const endings = [
+    const cleanups = [
       ...this.watchers.values(),
       ...this.producers.clear().map((producer) => () => producer.close()),
       ...this.consumers.clear().map((consumer) => () => consumer.close()),
     ];
     this.watchers.clear();
-    for (const end of endings) {
+    for (const cleanup of cleanups) {
       try {
-        end();
+        cleanup();
       } catch (error) {
         this.core.logger.error("failed to clean up a closed connection", { error });
       }
     }
   }
 
-  #readOn(): void {
-    if (this.producers.hasRoom) this.connection.release(ReadHold.PUBLISHES);
+  #resumeReading(): void {
+    if (this.producers.canResume) this.connection.release(ReadHold.PUBLISHES);
   }
 
   /** Old clients do not support CLOSE_PRODUCER or CLOSE_CONSUMER, so disconnect them to force a reconnect. */
-  #knowsClose(version: number): boolean {
+  #checkSupportsClose(version: number): boolean {
     if (version >= CLOSE_VERSION) return true;
     this.connection.close("the client's protocol version does not support CLOSE_PRODUCER or CLOSE_CONSUMER");
     return false;

@@ -63,12 +63,12 @@ async function attach(
     consumer = await topic.subscribe(requestOf(session, body));
   } catch (error) {
     session.consumers.remove(body.consumerId, slot);
-    if (slot.endedBy === "client") return false;
+    if (slot.closedBy === "client") return false;
     throw error;
   }
-  if (slot.endedBy !== undefined) {
+  if (slot.closedBy !== undefined) {
     consumer.close();
-    if (slot.endedBy === "client") return false;
+    if (slot.closedBy === "client") return false;
     throw new ServerFailure(ServerError.ServiceNotReady, "The consumer was closed while it was being created");
   }
   slot.open = { consumer, topic };

@@ -23,10 +23,10 @@ export function onWatchTopicList(session: Session, body: CommandWatchTopicList):
     if (watchers.size >= MAX_WATCHERS) {
       throw new ServerFailure(ServerError.NotAllowedError, "This connection has too many topic list watchers");
     }
-    const isMeant = (topic: string): boolean =>
+    const isWatched = (topic: string): boolean =>
       topic.startsWith("persistent://") && isUserTopic(topic) && matches(topic);
     const stop = core.topics.watch(namespace, (created, deleted) => {
-      const newTopics = created.filter((topic) => isMeant(topic) && !topics.has(topic));
+      const newTopics = created.filter((topic) => isWatched(topic) && !topics.has(topic));
       const deletedTopics = deleted.filter((topic) => topics.has(topic));
       if (newTopics.length + deletedTopics.length === 0) return;
       for (const topic of newTopics) topics.add(topic);

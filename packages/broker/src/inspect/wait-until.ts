@@ -9,7 +9,7 @@ export interface WaitOptions {
 }
 
 // Short enough not to slow tests down, long enough to keep many concurrent waits cheap.
-const LOOK_AGAIN_MS = 2;
+const POLL_INTERVAL_MS = 2;
 
 /**
  * Polls until the function returns a defined value.
@@ -18,18 +18,18 @@ const LOOK_AGAIN_MS = 2;
  * @throws BrokerError TIMEOUT, or the signal's reason
  */
 export async function waitUntil<T>(
-  look: () => T | undefined | Promise<T | undefined>,
+  poll: () => T | undefined | Promise<T | undefined>,
   describe: () => string,
   { timeoutMs = 5000, signal }: WaitOptions = {},
 ): Promise<T> {
   const deadline = monotonicNow() + timeoutMs;
   for (;;) {
     signal?.throwIfAborted();
-    const found = await look();
+    const found = await poll();
     if (found !== undefined) return found;
     if (monotonicNow() >= deadline) {
       throw new BrokerError("TIMEOUT", `timed out after ${timeoutMs} ms waiting for ${describe()}`);
     }
-    await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

@@ -8,7 +8,7 @@ export interface NumberRule<D = number> {
   readonly max?: number;
 }
 
-const LONGEST_SHOWN = 60;
+const MAX_SHOWN_LENGTH = 60;
 // Options whose values must not appear in error messages.
 const SECRET = /auth|token|passw|passphrase|secret|credential|key/i;
 
@@ -65,14 +65,14 @@ export class OptionReader {
     return this.value(name, fallback, (value): value is boolean => typeof value === "boolean", "true or false");
   }
 
-  text<D>(name: string, fallback: D): string | D {
-    const isText = (value: unknown): value is string => typeof value === "string" && value !== "";
-    return this.value(name, fallback, isText, "a non-empty string");
+  string<D>(name: string, fallback: D): string | D {
+    const isString = (value: unknown): value is string => typeof value === "string" && value !== "";
+    return this.value(name, fallback, isString, "a non-empty string");
   }
 
-  oneOf<T extends string>(name: string, words: readonly T[], fallback: T): T {
-    const isWord = (value: unknown): value is T => words.some((word) => word === value);
-    return this.value(name, fallback, isWord, words.map((word) => JSON.stringify(word)).join(" or "));
+  oneOf<T extends string>(name: string, choices: readonly T[], fallback: T): T {
+    const isChoice = (value: unknown): value is T => choices.some((choice) => choice === value);
+    return this.value(name, fallback, isChoice, choices.map((choice) => JSON.stringify(choice)).join(" or "));
   }
 
   /** Returns a reader for a nested object, if present. Call its `finish` before the root reader's. */
@@ -112,7 +112,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Formats a value for an error message without revealing the contents of objects. */
 function show(value: unknown): string {
   if (typeof value === "string") {
-    return JSON.stringify(value.length > LONGEST_SHOWN ? `${value.slice(0, LONGEST_SHOWN)}…` : value);
+    return JSON.stringify(value.length > MAX_SHOWN_LENGTH ? `${value.slice(0, MAX_SHOWN_LENGTH)}…` : value);
   }
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function" || typeof value === "symbol") return `a ${typeof value}`;

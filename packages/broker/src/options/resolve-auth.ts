@@ -37,8 +37,8 @@ function readToken(token: OptionReader | undefined): TokenAuthenticationOptions 
   const resolved: TokenAuthenticationOptions = {
     secretKey: token.value("secretKey", undefined, isPem, "bytes or a base64 string"),
     publicKey: token.value("publicKey", undefined, isPem, "a PEM string or DER bytes"),
-    roleClaim: token.text("roleClaim", "sub"),
-    audience: token.text("audience", undefined),
+    roleClaim: token.string("roleClaim", "sub"),
+    audience: token.string("audience", undefined),
   };
   if (!token.has("secretKey") && !token.has("publicKey"))
     token.problem("secretKey", "is required unless publicKey is set");

@@ -39,14 +39,14 @@ export interface ResolvedBrokerOptions {
 }
 
 const DEFAULT_MEMORY_BYTES = 512 * 1024 * 1024;
-const LEAST_MEMORY_BYTES = 1024 * 1024;
+const MIN_MEMORY_BYTES = 1024 * 1024;
 const WILDCARDS: ReadonlySet<string> = new Set(["0.0.0.0", "::", "[::]"]);
 
 /** Applies defaults. @throws BrokerError INVALID_OPTIONS listing every invalid option */
 export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
   const options = new OptionReader(given);
   const host = readHost(options, "host", "127.0.0.1");
-  const dataDir = options.text("dataDir", undefined);
+  const dataDir = options.string("dataDir", undefined);
   const defaultBytes = dataDir === undefined ? DEFAULT_MEMORY_BYTES : Number.POSITIVE_INFINITY;
   const tls = readTls(options.nested("tls"));
   const resolved: ResolvedBrokerOptions = {
@@ -62,7 +62,7 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     webSocket: readWebSocket(options.nested("webSocket")),
     dataDir,
     fsync: options.boolean("fsync", true),
-    maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: LEAST_MEMORY_BYTES }),
+    maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: MIN_MEMORY_BYTES }),
     clock: options.value("clock", systemClock, isClock, "an object with now, setTimeout and clearTimeout"),
     logger: readLogger(options),
     config: resolveConfig(options.nested("config")),
@@ -79,10 +79,10 @@ function readPort(options: OptionReader, name: string): number {
   return options.integer(name, { default: 0, min: 0, max: 65_535 });
 }
 
-function readHost(options: OptionReader, name: string, byDefault: string): string {
+function readHost(options: OptionReader, name: string, defaultValue: string): string {
   const isHost = (value: unknown): value is string =>
     typeof value === "string" && (isIP(value) !== 0 || /^[\w.-]+$/.test(value));
-  return options.value(name, byDefault, isHost, "a host name or IP address without a scheme or port");
+  return options.value(name, defaultValue, isHost, "a host name or IP address without a scheme or port");
 }
 
 function readWebSocket(options: OptionReader | undefined): BrokerWebSocketOptions | undefined {

@@ -89,9 +89,9 @@ function checkJson(existing: readonly SchemaInfo[], schema: SchemaInfo, strategy
   if (isNowAvro || old === undefined) return;
   const next = legacyJsonSchemaId(schema.schemaData);
   if (next === undefined) throw incompatible("Unknown schema format");
-  const former = wasAvro ? undefined : legacyJsonSchemaId(old.schemaData);
+  const previous = wasAvro ? undefined : legacyJsonSchemaId(old.schemaData);
   // An existing schema without an id is incompatible with everything.
-  if (former !== undefined && (former.id === undefined || former.id !== next.id)) {
+  if (previous !== undefined && (previous.id === undefined || previous.id !== next.id)) {
     throw incompatible(`Incompatible Schema from ${schemaText(old)} + to ${schemaText(schema)}`);
   }
 }
@@ -118,10 +118,10 @@ function checkProtobufNative(
     if (strategy === "ALWAYS_INCOMPATIBLE" || strategy === "UNDEFINED") {
       throw incompatible("Unknown SchemaCompatibilityStrategy.");
     }
-    const former = rootMessageOf(old.schemaData);
-    if (former !== next) {
+    const previous = rootMessageOf(old.schemaData);
+    if (previous !== next) {
       throw incompatible(
-        `Protobuf root message change is not allowed under the '${strategy}' strategy. Original message name: '${former}', new message name: '${next}'.`,
+        `Protobuf root message change is not allowed under the '${strategy}' strategy. Original message name: '${previous}', new message name: '${next}'.`,
       );
     }
   }
@@ -134,8 +134,8 @@ function checkKeyValue(
 ): void {
   if (strategy === "ALWAYS_COMPATIBLE") return;
   const next = keyValueOf(schema);
-  const former = existing.map(keyValueOf);
-  for (const { key, value } of former) {
+  const previous = existing.map(keyValueOf);
+  for (const { key, value } of previous) {
     if (key.type !== next.key.type || value.type !== next.value.type) {
       throw incompatible(
         `Key schemas or Value schemas are different schema type, from key schema type is ${nameOf(key)} and to key schema is ${nameOf(next.key)}, from value schema is ${nameOf(value)} and to value schema is ${nameOf(next.value)}`,
@@ -143,7 +143,7 @@ function checkKeyValue(
     }
   }
   // Pulsar passes the key and value schemas newest first, so non-transitive strategies check the oldest one.
-  const halves = former.toReversed();
+  const halves = previous.toReversed();
   checkCompatible(
     halves.map(({ key }) => key),
     next.key,

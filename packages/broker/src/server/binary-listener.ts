@@ -9,8 +9,8 @@ import type { AdvertisedListener } from "../options/broker-options.ts";
 import { clearTimeout, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
 import { Connection } from "./connection.ts";
+import { NO_REQUEST_ID } from "./error-responses.ts";
 import { peerAddress } from "./peer-address.ts";
-import { NO_REQUEST_ID } from "./refusals.ts";
 
 /** Extra sockets allowed above the connection limit, for TLS handshakes and clients being rejected. */
 const SPARE_SOCKETS = 1000;

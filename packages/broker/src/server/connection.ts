@@ -16,7 +16,8 @@ import type { Entry } from "../storage/entry.ts";
 import { clearTimeout, nextTick, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
 import type { AcceptedClient, ConnectionListener } from "./connection-listener.ts";
-import { FaultLane } from "./fault-lane.ts";
+import { errorResponseFor } from "./error-responses.ts";
+import { FaultFilter } from "./fault-filter.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import {
   corruptedBytes,
@@ -26,7 +27,6 @@ import {
   visibleEntryBytes,
 } from "./message-bytes.ts";
 import { peerAddress } from "./peer-address.ts";
-import { refusalOf } from "./refusals.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 /** Frame size limit until the client has authenticated. */
@@ -66,8 +66,8 @@ export class Connection implements ClientConnection {
   readonly #decoder: FrameDecoder;
   readonly #queue: WriteQueue;
   readonly #keepAlive: KeepAlive;
-  readonly #incoming: FaultLane;
-  readonly #outgoing: FaultLane;
+  readonly #incoming: FaultFilter;
+  readonly #outgoing: FaultFilter;
   readonly #outputLimitBytes: number;
   #listener: ConnectionListener | undefined;
   #client: AcceptedClient | undefined;
@@ -91,14 +91,14 @@ export class Connection implements ClientConnection {
     this.#queue = new WriteQueue(socket, config.writeHighWaterMarkBytes, this.#onWritten);
     // Dispatch can exceed the high-water mark by one message. Anything beyond that is responses.
     this.#outputLimitBytes = 2 * config.writeHighWaterMarkBytes + config.maxMessageSizeBytes + FRAME_OVERHEAD_BYTES;
-    this.#incoming = new FaultLane(clock);
-    this.#outgoing = new FaultLane(clock);
+    this.#incoming = new FaultFilter(clock);
+    this.#outgoing = new FaultFilter(clock);
     this.#handshakeTimer = setTimeout(() => this.close("the handshake timed out"), options.handshakeTimeoutMs).unref();
     this.#keepAlive = new KeepAlive({
       intervalMs: config.keepAliveIntervalMs,
       checkTimeoutMs: options.livenessCheckTimeoutMs,
       sendPing: () => this.send("PING", {}),
-      isExcused: () => (this.#holds & (ReadHold.PUBLISHES | ReadHold.STALL)) !== 0,
+      isReadPaused: () => (this.#holds & (ReadHold.PUBLISHES | ReadHold.STALL)) !== 0,
       onDead: (reason) => this.close(reason),
     });
   }
@@ -157,7 +157,7 @@ export class Connection implements ClientConnection {
 
   send<T extends CommandType>(type: T, body: CommandBodies[T]): void {
     if (!this.#isOpen || this.#listener?.onSending(type, body) === false) return;
-    if (this.#core.faults.isArmed || this.#outgoing.isHolding) this.#sendDisturbed(type, body);
+    if (this.#core.faults.isArmed || this.#outgoing.isHolding) this.#sendWithFaults(type, body);
     else this.#push(type, body);
   }
 
@@ -240,37 +240,37 @@ export class Connection implements ClientConnection {
     const payload = commandEnd < end ? buffer.subarray(commandEnd, end) : undefined;
     this.#keepAlive.onFrame();
     if (this.#holds !== 0 || this.#isResuming) this.#deferred.push({ command, payload });
-    else this.#take(command, payload);
+    else this.#receive(command, payload);
   };
 
-  #take(command: Command, payload: Buffer | undefined): void {
-    if (this.#core.faults.isArmed || this.#incoming.isHolding) this.#takeDisturbed(command, payload);
-    else this.#act(command, payload);
+  #receive(command: Command, payload: Buffer | undefined): void {
+    if (this.#core.faults.isArmed || this.#incoming.isHolding) this.#receiveWithFaults(command, payload);
+    else this.#handle(command, payload);
   }
 
-  #act(command: Command, payload: Buffer | undefined): void {
+  #handle(command: Command, payload: Buffer | undefined): void {
     if (command.type === "PING") this.send("PONG", {});
     else if (command.type !== "PONG") this.#listener?.onCommand(command, payload);
   }
 
-  #takeDisturbed(command: Command, payload: Buffer | undefined): void {
+  #receiveWithFaults(command: Command, payload: Buffer | undefined): void {
     this.#incoming.apply(this.#core.faults.incoming(this, command.type, command.body), {
       deliver: (corrupt) => {
         if (!this.#isOpen) return;
         const isCorrupt = corrupt !== undefined && payload !== undefined;
-        this.#act(command, isCorrupt ? corruptedBytes(payload, corrupt) : payload);
+        this.#handle(command, isCorrupt ? corruptedBytes(payload, corrupt) : payload);
       },
       refuse: (failure) => this.#listener?.refuse(command, failure),
       closeConnection: () => this.abort("closed by an injected fault"),
     });
   }
 
-  #sendDisturbed<T extends CommandType>(type: T, body: CommandBodies[T]): void {
+  #sendWithFaults<T extends CommandType>(type: T, body: CommandBodies[T]): void {
     this.#checkStall();
     this.#outgoing.apply(this.#core.faults.outgoing(this, type, body), {
       deliver: () => this.#push(type, body),
       refuse: (failure) => {
-        const answer = refusalOf(type, body, failure);
+        const answer = errorResponseFor(type, body, failure);
         if (answer !== undefined) this.#push(answer.type, answer.body);
       },
       closeConnection: () => this.abort("closed by an injected fault"),
@@ -291,7 +291,7 @@ export class Connection implements ClientConnection {
     let next = 0;
     for (; next < this.#deferred.length && this.#holds === 0 && this.#isOpen; next++) {
       const deferred = this.#deferred[next];
-      if (deferred !== undefined) this.#take(deferred.command, deferred.payload);
+      if (deferred !== undefined) this.#receive(deferred.command, deferred.payload);
     }
     this.#isResuming = false;
     this.#deferred = this.#deferred.slice(next);

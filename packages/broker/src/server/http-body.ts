@@ -4,11 +4,11 @@ import { clearTimeout, setTimeout } from "../util/timers.ts";
 /** Large enough for a schema, the largest legitimate body. */
 export const MAX_HTTP_BODY_BYTES: number = 4 * 1024 * 1024;
 
-/** `gone` means that the client disconnected before sending the whole body. */
+/** `aborted` means that the client disconnected before sending the whole body. */
 export type HttpBody =
-  | { readonly kind: "whole"; readonly body: Buffer }
+  | { readonly kind: "complete"; readonly body: Buffer }
   | { readonly kind: "too-large" }
-  | { readonly kind: "gone" };
+  | { readonly kind: "aborted" };
 
 /** How long to drain an oversized body so that the client can receive the response. */
 const LINGER_MS = 1000;
@@ -34,9 +34,9 @@ export function readHttpBody(request: IncomingMessage, maxBytes: number = MAX_HT
       else onTooLarge();
     });
     request.on("end", () =>
-      settle(linger === undefined ? { kind: "whole", body: Buffer.concat(chunks, size) } : { kind: "too-large" }),
+      settle(linger === undefined ? { kind: "complete", body: Buffer.concat(chunks, size) } : { kind: "too-large" }),
     );
-    request.on("error", () => settle({ kind: "gone" }));
-    request.on("close", () => settle({ kind: "gone" }));
+    request.on("error", () => settle({ kind: "aborted" }));
+    request.on("close", () => settle({ kind: "aborted" }));
   });
 }

@@ -58,7 +58,9 @@ export async function startHttpListener(core: BrokerCore, options: HttpListenerO
     });
   });
   server.maxConnections = core.config.maxConnections;
-  server.on("clientError", (error: NodeJS.ErrnoException, socket: Duplex) => refuseGarbage(core, error, socket));
+  server.on("clientError", (error: NodeJS.ErrnoException, socket: Duplex) =>
+    rejectMalformedRequest(core, error, socket),
+  );
   server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) =>
     upgrades.onUpgrade(request, socket, head),
   );
@@ -137,7 +139,7 @@ async function answer(
   // The client can disconnect at any time, which needs no handling here.
   response.on("error", () => {});
   const read = await readHttpBody(request);
-  if (read.kind === "gone") return;
+  if (read.kind === "aborted") return;
   if (read.kind === "too-large") {
     response.writeHead(413, { "content-type": "application/json", connection: "close" });
     response.end('{"reason":"HTTP 413 Request Entity Too Large"}', () => request.destroy());
@@ -164,7 +166,7 @@ async function answer(
   else response.end(body);
 }
 
-function refuseGarbage({ logger }: BrokerCore, error: NodeJS.ErrnoException, socket: Duplex): void {
+function rejectMalformedRequest({ logger }: BrokerCore, error: NodeJS.ErrnoException, socket: Duplex): void {
   logger.debug("Received a malformed HTTP request", { error: error.message });
   if (!socket.writable || error.code === "ECONNRESET") {
     socket.destroy();

@@ -6,7 +6,7 @@ export interface KeepAliveOptions {
   readonly checkTimeoutMs: number;
   readonly sendPing: () => void;
   /** Whether the broker has paused reading, in which case silence does not mean that the client is dead. */
-  readonly isExcused: () => boolean;
+  readonly isReadPaused: () => boolean;
   readonly onDead: (reason: string) => void;
 }
 
@@ -20,7 +20,7 @@ export class KeepAlive {
   #checkTimer: NodeJS.Timeout | undefined;
   #checks: ((isAlive: boolean) => void)[] = [];
   #isHandshakeDone = false;
-  #isAwaitingLife = false;
+  #isAwaitingPong = false;
 
   /** Starts the timer immediately. */
   constructor(options: KeepAliveOptions) {
@@ -33,7 +33,7 @@ export class KeepAlive {
   }
 
   onFrame(): void {
-    this.#isAwaitingLife = false;
+    this.#isAwaitingPong = false;
     if (this.#checks.length > 0) this.#settleChecks(true);
   }
 
@@ -54,13 +54,13 @@ export class KeepAlive {
   }
 
   readonly #tick = (): void => {
-    if (this.#options.isExcused()) return;
+    if (this.#options.isReadPaused()) return;
     if (!this.#isHandshakeDone) {
       this.#options.onDead("the handshake timed out");
-    } else if (this.#isAwaitingLife) {
+    } else if (this.#isAwaitingPong) {
       this.#options.onDead("the client did not answer a PING");
     } else {
-      this.#isAwaitingLife = true;
+      this.#isAwaitingPong = true;
       this.#options.sendPing();
     }
   };

@@ -53,9 +53,9 @@ export class LedgerChain {
     this.#ledgers.push(ledger);
   }
 
-  remove(isGone: (ledger: ChainLedger) => boolean): void {
+  remove(shouldRemove: (ledger: ChainLedger) => boolean): void {
     this.#ledgers = this.#ledgers.filter((ledger) => {
-      if (!isGone(ledger)) return true;
+      if (!shouldRemove(ledger)) return true;
       this.#sizeBytes -= ledger.sizeBytes;
       return false;
     });

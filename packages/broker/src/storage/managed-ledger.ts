@@ -21,7 +21,7 @@ const MAX_LEDGER_BYTES = 2048 * 1024 * 1024;
 /** Space is reclaimed a ledger at a time, so each ledger is limited to this fraction of the storage. */
 const LEDGERS_PER_STORAGE = 16;
 /** Above this storage usage, trimming also closes the current ledger if it is fully consumed. */
-const PRESSURE_SHARE = 0.75;
+const PRESSURE_RATIO = 0.75;
 
 /**
  * Recovers a topic's ledgers, drops empty ones, and starts a new one unless the topic is terminated.
@@ -80,12 +80,12 @@ class StoredManagedLedger implements ManagedLedger {
   }
 
   append(entry: NewEntry, metadata: MessageMetadata, onStored: OnAppended): Position {
-    if (this.#state !== "open") return this.#refuse(entry, metadata, onStored);
+    if (this.#state !== "open") return this.#rejectAppend(entry, metadata, onStored);
     if (this.#chain.current.failure !== undefined || this.#isFull(this.#chain.current)) this.#rollCurrent();
     const ledger = this.#chain.current;
     const position = { ledgerId: ledger.id, entryId: ledger.appended++ };
     const owned = this.#blocks.own(entry);
-    this.#pending.push({ position, ledger, entry: owned, metadata, onStored, refusal: undefined });
+    this.#pending.push({ position, ledger, entry: owned, metadata, onStored, rejection: undefined });
     this.#core.storage.ledgers.append(ledger.id, position.entryId, owned, ledger.onStored);
     return position;
   }
@@ -151,16 +151,16 @@ class StoredManagedLedger implements ManagedLedger {
     if (this.#state === "open" && this.#shouldRollBeforeTrim(upTo)) this.#rollCurrent();
     const { current } = this.#chain;
     if (this.#chain.all[0] === current) return 0;
-    const gone = new Set<ChainLedger>();
+    const removed = new Set<ChainLedger>();
     let freed = 0;
     for (const ledger of this.#chain.all) {
       if (ledger === current || ledger.confirmed !== ledger.appended) break;
       if (comparePositions({ ledgerId: ledger.id, entryId: ledger.confirmed - 1 }, upTo) > 0) break;
       if (!mayDelete(toLedgerInfo(ledger))) break;
-      gone.add(ledger);
+      removed.add(ledger);
       freed += ledger.sizeBytes;
     }
-    this.#drop(gone);
+    this.#drop(removed);
     return freed;
   }
 
@@ -260,7 +260,7 @@ class StoredManagedLedger implements ManagedLedger {
     if (current.confirmed === 0 || current.appended !== current.confirmed) return false;
     if (this.#isFull(current)) return true;
     const { usedBytes, maxBytes } = this.#core.storage;
-    return usedBytes > maxBytes * PRESSURE_SHARE && comparePositions(this.#lastConfirmed, upTo) <= 0;
+    return usedBytes > maxBytes * PRESSURE_RATIO && comparePositions(this.#lastConfirmed, upTo) <= 0;
   }
 
   #rollCurrent(): void {
@@ -272,12 +272,12 @@ class StoredManagedLedger implements ManagedLedger {
     else this.#save();
   }
 
-  #drop(gone: ReadonlySet<ChainLedger>): void {
-    if (gone.size === 0) return;
-    this.#chain.remove((ledger) => gone.has(ledger));
+  #drop(removed: ReadonlySet<ChainLedger>): void {
+    if (removed.size === 0) return;
+    this.#chain.remove((ledger) => removed.has(ledger));
     // Save the list first. After a crash, an unlisted ledger is just garbage, but a missing one would be a gap.
     this.#save();
-    for (const ledger of gone) {
+    for (const ledger of removed) {
       this.#recent.forget(ledger.id);
       this.#core.storage.ledgers.deleteLedger(ledger.id);
     }
@@ -287,10 +287,10 @@ class StoredManagedLedger implements ManagedLedger {
     this.#core.storage.metadata.put(ledgerListPath(this.name), toLedgerDocument(this.#chain.all, this.#isTerminated));
   }
 
-  #refuse(entry: NewEntry, metadata: MessageMetadata, onStored: OnAppended): Position {
+  #rejectAppend(entry: NewEntry, metadata: MessageMetadata, onStored: OnAppended): Position {
     const position = this.#chain.next(this.#lastConfirmed);
-    const refusal = new BrokerError("ALREADY_CLOSED", `The ledgers of ${this.name} are ${this.#state}`);
-    this.#pending.push({ position, ledger: this.#chain.current, entry, metadata, onStored, refusal });
+    const rejection = new BrokerError("ALREADY_CLOSED", `The ledgers of ${this.name} are ${this.#state}`);
+    this.#pending.push({ position, ledger: this.#chain.current, entry, metadata, onStored, rejection });
     this.#settle();
     return position;
   }
@@ -308,10 +308,10 @@ class StoredManagedLedger implements ManagedLedger {
     let failed: Set<ChainLedger> | undefined;
     for (let item = this.#pending.oldest; item !== undefined; item = this.#pending.oldest) {
       const { ledger, position } = item;
-      if (item.refusal === undefined && position.entryId >= ledger.settled) break;
+      if (item.rejection === undefined && position.entryId >= ledger.settled) break;
       this.#pending.dropOldest();
       const { failure } = ledger;
-      let error = item.refusal;
+      let error = item.rejection;
       if (error === undefined && failure !== undefined && position.entryId >= failure.fromEntryId) {
         error = failure.error;
         failed ??= new Set();
@@ -334,21 +334,21 @@ class StoredManagedLedger implements ManagedLedger {
   }
 
   #afterFailure(failed: ReadonlySet<ChainLedger>): void {
-    const gone = new Set<ChainLedger>();
+    const removed = new Set<ChainLedger>();
     for (const ledger of failed) {
       // If appends are still in flight, this runs again when they complete.
       if (ledger.settled < ledger.appended || ledger.failure === undefined) continue;
       ledger.appended = ledger.confirmed;
       ledger.settled = ledger.confirmed;
       if (ledger !== this.#chain.current) {
-        if (isLeftEmpty(ledger)) gone.add(ledger);
+        if (isLeftEmpty(ledger)) removed.add(ledger);
       } else if (BrokerError.is(ledger.failure.error) && ledger.failure.error.code === "STORAGE_FULL") {
         // Nothing was written, so the ledger is still usable. Rolling over on each rejection would waste space.
         ledger.failure = undefined;
       }
     }
     if (this.#state === "deleted") return;
-    if (gone.size > 0) this.#drop(gone);
+    if (removed.size > 0) this.#drop(removed);
     else this.#save();
   }
 }

@@ -10,7 +10,7 @@ export interface PendingAppend {
   readonly metadata: MessageMetadata;
   readonly onStored: (error: Error | undefined, position: Position) => void;
   /** Set if the append was rejected before reaching the store. It is queued only to keep callbacks in order. */
-  readonly refusal: Error | undefined;
+  readonly rejection: Error | undefined;
 }
 
 const COMPACT_FROM = 1024;

@@ -7,12 +7,12 @@ import type { SubscribeRequest, SubscriptionType, Topic } from "../topic/topic.t
 import { Consumer, type ConsumerOwner } from "./consumer/consumer.ts";
 import { consumerStatsJson } from "./consumer/consumer-stats.ts";
 import { RateMeter } from "./consumer/rate-meter.ts";
+import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "./delivery-totals.ts";
 import { pickActiveConsumer } from "./dispatch/active-consumer.ts";
 import { checkConsumerLimit } from "./dispatch/consumer-limit.ts";
 import type { SubscriptionCore } from "./dispatch/dispatch-source.ts";
 import { assignKeys, createSelector } from "./key-shared/create-selector.ts";
 import type { StickyKeySelector } from "./key-shared/sticky-key-selector.ts";
-import { NOTHING_SENT, type Sent, sentToAll } from "./sent.ts";
 import type { AttachedConsumer, NonPersistentSubscription } from "./subscription.ts";
 import { EMPTY_SUBSCRIPTION_STATS } from "./subscription-stats.ts";
 import { checkSameMode, checkSubscribeRequest, type SharingMode, sharingModeOf } from "./subscription-type.ts";
@@ -46,7 +46,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
   #properties: Readonly<Record<string, string>> = {};
   #lastActiveMs: number;
   #isClosed = false;
-  #sentToFormer: Sent = NOTHING_SENT;
+  #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
   constructor(core: SubscriptionCore, topic: Topic, name: string) {
     this.#core = core;
@@ -72,8 +72,8 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     return this.#lastActiveMs;
   }
 
-  get sent(): Sent {
-    return sentToAll(this.#consumers, this.#sentToFormer);
+  get sent(): DeliveryTotals {
+    return sumDeliveryTotals(this.#consumers, this.#pastTotals);
   }
 
   async addConsumer(request: SubscribeRequest): Promise<AttachedConsumer> {
@@ -145,7 +145,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     consumer.isAttached = false;
     const at = this.#consumers.indexOf(consumer);
     if (at >= 0) this.#consumers.splice(at, 1);
-    this.#sentToFormer = sentToAll([consumer], this.#sentToFormer);
+    this.#pastTotals = sumDeliveryTotals([consumer], this.#pastTotals);
     this.#selector?.remove(consumer);
     this.#lastActiveMs = this.#core.clock.now();
     this.#pick();
@@ -167,7 +167,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
 
   disconnect(): void {
     const consumers = this.#consumers.splice(0);
-    this.#sentToFormer = sentToAll(consumers, this.#sentToFormer);
+    this.#pastTotals = sumDeliveryTotals(consumers, this.#pastTotals);
     for (const consumer of consumers) {
       consumer.isAttached = false;
       this.#selector?.remove(consumer);
@@ -241,7 +241,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     if (this.#mode?.type === "Shared") return this.#nextShared();
     const target =
       this.#mode?.type === "Key_Shared" ? this.#selector?.select(this.#selector.hashOf(entry.metadata)) : this.#active;
-    return target?.canTake === true ? target : undefined;
+    return target?.canReceive === true ? target : undefined;
   }
 
   #nextShared(): Consumer | undefined {
@@ -251,7 +251,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     for (let i = 0; i < consumers.length; i++) {
       const at = (this.#next + i) % consumers.length;
       const consumer = consumers[at] as Consumer;
-      if (!consumer.canTake || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
+      if (!consumer.canReceive || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
       best = consumer;
       bestAt = at;
     }

@@ -10,14 +10,14 @@ import { Consumer, type ConsumerOwner } from "./consumer/consumer.ts";
 import { Cursor, type CursorState } from "./cursor/cursor.ts";
 import { toCursorJson } from "./cursor/cursor-document.ts";
 import { CursorStore, cursorPath } from "./cursor/cursor-store.ts";
+import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "./delivery-totals.ts";
 import { createDispatcher } from "./dispatch/create-dispatcher.ts";
 import type { DispatchHost, SubscriptionCore } from "./dispatch/dispatch-source.ts";
 import type { Dispatcher } from "./dispatch/dispatcher.ts";
 import { toPosition } from "./protocol-positions.ts";
 import { firstPublishedFrom } from "./publish-time.ts";
 import { RecordedPendingAcks } from "./recorded-pending-acks.ts";
-import { NOTHING_SENT, type Sent, sentToAll } from "./sent.ts";
-import type { AttachedConsumer, StatsDemand } from "./subscription.ts";
+import type { AttachedConsumer, StatsOptions } from "./subscription.ts";
 import { persistentInternalStats, persistentStats } from "./subscription-stats.ts";
 import {
   checkSameMode,
@@ -53,7 +53,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   #pendingAcks: RecordedPendingAcks | undefined;
   #isReplicated = false;
   #isClosed = false;
-  #sentToFormer: Sent = NOTHING_SENT;
+  #pastTotals: DeliveryTotals = ZERO_TOTALS;
   readonly #store: CursorStore | undefined;
 
   constructor(
@@ -133,8 +133,8 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     return this.#lastActiveMs;
   }
 
-  get sent(): Sent {
-    return sentToAll(this.consumers, this.#sentToFormer);
+  get sent(): DeliveryTotals {
+    return sumDeliveryTotals(this.consumers, this.#pastTotals);
   }
 
   get pendingAcks(): RecordedPendingAcks | undefined {
@@ -232,8 +232,8 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   }
 
   unsubscribe(consumer: Consumer, force: boolean): void {
-    const isAlone = this.consumers.length === 1 && consumer.isAttached;
-    if (!isAlone && !force) {
+    const isOnlyConsumer = this.consumers.length === 1 && consumer.isAttached;
+    if (!isOnlyConsumer && !force) {
       throw new ServerFailure(ServerError.MetadataError, "Unconnected or shared consumer attempting to unsubscribe");
     }
     this.detach(consumer);
@@ -245,7 +245,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     if (!consumer.isAttached) return;
     consumer.isAttached = false;
     this.#dispatcher?.removeConsumer(consumer);
-    this.#sentToFormer = sentToAll([consumer], this.#sentToFormer);
+    this.#pastTotals = sumDeliveryTotals([consumer], this.#pastTotals);
     if (this.consumers.length === 0) this.#onLastLeft();
   }
 
@@ -323,8 +323,8 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     this.persist();
   }
 
-  stats(demand: StatsDemand = {}): { readonly [key: string]: JsonValue } {
-    return persistentStats(this, demand);
+  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
+    return persistentStats(this, options);
   }
 
   internalStats(): { readonly [key: string]: JsonValue } {
@@ -358,7 +358,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   #disconnectAll(): void {
     const consumers = this.#dispatcher?.removeAll() ?? [];
     for (const consumer of consumers) consumer.isAttached = false;
-    this.#sentToFormer = sentToAll(consumers, this.#sentToFormer);
+    this.#pastTotals = sumDeliveryTotals(consumers, this.#pastTotals);
     for (const consumer of consumers) consumer.sendClose();
     if (consumers.length > 0) this.#lastActiveMs = this.core.clock.now();
   }

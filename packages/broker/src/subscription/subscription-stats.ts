@@ -3,7 +3,7 @@ import type { JsonValue } from "../storage/storage.ts";
 import { consumerStatsJson } from "./consumer/consumer-stats.ts";
 import type { PersistentSubscription } from "./persistent-subscription.ts";
 import { publishTimeOf } from "./publish-time.ts";
-import type { StatsDemand } from "./subscription.ts";
+import type { StatsOptions } from "./subscription.ts";
 
 type JsonObject = { readonly [key: string]: JsonValue };
 
@@ -58,7 +58,7 @@ export const EMPTY_SUBSCRIPTION_STATS: JsonObject = {
 };
 
 /** Returns stats in Pulsar's SubscriptionStats format. */
-export function persistentStats(subscription: PersistentSubscription, demand: StatsDemand): JsonObject {
+export function persistentStats(subscription: PersistentSubscription, options: StatsOptions): JsonObject {
   const { cursor, dispatcher, consumers, core, mode, sent } = subscription;
   const now = core.clock.now();
   const { backlog } = cursor;
@@ -77,7 +77,7 @@ export function persistentStats(subscription: PersistentSubscription, demand: St
     messageAckRate: sum("messageAckRate"),
     msgBacklog: backlog,
     backlogSize: estimatedBytes(subscription),
-    earliestMsgPublishTimeInBacklog: demand.earliestTimeInBacklog === true ? earliestPublishTime(subscription) : 0,
+    earliestMsgPublishTimeInBacklog: options.earliestTimeInBacklog === true ? earliestPublishTime(subscription) : 0,
     msgBacklogNoDelayed: backlog - delayed,
     blockedSubscriptionOnUnackedMsgs: dispatcher?.isBlockedOnUnacked ?? false,
     msgDelayed: delayed,

@@ -47,8 +47,8 @@ export function checkSameMode(active: SharingMode, connecting: SharingMode): voi
 
 /** @throws ServerFailure NotAllowedError or ConsumerAssignError if the options are invalid for the subscription type */
 export function checkSubscribeRequest({ type, readCompacted, keySharedMeta }: SubscribeRequest): void {
-  const takesAll = type === "Exclusive" || type === "Failover";
-  if (readCompacted && !takesAll) {
+  const isSingleActive = type === "Exclusive" || type === "Failover";
+  if (readCompacted && !isSingleActive) {
     throw new ServerFailure(
       ServerError.NotAllowedError,
       "readCompacted only allowed on failover or exclusive subscriptions",

@@ -5,7 +5,7 @@ import type { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
-import type { Sent } from "./sent.ts";
+import type { DeliveryTotals } from "./delivery-totals.ts";
 
 /** The consumer interface used by command handlers. */
 export interface AttachedConsumer {
@@ -34,7 +34,7 @@ export interface AttachedConsumer {
 }
 
 /** Stats that are computed only on request. */
-export interface StatsDemand {
+export interface StatsOptions {
   /** Includes the publish time of the oldest message in the backlog. */
   readonly earliestTimeInBacklog?: boolean | undefined;
 }
@@ -53,7 +53,7 @@ export interface Subscription {
   /** The last time a consumer connected, disconnected or acknowledged. Used for subscription expiry. */
   readonly lastActiveMs: number;
   /** Totals across current and past consumers. */
-  readonly sent: Sent;
+  readonly sent: DeliveryTotals;
   /** @throws ServerFailure ConsumerBusy, ConsumerAssignError, ... */
   addConsumer(request: SubscribeRequest): Promise<AttachedConsumer>;
   /** Called after every append, so it must be cheap. */
@@ -75,7 +75,7 @@ export interface Subscription {
   /** Ends a transaction for this subscription: applies or releases its acknowledgements. */
   endTransaction(txn: TxnId, action: "commit" | "abort"): void;
   /** Returns this subscription's entry in `subscriptions` of the topic's stats. */
-  stats(demand?: StatsDemand): { readonly [key: string]: JsonValue };
+  stats(options?: StatsOptions): { readonly [key: string]: JsonValue };
   /** Returns this subscription's entry in `cursors` of the topic's internal stats. */
   internalStats(): { readonly [key: string]: JsonValue };
 }

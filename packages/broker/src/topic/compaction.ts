@@ -20,7 +20,7 @@ export interface CompactionTopic {
 export type CompactionStatus = "NOT_RUN" | "RUNNING" | "SUCCESS" | "ERROR";
 
 /** Number of entries to process before yielding to the event loop. */
-const SLICE = 256;
+const YIELD_INTERVAL = 256;
 
 /**
  * Compacts a topic on demand into a separate ledger with the latest message for each key, and provides a combined view
@@ -59,7 +59,7 @@ export class Compaction implements EntryReader {
     const compacted = this.#compacted;
     if (compacted === undefined || comparePositions(from, compacted.horizon) > 0)
       return this.#topic.ledger.readFrom(from);
-    return compacted.readFrom(from) ?? this.#topic.ledger.readFrom(behind(compacted.horizon));
+    return compacted.readFrom(from) ?? this.#topic.ledger.readFrom(nextPosition(compacted.horizon));
   }
 
   /** @throws ServerFailure 409 if compaction is already running */
@@ -139,7 +139,7 @@ export class Compaction implements EntryReader {
         appends.push(
           this.#append(ledgerId, written++, entry, bytes).catch((error: unknown) => void failures.push(error)),
         );
-        if (appends.length >= SLICE) await settle();
+        if (appends.length >= YIELD_INTERVAL) await settle();
       }
       await settle();
       if (this.#isClosed) throw new Error("The topic was closed during compaction");
@@ -163,8 +163,8 @@ export class Compaction implements EntryReader {
       const isAborted =
         mostBits !== undefined && leastBits !== undefined && transactionBuffer.isAborted({ mostBits, leastBits });
       if (!isMarker(metadata) && !isAborted) yield entry;
-      if (++count % SLICE === 0) await new Promise((resolve) => setImmediate(resolve));
-      entry = this.readFrom(behind(entry.position));
+      if (++count % YIELD_INTERVAL === 0) await new Promise((resolve) => setImmediate(resolve));
+      entry = this.readFrom(nextPosition(entry.position));
     }
   }
 
@@ -216,7 +216,7 @@ export class Compaction implements EntryReader {
   }
 }
 
-function behind({ ledgerId, entryId }: Position): Position {
+function nextPosition({ ledgerId, entryId }: Position): Position {
   return { ledgerId, entryId: entryId + 1 };
 }
 

@@ -98,7 +98,7 @@ export class Deduplication {
     if (!isChunk || isLastChunk(metadata)) {
       this.#stored.delete(producerName);
       this.#stored.set(producerName, lastSequenceId);
-      if (this.#stored.size > MAX_PRODUCERS) this.#forgetOldest();
+      if (this.#stored.size > MAX_PRODUCERS) this.#evictOldest();
     }
     this.#lastPosition = position;
     if (++this.#sinceSnapshot >= SNAPSHOT_INTERVAL) this.takeSnapshot();
@@ -131,10 +131,10 @@ export class Deduplication {
     this.#stored.set(name, id);
     this.#pushed.set(name, id);
     this.#sinceSnapshot++;
-    if (this.#stored.size > MAX_PRODUCERS) this.#forgetOldest();
+    if (this.#stored.size > MAX_PRODUCERS) this.#evictOldest();
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     for (const name of this.#stored.keys()) {
       this.#stored.delete(name);
       this.#pushed.delete(name);

@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import { brokerFailure, producerFenced } from "./java-wording.ts";
+import { brokerFailure, producerFenced } from "./broker-exceptions.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
 /** Stores the topic epoch, which increases whenever a new producer gains exclusive access. */
@@ -44,13 +44,13 @@ export class ExclusiveAccess {
    * Accepts or queues a producer according to its access mode.
    *
    * @param present the currently attached producers
-   * @param fenceOut fences the producers that the new one replaces
+   * @param fence fences the producers that the new one replaces
    * @throws ServerFailure ProducerBusy, ProducerFenced
    */
   enter(
     producer: TopicProducer,
     present: readonly TopicProducer[],
-    fenceOut: (producers: readonly TopicProducer[]) => void,
+    fence: (producers: readonly TopicProducer[]) => void,
   ): AccessGrant {
     const isTaken = this.#holder !== undefined;
     switch (producer.accessMode) {
@@ -66,7 +66,7 @@ export class ExclusiveAccess {
         const others = [...present, ...this.#waiting];
         this.#holder = undefined;
         this.#waiting = [];
-        fenceOut(others);
+        fence(others);
         break;
       }
       case "WaitForExclusive":

@@ -5,17 +5,17 @@ import type { Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
 import { createNonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
-import { NOTHING_SENT, type Sent, sentToAll } from "../subscription/sent.ts";
 import type {
   AttachedConsumer,
   NonPersistentSubscription,
-  StatsDemand,
+  StatsOptions,
   Subscription,
 } from "../subscription/subscription.ts";
-import { topicFenced, topicInUse } from "./java-wording.ts";
+import { topicFenced, topicInUse } from "./broker-exceptions.ts";
+import { createTopicProducer, type ProducerContext } from "./create-topic-producer.ts";
 import { MessageRate } from "./message-rate.ts";
-import { createTopicProducer, type ProducerTerms } from "./producer-admission.ts";
 import { checkPublish, highestSequenceIdOf } from "./publish-check.ts";
 import type { AttachedProducer, LastMessage, ProducerRequest, SubscribeRequest, Topic } from "./topic.ts";
 import type { TopicProducer } from "./topic-producer.ts";
@@ -24,7 +24,7 @@ import { TopicSchema } from "./topic-schema.ts";
 import { commonTopicStats, EMPTY_TOPIC_STATS, sum, updateProducerRates } from "./topic-stats.ts";
 
 /** Non-persistent entries all share this position. */
-const NO_PLACE: Position = { ledgerId: 0, entryId: 0 };
+const NON_PERSISTENT_POSITION: Position = { ledgerId: 0, entryId: 0 };
 
 export type NonPersistentSubscriptionFactory = (
   core: BrokerCore,
@@ -41,7 +41,7 @@ export function createNonPersistentTopic(
   return new NonPersistentTopic(core, name, subscriptions);
 }
 
-class NonPersistentTopic implements Topic, ProducerTerms {
+class NonPersistentTopic implements Topic, ProducerContext {
   readonly isPersistent = false;
   readonly isTerminated = false;
   readonly quotas = undefined;
@@ -57,7 +57,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
   #lastUsedMs: number;
   #topicEpoch: number | undefined;
   #isOpen = true;
-  #sentByFormer: Sent = NOTHING_SENT;
+  #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
   constructor(core: BrokerCore, name: TopicName, factory: NonPersistentSubscriptionFactory) {
     this.core = core;
@@ -72,7 +72,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
       {
         topicName: name.toString(),
         maxProducers: () => this.policies.maxProducersPerTopic ?? 0,
-        checkOpen: () => this.checkTakesProducers(),
+        checkOpen: () => this.checkAcceptsProducers(),
         lastSequenceId: () => -1,
         onPresenceChanged: () => {
           this.#lastUsedMs = core.clock.now();
@@ -121,7 +121,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
   }
 
   async subscribe(request: SubscribeRequest): Promise<AttachedConsumer> {
-    this.checkTakesProducers();
+    this.checkAcceptsProducers();
     if (request.readCompacted) {
       throw new ServerFailure(ServerError.NotAllowedError, "readCompacted only valid on persistent topics");
     }
@@ -140,7 +140,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     _position: Position | "earliest" | "latest",
     properties: Readonly<Record<string, string>> = {},
   ): Subscription {
-    this.checkTakesProducers();
+    this.checkAcceptsProducers();
     const subscription = this.#subscriptionOf(name);
     subscription.setProperties(properties);
     return subscription;
@@ -156,7 +156,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     }
     this.subscriptions.delete(name);
     subscription.delete();
-    this.#sentByFormer = sentToAll([subscription], this.#sentByFormer);
+    this.#pastTotals = sumDeliveryTotals([subscription], this.#pastTotals);
   }
 
   lastMessage(): LastMessage | undefined {
@@ -184,7 +184,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     for (const name of this.subscriptions.keys()) this.deleteSubscription(name, true);
   }
 
-  housekeep(): void {
+  runMaintenance(): void {
     this.#rate.update(this.now());
     updateProducerRates(this.attachedProducers.attached, this.now());
   }
@@ -193,10 +193,10 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     this.policies = this.core.catalog.policiesOf(this.name);
   }
 
-  stats(demand: StatsDemand = {}): { readonly [key: string]: JsonValue } {
+  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
     const { core, attachedProducers: producers, subscriptions } = this;
-    const sent = sentToAll(subscriptions.values(), this.#sentByFormer);
-    const common = commonTopicStats({ core, producers, subscriptions, sent }, demand);
+    const sent = sumDeliveryTotals(subscriptions.values(), this.#pastTotals);
+    const common = commonTopicStats({ core, producers, subscriptions, sent }, options);
     const each = Object.values(common["subscriptions"] as Record<string, Record<string, JsonValue>>);
     return {
       ...EMPTY_TOPIC_STATS,
@@ -228,7 +228,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     const { sequenceId } = send;
     const highestSequenceId = highestSequenceIdOf(send);
     try {
-      const entry = new Entry(NO_PLACE, bytes, undefined, checkPublish(send, bytes, this.policies));
+      const entry = new Entry(NON_PERSISTENT_POSITION, bytes, undefined, checkPublish(send, bytes, this.policies));
       const numMessages = send.numMessages ?? 1;
       this.#rate.record(numMessages, bytes.length);
       producer.rate.record(numMessages, bytes.length);
@@ -263,7 +263,7 @@ class NonPersistentTopic implements Topic, ProducerTerms {
     this.attachedProducers.onClosed(producer);
   }
 
-  checkTakesProducers(): void {
+  checkAcceptsProducers(): void {
     if (!this.#isOpen) throw topicFenced();
   }
 

@@ -6,21 +6,21 @@ import type { ServerFailure } from "../server-failure.ts";
 import type { EntryReader, ManagedLedger } from "../storage/ledger.ts";
 import { openManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { AttachedConsumer, StatsDemand, Subscription } from "../subscription/subscription.ts";
+import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import { createTransactionBuffer } from "../transaction/create-transaction-buffer.ts";
 import type { TxnId } from "../transaction/transaction-buffer.ts";
 import { BacklogQuotas } from "./backlog-quota.ts";
+import { topicFenced, topicInUse, topicTerminated } from "./broker-exceptions.ts";
 import { Compaction } from "./compaction.ts";
+import { createTopicProducer, type ProducerContext } from "./create-topic-producer.ts";
 import { Deduplication } from "./deduplication.ts";
 import { EntryIndex } from "./entry-index.ts";
-import { topicFenced, topicInUse, topicTerminated } from "./java-wording.ts";
 import { findLastMessage } from "./last-message.ts";
 import { persistentInternalStats, persistentTopicStats, type StatsParts } from "./persistent-topic-stats.ts";
-import { createTopicProducer, type ProducerTerms } from "./producer-admission.ts";
 import type { SubscriptionFactories } from "./subscription-factories.ts";
 import type { AttachedProducer, LastMessage, PersistentTopic, ProducerRequest, SubscribeRequest } from "./topic.ts";
 import { TopicDocuments } from "./topic-documents.ts";
-import { TopicHousekeeping } from "./topic-housekeeping.ts";
+import { TopicMaintenance } from "./topic-maintenance.ts";
 import type { ProducerHost, TopicProducer } from "./topic-producer.ts";
 import { TopicProducers } from "./topic-producers.ts";
 import { type PublisherTopic, TopicPublisher } from "./topic-publisher.ts";
@@ -48,7 +48,7 @@ export function openPersistentTopic(
  * A persistent topic. Owns the managed ledger and coordinates producers, subscriptions, publishing, deduplication,
  * transactions, quotas, retention and compaction.
  */
-class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, ProducerTerms {
+class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, ProducerContext {
   readonly isPersistent = true;
   readonly name: TopicName;
   readonly core: BrokerCore;
@@ -65,7 +65,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   readonly #documents: TopicDocuments;
   readonly #publisher: TopicPublisher;
   readonly #markers: TransactionMarkers;
-  readonly #housekeeping: TopicHousekeeping;
+  readonly #maintenance: TopicMaintenance;
   readonly #createdAtMs: number;
   readonly #transactionSnapshots: TransactionSnapshots;
   #state: "open" | "closed" | "deleted" = "open";
@@ -97,7 +97,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
       {
         topicName: name.toString(),
         maxProducers: () => this.policies.maxProducersPerTopic ?? 0,
-        checkOpen: () => this.checkTakesProducers(),
+        checkOpen: () => this.checkAcceptsProducers(),
         lastSequenceId: (producerName) => this.deduplication.lastSequenceId(producerName),
         onPresenceChanged: () => {
           this.#lastUsedMs = core.clock.now();
@@ -112,7 +112,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
       },
     );
     this.topicSubscriptions = new TopicSubscriptions(core, this, factories);
-    this.#housekeeping = new TopicHousekeeping(core, this);
+    this.#maintenance = new TopicMaintenance(core, this);
     this.#transactionSnapshots = new TransactionSnapshots(this.transactionBuffer, this.ledger, this.#documents);
     this.#transactionSnapshots.recover((txn) => core.transactions.metadata(txn) !== undefined);
     this.#applyDeduplication();
@@ -240,10 +240,10 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     this.#documents.deleteAll();
   }
 
-  housekeep(): void {
+  runMaintenance(): void {
     if (this.#state !== "open") return;
     this.#publisher.rate.update(this.now());
-    this.#housekeeping.run();
+    this.#maintenance.run();
     this.#transactionSnapshots.saveIfChanged();
   }
 
@@ -253,9 +253,9 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     this.#applyDeduplication();
   }
 
-  stats(demand: StatsDemand = {}): { readonly [key: string]: JsonValue } {
+  stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
     const { core, attachedProducers: producers, subscriptions, topicSubscriptions } = this;
-    const common = commonTopicStats({ core, producers, subscriptions, sent: topicSubscriptions.sent }, demand);
+    const common = commonTopicStats({ core, producers, subscriptions, sent: topicSubscriptions.sent }, options);
     return persistentTopicStats(common, this.#statsParts());
   }
 
@@ -269,7 +269,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
 
   compact(): void {
     this.#checkOpen();
-    this.compaction.start(() => this.#housekeeping.trim());
+    this.compaction.start(() => this.#maintenance.trim());
   }
 
   appendMarker(
@@ -285,7 +285,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   }
 
   onCursorMoved(): void {
-    if (this.#state === "open") this.#housekeeping.onCursorMoved();
+    if (this.#state === "open") this.#maintenance.onCursorMoved();
   }
 
   publish(producer: TopicProducer, send: CommandSend, bytes: Buffer): void {
@@ -300,14 +300,14 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     this.attachedProducers.disconnectAll();
   }
 
-  refusal(): ServerFailure | undefined {
+  publishError(): ServerFailure | undefined {
     if (this.#state !== "open") return topicFenced();
     return this.isTerminated ? topicTerminated() : undefined;
   }
 
-  checkTakesProducers(): void {
-    const refusal = this.refusal();
-    if (refusal !== undefined) throw refusal;
+  checkAcceptsProducers(): void {
+    const publishError = this.publishError();
+    if (publishError !== undefined) throw publishError;
   }
 
   onTransactional(): void {
@@ -323,7 +323,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   onEntryStored(position: Position): void {
     this.#entriesAdded++;
     this.#transactionSnapshots.onEntryStored();
-    this.#housekeeping.onEntryStored(position);
+    this.#maintenance.onEntryStored(position);
     this.topicSubscriptions.onReadable();
   }
 

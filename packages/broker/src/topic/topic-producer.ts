@@ -1,7 +1,7 @@
 import type { CommandSend } from "@pulsewire/protocol";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import { producerFenced } from "./java-wording.ts";
+import { producerFenced } from "./broker-exceptions.ts";
 import { MessageRate } from "./message-rate.ts";
 import type { AccessMode, AttachedProducer, ProducerRequest, Topic } from "./topic.ts";
 
@@ -110,7 +110,7 @@ export class TopicProducer implements AttachedProducer {
     }
   }
 
-  onAskedAgain(): void {
+  onRequestRepeated(): void {
     this.failedSequenceId = undefined;
   }
 
@@ -141,7 +141,7 @@ export class TopicProducer implements AttachedProducer {
    * Called when another producer takes over the topic. A waiting producer gets an error. An attached one is not
    * notified and finds out on its next SEND.
    */
-  fenceOut(): void {
+  fence(): void {
     if (this.isClosed) return;
     const isWaiting = this.#state === "waiting";
     this.#end("fenced");

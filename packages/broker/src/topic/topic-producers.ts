@@ -1,10 +1,10 @@
 import { ServerError } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
+import { brokerFailure } from "./broker-exceptions.ts";
 import { ExclusiveAccess, type TopicEpochStore } from "./exclusive-access.ts";
-import { brokerFailure } from "./java-wording.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
-export interface ProducerAdmission {
+export interface ProducerHooks {
   readonly topicName: string;
   /** 0 for no limit. */
   maxProducers(): number;
@@ -20,12 +20,12 @@ export interface ProducerAdmission {
  * successor.
  */
 export class TopicProducers {
-  readonly #admission: ProducerAdmission;
+  readonly #hooks: ProducerHooks;
   readonly #access: ExclusiveAccess;
   readonly #byName = new Map<string, TopicProducer>();
 
-  constructor(admission: ProducerAdmission, epochs: TopicEpochStore) {
-    this.#admission = admission;
+  constructor(hooks: ProducerHooks, epochs: TopicEpochStore) {
+    this.#hooks = hooks;
     this.#access = new ExclusiveAccess(epochs);
   }
 
@@ -57,9 +57,9 @@ export class TopicProducers {
 
   /** @throws ServerFailure ProducerBusy if the topic has reached its producer limit */
   checkLimit(): void {
-    const limit = this.#admission.maxProducers();
+    const limit = this.#hooks.maxProducers();
     if (limit <= 0 || this.#byName.size < limit) return;
-    const message = `Topic '${this.#admission.topicName}' reached max producers limit`;
+    const message = `Topic '${this.#hooks.topicName}' reached max producers limit`;
     throw new ServerFailure(ServerError.ProducerBusy, message);
   }
 
@@ -81,7 +81,7 @@ export class TopicProducers {
   onClosed(producer: TopicProducer): void {
     if (this.#byName.get(producer.producerName) === producer) this.#byName.delete(producer.producerName);
     this.#promote(this.#access.leave(producer, this.#byName.size === 0));
-    this.#admission.onPresenceChanged();
+    this.#hooks.onPresenceChanged();
   }
 
   /** Sends CLOSE_PRODUCER to all attached and waiting producers. */
@@ -92,25 +92,25 @@ export class TopicProducers {
 
   /** Returns false if the name is in use and its holder needs a liveness check. */
   #tryAdd(producer: TopicProducer): boolean {
-    this.#admission.checkOpen();
+    this.#hooks.checkOpen();
     const holder = this.#byName.get(producer.producerName);
     if (holder === undefined) this.checkLimit();
     const grant = this.#access.enter(producer, this.attached, (others) => {
-      for (const other of others) other.fenceOut();
+      for (const other of others) other.fence();
     });
     if (grant === "waiting") return true;
     // Only Shared producers can conflict here, because exclusive access leaves no other producers.
-    const rival = this.#byName.get(producer.producerName);
-    if (rival !== undefined && !isSuccessorOf(producer, rival)) return false;
+    const existing = this.#byName.get(producer.producerName);
+    if (existing !== undefined && !isSuccessorOf(producer, existing)) return false;
     this.#attach(producer);
-    rival?.close();
+    existing?.close();
     return true;
   }
 
   #attach(producer: TopicProducer): void {
     this.#byName.set(producer.producerName, producer);
-    producer.attach(this.#admission.lastSequenceId(producer.producerName));
-    this.#admission.onPresenceChanged();
+    producer.attach(this.#hooks.lastSequenceId(producer.producerName));
+    this.#hooks.onPresenceChanged();
   }
 
   #promote(producer: TopicProducer | undefined): void {
@@ -124,7 +124,7 @@ export class TopicProducers {
   }
 
   #nameTaken({ producerName }: TopicProducer): ServerFailure {
-    const message = `Producer with name '${producerName}' is already connected to topic '${this.#admission.topicName}'`;
+    const message = `Producer with name '${producerName}' is already connected to topic '${this.#hooks.topicName}'`;
     return brokerFailure(ServerError.ProducerBusy, "NamingException", message);
   }
 }

@@ -28,7 +28,7 @@ export interface PublisherTopic {
   readonly index: EntryIndex;
   readonly policies: Policies;
   /** Returns the error for new publishes, or undefined if they are accepted. */
-  refusal(): ServerFailure | undefined;
+  publishError(): ServerFailure | undefined;
   /** Called before a transactional entry is appended. */
   onTransactional(): void;
   /** Called for every entry, on the hot path. */
@@ -77,12 +77,12 @@ export class TopicPublisher {
       metadata = this.#accept(producer, send, bytes, pending);
     } catch (error) {
       if (error instanceof ServerFailure) {
-        this.#refuseAtOnce(pending, producer, error);
+        this.#rejectImmediately(pending, producer, error);
         return;
       }
       this.#onUnreadable(pending, producer, error);
     }
-    if (metadata === undefined) this.#answerDecided();
+    if (metadata === undefined) this.#sendCompletedResponses();
     else if (this.#throttled.length > 0 || !this.throttle.take(pending.numMessages, bytes.length)) {
       this.#wait(pending, bytes);
     } else this.#append(pending, bytes, metadata);
@@ -107,8 +107,8 @@ export class TopicPublisher {
     pending: PendingPublish,
   ): MessageMetadata | undefined {
     const metadata = checkPublish(send, bytes, this.#topic.policies);
-    const refusal = this.#topic.refusal();
-    if (refusal !== undefined) throw refusal;
+    const publishError = this.#topic.publishError();
+    if (publishError !== undefined) throw publishError;
     checkInOrder(producer, pending.sequenceId, metadata);
     const txn = txnIdOf(send);
     if (txn !== undefined) {
@@ -143,7 +143,7 @@ export class TopicPublisher {
   }
 
   /** Like Pulsar, sends validation errors immediately, ahead of pending receipts. */
-  #refuseAtOnce(pending: PendingPublish, producer: TopicProducer, { serverError, message }: ServerFailure): void {
+  #rejectImmediately(pending: PendingPublish, producer: TopicProducer, { serverError, message }: ServerFailure): void {
     pending.refuse(serverError, message);
     answer(pending, producer);
     this.#queue.dropNewest();
@@ -177,15 +177,15 @@ export class TopicPublisher {
     const { metadata, producer } = pending;
     const { deduplication } = this.#topic;
     if (error !== undefined) {
-      const refusal = this.#topic.refusal();
-      pending.refuse(refusal?.serverError ?? ServerError.PersistenceError, refusal?.message ?? error.message);
+      const publishError = this.#topic.publishError();
+      pending.refuse(publishError?.serverError ?? ServerError.PersistenceError, publishError?.message ?? error.message);
       if (producer !== undefined) producer.failedSequenceId ??= pending.sequenceId;
       if (deduplication.isEnabled) deduplication.onAppendFailed();
     } else {
       pending.stored(position.ledgerId, position.entryId);
       if (metadata !== undefined && producer !== undefined) this.#count(pending, producer, metadata, position);
     }
-    this.#answerDecided();
+    this.#sendCompletedResponses();
     if (error === undefined) this.#topic.onEntryStored(position);
     if (this.#queue.size === 0) this.#topic.onDrained();
   }
@@ -205,7 +205,7 @@ export class TopicPublisher {
     }
   }
 
-  #answerDecided(): void {
+  #sendCompletedResponses(): void {
     for (let pending = this.#queue.oldest; pending !== undefined; pending = this.#queue.oldest) {
       if (pending.outcome === "waiting") return;
       const { producer } = pending;
@@ -241,18 +241,18 @@ export class TopicPublisher {
     pending.throttledBytes = undefined;
     const part = readPayloadPart(bytes, 0, bytes.length);
     const metadata = decodeMessageMetadata(bytes, part.metadataStart, part.metadataEnd);
-    const refusal = this.#refusalAfterWait(pending, metadata);
-    if (refusal === undefined) {
+    const publishError = this.#validateAfterThrottle(pending, metadata);
+    if (publishError === undefined) {
       this.#append(pending, bytes, metadata);
       return;
     }
-    pending.refuse(refusal.serverError, refusal.message);
+    pending.refuse(publishError.serverError, publishError.message);
     if (this.#topic.deduplication.isEnabled) this.#topic.deduplication.onAppendFailed();
-    this.#answerDecided();
+    this.#sendCompletedResponses();
   }
 
   /** While a publish was throttled, its transaction may have ended or an earlier message may have failed. */
-  #refusalAfterWait(
+  #validateAfterThrottle(
     { producer, sequenceId, txn }: PendingPublish,
     metadata: MessageMetadata,
   ): ServerFailure | undefined {

@@ -1,7 +1,7 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { Sent } from "../subscription/sent.ts";
-import type { StatsDemand, Subscription } from "../subscription/subscription.ts";
+import type { DeliveryTotals } from "../subscription/delivery-totals.ts";
+import type { StatsOptions, Subscription } from "../subscription/subscription.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 import type { TopicProducers } from "./topic-producers.ts";
 
@@ -41,17 +41,17 @@ export interface CommonStatsParts {
   readonly producers: TopicProducers;
   readonly subscriptions: ReadonlyMap<string, Subscription>;
   /** Totals across current and past subscriptions. */
-  readonly sent: Sent;
+  readonly sent: DeliveryTotals;
 }
 
 /** Returns the stats shared by persistent and non-persistent topics. */
 export function commonTopicStats(
   { core, producers, subscriptions, sent }: CommonStatsParts,
-  demand: StatsDemand,
+  options: StatsOptions,
 ): JsonObject {
   const publishers = producers.attached.map((producer) => producer.stats());
   const subscriptionStats: Record<string, JsonObject> = {};
-  for (const [name, subscription] of subscriptions) subscriptionStats[name] = subscription.stats(demand);
+  for (const [name, subscription] of subscriptions) subscriptionStats[name] = subscription.stats(options);
   const outs = Object.values(subscriptionStats);
   const msgRateIn = sum(publishers, "msgRateIn");
   const msgThroughputIn = sum(publishers, "msgThroughputIn");

@@ -3,7 +3,7 @@ import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
-import { NOTHING_SENT, type Sent, sentToAll } from "../subscription/sent.ts";
+import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
 import type { AttachedConsumer, Subscription } from "../subscription/subscription.ts";
 import type { SubscriptionFactories } from "./subscription-factories.ts";
 import type { PersistentTopic, SubscribeRequest } from "./topic.ts";
@@ -18,7 +18,7 @@ export class TopicSubscriptions {
   readonly #topic: PersistentTopic;
   readonly #factories: SubscriptionFactories;
   readonly #byName = new Map<string, Subscription>();
-  #sentByFormer: Sent = NOTHING_SENT;
+  #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
   constructor(core: BrokerCore, topic: PersistentTopic, factories: SubscriptionFactories) {
     this.#core = core;
@@ -37,8 +37,8 @@ export class TopicSubscriptions {
   }
 
   /** Totals across current and past subscriptions. */
-  get sent(): Sent {
-    return sentToAll(this.#byName.values(), this.#sentByFormer);
+  get sent(): DeliveryTotals {
+    return sumDeliveryTotals(this.#byName.values(), this.#pastTotals);
   }
 
   get consumerCount(): number {
@@ -164,7 +164,7 @@ export class TopicSubscriptions {
   #remove(subscription: Subscription): void {
     this.#byName.delete(subscription.name);
     subscription.delete();
-    this.#sentByFormer = sentToAll([subscription], this.#sentByFormer);
+    this.#pastTotals = sumDeliveryTotals([subscription], this.#pastTotals);
   }
 }
 

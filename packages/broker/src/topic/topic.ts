@@ -4,7 +4,7 @@ import type { ClientConnection } from "../server/client-connection.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import type { EntryReader, ManagedLedger } from "../storage/ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { AttachedConsumer, StatsDemand, Subscription } from "../subscription/subscription.ts";
+import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import type { TransactionBuffer, TxnId } from "../transaction/transaction-buffer.ts";
 
 /** A producer access mode, as named in the protocol. */
@@ -53,7 +53,7 @@ export interface AttachedProducer {
    */
   publish(send: CommandSend, bytes: Buffer): void;
   /** Called when the client repeats its PRODUCER request, after which it resends its pending messages. */
-  onAskedAgain(): void;
+  onRequestRepeated(): void;
   /** Called when the client sends CLOSE_PRODUCER or disconnects. `answer` runs after all pending receipts. */
   close(answer?: () => void): void;
   /** Sends CLOSE_PRODUCER and removes the producer. */
@@ -124,11 +124,11 @@ export interface Topic {
   /** Deletes the topic's data. @throws ServerFailure if clients are connected and `force` is false */
   delete(force: boolean): void;
   /** Called periodically to apply expiry, retention and quotas, and to take snapshots. */
-  housekeep(): void;
+  runMaintenance(): void;
   /** Called when namespace or topic policies change. */
   onPoliciesChanged(): void;
   /** Returns the body of `GET .../stats`. */
-  stats(demand?: StatsDemand): { readonly [key: string]: JsonValue };
+  stats(options?: StatsOptions): { readonly [key: string]: JsonValue };
   /** Returns a simplified body for `GET .../internalStats`. */
   internalStats(): { readonly [key: string]: JsonValue };
 }

@@ -11,7 +11,7 @@ const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 60_000;
 
 // Errors that Pulsar's coordinator retries without reporting them to the client.
-const PASSING: ReadonlySet<number> = new Set([
+const RETRYABLE_ERRORS: ReadonlySet<number> = new Set([
   ServerError.MetadataError,
   ServerError.PersistenceError,
   ServerError.ServiceNotReady,
@@ -118,7 +118,7 @@ export class TransactionFinisher {
       error: error instanceof Error ? error.message : String(error),
       retryMs: this.#retryMs,
     });
-    if (error instanceof ServerFailure && !PASSING.has(error.serverError)) this.#rejectWaiters(error);
+    if (error instanceof ServerFailure && !RETRYABLE_ERRORS.has(error.serverError)) this.#rejectWaiters(error);
     this.#retry = this.#core.clock.setTimeout(() => this.run(), this.#retryMs);
     this.#retryMs = Math.min(this.#retryMs * 2, MAX_RETRY_MS);
   }

@@ -32,7 +32,7 @@ export function serveWebSocketApi(
   };
   const unmount = listeners.map((listener) =>
     listener.mountUpgrade("/ws", (request, socket, head) => {
-      givePass(core, request);
+      addInternalToken(core, request);
       load().then(
         (gateway) => gateway.handleUpgrade(request, socket, head),
         (error: unknown) => {
@@ -54,8 +54,8 @@ export function serveWebSocketApi(
  * The gateway cannot present a client's certificate without its private key, so clients with no other credential get an
  * internal token instead.
  */
-function givePass({ authentication }: BrokerCore, { headers, url = "", socket }: IncomingMessage): void {
+function addInternalToken({ authentication }: BrokerCore, { headers, url = "", socket }: IncomingMessage): void {
   if (headers.authorization !== undefined || /[?&]token=/.test(url)) return;
-  const pass = authentication.passFor(peerCertificate(socket));
-  if (pass !== undefined) headers.authorization = `Bearer ${pass}`;
+  const token = authentication.internalTokenFor(peerCertificate(socket));
+  if (token !== undefined) headers.authorization = `Bearer ${token}`;
 }

@@ -9,7 +9,7 @@ import { afterEach } from "vitest";
 import type { BrokerAddress } from "../../src/catalog/ownership.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { createBrokerCore } from "../../src/core/create-broker-core.ts";
-import { createFaultSwitches } from "../../src/faults/create-fault-switches.ts";
+import { createFaultInjector } from "../../src/faults/create-fault-injector.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import { resolveOptions } from "../../src/options/resolve-options.ts";
 import type { Position } from "../../src/position/position.ts";
@@ -30,7 +30,7 @@ export interface AdminFixture {
   readonly listeners: readonly HttpListener[];
   /** Sends a request to the first broker. A body that is not a string is sent as JSON. */
   readonly call: (method: string, path: string, body?: unknown, headers?: Record<string, string>) => Promise<Answer>;
-  readonly callFront: (front: number, method: string, path: string) => Promise<Answer>;
+  readonly callEndpoint: (endpoint: number, method: string, path: string) => Promise<Answer>;
 }
 
 const running: AdminFixture[] = [];
@@ -44,17 +44,17 @@ afterEach(async () => {
 });
 
 /** Starts a broker core and its HTTP listeners, and closes them after the test. */
-export async function startAdmin(options: BrokerOptions = {}, fronts = 1): Promise<AdminFixture> {
+export async function startAdmin(options: BrokerOptions = {}, endpoints = 1): Promise<AdminFixture> {
   const resolved = resolveOptions(options);
   const brokers: BrokerAddress[] = [];
   const core = createBrokerCore({
     options: resolved,
     storage: createMemoryStorage(),
-    faults: createFaultSwitches(resolved.clock),
+    faults: createFaultInjector(resolved.clock),
     brokers,
   });
   const listeners: HttpListener[] = [];
-  for (let brokerId = 0; brokerId < fronts; brokerId += 1) {
+  for (let brokerId = 0; brokerId < endpoints; brokerId += 1) {
     const listener = await startHttpListener(core, { brokerId, host: "127.0.0.1", port: 0 });
     listeners.push(listener);
     brokers.push({
@@ -65,8 +65,8 @@ export async function startAdmin(options: BrokerOptions = {}, fronts = 1): Promi
       webServiceUrlTls: undefined,
     });
   }
-  const send = async (front: number, method: string, path: string, init: RequestInit): Promise<Answer> => {
-    const url = `${brokers[front]?.webServiceUrl}${path}`;
+  const send = async (endpoint: number, method: string, path: string, init: RequestInit): Promise<Answer> => {
+    const url = `${brokers[endpoint]?.webServiceUrl}${path}`;
     const response = await fetch(url, { method, redirect: "manual", ...init });
     const text = await response.text();
     const isJson = text !== "" && response.headers.get("content-type") === "application/json";
@@ -82,7 +82,7 @@ export async function startAdmin(options: BrokerOptions = {}, fronts = 1): Promi
         path,
         body === undefined ? { headers } : { headers, body: typeof body === "string" ? body : JSON.stringify(body) },
       ),
-    callFront: (front, method, path) => send(front, method, path, {}),
+    callEndpoint: (endpoint, method, path) => send(endpoint, method, path, {}),
   };
   running.push(fixture);
   return fixture;

@@ -4,7 +4,7 @@ import { type Match, type Method, type Route, Router } from "../../src/admin/rou
 const route = (method: Method, pattern: string): Route => ({
   method,
   pattern,
-  access: "anybody",
+  access: "public",
   handle: () => ({ status: 204 }),
 });
 

@@ -84,17 +84,17 @@ describe("lookup over HTTP", () => {
   });
 
   it("redirects the first lookup to the new owner and answers later ones directly", async () => {
-    const { callFront, core } = await startAdmin({}, 2);
+    const { callEndpoint, core } = await startAdmin({}, 2);
     // The topics are in different bundles, so the second goes to the idle broker.
-    expect((await callFront(0, "GET", "/lookup/v2/topic/persistent/public/default/b")).status).toBe(200);
-    const other = await callFront(0, "GET", "/lookup/v2/topic/persistent/public/default/orders?x=y");
+    expect((await callEndpoint(0, "GET", "/lookup/v2/topic/persistent/public/default/b")).status).toBe(200);
+    const other = await callEndpoint(0, "GET", "/lookup/v2/topic/persistent/public/default/orders?x=y");
     expect(other.status).toBe(307);
     const owner = core.ownership.brokers[1];
     const location = new URL(other.headers.get("location") ?? "");
     expect(location.origin).toBe(owner?.webServiceUrl);
     expect(location.pathname).toBe("/lookup/v2/topic/persistent/public/default/orders");
     expect(location.searchParams.get("authoritative")).toBe("true");
-    const known = await callFront(0, "GET", "/lookup/v2/topic/persistent/public/default/orders");
+    const known = await callEndpoint(0, "GET", "/lookup/v2/topic/persistent/public/default/orders");
     expect(known.json).toMatchObject({ brokerUrl: owner?.serviceUrl });
   });
 });

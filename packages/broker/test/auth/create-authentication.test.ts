@@ -8,7 +8,7 @@ import { ManualClock } from "../../src/util/manual-clock.ts";
 
 const SECRET = Buffer.from("0123456789abcdef0123456789abcdef");
 const NOW_MS = 1_700_000_000_000;
-const NOBODY = { commonName: undefined };
+const NO_CERTIFICATE = { commonName: undefined };
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 
@@ -32,7 +32,7 @@ function create(options: AuthenticationOptions): Authentication {
 }
 
 async function login(authentication: Authentication, method: string, text: string): Promise<unknown> {
-  return authentication.authenticate(method, Buffer.from(text), NOBODY);
+  return authentication.authenticate(method, Buffer.from(text), NO_CERTIFICATE);
 }
 
 const refusal = { serverError: ServerError.AuthenticationError, httpStatus: 401 };
@@ -161,11 +161,11 @@ it("disables authentication when no method is configured", async () => {
 
 it("issues a token that stands in for a client certificate", async () => {
   const authentication = create({ tls: true });
-  const [alice, bob] = ["alice", "bob"].map((commonName) => authentication.passFor({ commonName }) ?? "");
-  expect(authentication.passFor({ commonName: "alice" })).toBe(alice);
+  const [alice, bob] = ["alice", "bob"].map((commonName) => authentication.internalTokenFor({ commonName }) ?? "");
+  expect(authentication.internalTokenFor({ commonName: "alice" })).toBe(alice);
   expect(await login(authentication, "token", alice ?? "")).toEqual({ role: "alice", expiresAtMs: undefined });
-  expect(await authentication.authenticateHttp(`Bearer ${bob}`, NOBODY)).toMatchObject({ role: "bob" });
-  expect(authentication.passFor(NOBODY)).toBeUndefined();
-  expect(create({ token: { secretKey: SECRET } }).passFor({ commonName: "alice" })).toBeUndefined();
+  expect(await authentication.authenticateHttp(`Bearer ${bob}`, NO_CERTIFICATE)).toMatchObject({ role: "bob" });
+  expect(authentication.internalTokenFor(NO_CERTIFICATE)).toBeUndefined();
+  expect(create({ token: { secretKey: SECRET } }).internalTokenFor({ commonName: "alice" })).toBeUndefined();
   await expect(login(create({ tls: true }), "token", alice ?? "")).rejects.toMatchObject(refusal);
 });

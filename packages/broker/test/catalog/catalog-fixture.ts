@@ -63,7 +63,7 @@ export function catalogFixture(
     return Object.assign(noted, {
       isPersistent: name.isPersistent,
       onPoliciesChanged: () => note("onPoliciesChanged"),
-      housekeep: () => note("housekeep"),
+      runMaintenance: () => note("runMaintenance"),
       createSubscription: (subscription: string, position: unknown) => {
         noted.calls.push(`subscribe ${subscription} ${String(position)}`);
       },

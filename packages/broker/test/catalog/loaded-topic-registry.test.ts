@@ -160,8 +160,8 @@ describe("topic registry", () => {
     core.topics.create(TopicName.parse("b"));
     const [a, b] = opened;
     if (a !== undefined) a.isBroken = true;
-    core.topics.housekeep();
-    expect([a?.calls, b?.calls]).toEqual([["housekeep"], ["housekeep"]]);
+    core.topics.runMaintenance();
+    expect([a?.calls, b?.calls]).toEqual([["runMaintenance"], ["runMaintenance"]]);
   });
 
   it("deletes inactive topics", () => {
@@ -174,10 +174,10 @@ describe("topic registry", () => {
     subscribed.inactiveSinceMs = fixture.nowMs;
     subscribed.subscriptions.set("s", { backlog: 0, consumers: [] } as unknown as Subscription);
     fixture.nowMs += 999;
-    core.topics.housekeep();
+    core.topics.runMaintenance();
     expect(core.topics.list(PUBLIC_DEFAULT, "ALL")).toHaveLength(3);
     fixture.nowMs += 1;
-    core.topics.housekeep();
+    core.topics.runMaintenance();
     expect(core.topics.has(TopicName.parse("idle"))).toBe(false);
     expect(core.topics.list(PUBLIC_DEFAULT, "ALL")).toHaveLength(2);
     core.catalog.setNamespacePolicies(PUBLIC_DEFAULT, {
@@ -187,7 +187,7 @@ describe("topic registry", () => {
         deleteWhileInactive: true,
       },
     });
-    core.topics.housekeep();
+    core.topics.runMaintenance();
     expect(core.topics.list(PUBLIC_DEFAULT, "ALL")).toEqual(["persistent://public/default/busy"]);
   });
 
@@ -199,7 +199,7 @@ describe("topic registry", () => {
     const retain = (retentionTimeInMinutes: number): void => {
       const retentionPolicies = { retentionTimeInMinutes, retentionSizeInMB: -1 };
       core.catalog.setNamespacePolicies(PUBLIC_DEFAULT, { retentionPolicies });
-      core.topics.housekeep();
+      core.topics.runMaintenance();
     };
     fixture.nowMs += 10 * 60_000 - 1;
     for (const minutes of [-1, 10]) retain(minutes);

@@ -2,7 +2,7 @@ import { LookupType, ServerError, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerFaults, createBrokerFaults } from "../../src/faults/broker-faults.ts";
-import { createFaultSwitches, type FaultControl } from "../../src/faults/create-fault-switches.ts";
+import { createFaultInjector, type FaultControl } from "../../src/faults/create-fault-injector.ts";
 import type { ClientConnection } from "../../src/server/client-connection.ts";
 import type { Topic } from "../../src/topic/topic.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
@@ -10,7 +10,7 @@ import { fakeConnection } from "./fake-connection.ts";
 
 interface Setting {
   readonly faults: BrokerFaults;
-  readonly switches: FaultControl;
+  readonly injector: FaultControl;
   readonly connection: ClientConnection;
   readonly other: ClientConnection;
   readonly closed: string[];
@@ -38,36 +38,36 @@ function setUp(): Setting {
     },
     catalog: { partitions: (name: TopicName) => (name.localName === "t" ? 2 : undefined) },
   } as unknown as BrokerCore;
-  const switches = createFaultSwitches(new ManualClock());
-  const faults = createBrokerFaults({ core, switches, connections: () => [connection, other] });
-  return { faults, switches, connection, other, closed, calls };
+  const injector = createFaultInjector(new ManualClock());
+  const faults = createBrokerFaults({ core, injector, connections: () => [connection, other] });
+  return { faults, injector, connection, other, closed, calls };
 }
 
 describe("command faults", () => {
   it("match a SEND by topic or producer name", () => {
-    const { faults, switches, connection, other } = setUp();
+    const { faults, injector, connection, other } = setUp();
     const byName = faults.incoming("SEND", { producerName: "p" }).swallow();
     const byTopic = faults.incoming("SEND", { topic: "t" }).duplicate();
-    expect(switches.incoming(other, "SEND", { producerId: 3 }).kind).toBe("pass");
-    expect(switches.incoming(connection, "SEND", { producerId: 9 }).kind).toBe("pass");
-    expect(switches.incoming(connection, "SEND", { producerId: 3 }).kind).toBe("swallow");
-    expect(switches.incoming(connection, "SEND", { producerId: 3 }).kind).toBe("duplicate");
+    expect(injector.incoming(other, "SEND", { producerId: 3 }).kind).toBe("pass");
+    expect(injector.incoming(connection, "SEND", { producerId: 9 }).kind).toBe("pass");
+    expect(injector.incoming(connection, "SEND", { producerId: 3 }).kind).toBe("swallow");
+    expect(injector.incoming(connection, "SEND", { producerId: 3 }).kind).toBe("duplicate");
     expect([byName.hits, byTopic.hits]).toEqual([1, 1]);
   });
 
   it("match a MESSAGE by subscription and consumer name", () => {
-    const { faults, switches, connection } = setUp();
+    const { faults, injector, connection } = setUp();
     faults.outgoing("MESSAGE", { subscription: "s", consumerName: "c", topic: "t-partition-1" }).corrupt("checksum");
-    expect(switches.outgoing(connection, "MESSAGE", { consumerId: 5 }).kind).toBe("pass");
-    expect(switches.outgoing(connection, "MESSAGE", { consumerId: 4 })).toEqual({ kind: "corrupt", what: "checksum" });
+    expect(injector.outgoing(connection, "MESSAGE", { consumerId: 5 }).kind).toBe("pass");
+    expect(injector.outgoing(connection, "MESSAGE", { consumerId: 4 })).toEqual({ kind: "corrupt", what: "checksum" });
   });
 
   it("match short and full topic names", () => {
-    const { faults, switches, connection } = setUp();
+    const { faults, injector, connection } = setUp();
     faults.incoming("PRODUCER", { topic: "a" }).refuse("ProducerBusy", "no");
-    expect(switches.incoming(connection, "PRODUCER", { topic: "persistent://x/y/z/" }).kind).toBe("pass");
-    expect(switches.incoming(connection, "PRODUCER", { topic: "persistent://public/default/b" }).kind).toBe("pass");
-    expect(switches.incoming(connection, "PRODUCER", { topic: "persistent://public/default/a" })).toEqual({
+    expect(injector.incoming(connection, "PRODUCER", { topic: "persistent://x/y/z/" }).kind).toBe("pass");
+    expect(injector.incoming(connection, "PRODUCER", { topic: "persistent://public/default/b" }).kind).toBe("pass");
+    expect(injector.incoming(connection, "PRODUCER", { topic: "persistent://public/default/a" })).toEqual({
       kind: "refuse",
       serverError: ServerError.ProducerBusy,
       message: "no",
@@ -75,11 +75,11 @@ describe("command faults", () => {
   });
 
   it("can be restricted by connection and predicate", () => {
-    const { faults, switches, connection, other } = setUp();
+    const { faults, injector, connection, other } = setUp();
     faults.incoming("SEND", { connection: { id: 2 }, where: ({ sequenceId }) => sequenceId === 5 }).delay(10);
-    expect(switches.incoming(connection, "SEND", { producerId: 3, sequenceId: 5 }).kind).toBe("pass");
-    expect(switches.incoming(other, "SEND", { producerId: 3, sequenceId: 4 }).kind).toBe("pass");
-    expect(switches.incoming(other, "SEND", { producerId: 3, sequenceId: 5 })).toEqual({ kind: "delay", ms: 10 });
+    expect(injector.incoming(connection, "SEND", { producerId: 3, sequenceId: 5 }).kind).toBe("pass");
+    expect(injector.incoming(other, "SEND", { producerId: 3, sequenceId: 4 }).kind).toBe("pass");
+    expect(injector.incoming(other, "SEND", { producerId: 3, sequenceId: 5 })).toEqual({ kind: "delay", ms: 10 });
   });
 
   it("reject invalid arguments and suggest the nearest name", () => {
@@ -98,9 +98,9 @@ describe("command faults", () => {
 
 describe("lookups", () => {
   it("are rejected the given number of times, with ServiceNotReady by default", () => {
-    const { faults, switches, connection } = setUp();
+    const { faults, injector, connection } = setUp();
     const handle = faults.refuseLookups({ times: 2 });
-    const lookup = (): unknown => switches.incoming(connection, "LOOKUP", { topic: "t", requestId: 1 });
+    const lookup = (): unknown => injector.incoming(connection, "LOOKUP", { topic: "t", requestId: 1 });
     expect(lookup()).toMatchObject({ kind: "refuse", serverError: ServerError.ServiceNotReady });
     expect(lookup()).toMatchObject({ kind: "refuse" });
     expect(lookup()).toEqual({ kind: "pass" });
@@ -108,30 +108,30 @@ describe("lookups", () => {
   });
 
   it("are redirected to another broker", () => {
-    const { faults, switches, connection } = setUp();
+    const { faults, injector, connection } = setUp();
     faults.redirectLookups({ serviceUrl: "pulsar://elsewhere:1" });
     const body = { response: LookupType.Connect, brokerServiceUrl: "pulsar://here:1", requestId: 1 };
-    expect(switches.outgoing(connection, "LOOKUP_RESPONSE", body).kind).toBe("pass");
+    expect(injector.outgoing(connection, "LOOKUP_RESPONSE", body).kind).toBe("pass");
     expect(body).toMatchObject({
       response: LookupType.Redirect,
       brokerServiceUrl: "pulsar://elsewhere:1",
       requestId: 1,
     });
-    expect(switches.isArmed).toBe(false);
+    expect(injector.isArmed).toBe(false);
   });
 
   it("are matched to their topic by request id", () => {
-    const { faults, switches, connection } = setUp();
+    const { faults, injector, connection } = setUp();
     const handle = faults.redirectLookups({ serviceUrl: "pulsar://elsewhere:1" }, { topic: "a" });
-    switches.incoming(connection, "LOOKUP", { topic: "persistent://public/default/a", requestId: 8 });
-    switches.incoming(connection, "LOOKUP", { topic: "persistent://public/default/b", requestId: 9 });
+    injector.incoming(connection, "LOOKUP", { topic: "persistent://public/default/a", requestId: 8 });
+    injector.incoming(connection, "LOOKUP", { topic: "persistent://public/default/b", requestId: 9 });
     const ofB = { response: LookupType.Connect, requestId: 9 };
     const ofA = { response: LookupType.Connect, requestId: 8 };
-    switches.outgoing(connection, "LOOKUP_RESPONSE", ofB);
-    switches.outgoing(connection, "LOOKUP_RESPONSE", ofA);
+    injector.outgoing(connection, "LOOKUP_RESPONSE", ofB);
+    injector.outgoing(connection, "LOOKUP_RESPONSE", ofA);
     expect([ofA.response, ofB.response]).toEqual([LookupType.Redirect, LookupType.Connect]);
     expect(handle.hits).toBe(1);
-    expect(switches.isArmed).toBe(false);
+    expect(injector.isArmed).toBe(false);
   });
 });
 

@@ -88,7 +88,7 @@ describe("WATCH_TOPIC_LIST", () => {
       newTopics: [full("list-c")],
       topicsHash: topicListHash(["list-a", "list-b", "list-c"].map(full)),
     });
-    for (const tell of fake.watchers) tell([], [full("list-c"), full("other")]);
+    for (const notify of fake.watchers) notify([], [full("list-c"), full("other")]);
     const update = await client.expect("WATCH_TOPIC_UPDATE");
     expect(update).toMatchObject({ deletedTopics: [full("list-c")], topicsHash: hash });
     await client.request("WATCH_TOPIC_LIST_CLOSE", { requestId: 6, watcherId: 9 }, "SUCCESS");

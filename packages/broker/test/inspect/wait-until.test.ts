@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { waitUntil } from "../../src/inspect/wait-until.ts";
 
 it("polls until there is a result", async () => {
-  let looks = 0;
+  let polls = 0;
   const found = await waitUntil(
-    () => (++looks === 3 ? "found" : undefined),
+    () => (++polls === 3 ? "found" : undefined),
     () => "nothing",
   );
-  expect([found, looks]).toEqual(["found", 3]);
+  expect([found, polls]).toEqual(["found", 3]);
 });
 
 it("describes the last state on timeout", async () => {

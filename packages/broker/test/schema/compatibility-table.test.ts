@@ -47,7 +47,7 @@ function resultOf(check: () => void): string {
 }
 
 /** An unexpected Java exception counts as a rejection, because the client fails either way. */
-const asRefusal = (row: string | undefined): string => (row ?? "").replaceAll("x", "n");
+const asFailure = (row: string | undefined): string => (row ?? "").replaceAll("x", "n");
 
 function rows(schemas: readonly string[], type: SchemaType, strategy: SchemaCompatibilityStrategy): string[] {
   return schemas.map((old) =>
@@ -74,7 +74,7 @@ describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout
     const seen = schemas.map((text) =>
       (["AVRO", "JSON"] as const).map((type) => resultOf(() => validateSchemaData(info(text, type)))).join(""),
     );
-    expect(seen).toEqual(group.valid.map(asRefusal));
+    expect(seen).toEqual(group.valid.map(asFailure));
   });
 
   it("are compared as in Avro", () => {
@@ -86,11 +86,11 @@ describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout
   });
 
   it("have the same backward compatibility as in Pulsar", () => {
-    expect(rows(schemas, "AVRO", "BACKWARD")).toEqual(group.backward.map(asRefusal));
+    expect(rows(schemas, "AVRO", "BACKWARD")).toEqual(group.backward.map(asFailure));
   });
 
   it("have the same forward compatibility as in Pulsar", () => {
-    expect(rows(schemas, "AVRO", "FORWARD")).toEqual(group.forward.map(asRefusal));
+    expect(rows(schemas, "AVRO", "FORWARD")).toEqual(group.forward.map(asFailure));
   });
 
   it("have the same full compatibility as in Pulsar when typed JSON", () => {
@@ -105,7 +105,7 @@ describe.each(Object.entries(table.groups))("schemas of the group %s", { timeout
             .filter((_letter, i) => isValid[i])
             .join(""),
         );
-    expect(ofValid(rows(schemas, "JSON", "FULL"))).toEqual(ofValid(group.full.map(asRefusal)));
+    expect(ofValid(rows(schemas, "JSON", "FULL"))).toEqual(ofValid(group.full.map(asFailure)));
   });
 });
 

@@ -224,10 +224,10 @@ it("rejects a consumer with a schema on an active topic without one", () => {
 
 it("fails as Pulsar does on an invalid default value", () => {
   const schemas = registry();
-  const unsound = info("AVRO", record(A, { ...B_WITH_DEFAULT, default: 5 }));
-  expect(schemas.getOrAdd("first", unsound, "FULL", true)).toBe(0);
+  const invalid = info("AVRO", record(A, { ...B_WITH_DEFAULT, default: 5 }));
+  expect(schemas.getOrAdd("first", invalid, "FULL", true)).toBe(0);
   schemas.getOrAdd(TOPIC, info("AVRO", record(A)), "FULL", true);
-  expect(() => schemas.getOrAdd(TOPIC, unsound, "FULL", true)).toThrow(
+  expect(() => schemas.getOrAdd(TOPIC, invalid, "FULL", true)).toThrow(
     expect.objectContaining({ serverError: ServerError.UnknownError }),
   );
 });

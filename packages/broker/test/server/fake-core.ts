@@ -5,7 +5,7 @@ import { createAuthentication } from "../../src/auth/create-authentication.ts";
 import { createAuthorization } from "../../src/auth/create-authorization.ts";
 import type { Policies } from "../../src/catalog/policies.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
-import type { CommandFate, FaultSwitches } from "../../src/faults/fault-switches.ts";
+import type { FaultAction, FaultInjector } from "../../src/faults/fault-injector.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { StoredSchema } from "../../src/schema/schema-registry.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
@@ -13,18 +13,18 @@ import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeTopic } from "./fake-topic.ts";
 
 /** Fault switches that the test controls directly. */
-export class FakeFaults implements FaultSwitches {
+export class FakeFaults implements FaultInjector {
   isArmed = false;
   stalled = false;
-  onIncoming: (type: string, body: unknown) => CommandFate = () => ({ kind: "pass" });
-  onOutgoing: (type: string, body: unknown) => CommandFate = () => ({ kind: "pass" });
+  onIncoming: (type: string, body: unknown) => FaultAction = () => ({ kind: "pass" });
+  onOutgoing: (type: string, body: unknown) => FaultAction = () => ({ kind: "pass" });
   readonly #changed: (() => void)[] = [];
 
-  incoming(_connection: unknown, type: string, body: unknown): CommandFate {
+  incoming(_connection: unknown, type: string, body: unknown): FaultAction {
     return this.onIncoming(type, body);
   }
 
-  outgoing(_connection: unknown, type: string, body: unknown): CommandFate {
+  outgoing(_connection: unknown, type: string, body: unknown): FaultAction {
     return this.onOutgoing(type, body);
   }
 
@@ -99,7 +99,7 @@ export class FakeCore {
     const present = this.topics.get(key) ?? new FakeTopic(name);
     if (!this.topics.has(key)) {
       this.topics.set(key, present);
-      for (const tell of this.watchers) tell([key], []);
+      for (const notify of this.watchers) notify([key], []);
     }
     return present;
   }
@@ -123,9 +123,9 @@ export class FakeCore {
           .filter(({ isPersistent }) => mode === "ALL" || isPersistent === (mode === "PERSISTENT"))
           .map(({ name }) => name.toString())
           .sort(),
-      watch: (_namespace: NamespaceName, tell: (created: readonly string[], deleted: readonly string[]) => void) => {
-        this.watchers.add(tell);
-        return () => this.watchers.delete(tell);
+      watch: (_namespace: NamespaceName, notify: (created: readonly string[], deleted: readonly string[]) => void) => {
+        this.watchers.add(notify);
+        return () => this.watchers.delete(notify);
       },
     };
   }

@@ -82,7 +82,7 @@ export class FakeProducer {
     if (!this.#topic.holdsReceipts) this.receipt(send.sequenceId);
   }
 
-  onAskedAgain(): void {}
+  onRequestRepeated(): void {}
 
   receipt(sequenceId: number | bigint): void {
     this.connection.send("SEND_RECEIPT", {

@@ -62,32 +62,32 @@ describe("a write queue", () => {
   it("is writable below the high-water mark and notifies after a drain", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 4, () => {});
-    const told: string[] = [];
+    const reported: string[] = [];
     queue.push(Buffer.from("abc"));
     expect(queue.isWritable).toBe(true);
     queue.push(Buffer.from("d"));
     expect(queue.isWritable).toBe(false);
-    queue.onceWritable(() => told.push("writable"));
+    queue.onceWritable(() => reported.push("writable"));
     await tick();
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
     sink.take();
     await tick();
-    expect(told).toEqual(["writable"]);
+    expect(reported).toEqual(["writable"]);
     sink.take();
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
   });
 
   it("flushes and notifies on close, then ignores writes", async () => {
     const sink = new FakeSink();
     const queue = new WriteQueue(sink, 1, () => {});
-    const told: string[] = [];
+    const reported: string[] = [];
     queue.push(Buffer.from("last"));
-    queue.onceWritable(() => told.push("ended"));
+    queue.onceWritable(() => reported.push("ended"));
     queue.close();
     queue.push(Buffer.from("late"));
     await tick();
     expect(sink.chunks.map(String)).toEqual(["last"]);
-    expect(told).toEqual(["ended"]);
+    expect(reported).toEqual(["ended"]);
   });
 
   it("writes nothing while held", async () => {

@@ -5,7 +5,7 @@ import { createNonPersistentSubscription } from "../../src/subscription/non-pers
 import type { NonPersistentSubscription } from "../../src/subscription/subscription.ts";
 import { FakeConnection, subscribeRequest, TopicFixture } from "./subscription-fixture.ts";
 
-const PLACE: Position = { ledgerId: 0, entryId: 0 };
+const POSITION: Position = { ledgerId: 0, entryId: 0 };
 
 function open(): { topic: TopicFixture; subscription: NonPersistentSubscription } {
   const topic = new TopicFixture({ topic: "non-persistent://public/default/t" });
@@ -14,7 +14,7 @@ function open(): { topic: TopicFixture; subscription: NonPersistentSubscription 
 
 function entryOf(key: string, numMessagesInBatch?: number): Entry {
   const metadata = { producerName: "p", sequenceId: 0, publishTime: 0, partitionKey: key, numMessagesInBatch };
-  return new Entry(PLACE, Buffer.alloc(0), undefined, metadata);
+  return new Entry(POSITION, Buffer.alloc(0), undefined, metadata);
 }
 
 function keysOf(client: FakeConnection): (string | undefined)[] {
@@ -31,7 +31,7 @@ describe("a non-persistent subscription", () => {
     subscription.onPublished(entryOf("a", 10));
     subscription.onPublished(entryOf("lost"));
     expect(keysOf(client)).toEqual(["a"]);
-    expect(client.messages[0]?.message).toMatchObject({ messageId: { ...PLACE, partition: -1 } });
+    expect(client.messages[0]?.message).toMatchObject({ messageId: { ...POSITION, partition: -1 } });
     expect(consumer.consumerStats(1).availablePermits).toBe(-9);
     topic.clock.advance(60_000);
     expect(Number(subscription.stats()["msgDropRate"])).toBeCloseTo(2 / 60);

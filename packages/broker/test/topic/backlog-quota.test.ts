@@ -24,17 +24,17 @@ describe("backlog quotas", () => {
   ] as const) {
     it(`close producers at each check and reject new ones with ${policy}`, async () => {
       const { fixture, topic, connection } = await withBacklog("destination_storage", { limitSize: 100, policy });
-      topic.housekeep();
+      topic.runMaintenance();
       expect(connection.all("CLOSE_PRODUCER")).toHaveLength(1);
       const later = new FakeConnection();
       topic.subscriptions.get("s")?.clearBacklog();
       const producer = await topic.addProducer(producerRequest(later));
       for (let id = 0; id < 10; id++) publish(producer, id);
       fixture.clock.advance(4000);
-      topic.housekeep();
+      topic.runMaintenance();
       expect(later.all("CLOSE_PRODUCER")).toEqual([]);
       fixture.clock.advance(1000);
-      topic.housekeep();
+      topic.runMaintenance();
       expect(later.all("CLOSE_PRODUCER")).toHaveLength(1);
       await expect(topic.addProducer(producerRequest(connection))).rejects.toMatchObject({
         serverError,
@@ -59,7 +59,7 @@ describe("backlog quotas", () => {
       policy: "consumer_backlog_eviction",
     });
     fixture.clock.advance(5000);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.stats()["backlogSize"]).toBeLessThanOrEqual(180);
     expect(topic.subscriptions.get("s")?.backlog).toBeGreaterThan(0);
     expect(connection.all("CLOSE_PRODUCER")).toEqual([]);
@@ -80,7 +80,7 @@ describe("backlog quotas", () => {
       policy: "consumer_backlog_eviction",
     });
     fixture.clock.advance(11_000);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.subscriptions.get("s")?.backlog).toBe(0);
   });
 });

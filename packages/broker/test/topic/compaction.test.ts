@@ -67,7 +67,7 @@ describe("compaction", () => {
     publishKey(producer, 1, "b", "1");
     await compact(topic);
     topic.ledger.roll();
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(0);
     expect(topic.lastMessage()).toMatchObject({ position: { entryId: 1 }, batchIndex: -1 });
     publishKey(producer, 2, "b", "2");
@@ -93,7 +93,7 @@ describe("compaction", () => {
     publishKey(producer, 1, "a", "2");
     topic.ledger.roll();
     publishKey(producer, 2, "b", "2");
-    topic.housekeep();
+    topic.runMaintenance();
     expect(readAll(topic)).toEqual(["0=1", "1=2", "2=2"]);
   });
 
@@ -116,10 +116,10 @@ describe("compaction", () => {
     publishKey(producer, 0, "a", "1");
     topic.ledger.roll();
     publishKey(producer, 1, "b", "1");
-    topic.housekeep();
+    topic.runMaintenance();
     await compact(topic);
     expect(readAll(topic)).toEqual(["0=1", "1=1"]);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(1);
   });
 
@@ -205,7 +205,7 @@ describe("compaction", () => {
     for (let id = 0; id < 20; id++) publishKey(producer, id, "a", String(id));
     fixture.policies = { compactionThreshold: 100 };
     topic.onPoliciesChanged();
-    topic.housekeep();
+    topic.runMaintenance();
     await vi.waitFor(() => expect(readAll(topic)).toEqual(["19=19"]));
   });
 
@@ -243,7 +243,7 @@ describe("compaction", () => {
       await compact(topic);
       topic.ledger.roll();
       publishKey(producer, 2, "b", "2");
-      topic.housekeep();
+      topic.runMaintenance();
       expect(topic.ledger.entryCount).toBe(1);
       const connection = new FakeConnection();
       const startPosition = isDurable ? undefined : { ...EARLIEST, batchIndex: -1 };

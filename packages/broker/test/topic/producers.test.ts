@@ -117,11 +117,11 @@ describe("access modes", () => {
   it("fence other producers silently and disconnect them on their next SEND", async () => {
     const topic = new TopicFixture().open();
     const old = new FakeConnection();
-    const pushedOut = await adder(topic)({}, old);
+    const fenced = await adder(topic)({}, old);
     const winner = await adder(topic)({ accessMode: "ExclusiveWithFencing" });
     expect(old.sent).toEqual([]);
     expect(topic.producers).toEqual([winner]);
-    publish(pushedOut, 0);
+    publish(fenced, 0);
     expect(old.closeReason).toMatch(/fenced/);
   });
 
@@ -211,7 +211,7 @@ describe("statistics", () => {
     const producer = await adder(topic)({ producerName: "p", metadata: { k: "v" } });
     for (let id = 0; id < 10; id++) publish(producer, id);
     fixture.clock.advance(5000);
-    topic.housekeep();
+    topic.runMaintenance();
     const stats = topic.stats();
     expect(stats).toMatchObject({
       msgInCounter: 10,

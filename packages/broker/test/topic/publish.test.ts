@@ -96,7 +96,7 @@ describe("publishing to a persistent topic", () => {
     for (const id of [0, 1]) publish(producer, id);
     fail(2);
     // The client has abandoned message 2 and reattached.
-    producer.onAskedAgain();
+    producer.onRequestRepeated();
     publish(producer, 3);
     expect(connection.all("SEND_RECEIPT").map(({ sequenceId }) => sequenceId)).toEqual([0, 1, 3]);
   });

@@ -35,7 +35,7 @@ describe("retention", () => {
   it("keeps only the current ledger without subscriptions", async () => {
     const { topic, producer } = await attach();
     publishThree(topic, producer);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(1);
   });
 
@@ -43,7 +43,7 @@ describe("retention", () => {
     const { topic, producer } = await attach();
     await topic.subscribe(subscribeRequest(new FakeConnection(), { isDurable: false }));
     publishThree(topic, producer);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(1);
   });
 
@@ -55,10 +55,10 @@ describe("retention", () => {
     publishThree(topic, producer);
     topic.subscriptions.get("s")?.clearBacklog();
     fixture.clock.advance(10 * MINUTE_MS);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(3);
     fixture.clock.advance(1);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(1);
   });
 
@@ -70,7 +70,7 @@ describe("retention", () => {
       if (id > 0) topic.ledger.roll();
       publish(producer, id, { payload: "x".repeat(500_000) });
     }
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(3);
   });
 
@@ -80,7 +80,7 @@ describe("retention", () => {
     const { topic, producer } = await attach(fixture);
     publishThree(topic, producer);
     fixture.clock.advance(1e9);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(topic.ledger.entryCount).toBe(3);
   });
 });
@@ -93,10 +93,10 @@ describe("expiry", () => {
     const subscription = topic.createSubscription("s", "earliest");
     publishThree(topic, producer, fixture.clock.now());
     fixture.clock.advance(29_000);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(subscription.backlog).toBe(3);
     fixture.clock.advance(2000);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(subscription.backlog).toBe(0);
   });
 
@@ -107,7 +107,7 @@ describe("expiry", () => {
     topic.createSubscription("idle", "earliest");
     await topic.subscribe(subscribeRequest(new FakeConnection(), { subscription: "used" }));
     fixture.clock.advance(5 * MINUTE_MS + 1);
-    topic.housekeep();
+    topic.runMaintenance();
     expect([...topic.subscriptions.keys()]).toEqual(["used"]);
   });
 });

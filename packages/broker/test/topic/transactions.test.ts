@@ -173,7 +173,7 @@ describe("loading a topic that had transactions", () => {
     const { topic, producer } = await attach(fixture);
     topic.createSubscription("s", "earliest");
     publishInTxn(producer, 0);
-    topic.housekeep();
+    topic.runMaintenance();
     await topic.endTransaction(TXN, "commit");
     publish(producer, 1);
     if (isTrimmed) topic.ledger.trim(topic.ledger.lastConfirmed, () => true);
@@ -189,7 +189,7 @@ describe("loading a topic that had transactions", () => {
     publish(producer, 0);
     publishInTxn(producer, 1);
     storage.release(1);
-    topic.housekeep();
+    topic.runMaintenance();
     expect(fixture.open().transactionBuffer.isOpen(TXN)).toBe(false);
   });
 });

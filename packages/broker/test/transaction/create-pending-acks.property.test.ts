@@ -17,17 +17,17 @@ class NaivePendingAcks {
   }
 
   end(txn: number): Map<number, number[]> {
-    const had = new Map<number, number[]>();
+    const released = new Map<number, number[]>();
     for (const [entry, held] of this.holders) {
       const indexes = [...held].filter(([, holder]) => holder === txn).map(([index]) => index);
       for (const index of indexes) held.delete(index);
       if (indexes.length > 0)
-        had.set(
+        released.set(
           entry,
           indexes.sort((a, b) => a - b),
         );
     }
-    return had;
+    return released;
   }
 }
 
@@ -65,9 +65,9 @@ it("matches a per-message model", () => {
       const txn = next(TXNS);
       const id = { mostBits: 0, leastBits: txn };
       if (next(8) === 0) {
-        const had = acks.end(id);
+        const released = acks.end(id);
         const seen = new Map(
-          had?.individual.map(({ position, ackSet }) => [
+          released?.individual.map(({ position, ackSet }) => [
             position.entryId,
             acknowledged(ackSet, sizes[position.entryId] ?? 0),
           ]),

@@ -9,7 +9,7 @@ export type PatternNode =
   | { readonly kind: "assertion"; readonly holds: Assertion };
 
 /** A zero-width assertion. */
-export type Assertion = "start" | "end" | "word-border" | "no-word-border";
+export type Assertion = "start" | "end" | "word-boundary" | "non-word-boundary";
 
 /** Thrown for lookaround, backreferences and malformed patterns. */
 export class UnsupportedPattern extends Error {

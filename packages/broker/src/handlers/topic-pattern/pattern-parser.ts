@@ -152,9 +152,9 @@ class PatternParser {
       case "Z":
         return { kind: "assertion", holds: "end" };
       case "b":
-        return { kind: "assertion", holds: "word-border" };
+        return { kind: "assertion", holds: "word-boundary" };
       case "B":
-        return { kind: "assertion", holds: "no-word-border" };
+        return { kind: "assertion", holds: "non-word-boundary" };
       default:
         return this.#character(this.#escapedTest(character));
     }

@@ -95,8 +95,8 @@ export class PatternProgram {
 function holdsAt(assertion: Assertion, characters: readonly number[], pos: number): boolean {
   if (assertion === "start") return pos === 0;
   if (assertion === "end") return pos === characters.length;
-  const isBorder = isWordAt(characters, pos - 1) !== isWordAt(characters, pos);
-  return isBorder === (assertion === "word-border");
+  const isBoundary = isWordAt(characters, pos - 1) !== isWordAt(characters, pos);
+  return isBoundary === (assertion === "word-boundary");
 }
 
 function isWordAt(characters: readonly number[], pos: number): boolean {

@@ -42,7 +42,7 @@ function parse(json: JsonValue, names: AvroNames): AvroSchema {
 }
 
 function parseObject(json: JsonObject, names: AvroNames): AvroSchema {
-  const type = requiredText(json, "type", "No type");
+  const type = requiredString(json, "type", "No type");
   switch (type) {
     case "record":
     case "error":
@@ -68,7 +68,10 @@ function parseObject(json: JsonObject, names: AvroNames): AvroSchema {
 /** Nested types inherit the enclosing type's namespace by default. */
 function inNamespace(json: JsonObject, names: AvroNames, parseNamed: (name: AvroName) => AvroSchema): AvroSchema {
   const outer = names.space;
-  const name = names.qualify(requiredText(json, "name", "No name in schema"), optionalText(json, "namespace") ?? outer);
+  const name = names.qualify(
+    requiredString(json, "name", "No name in schema"),
+    optionalString(json, "namespace") ?? outer,
+  );
   names.space = name.space;
   const schema = parseNamed(name);
   names.space = outer;
@@ -92,7 +95,7 @@ function parseRecord(json: JsonObject, names: AvroNames, name: AvroName, isError
 function parseField(value: JsonValue, names: AvroNames): AvroField {
   const json: JsonObject =
     typeof value === "object" && !Array.isArray(value) && value !== null ? (value as JsonObject) : {};
-  const name = requiredText(json, "name", "No field name");
+  const name = requiredString(json, "name", "No field name");
   const type = json["type"];
   if (type === undefined) throw new AvroSchemaError(`No field type: ${JSON.stringify(json)}`);
   if (typeof type === "string" && primitive(type, NO_PROPS) === undefined && names.find(type) === undefined) {
@@ -101,7 +104,7 @@ function parseField(value: JsonValue, names: AvroNames): AvroField {
     );
   }
   const schema = parse(type, names);
-  const order = json["order"] === undefined ? "ASCENDING" : (optionalText(json, "order") ?? "").toUpperCase();
+  const order = json["order"] === undefined ? "ASCENDING" : (optionalString(json, "order") ?? "").toUpperCase();
   if (!ORDERS.includes(order)) throw new AvroSchemaError(`Invalid field order: ${order}`, false);
   return {
     name: checkedName(name),
@@ -109,7 +112,7 @@ function parseField(value: JsonValue, names: AvroNames): AvroField {
     default: defaultOf(json, schema),
     order,
     aliases: aliasesOf(json),
-    doc: optionalText(json, "doc"),
+    doc: optionalString(json, "doc"),
     props: propsOf(json, FIELD_RESERVED),
   };
 }
@@ -132,7 +135,7 @@ function parseEnum(json: JsonObject, names: AvroNames, name: AvroName): AvroEnum
     seen.add(symbol);
   }
   const symbols = [...seen];
-  const defaultSymbol = optionalText(json, "default");
+  const defaultSymbol = optionalString(json, "default");
   if (defaultSymbol !== undefined && !symbols.includes(defaultSymbol)) {
     throw new AvroSchemaError(
       `The Enum Default: ${defaultSymbol} is not in the enum symbol set: [${symbols.join(", ")}]`,
@@ -176,7 +179,7 @@ function named(
     name: name.name,
     fullName: name.full,
     aliases: aliasesOf(json).map((alias) => names.qualify(alias, name.space).full),
-    doc: optionalText(json, "doc"),
+    doc: optionalString(json, "doc"),
     props: propsOf(json, reserved),
   };
 }
@@ -206,13 +209,13 @@ function primitive(type: string, props: AvroProps): AvroSchema | undefined {
   return (AVRO_PRIMITIVES as readonly string[]).includes(type) ? { type: type as AvroPrimitiveType, props } : undefined;
 }
 
-function requiredText(json: JsonObject, key: string, error: string): string {
-  const text = optionalText(json, key);
+function requiredString(json: JsonObject, key: string, error: string): string {
+  const text = optionalString(json, key);
   if (text === undefined) throw new AvroSchemaError(`${error}: ${JSON.stringify(json)}`);
   return text;
 }
 
-function optionalText(json: JsonObject, key: string): string | undefined {
+function optionalString(json: JsonObject, key: string): string | undefined {
   const value = json[key];
   return typeof value === "string" ? value : undefined;
 }

@@ -20,7 +20,7 @@ export function offsetOf(location: Location): number {
 }
 
 /** A rejected append whose callback must wait for earlier appends. */
-export interface RefusedAppend {
+export interface RejectedAppend {
   readonly error: Error;
   readonly onStored: OnStored;
 }
@@ -36,7 +36,7 @@ export class FileLedger {
   /** Number of appends in flight. */
   pending = 0;
   /** Notified once no appends are in flight. Until then, new appends are rejected too. */
-  refused: RefusedAppend[] = [];
+  rejected: RejectedAppend[] = [];
   /** Total record size of stored and in-flight entries. */
   usedBytes = 0;
   isDeleted = false;

@@ -49,8 +49,8 @@ export async function openFileStorageOn(files: LogFiles, options: FileStorageOpt
   const { dataDir: folder, logger } = options;
   let lock: FolderLock | undefined;
   try {
-    const made = await makeFolder(path.resolve(folder));
-    if (made !== undefined) await files.syncFolder(path.dirname(made));
+    const created = await makeFolder(path.resolve(folder));
+    if (created !== undefined) await files.syncFolder(path.dirname(created));
     lock = lockFolder(folder);
     const log = await recoverLog(folder, files, logger);
     const segmentBytes = Math.min(options.segmentBytes ?? DEFAULT_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
@@ -104,7 +104,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
   readonly #compactor: LogCompactor;
   #usedBytes = 0;
   /** Once set, no more writes are accepted. */
-  #isEnding = false;
+  #isClosing = false;
   #closing: Promise<void> | undefined;
 
   constructor(parts: FileStorageParts) {
@@ -144,7 +144,7 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
   newLedgerId(): number {
     const ledgerId = this.#index.lastLedgerId + 1;
     this.#index.addLedger(ledgerId);
-    if (!this.#isEnding) this.#writer.addLedger("ledger", ledgerId);
+    if (!this.#isClosing) this.#writer.addLedger("ledger", ledgerId);
     return ledgerId;
   }
 
@@ -152,9 +152,9 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     const size = sizeOfEntry(entry) + ENTRY_OVERHEAD_BYTES;
     if (this.#usedBytes + size > this.maxBytes) this.onPressure?.();
     const ledger = this.#index.ledger(ledgerId);
-    const refusal = this.#refusal(ledger, ledgerId, entryId, size);
-    if (ledger === undefined || refusal !== undefined) {
-      refuse(ledger, refusal ?? new BrokerError("STORAGE_IO", `Ledger ${ledgerId} is unknown`), onStored);
+    const rejection = this.#rejection(ledger, ledgerId, entryId, size);
+    if (ledger === undefined || rejection !== undefined) {
+      rejectAppend(ledger, rejection ?? new BrokerError("STORAGE_IO", `Ledger ${ledgerId} is unknown`), onStored);
       return;
     }
     ledger.nextEntryId++;
@@ -181,18 +181,18 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     const ledger = this.#index.deleteLedger(ledgerId);
     if (ledger === undefined) return;
     this.#usedBytes -= ledger.usedBytes;
-    if (!this.#isEnding) this.#writer.addLedger("delete-ledger", ledgerId);
+    if (!this.#isClosing) this.#writer.addLedger("delete-ledger", ledgerId);
   }
 
   halt(): void {
-    if (this.#isEnding) return;
-    this.#isEnding = true;
+    if (this.#isClosing) return;
+    this.#isClosing = true;
     this.#compactor.halt();
     this.#writer.halt();
   }
 
   close(): Promise<void> {
-    this.#isEnding = true;
+    this.#isClosing = true;
     this.#closing ??= this.#close();
     return this.#closing;
   }
@@ -229,8 +229,8 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     }
     for (const { ledger, onStored } of entries) {
       ledger.pending--;
-      if (onStored !== undefined) this.#tell(onStored, error);
-      this.#tellRefused(ledger);
+      if (onStored !== undefined) this.#notify(onStored, error);
+      this.#notifyRejected(ledger);
     }
   }
 
@@ -238,8 +238,8 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     for (const item of items) {
       if (!("onStored" in item) || item.movedFrom !== undefined) continue;
       item.ledger.pending--;
-      if (item.onStored !== undefined) this.#tell(item.onStored, error);
-      this.#tellRefused(item.ledger);
+      if (item.onStored !== undefined) this.#notify(item.onStored, error);
+      this.#notifyRejected(item.ledger);
     }
   }
 
@@ -252,16 +252,16 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     }
     if (!ledger.isDeleted) this.#index.placeEntry(ledger, entryId, location, recordBytes);
     ledger.pending--;
-    if (onStored !== undefined) this.#tell(onStored, undefined);
-    if (ledger.refused.length > 0) this.#tellRefused(ledger);
+    if (onStored !== undefined) this.#notify(onStored, undefined);
+    if (ledger.rejected.length > 0) this.#notifyRejected(ledger);
   }
 
-  #tellRefused(ledger: FileLedger): void {
+  #notifyRejected(ledger: FileLedger): void {
     if (ledger.pending > 0) return;
-    for (const { onStored, error } of ledger.refused.splice(0)) this.#tell(onStored, error);
+    for (const { onStored, error } of ledger.rejected.splice(0)) this.#notify(onStored, error);
   }
 
-  #tell(onStored: OnStored, error: Error | undefined): void {
+  #notify(onStored: OnStored, error: Error | undefined): void {
     try {
       onStored(error);
     } catch (thrown) {
@@ -269,12 +269,12 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
     }
   }
 
-  #refusal(ledger: FileLedger | undefined, ledgerId: number, entryId: number, size: number): Error | undefined {
-    if (this.#isEnding) return new BrokerError("ALREADY_CLOSED", "The storage is closed");
+  #rejection(ledger: FileLedger | undefined, ledgerId: number, entryId: number, size: number): Error | undefined {
+    if (this.#isClosing) return new BrokerError("ALREADY_CLOSED", "The storage is closed");
     if (ledger === undefined) return new BrokerError("STORAGE_IO", `Ledger ${ledgerId} is unknown`);
     if (ledger.failure !== undefined) return ledger.failure;
-    const refusedBefore = ledger.refused[0];
-    if (refusedBefore !== undefined) return refusedBefore.error;
+    const earlierRejection = ledger.rejected[0];
+    if (earlierRejection !== undefined) return earlierRejection.error;
     if (ledger.nextEntryId !== entryId) {
       return new BrokerError("STORAGE_IO", `Ledger ${ledgerId} expected entry ${ledger.nextEntryId}, got ${entryId}`);
     }
@@ -291,10 +291,10 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
       get: (name) => documents.get(name),
       put: (name: string, value: JsonValue) => {
         documents.set(name, value);
-        if (!this.#isEnding) this.#writer.addPut(name, value);
+        if (!this.#isClosing) this.#writer.addPut(name, value);
       },
       delete: (name) => {
-        if (documents.delete(name) && !this.#isEnding) this.#writer.addDelete(name);
+        if (documents.delete(name) && !this.#isClosing) this.#writer.addDelete(name);
       },
       list: (prefix) => documents.list(prefix),
       flush: () => this.#writer.flush(false),
@@ -313,8 +313,8 @@ class FileStorage implements Storage, LedgerStore, CommitListener {
 }
 
 /** Callbacks must run in append order, so a rejection waits for earlier appends. */
-function refuse(ledger: FileLedger | undefined, error: Error, onStored: OnStored): void {
-  if (ledger !== undefined && (ledger.pending > 0 || ledger.refused.length > 0))
-    ledger.refused.push({ error, onStored });
+function rejectAppend(ledger: FileLedger | undefined, error: Error, onStored: OnStored): void {
+  if (ledger !== undefined && (ledger.pending > 0 || ledger.rejected.length > 0))
+    ledger.rejected.push({ error, onStored });
   else onStored(error);
 }

@@ -21,14 +21,14 @@ export function lockFolder(folder: string): FolderLock {
   const file = path.join(real, LOCK_NAME);
   const held = foldersOfThisProcess();
   if (held.has(real)) throw inUse(folder, process.pid);
-  const mine = ownerText(process.pid);
+  const lockText = ownerText(process.pid);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    if (tryCreate(file, mine)) {
+    if (tryCreate(file, lockText)) {
       held.add(real);
       return {
         release: () => {
           held.delete(real);
-          if (readText(file) === mine) fs.rmSync(file, { force: true });
+          if (readText(file) === lockText) fs.rmSync(file, { force: true });
         },
       };
     }
@@ -47,17 +47,17 @@ function inUse(folder: string, pid: number): BrokerError {
 
 /** Creates the lock file atomically so that it is never read half-written. Returns false if it exists. */
 function tryCreate(file: string, text: string): boolean {
-  const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
-  fs.writeFileSync(draft, text);
+  const tempFile = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
+  fs.writeFileSync(tempFile, text);
   try {
-    fs.linkSync(draft, file);
+    fs.linkSync(tempFile, file);
     return true;
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === "EEXIST") return false;
     return createWithoutLink(file, text);
   } finally {
-    fs.rmSync(draft, { force: true });
+    fs.rmSync(tempFile, { force: true });
   }
 }
 
@@ -76,19 +76,19 @@ function createWithoutLink(file: string, text: string): boolean {
  * Renames and checks the lock before deleting it, so that processes racing on a stale lock cannot delete a fresh one.
  */
 function removeStale(file: string, owner: string | undefined): void {
-  const aside = `${file}.stale.${process.pid}`;
+  const staleFile = `${file}.stale.${process.pid}`;
   try {
-    fs.renameSync(file, aside);
+    fs.renameSync(file, staleFile);
   } catch {
     return;
   }
-  if (readText(aside) !== owner) tryRestore(aside, file);
-  fs.rmSync(aside, { force: true });
+  if (readText(staleFile) !== owner) tryRestore(staleFile, file);
+  fs.rmSync(staleFile, { force: true });
 }
 
-function tryRestore(aside: string, file: string): void {
+function tryRestore(staleFile: string, file: string): void {
   try {
-    fs.linkSync(aside, file);
+    fs.linkSync(staleFile, file);
   } catch {}
 }
 
@@ -132,7 +132,7 @@ function foldersOfThisProcess(): Set<string> {
   const shared = globalThis as { [key: symbol]: unknown };
   const found = shared[key];
   if (found instanceof Set) return found as Set<string>;
-  const made = new Set<string>();
-  shared[key] = made;
-  return made;
+  const created = new Set<string>();
+  shared[key] = created;
+  return created;
 }

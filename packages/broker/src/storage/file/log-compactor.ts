@@ -24,7 +24,7 @@ export interface CompactorParts {
   readonly minGarbageBytes: number;
 }
 
-const GARBAGE_SHARE = 0.5;
+const GARBAGE_RATIO = 0.5;
 // Moved records share the log with new ones, so this bounds how long a new write waits.
 const STEP_BYTES = 1024 * 1024;
 
@@ -65,7 +65,7 @@ export class LogCompactor {
     if (segment === undefined || segment >= appender.segment) return undefined;
     if (index.liveBytesOf(segment) === 0) return segment;
     const garbage = index.garbageBytes;
-    return garbage > minGarbageBytes && garbage > index.totalBytes * GARBAGE_SHARE ? segment : undefined;
+    return garbage > minGarbageBytes && garbage > index.totalBytes * GARBAGE_RATIO ? segment : undefined;
   }
 
   /** Never rejects. */
@@ -91,10 +91,10 @@ export class LogCompactor {
       const file = segmentFile(folder, segment);
       const bytes = await readFile(file);
       const starts: number[] = [];
-      const { ending, goodEnd } = scanSegment(bytes, salt, (kind, start) => {
+      const { ending, validEnd } = scanSegment(bytes, salt, (kind, start) => {
         if (kind === RecordKind.ENTRY || kind === RecordKind.PUT) starts.push(start);
       });
-      if (ending !== "clean") throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${goodEnd}`);
+      if (ending !== "clean") throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${validEnd}`);
       let step = 0;
       for (const start of starts) {
         step += this.#moveRecord(bytes, segment, start);

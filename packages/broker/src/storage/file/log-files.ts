@@ -30,15 +30,15 @@ export const logFiles: LogFiles = {
   sync: (handle) => handle.datasync(),
   truncate: (handle, size) => handle.truncate(size),
   async replace(file, text) {
-    const draft = `${file}.new`;
-    const handle = await open(draft, "w");
+    const tempFile = `${file}.new`;
+    const handle = await open(tempFile, "w");
     try {
       await handle.writeFile(text);
       await handle.sync();
     } finally {
       await handle.close();
     }
-    await rename(draft, file);
+    await rename(tempFile, file);
     await logFiles.syncFolder(path.dirname(file));
   },
   remove: (file) => unlink(file),

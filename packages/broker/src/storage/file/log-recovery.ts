@@ -54,13 +54,13 @@ export async function recoverLog(folder: string, files: LogFiles, logger: Logger
     const result = scanSegment(bytes, manifest.salt, (kind, start, bodyStart, recordEnd) =>
       replay(index, { bytes, segment, file }, kind, start, bodyStart, recordEnd),
     );
-    if (result.ending === "damage" || (result.ending === "cut" && !isLast)) {
-      throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${result.goodEnd}`);
+    if (result.ending === "corrupt" || (result.ending === "torn" && !isLast)) {
+      throw new BrokerError("STORAGE_CORRUPT", `${file} is corrupt at offset ${result.validEnd}`);
     }
-    if (isLast) await cutOff(file, result.goodEnd, bytes.length, files, logger);
-    index.addBytes(segment, result.goodEnd);
+    if (isLast) await truncateTail(file, result.validEnd, bytes.length, files, logger);
+    index.addBytes(segment, result.validEnd);
     lastCommit = Math.max(lastCommit, result.lastCommit);
-    end = { segment, size: result.goodEnd };
+    end = { segment, size: result.validEnd };
   }
   checkLedgers(folder, index);
   return { index, end, manifest, lastCommit };
@@ -82,17 +82,23 @@ function isOtherVersion(bytes: Buffer): boolean {
   return segmentHeaderProblem(bytes, 0)?.includes("format version") ?? false;
 }
 
-async function cutOff(file: string, goodEnd: number, size: number, files: LogFiles, logger: Logger): Promise<void> {
-  if (goodEnd < size) {
+async function truncateTail(
+  file: string,
+  validEnd: number,
+  size: number,
+  files: LogFiles,
+  logger: Logger,
+): Promise<void> {
+  if (validEnd < size) {
     logger.warn("Truncated an incomplete write left by a crash", {
       file,
-      offset: goodEnd,
-      bytes: size - goodEnd,
+      offset: validEnd,
+      bytes: size - validEnd,
     });
   }
   const handle = await files.openExisting(file);
   try {
-    if (goodEnd < size) await files.truncate(handle, goodEnd);
+    if (validEnd < size) await files.truncate(handle, validEnd);
     // The previous run may not have used fsync, so sync its data before appending to it.
     await files.sync(handle);
   } finally {

@@ -92,16 +92,16 @@ export class LogWriter {
     const waiting = this.#full.splice(0);
     if (this.#open !== undefined) waiting.push(this.#open);
     this.#open = undefined;
-    this.#giveUp(waiting);
+    this.#discard(waiting);
   }
 
   /** Flushes and writes a clean shutdown marker, unless halted. Do not add records afterwards. */
   async close(): Promise<void> {
     try {
-      const isOrderly = !this.#isHalted;
+      const isCleanShutdown = !this.#isHalted;
       await this.flush(true);
       await this.#running;
-      if (isOrderly && this.#open === undefined) {
+      if (isCleanShutdown && this.#open === undefined) {
         await this.#appender.write(
           new CommitBatch(++this.#lastCommit, this.#salt, undefined).finish(RecordKind.CLOSE),
           true,
@@ -145,12 +145,12 @@ export class LogWriter {
       try {
         place = await this.#appender.write(bytes, batch.mustSync);
       } catch (cause) {
-        if (this.#isHalted) this.#giveUp([batch]);
-        else this.#lose(batch, cause);
+        if (this.#isHalted) this.#discard([batch]);
+        else this.#failPending(batch, cause);
         break;
       }
       if (this.#isHalted) {
-        this.#giveUp([batch]);
+        this.#discard([batch]);
         break;
       }
       this.#listener.onCommitted(batch.items, place.segment, place.offset, bytes.length);
@@ -166,7 +166,7 @@ export class LogWriter {
     return batch;
   }
 
-  #giveUp(batches: readonly CommitBatch[]): void {
+  #discard(batches: readonly CommitBatch[]): void {
     const error = new BrokerError("ALREADY_CLOSED", "The storage was halted");
     const waiters = batches.flatMap((batch) => batch.waiters);
     this.#listener.onHalted(
@@ -176,7 +176,7 @@ export class LogWriter {
     for (const waiter of waiters) waiter.reject(error);
   }
 
-  #lose(batch: CommitBatch, cause: unknown): void {
+  #failPending(batch: CommitBatch, cause: unknown): void {
     const reason = cause instanceof Error ? cause.message : String(cause);
     const error = new BrokerError("STORAGE_IO", `The log could not be written: ${reason}`, { cause });
     const lost = [batch, ...this.#full.splice(0)];

@@ -14,9 +14,9 @@ export async function makeFolder(folder: string): Promise<string | undefined> {
     if (code === "EEXIST" && (await isFolder(folder))) return undefined;
     const parent = path.dirname(folder);
     if (code !== "ENOENT" || parent === folder || (await isFolder(parent))) throw error;
-    const made = await makeFolder(parent);
+    const created = await makeFolder(parent);
     await mkdir(folder);
-    return made ?? folder;
+    return created ?? folder;
   }
 }
 

@@ -36,11 +36,11 @@ export class RecordReader {
     let window = this.#windowWith(location, recordBytes);
     if (!this.#isIntact(window, location, recordBytes)) {
       // A window at the end of the log may have been read during a write, so reload it.
-      this.#forget(window);
+      this.#evict(window);
       window = this.#windowWith(location, recordBytes);
     }
     if (!this.#isIntact(window, location, recordBytes)) {
-      this.#forget(window);
+      this.#evict(window);
       throw new BrokerError(
         "STORAGE_CORRUPT",
         `${this.#file(location)} is corrupt at offset ${offsetOf(location)}: entry checksum mismatch`,
@@ -56,7 +56,7 @@ export class RecordReader {
     if (descriptor !== undefined) fs.closeSync(descriptor);
     this.#descriptors.delete(segment);
     for (const window of this.#windows.values()) {
-      if (segmentOf(window.location) === segment) this.#forget(window);
+      if (segmentOf(window.location) === segment) this.#evict(window);
     }
   }
 
@@ -70,17 +70,17 @@ export class RecordReader {
 
   #windowWith(location: Location, recordBytes: number): Window {
     const last = this.#last;
-    if (last !== undefined && holds(last, location, recordBytes)) return last;
+    if (last !== undefined && contains(last, location, recordBytes)) return last;
     // Align windows if the record fits, so that nearby reads share them.
     const base = location - (offsetOf(location) % WINDOW_BYTES);
     const aligned = this.#windows.get(base);
-    if (aligned !== undefined && holds(aligned, location, recordBytes)) return this.#use(aligned);
+    if (aligned !== undefined && contains(aligned, location, recordBytes)) return this.#use(aligned);
     const own = this.#windows.get(location);
-    if (own !== undefined && holds(own, location, recordBytes)) return this.#use(own);
+    if (own !== undefined && contains(own, location, recordBytes)) return this.#use(own);
     const fits = location + recordBytes <= base + WINDOW_BYTES;
     const window = this.#load(fits ? base : location, fits ? WINDOW_BYTES : recordBytes);
-    if (holds(window, location, recordBytes)) return window;
-    this.#forget(window);
+    if (contains(window, location, recordBytes)) return window;
+    this.#evict(window);
     throw new BrokerError(
       "STORAGE_CORRUPT",
       `${this.#file(location)} ends before the ${recordBytes} bytes at offset ${offsetOf(location)}`,
@@ -113,19 +113,19 @@ export class RecordReader {
       throw new BrokerError("STORAGE_IO", `${this.#file(location)} cannot be read`, { cause });
     }
     const before = this.#windows.get(location);
-    if (before !== undefined) this.#forget(before);
+    if (before !== undefined) this.#evict(before);
     const window = { location, bytes: read === size ? buffer : Buffer.from(buffer.subarray(0, read)) };
     this.#windows.set(location, window);
     this.#windowBytes += window.bytes.length;
     this.#last = window;
     for (const oldest of this.#windows.values()) {
       if (this.#windowBytes <= CACHE_BYTES || oldest === window) break;
-      this.#forget(oldest);
+      this.#evict(oldest);
     }
     return window;
   }
 
-  #forget(window: Window): void {
+  #evict(window: Window): void {
     if (this.#windows.get(window.location) === window) {
       this.#windows.delete(window.location);
       this.#windowBytes -= window.bytes.length;
@@ -151,7 +151,7 @@ export class RecordReader {
   }
 }
 
-function holds(window: Window, location: Location, recordBytes: number): boolean {
+function contains(window: Window, location: Location, recordBytes: number): boolean {
   return location >= window.location && location + recordBytes <= window.location + window.bytes.length;
 }
 

@@ -21,7 +21,7 @@ export class SegmentAppender {
   #segment: number;
   /** Bytes successfully written to the segment. */
   #size: number;
-  #isSuspect = false;
+  #hasTornTail = false;
 
   /** `start` is undefined for an empty log, which begins at `firstSegment`. */
   constructor(
@@ -49,14 +49,14 @@ export class SegmentAppender {
 
   /** Writes a batch contiguously and returns its location. Rejects with the file system's error. */
   async write(bytes: Buffer, mustSync: boolean): Promise<{ readonly segment: number; readonly offset: number }> {
-    if (this.#isSuspect) await this.#cut();
+    if (this.#hasTornTail) await this.#truncateTail();
     if (this.#size >= this.#segmentBytes) await this.#startSegment();
     const handle = await this.#opened();
     const offset = this.#size;
-    this.#isSuspect = true;
+    this.#hasTornTail = true;
     await this.#files.write(handle, bytes, offset);
     if (this.#fsync || mustSync) await this.#files.sync(handle);
-    this.#isSuspect = false;
+    this.#hasTornTail = false;
     this.#size += bytes.length;
     return { segment: this.#segment, offset };
   }
@@ -72,12 +72,12 @@ export class SegmentAppender {
     return this.#handle;
   }
 
-  async #cut(): Promise<void> {
+  async #truncateTail(): Promise<void> {
     const handle = await this.#opened();
     await this.#files.truncate(handle, this.#size);
     await this.#files.sync(handle);
     await this.#startSegment();
-    this.#isSuspect = false;
+    this.#hasTornTail = false;
   }
 
   async #startSegment(): Promise<void> {
@@ -93,10 +93,10 @@ export class SegmentAppender {
       await handle.close().catch(() => {});
       throw error;
     }
-    const former = this.#handle;
+    const previous = this.#handle;
     this.#handle = handle;
     this.#segment = segment;
     this.#size = SEGMENT_HEADER_BYTES;
-    await former?.close().catch(() => {});
+    await previous?.close().catch(() => {});
   }
 }

@@ -13,9 +13,9 @@ export type OnRecord = (kind: number, start: number, bodyStart: number, end: num
 
 export interface ScanResult {
   /** The end of the last valid record before any corruption. */
-  readonly goodEnd: number;
-  /** What follows `goodEnd`: nothing, a write interrupted by a crash, or committed data that is now corrupt. */
-  readonly ending: "clean" | "cut" | "damage";
+  readonly validEnd: number;
+  /** What follows `validEnd`: nothing, a write interrupted by a crash, or committed data that is now corrupt. */
+  readonly ending: "clean" | "torn" | "corrupt";
   readonly lastCommit: number;
 }
 
@@ -35,10 +35,10 @@ export function scanSegment(bytes: Buffer, salt: number, onRecord: OnRecord): Sc
     onRecord(kind, start, start + RECORD_HEADER_BYTES, start + total);
     start += total;
   }
-  if (start === bytes.length) return { goodEnd: start, ending: "clean", lastCommit };
+  if (start === bytes.length) return { validEnd: start, ending: "clean", lastCommit };
   return {
-    goodEnd: start,
-    ending: classifyDamage(bytes, salt, start, isCommitted ? undefined : lastCommit),
+    validEnd: start,
+    ending: classifyCorruption(bytes, salt, start, isCommitted ? undefined : lastCommit),
     lastCommit,
   };
 }
@@ -47,15 +47,15 @@ export function scanSegment(bytes: Buffer, salt: number, onRecord: OnRecord): Sc
  * Commits are written sequentially, so invalid bytes are a torn write only if no later commit follows them. Records of
  * the same commit may follow if the disk wrote sectors out of order, in which case the unwritten sectors read as zeros.
  */
-function classifyDamage(
+function classifyCorruption(
   bytes: Buffer,
   salt: number,
-  damagedAt: number,
+  corruptAt: number,
   openCommit: number | undefined,
-): "cut" | "damage" {
+): "torn" | "corrupt" {
   let commit = openCommit;
-  let at = bytes.indexOf(RECORD_MAGIC, damagedAt + 1);
-  let gapStart = damagedAt;
+  let at = bytes.indexOf(RECORD_MAGIC, corruptAt + 1);
+  let gapStart = corruptAt;
   while (at !== -1) {
     const total = validRecordBytes(bytes, at, bytes.length, salt);
     if (total === 0) {
@@ -63,12 +63,12 @@ function classifyDamage(
       continue;
     }
     commit ??= recordCommit(bytes, at);
-    if (recordCommit(bytes, at) !== commit) return "damage";
-    if (at > gapStart && !hasUnwrittenSector(bytes, gapStart, at)) return "damage";
+    if (recordCommit(bytes, at) !== commit) return "corrupt";
+    if (at > gapStart && !hasUnwrittenSector(bytes, gapStart, at)) return "corrupt";
     gapStart = at + total;
     at = bytes.indexOf(RECORD_MAGIC, gapStart);
   }
-  return "cut";
+  return "torn";
 }
 
 /** Whether any sector that ends within the gap is all zeros, ignoring bytes before the gap. */

@@ -12,7 +12,7 @@ import { sizeOfEntry } from "../../storage/owned-bytes.ts";
 import type { SubscribeRequest, SubscriptionType } from "../../topic/topic.ts";
 import type { Clock } from "../../util/clock.ts";
 import { PositionMap } from "../cursor/position-map.ts";
-import type { Sent } from "../sent.ts";
+import type { DeliveryTotals } from "../delivery-totals.ts";
 import type { AttachedConsumer, Subscription } from "../subscription.ts";
 import { RateMeter } from "./rate-meter.ts";
 
@@ -73,7 +73,7 @@ export class Consumer implements AttachedConsumer {
   readonly acked: RateMeter;
   readonly #clock: Clock;
   readonly #partition: number;
-  #knowsEndOfTopic = false;
+  #sentEndOfTopic = false;
 
   constructor(subscription: ConsumerOwner, request: SubscribeRequest, partition: number, clock: Clock) {
     this.subscription = subscription;
@@ -96,11 +96,11 @@ export class Consumer implements AttachedConsumer {
     this.acked = new RateMeter(now);
   }
 
-  get sent(): Sent {
+  get sent(): DeliveryTotals {
     return { messages: this.msgOutCounter, bytes: this.bytesOutCounter };
   }
 
-  get canTake(): boolean {
+  get canReceive(): boolean {
     return this.permits > 0 && !this.isBlocked && this.connection.isWritable;
   }
 
@@ -186,8 +186,8 @@ export class Consumer implements AttachedConsumer {
 
   /** Sends REACHED_END_OF_TOPIC at most once. */
   sendEndOfTopic(): void {
-    if (this.#knowsEndOfTopic || !this.hasFlowed || this.connection.protocolVersion < END_OF_TOPIC_VERSION) return;
-    this.#knowsEndOfTopic = true;
+    if (this.#sentEndOfTopic || !this.hasFlowed || this.connection.protocolVersion < END_OF_TOPIC_VERSION) return;
+    this.#sentEndOfTopic = true;
     this.connection.send("REACHED_END_OF_TOPIC", { consumerId: this.consumerId });
   }
 

@@ -93,18 +93,18 @@ export class RangeList {
   removeUpTo(value: number): void {
     for (let chunk = this.#chunks[0]; chunk !== undefined; chunk = this.#chunks[0]) {
       const { starts, ends } = chunk;
-      let gone = 0;
-      while (gone < starts.length && (ends[gone] as number) <= value) {
-        this.#size -= (ends[gone] as number) - (starts[gone] as number) + 1;
-        gone++;
+      let removed = 0;
+      while (removed < starts.length && (ends[removed] as number) <= value) {
+        this.#size -= (ends[removed] as number) - (starts[removed] as number) + 1;
+        removed++;
       }
-      const isWhole = gone === starts.length;
-      const start = starts[gone];
+      const isWhole = removed === starts.length;
+      const start = starts[removed];
       if (start !== undefined && start <= value) {
         this.#size -= value - start + 1;
-        starts[gone] = value + 1;
+        starts[removed] = value + 1;
       }
-      if (gone > 0) this.#drop(0, 0, gone);
+      if (removed > 0) this.#drop(0, 0, removed);
       if (!isWhole) return;
     }
   }

@@ -27,7 +27,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected readonly replay: EntryRanges = new EntryRanges();
   readonly #redeliveryCounts = new PositionMap<number>();
   readonly #delayed: DelayedEntries;
-  readonly #waitForRoom = new Set<Consumer>();
+  readonly #awaitingWritable = new Set<Consumer>();
   #unackedMessages = 0;
   #isBlocked = false;
   #isClosed = false;
@@ -79,8 +79,8 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     const at = this.consumers.indexOf(consumer);
     if (at < 0) return;
     this.consumers.splice(at, 1);
-    this.#waitForRoom.delete(consumer);
-    if (this.consumers.length === 0) this.#startAnew();
+    this.#awaitingWritable.delete(consumer);
+    if (this.consumers.length === 0) this.#resetDeliveryState();
     else this.#replayAll(consumer, false);
     this.onConsumersChanged();
   }
@@ -88,7 +88,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   removeAll(): Consumer[] {
     const removed = this.consumers.splice(0);
     for (const consumer of removed) this.#releaseAll(consumer);
-    this.#startAnew();
+    this.#resetDeliveryState();
     this.onConsumersChanged();
     return removed;
   }
@@ -116,7 +116,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     const acked = isDone ? left : Math.min(messages, left);
     if (isDone) {
       owner.pendingAcks.delete(ledgerId, entryId);
-      this.onPendingGone(owner, pending % HASHES);
+      this.onPendingRemoved(owner, pending % HASHES);
     } else owner.pendingAcks.set(ledgerId, entryId, pending - acked * HASHES);
     this.#countAcknowledged(owner, acked);
   }
@@ -124,7 +124,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   onMarkDeleteJump(markDelete: Position): void {
     for (const consumer of this.consumers) {
       consumer.pendingAcks.deleteUpTo(markDelete, (pending) => {
-        this.onPendingGone(consumer, pending % HASHES);
+        this.onPendingRemoved(consumer, pending % HASHES);
         this.#countAcknowledged(consumer, Math.floor(pending / HASHES));
       });
     }
@@ -148,7 +148,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
       consumer.pendingAcks.delete(ledgerId, entryId);
       this.#countRedelivery(ledgerId, entryId);
       this.addReplay(ledgerId, entryId, pending % HASHES);
-      this.onPendingGone(consumer, pending % HASHES);
+      this.onPendingRemoved(consumer, pending % HASHES);
       this.#countAcknowledged(consumer, Math.floor(pending / HASHES));
     }
     this.schedule();
@@ -176,7 +176,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   close(): void {
     this.#isClosed = true;
     this.#delayed.clear();
-    this.#waitForRoom.clear();
+    this.#awaitingWritable.clear();
   }
 
   /** Sends as much as possible. Called after refreshing the limits, and only if the subscription is not blocked. */
@@ -188,7 +188,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   protected onConsumersChanged(): void {}
 
   /** Called when an entry with this hash is no longer pending on the consumer. */
-  protected onPendingGone(_consumer: Consumer, _hash: number): void {}
+  protected onPendingRemoved(_consumer: Consumer, _hash: number): void {}
 
   /** Queues an entry for delivery. The hash is undefined if it has not been computed yet. */
   protected addReplay(ledgerId: number, entryId: number, _hash: number | undefined): void {
@@ -209,7 +209,7 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   }
 
   /** Defers an entry that is not due yet and returns true. */
-  protected delays(entry: Entry, nowMs: number): boolean {
+  protected deferIfDelayed(entry: Entry, nowMs: number): boolean {
     const { deliverAtTime } = entry.metadata;
     if (deliverAtTime === undefined || deliverAtTime <= nowMs || !this.#isDelayActive) return false;
     this.#delayed.add(Number(deliverAtTime), entry.position.ledgerId, entry.position.entryId);
@@ -232,12 +232,12 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
   }
 
   /** Dispatches again once the socket is writable. */
-  protected awaitRoom(consumer: Consumer): void {
+  protected awaitWritable(consumer: Consumer): void {
     if (consumer.permits <= 0 || consumer.connection.isWritable || !consumer.connection.isOpen) return;
-    if (this.#waitForRoom.has(consumer)) return;
-    this.#waitForRoom.add(consumer);
+    if (this.#awaitingWritable.has(consumer)) return;
+    this.#awaitingWritable.add(consumer);
     consumer.connection.onceWritable(() => {
-      if (!this.#waitForRoom.delete(consumer)) return;
+      if (!this.#awaitingWritable.delete(consumer)) return;
       this.onAvailable();
       this.schedule();
     });
@@ -294,14 +294,14 @@ export abstract class IndividualAckDispatcher implements Dispatcher {
     const { pendingAcks } = consumer;
     if (pendingAcks.size === 0) return;
     pendingAcks.forEach((pending) => {
-      this.onPendingGone(consumer, pending % HASHES);
+      this.onPendingRemoved(consumer, pending % HASHES);
     });
     pendingAcks.clear();
     this.#countAcknowledged(consumer, consumer.unackedMessages);
   }
 
   /** Clears redelivery state after the last consumer leaves. The next one receives the backlog as new messages. */
-  #startAnew(): void {
+  #resetDeliveryState(): void {
     for (;;) {
       const first = this.replay.firstFrom(-1, 0);
       if (first === undefined) break;

@@ -77,8 +77,8 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     this.#mayReplay = true;
   }
 
-  protected override onPendingGone(consumer: Consumer, hash: number): void {
-    if (!this.#draining.onPendingGone(consumer, hash)) return;
+  protected override onPendingRemoved(consumer: Consumer, hash: number): void {
+    if (!this.#draining.onPendingRemoved(consumer, hash)) return;
     this.#mayReplay = true;
     this.schedule();
   }
@@ -115,7 +115,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
       }
     }
     this.#dispatchNew(maxRead, nowMs);
-    for (const consumer of this.consumers) this.awaitRoom(consumer);
+    for (const consumer of this.consumers) this.awaitWritable(consumer);
   }
 
   /** Dispatches the replay set in order. A blocked entry blocks all later entries with its hash. */
@@ -130,7 +130,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
         if (target !== undefined) {
           const entry = this.readReplayed(next);
           this.removeReplay(ledgerId, entryId);
-          if (entry !== undefined && !this.delays(entry, nowMs)) this.deliver(target, entry, hash, nowMs);
+          if (entry !== undefined && !this.deferIfDelayed(entry, nowMs)) this.deliver(target, entry, hash, nowMs);
         } else if (this.#isOrdered) this.#blocked.add(hash);
       }
       next = this.replay.firstFrom(ledgerId, entryId + 1);
@@ -141,13 +141,13 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
     const { topic } = this.host;
     const reader = topic.entryReader(false);
     const lookAhead = Math.min(LOOK_AHEAD, LOOK_AHEAD_PER_CONSUMER * this.consumers.length);
-    let takers = 0;
-    for (const consumer of this.consumers) if (consumer.canTake) takers++;
+    let readyConsumers = 0;
+    for (const consumer of this.consumers) if (consumer.canReceive) readyConsumers++;
     const mayReplay = this.#mayReplay;
-    while (takers > 0 && !this.isBlockedOnUnacked && this.replay.size < lookAhead) {
+    while (readyConsumers > 0 && !this.isBlockedOnUnacked && this.replay.size < lookAhead) {
       const entry = takeNext(this.host, reader, maxRead);
       if (entry === undefined) break;
-      if (this.delays(entry, nowMs)) continue;
+      if (this.deferIfDelayed(entry, nowMs)) continue;
       const { ledgerId, entryId } = entry.position;
       const hash = this.#selector.hashOf(entry.metadata);
       const target = this.#isOrdered && this.#waiting.has(hash) ? undefined : this.#targetOf(hash);
@@ -156,7 +156,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
         continue;
       }
       this.deliver(target, entry, hash, nowMs);
-      if (!target.canTake) takers--;
+      if (!target.canReceive) readyConsumers--;
     }
     // Entries deferred in this pass stay blocked until something else changes.
     this.#mayReplay = mayReplay;
@@ -165,7 +165,7 @@ export class KeySharedDispatcher extends IndividualAckDispatcher {
   /** Returns the hash's consumer if it can receive the entry now. */
   #targetOf(hash: number): Consumer | undefined {
     const consumer = this.#selector.select(hash);
-    if (consumer === undefined || !consumer.canTake) return undefined;
+    if (consumer === undefined || !consumer.canReceive) return undefined;
     return this.#isOrdered && this.#draining.blocks(hash, consumer) ? undefined : consumer;
   }
 

@@ -36,10 +36,10 @@ export class SharedDispatcher extends IndividualAckDispatcher {
         if (consumer === undefined) break;
         const entry = this.#takeReplayed(maxRead) ?? takeNext(this.host, reader, maxRead);
         if (entry === undefined) break;
-        if (this.delays(entry, nowMs)) continue;
+        if (this.deferIfDelayed(entry, nowMs)) continue;
         const target =
           entry.metadata.uuid === undefined ? consumer : this.#chunkTarget(entry, entry.metadata.uuid, consumer);
-        if (target.canTake) this.deliver(target, entry, 0, nowMs);
+        if (target.canReceive) this.deliver(target, entry, 0, nowMs);
         else {
           heldBack ??= [];
           heldBack.push(entry.position);
@@ -48,7 +48,7 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     } finally {
       if (heldBack !== undefined) for (const { ledgerId, entryId } of heldBack) this.addReplay(ledgerId, entryId, 0);
     }
-    for (const consumer of this.consumers) this.awaitRoom(consumer);
+    for (const consumer of this.consumers) this.awaitWritable(consumer);
   }
 
   #takeReplayed(maxRead: Position): Entry | undefined {
@@ -71,7 +71,7 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     for (let i = 0; i < count; i++) {
       const at = (this.#next + i) % count;
       const consumer = consumers[at] as Consumer;
-      if (!consumer.canTake || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
+      if (!consumer.canReceive || (best !== undefined && consumer.priorityLevel >= best.priorityLevel)) continue;
       best = consumer;
       bestAt = at;
       if (!this.#hasPriorities) break;
@@ -84,7 +84,7 @@ export class SharedDispatcher extends IndividualAckDispatcher {
     const { chunkId = 0, numChunksFromMsg = 1 } = entry.metadata;
     if (numChunksFromMsg <= 1) return consumer;
     const owner = this.#chunkOwners.get(uuid) ?? consumer;
-    if (!owner.canTake) return owner;
+    if (!owner.canReceive) return owner;
     if (chunkId >= numChunksFromMsg - 1) this.#chunkOwners.delete(uuid);
     else if (!this.#chunkOwners.has(uuid)) {
       if (this.#chunkOwners.size >= MAX_OPEN_CHUNKED_MESSAGES) {

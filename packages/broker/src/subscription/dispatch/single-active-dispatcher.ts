@@ -29,7 +29,7 @@ export class SingleActiveDispatcher implements Dispatcher {
   readonly #host: DispatchHost;
   #active: Consumer | undefined;
   #switchTimer: Timer | undefined;
-  #waitsForRoom: Consumer | undefined;
+  #awaitingWritable: Consumer | undefined;
   #isClosed = false;
 
   constructor(host: DispatchHost, type: "Exclusive" | "Failover") {
@@ -45,7 +45,7 @@ export class SingleActiveDispatcher implements Dispatcher {
   async addConsumer(consumer: Consumer): Promise<void> {
     if (this.type === "Failover") checkConsumerLimit(this.#host, this.consumers.length);
     // Recheck after each await, because another consumer may have joined.
-    else for (let checks = 1; this.consumers.length > 0; checks++) await this.#makePlace(checks);
+    else for (let checks = 1; this.consumers.length > 0; checks++) await this.#evictDeadConsumer(checks);
     if (this.#isClosed) throw new ServerFailure(ServerError.ServiceNotReady, "Subscription is fenced");
     this.consumers.push(consumer);
     if (!this.#pick() && this.type === "Failover") consumer.sendActiveChange(this.#active === consumer);
@@ -100,7 +100,7 @@ export class SingleActiveDispatcher implements Dispatcher {
   }
 
   /** Closes the current exclusive consumer if it is dead, and throws otherwise. */
-  async #makePlace(checks: number): Promise<void> {
+  async #evictDeadConsumer(checks: number): Promise<void> {
     const holder = this.consumers[0];
     if (holder === undefined) return;
     if (checks > MAX_LIVENESS_CHECKS || (await holder.connection.checkAlive())) {
@@ -140,8 +140,8 @@ export class SingleActiveDispatcher implements Dispatcher {
     this.schedule();
   }
 
-  readonly #onRoom = (): void => {
-    this.#waitsForRoom = undefined;
+  readonly #onWritable = (): void => {
+    this.#awaitingWritable = undefined;
     this.schedule();
   };
 
@@ -154,7 +154,7 @@ export class SingleActiveDispatcher implements Dispatcher {
     const now = core.clock.now();
     while (active.permits > 0) {
       if (!active.connection.isWritable) {
-        this.#awaitRoom(active);
+        this.#awaitWritable(active);
         return;
       }
       const entry = takeNext(this.#host, reader, maxRead);
@@ -167,9 +167,9 @@ export class SingleActiveDispatcher implements Dispatcher {
     }
   }
 
-  #awaitRoom(consumer: Consumer): void {
-    if (this.#waitsForRoom === consumer || !consumer.connection.isOpen) return;
-    this.#waitsForRoom = consumer;
-    consumer.connection.onceWritable(this.#onRoom);
+  #awaitWritable(consumer: Consumer): void {
+    if (this.#awaitingWritable === consumer || !consumer.connection.isOpen) return;
+    this.#awaitingWritable = consumer;
+    consumer.connection.onceWritable(this.#onWritable);
   }
 }

@@ -41,7 +41,7 @@ export class DrainingHashes {
   }
 
   /** Called when an entry is no longer pending. Returns true if its hash has finished draining. */
-  onPendingGone(consumer: Consumer, hash: number): boolean {
+  onPendingRemoved(consumer: Consumer, hash: number): boolean {
     const draining = this.#hashes.get(hash);
     if (draining === undefined || draining.owner !== consumer) return false;
     draining.entries--;

@@ -5,7 +5,7 @@ import { openFileStorage } from "../../../src/storage/file/file-storage.ts";
 import { silentLogger } from "../../../src/util/logger.ts";
 
 const LEDGERS = 3;
-const AT_ONCE = 40;
+const CONCURRENCY = 40;
 
 const storage = await openFileStorage({ dataDir: process.argv[2] ?? "", segmentBytes: 50_000, logger: silentLogger });
 for (let i = 0; i < LEDGERS; i++) appendTo(storage.ledgers.newLedgerId());
@@ -23,7 +23,7 @@ function appendTo(ledgerId: number): void {
       append();
     });
   };
-  for (let i = 0; i < AT_ONCE; i++) append();
+  for (let i = 0; i < CONCURRENCY; i++) append();
 }
 
 function churn(): void {

@@ -80,12 +80,12 @@ describe("file storage", { timeout: 60_000 }, () => {
     const storage = await openHere(createFolder(), { maxBytes: 250 });
     const id = storage.ledgers.newLedgerId();
     const answers: string[] = [];
-    const tell = (name: string) => (error?: Error) =>
+    const recordAs = (name: string) => (error?: Error) =>
       answers.push(error === undefined ? name : `${name}: ${error.message}`);
     const entry = { bytes: Buffer.alloc(60), brokerEntryMetadata: undefined };
-    storage.ledgers.append(id, 0, entry, tell("0"));
-    storage.ledgers.append(id, 1, entry, tell("1"));
-    storage.ledgers.append(id, 2, entry, tell("2"));
+    storage.ledgers.append(id, 0, entry, recordAs("0"));
+    storage.ledgers.append(id, 1, entry, recordAs("1"));
+    storage.ledgers.append(id, 2, entry, recordAs("2"));
     expect(answers).toEqual([]);
     await storage.metadata.flush();
     expect(answers).toEqual(["0", "1", expect.stringMatching(/^2: .*192 of the 250 bytes of maxMemoryBytes/)]);

@@ -41,12 +41,12 @@ function check(cursor: Cursor, model: Model): void {
     const set = cursor.ackSetOf(ledgerId, entryId);
     if (left.size > 0) isBelow = false;
     // The mark-delete position precedes the first unacknowledged entry.
-    const isRight =
+    const isMatch =
       cursor.isAcknowledged(ledgerId, entryId) === (left.size === 0) &&
       (set?.remaining ?? (left.size === 0 ? 0 : BATCH)) === left.size &&
       [...left].every((index) => set === undefined || set.isUnacknowledged(index)) &&
       comparePositions(position, cursor.markDeletePosition) <= 0 === isBelow;
-    if (!isRight) wrong.push(formatPosition(position));
+    if (!isMatch) wrong.push(formatPosition(position));
   }
   expect(wrong).toEqual([]);
 }

@@ -3,7 +3,7 @@ import { type ServerErrorCode, ServerFailure } from "../server-failure.ts";
 import type { Logger } from "../util/logger.ts";
 import { type HttpResponse, json } from "./http-exchange.ts";
 
-export function refusal(status: number, reason: string): ServerFailure {
+export function httpError(status: number, reason: string): ServerFailure {
   return new ServerFailure(ServerError.UnknownError, reason, status);
 }
 

@@ -5,14 +5,14 @@ import type { BrokerCore } from "./broker-core.ts";
  * Periodically applies expiry, retention, backlog quotas and inactive topic deletion, using the broker's clock. Returns
  * a function that stops the timer.
  */
-export function startHousekeeping(core: Pick<BrokerCore, "clock" | "config" | "topics" | "logger">): () => void {
+export function startMaintenance(core: Pick<BrokerCore, "clock" | "config" | "topics" | "logger">): () => void {
   const { clock, config, logger } = core;
   const intervalMs = Math.min(config.housekeepingIntervalMs, config.backlogQuotaCheckIntervalMs);
   let timer: Timer | undefined;
   const tick = (): void => {
     timer = clock.setTimeout(tick, intervalMs);
     try {
-      core.topics.housekeep();
+      core.topics.runMaintenance();
     } catch (error) {
       logger.error("Maintenance failed", { error });
     }

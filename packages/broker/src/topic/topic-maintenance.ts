@@ -12,7 +12,7 @@ import type { TopicProducers } from "./topic-producers.ts";
 import { updateProducerRates } from "./topic-stats.ts";
 import type { TopicSubscriptions } from "./topic-subscriptions.ts";
 
-export interface HousekeptTopic {
+export interface MaintainedTopic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
   readonly deduplication: Deduplication;
@@ -31,9 +31,9 @@ const MINUTE_MS = 60_000;
 const TIMER_TOLERANCE_MS = 10;
 
 /** Periodic maintenance for a persistent topic: expiry, quotas, trimming, compaction, snapshots and rates. */
-export class TopicHousekeeping {
+export class TopicMaintenance {
   readonly #core: BrokerCore;
-  readonly #topic: HousekeptTopic;
+  readonly #topic: MaintainedTopic;
   /** Starts at -Infinity so that a newly loaded topic is checked on the next run. */
   #quotasCheckedAtMs = Number.NEGATIVE_INFINITY;
   #writtenLedgerId: number;
@@ -43,7 +43,7 @@ export class TopicHousekeeping {
    */
   #trimmableAt: Position | undefined;
 
-  constructor(core: BrokerCore, topic: HousekeptTopic) {
+  constructor(core: BrokerCore, topic: MaintainedTopic) {
     this.#core = core;
     this.#topic = topic;
     this.#writtenLedgerId = topic.ledger.lastConfirmed.ledgerId;

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 
 /** Random per-role tokens that never leave this process. */
-export class Passes {
+export class InternalTokens {
   readonly #byRole: Map<string, string> = new Map();
   readonly #roles: Map<string, string> = new Map();
 
@@ -9,13 +9,13 @@ export class Passes {
   of(role: string): string {
     const known = this.#byRole.get(role);
     if (known !== undefined) return known;
-    const pass = randomBytes(32).toString("hex");
-    this.#byRole.set(role, pass);
-    this.#roles.set(pass, role);
-    return pass;
+    const token = randomBytes(32).toString("hex");
+    this.#byRole.set(role, token);
+    this.#roles.set(token, role);
+    return token;
   }
 
-  roleOf(pass: string): string | undefined {
-    return this.#roles.get(pass);
+  roleOf(token: string): string | undefined {
+    return this.#roles.get(token);
   }
 }

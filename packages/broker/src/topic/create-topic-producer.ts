@@ -10,7 +10,7 @@ import type { TopicProducers } from "./topic-producers.ts";
 import type { TopicSchema } from "./topic-schema.ts";
 
 /** The topic state needed to validate a new producer. */
-export interface ProducerTerms extends ProducerHost {
+export interface ProducerContext extends ProducerHost {
   readonly core: BrokerCore;
   readonly topic: Topic;
   readonly policies: Policies;
@@ -19,7 +19,7 @@ export interface ProducerTerms extends ProducerHost {
   /** Undefined for non-persistent topics. */
   readonly quotas: BacklogQuotas | undefined;
   /** @throws ServerFailure if the topic does not accept producers */
-  checkTakesProducers(): void;
+  checkAcceptsProducers(): void;
 }
 
 /**
@@ -27,25 +27,25 @@ export interface ProducerTerms extends ProducerHost {
  *
  * @throws ServerFailure
  */
-export function createTopicProducer(terms: ProducerTerms, request: ProducerRequest): TopicProducer {
-  const { core, topic, policies, attachedProducers } = terms;
+export function createTopicProducer(context: ProducerContext, request: ProducerRequest): TopicProducer {
+  const { core, topic, policies, attachedProducers } = context;
   const { connection, producerName } = request;
-  terms.checkTakesProducers();
+  context.checkAcceptsProducers();
   if (producerName === undefined || !attachedProducers.has(producerName)) attachedProducers.checkLimit();
-  terms.quotas?.checkNewProducer(core.clock.now());
+  context.quotas?.checkNewProducer(core.clock.now());
   if (policies.encryptionRequired === true && !request.isEncrypted) {
     throw new ServerFailure(ServerError.MetadataError, `Encryption is required in ${topic.name.toString()}`);
   }
-  const schemaVersion = terms.schema.versionForProducer(request.schema, policies, connection.role);
-  createInitialSubscription(terms, request.initialSubscriptionName);
-  return new TopicProducer(terms, request, nameOf(core, request), schemaVersion);
+  const schemaVersion = context.schema.versionForProducer(request.schema, policies, connection.role);
+  createInitialSubscription(context, request.initialSubscriptionName);
+  return new TopicProducer(context, request, nameOf(core, request), schemaVersion);
 }
 
 function nameOf(core: BrokerCore, { producerName }: ProducerRequest): string {
   return producerName === undefined || producerName === "" ? generateProducerName(core) : producerName;
 }
 
-function createInitialSubscription({ core, topic, policies }: ProducerTerms, name: string | undefined): void {
+function createInitialSubscription({ core, topic, policies }: ProducerContext, name: string | undefined): void {
   if (name === undefined || name === "" || !topic.isPersistent || topic.subscriptions.has(name)) return;
   const mayCreate =
     policies.autoSubscriptionCreation?.allowAutoSubscriptionCreation ?? core.config.allowAutoSubscriptionCreation;

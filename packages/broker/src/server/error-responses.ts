@@ -18,23 +18,23 @@ interface Ids {
   readonly tcId?: Int64 | undefined;
 }
 
-type Refusal = (ids: Ids, failure: ServerFailure) => Command | undefined;
+type ErrorResponseBuilder = (ids: Ids, failure: ServerFailure) => Command | undefined;
 
 /** Used for errors that do not belong to a request. 2^64 - 1 on the wire. */
 export const NO_REQUEST_ID = -1;
 
-const error: Refusal = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
+const error: ErrorResponseBuilder = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
   type: "ERROR",
   body: { requestId, error: serverError, message },
 });
 
-const sendError: Refusal = ({ producerId = 0, sequenceId = 0 }, { serverError, message }) => ({
+const sendError: ErrorResponseBuilder = ({ producerId = 0, sequenceId = 0 }, { serverError, message }) => ({
   type: "SEND_ERROR",
   body: { producerId, sequenceId, error: serverError, message },
 });
 
 /** An ACK without a request id gets no response. */
-const ackResponse: Refusal = ({ consumerId = 0, requestId, txnidLeastBits, txnidMostBits }, failure) =>
+const ackResponse: ErrorResponseBuilder = ({ consumerId = 0, requestId, txnidLeastBits, txnidMostBits }, failure) =>
   requestId === undefined
     ? undefined
     : {
@@ -49,19 +49,22 @@ const ackResponse: Refusal = ({ consumerId = 0, requestId, txnidLeastBits, txnid
         },
       };
 
-const lookupResponse: Refusal = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
+const lookupResponse: ErrorResponseBuilder = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
   type: "LOOKUP_RESPONSE",
   body: { requestId, response: LookupType.Failed, error: serverError, message },
 });
 
-const partitionedMetadataResponse: Refusal = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
+const partitionedMetadataResponse: ErrorResponseBuilder = (
+  { requestId = NO_REQUEST_ID },
+  { serverError, message },
+) => ({
   type: "PARTITIONED_METADATA_RESPONSE",
   body: { requestId, response: PartitionedMetadataLookupType.Failed, error: serverError, message },
 });
 
 function withErrorCode(
   type: "CONSUMER_STATS_RESPONSE" | "GET_SCHEMA_RESPONSE" | "GET_OR_CREATE_SCHEMA_RESPONSE",
-): Refusal {
+): ErrorResponseBuilder {
   return ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
     type,
     body: { requestId, errorCode: serverError, errorMessage: message },
@@ -76,7 +79,7 @@ function ofTransaction(
     | "END_TXN_RESPONSE"
     | "END_TXN_ON_PARTITION_RESPONSE"
     | "END_TXN_ON_SUBSCRIPTION_RESPONSE",
-): Refusal {
+): ErrorResponseBuilder {
   return ({ requestId = NO_REQUEST_ID, txnidLeastBits, txnidMostBits, tcId }, { serverError, message }) => ({
     type,
     body: {
@@ -89,13 +92,13 @@ function ofTransaction(
   });
 }
 
-const tcClientConnectResponse: Refusal = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
+const tcClientConnectResponse: ErrorResponseBuilder = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
   type: "TC_CLIENT_CONNECT_RESPONSE",
   body: { requestId, error: serverError, message },
 });
 
 /** Error response builders, by request or response type. Unlisted commands have no error response. */
-const REFUSALS: { readonly [T in CommandType]?: Refusal } = {
+const ERROR_RESPONSES: { readonly [T in CommandType]?: ErrorResponseBuilder } = {
   CONNECT: error,
   CONNECTED: error,
   AUTH_RESPONSE: error,
@@ -146,6 +149,6 @@ const REFUSALS: { readonly [T in CommandType]?: Refusal } = {
 };
 
 /** Builds an error response from a request or its normal response. Returns undefined if the protocol has none. */
-export function refusalOf(type: CommandType, body: object, failure: ServerFailure): Command | undefined {
-  return REFUSALS[type]?.(body, failure);
+export function errorResponseFor(type: CommandType, body: object, failure: ServerFailure): Command | undefined {
+  return ERROR_RESPONSES[type]?.(body, failure);
 }

@@ -2,7 +2,7 @@ import type { CommandType } from "@pulsewire/protocol";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { Clock } from "../util/clock.ts";
 import { CountingFaultHandle, type FaultHandle } from "./fault-handle.ts";
-import type { CommandFate, FaultSwitches } from "./fault-switches.ts";
+import type { FaultAction, FaultInjector } from "./fault-injector.ts";
 
 /** Relative to the broker. */
 export type CommandDirection = "incoming" | "outgoing";
@@ -17,20 +17,20 @@ export interface FaultRule {
   readonly times: number;
   readonly matches: (connection: ClientConnection, body: unknown) => boolean;
   /** May modify an outgoing command's body if it returns "pass". */
-  readonly fate: (connection: ClientConnection, body: unknown) => CommandFate;
+  readonly action: (connection: ClientConnection, body: unknown) => FaultAction;
   /** Called once, when the fault is removed or exhausted. */
   readonly onEnded?: (() => void) | undefined;
 }
 
 /** Adds and removes faults. */
-export interface FaultControl extends FaultSwitches {
+export interface FaultControl extends FaultInjector {
   add(rule: FaultRule): FaultHandle;
   /** Stalls matching connections until `forMs` elapses or the fault is removed. */
   stall(matches: (connection: ClientConnection) => boolean, forMs: number | undefined): FaultHandle;
   clear(): void;
 }
 
-const PASS: CommandFate = { kind: "pass" };
+const PASS: FaultAction = { kind: "pass" };
 
 interface ActiveRule {
   readonly rule: FaultRule;
@@ -42,14 +42,14 @@ interface ActiveStall {
   readonly matches: (connection: ClientConnection) => boolean;
   readonly handle: CountingFaultHandle;
   /** Connections already counted as a hit. */
-  readonly struck: Set<number>;
+  readonly hitConnections: Set<number>;
 }
 
-export function createFaultSwitches(clock: Clock): FaultControl {
-  return new RuleSwitches(clock);
+export function createFaultInjector(clock: Clock): FaultControl {
+  return new RuleFaultInjector(clock);
 }
 
-class RuleSwitches implements FaultControl {
+class RuleFaultInjector implements FaultControl {
   readonly #clock: Clock;
   readonly #rules = new Set<ActiveRule>();
   readonly #stalls = new Set<ActiveStall>();
@@ -63,22 +63,22 @@ class RuleSwitches implements FaultControl {
     return this.#rules.size > 0 || this.#stalls.size > 0;
   }
 
-  incoming(connection: ClientConnection, type: CommandType, body: unknown): CommandFate {
+  incoming(connection: ClientConnection, type: CommandType, body: unknown): FaultAction {
     return this.#decide("incoming", connection, type, body);
   }
 
-  outgoing(connection: ClientConnection, type: CommandType, body: unknown): CommandFate {
+  outgoing(connection: ClientConnection, type: CommandType, body: unknown): FaultAction {
     return this.#decide("outgoing", connection, type, body);
   }
 
   isStalled(connection: ClientConnection): boolean {
     let isStalled = false;
     for (const stall of this.#stalls) {
-      if (!holds(stall.handle, () => stall.matches(connection))) continue;
+      if (!safelyMatches(stall.handle, () => stall.matches(connection))) continue;
       isStalled = true;
-      if (stall.struck.has(connection.id)) continue;
-      stall.struck.add(connection.id);
-      stall.handle.strike(Number.POSITIVE_INFINITY);
+      if (stall.hitConnections.has(connection.id)) continue;
+      stall.hitConnections.add(connection.id);
+      stall.handle.recordHit(Number.POSITIVE_INFINITY);
     }
     return isStalled;
   }
@@ -104,7 +104,7 @@ class RuleSwitches implements FaultControl {
       this.#stalls.delete(active);
       this.#changed();
     });
-    const active: ActiveStall = { matches, handle, struck: new Set() };
+    const active: ActiveStall = { matches, handle, hitConnections: new Set() };
     this.#stalls.add(active);
     return handle;
   }
@@ -113,16 +113,16 @@ class RuleSwitches implements FaultControl {
     for (const { handle } of [...this.#rules, ...this.#stalls]) handle.remove();
   }
 
-  #decide(direction: CommandDirection, connection: ClientConnection, type: CommandType, body: unknown): CommandFate {
+  #decide(direction: CommandDirection, connection: ClientConnection, type: CommandType, body: unknown): FaultAction {
     for (const active of this.#rules) {
       const { rule, handle } = active;
       if (rule.type !== type || rule.direction !== direction) continue;
-      if (!holds(handle, () => rule.matches(connection, body))) continue;
+      if (!safelyMatches(handle, () => rule.matches(connection, body))) continue;
       active.seen++;
       if (active.seen < rule.nth) continue;
-      const fate = rule.fate(connection, body);
-      handle.strike(rule.times);
-      return fate;
+      const action = rule.action(connection, body);
+      handle.recordHit(rule.times);
+      return action;
     }
     return PASS;
   }
@@ -135,7 +135,7 @@ class RuleSwitches implements FaultControl {
 }
 
 /** If a user predicate throws, removes the fault and reports the error through `hit()` instead of the socket. */
-function holds(handle: CountingFaultHandle, predicate: () => boolean): boolean {
+function safelyMatches(handle: CountingFaultHandle, predicate: () => boolean): boolean {
   try {
     return predicate();
   } catch (error) {

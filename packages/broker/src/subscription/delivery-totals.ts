@@ -1,13 +1,16 @@
 /** Delivery counters for stats. */
-export interface Sent {
+export interface DeliveryTotals {
   readonly messages: number;
   /** Measured by stored size. */
   readonly bytes: number;
 }
 
-export const NOTHING_SENT: Sent = { messages: 0, bytes: 0 };
+export const ZERO_TOTALS: DeliveryTotals = { messages: 0, bytes: 0 };
 
-export function sentToAll(each: Iterable<{ readonly sent: Sent }>, before: Sent): Sent {
+export function sumDeliveryTotals(
+  each: Iterable<{ readonly sent: DeliveryTotals }>,
+  before: DeliveryTotals,
+): DeliveryTotals {
   let { messages, bytes } = before;
   for (const { sent } of each) {
     messages += sent.messages;

@@ -12,7 +12,7 @@ import type { BrokerEvents } from "./broker-events.ts";
 import { listenError } from "./listen-error.ts";
 
 /** Port 0 picks an ephemeral port. */
-export interface FrontPorts {
+export interface EndpointPorts {
   readonly port: number;
   readonly webServicePort: number;
   readonly tlsPort: number;
@@ -20,9 +20,9 @@ export interface FrontPorts {
 }
 
 /** One broker as clients see it: a set of listeners on top of the shared core. */
-export interface BrokerFront {
+export interface BrokerEndpoint {
   readonly address: BrokerAddress;
-  readonly ports: FrontPorts;
+  readonly ports: EndpointPorts;
   readonly connections: () => Iterable<ClientConnection>;
   /** Closes WebSocket sessions gracefully. The rest of the broker must still be running. */
   readonly drain: () => Promise<void>;
@@ -30,12 +30,12 @@ export interface BrokerFront {
   readonly close: () => Promise<void>;
 }
 
-export interface FrontOptions {
+export interface EndpointOptions {
   readonly brokerId: number;
-  readonly ports: FrontPorts;
+  readonly ports: EndpointPorts;
   readonly events: BrokerEvents;
   /** Whether this is the only broker. Clients then keep using their service URL, as with standalone Pulsar. */
-  readonly isAlone: boolean;
+  readonly isSingleBroker: boolean;
 }
 
 /** How long to wait for WebSocket clients to close. */
@@ -46,13 +46,13 @@ interface Closable {
 }
 
 /** Starts all listeners, or none if one fails. @throws BrokerError ADDRESS_IN_USE, LISTEN_FAILED */
-export async function startFront(
+export async function startEndpoint(
   core: BrokerCore,
   options: ResolvedBrokerOptions,
-  { brokerId, ports, events, isAlone }: FrontOptions,
-): Promise<BrokerFront> {
+  { brokerId, ports, events, isSingleBroker }: EndpointOptions,
+): Promise<BrokerEndpoint> {
   const { host, tls, advertisedListeners } = options;
-  const isPlain = isAlone && Object.keys(advertisedListeners).length === 0;
+  const isPlain = isSingleBroker && Object.keys(advertisedListeners).length === 0;
   const hooks = {
     proxyThroughServiceUrl: options.proxyThroughServiceUrl ?? isPlain,
     advertisedListeners,
@@ -60,9 +60,9 @@ export async function startFront(
     onDisconnected: (connection: ClientConnection) => events.emit("disconnected", { connection: clientOf(connection) }),
   };
   const binary = (port: number, name: string, secure?: typeof tls): Promise<BinaryListener> =>
-    explaining(() => startBinaryListener(core, { brokerId, host, port, tls: secure, ...hooks }), name, host, port);
+    withListenError(() => startBinaryListener(core, { brokerId, host, port, tls: secure, ...hooks }), name, host, port);
   const http = (port: number, name: string, secure?: typeof tls): Promise<HttpListener> =>
-    explaining(
+    withListenError(
       () => startHttpListener(core, { brokerId, host, port, tls: secure, advertisedListeners }),
       name,
       host,
@@ -78,7 +78,7 @@ export async function startFront(
     formatServiceUrl({ scheme, hosts: [{ host: options.advertisedAddress, port }] });
   const webSockets = serveWebSocketApi(core, {
     ...options.webSocket,
-    serviceUrl: formatServiceUrl({ scheme: "pulsar", hosts: [{ host: reachable(host), port: plain.port }] }),
+    serviceUrl: formatServiceUrl({ scheme: "pulsar", hosts: [{ host: toLoopback(host), port: plain.port }] }),
     listeners: secureWeb === undefined ? [web] : [web, secureWeb],
   });
   return {
@@ -107,13 +107,13 @@ export async function startFront(
 }
 
 /** Maps a wildcard bind address to loopback. */
-function reachable(host: string): string {
+function toLoopback(host: string): string {
   if (host === "0.0.0.0") return "127.0.0.1";
   return host === "::" ? "::1" : host;
 }
 
 /** Adds the port and a suggested fix to a listen error. */
-async function explaining<T>(start: () => Promise<T>, name: string, host: string, port: number): Promise<T> {
+async function withListenError<T>(start: () => Promise<T>, name: string, host: string, port: number): Promise<T> {
   try {
     return await start();
   } catch (error) {

@@ -1,7 +1,7 @@
 import type { CommandType } from "@pulsewire/protocol";
 import type { ClientConnection } from "../server/client-connection.ts";
 
-export type CommandFate =
+export type FaultAction =
   | { readonly kind: "pass" }
   | { readonly kind: "swallow" }
   | { readonly kind: "delay"; readonly ms: number }
@@ -13,11 +13,11 @@ export type CommandFate =
   | { readonly kind: "close-connection" };
 
 /** Decides which fault, if any, applies to a command. Check `isArmed` first: it is almost always false. */
-export interface FaultSwitches {
+export interface FaultInjector {
   readonly isArmed: boolean;
-  incoming(connection: ClientConnection, type: CommandType, body: unknown): CommandFate;
+  incoming(connection: ClientConnection, type: CommandType, body: unknown): FaultAction;
   /** Called before encoding. May modify the body of a command that it lets through. */
-  outgoing(connection: ClientConnection, type: CommandType, body: unknown): CommandFate;
+  outgoing(connection: ClientConnection, type: CommandType, body: unknown): FaultAction;
   /** Whether reads and writes on this connection are paused. */
   isStalled(connection: ClientConnection): boolean;
   /** Calls back once when a stall may have ended. */

@@ -1,18 +1,18 @@
-import type { CommandFate } from "../faults/fault-switches.ts";
+import type { FaultAction } from "../faults/fault-injector.ts";
 import { type ServerErrorCode, ServerFailure } from "../server-failure.ts";
 import type { Clock } from "../util/clock.ts";
 
-/** Actions that a {@link FaultLane} can take on a command. They never throw. */
-export interface FaultLaneCommand {
+/** Actions that a {@link FaultFilter} can take on a command. They never throw. */
+export interface FilteredCommand {
   deliver(corrupt?: "payload" | "checksum"): void;
   refuse(failure: ServerFailure): void;
   closeConnection(): void;
 }
 
 /** Applies injected faults to one direction of a connection. */
-export class FaultLane {
+export class FaultFilter {
   readonly #clock: Clock;
-  #held: FaultLaneCommand | undefined;
+  #held: FilteredCommand | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -23,8 +23,8 @@ export class FaultLane {
     return this.#held !== undefined;
   }
 
-  apply(fate: CommandFate, command: FaultLaneCommand): void {
-    switch (fate.kind) {
+  apply(action: FaultAction, command: FilteredCommand): void {
+    switch (action.kind) {
       case "pass":
         command.deliver();
         break;
@@ -33,14 +33,14 @@ export class FaultLane {
         command.deliver();
         break;
       case "corrupt":
-        command.deliver(fate.what);
+        command.deliver(action.what);
         break;
       case "refuse":
         // Tests may inject any error code, including unknown ones.
-        command.refuse(new ServerFailure(fate.serverError as ServerErrorCode, fate.message));
+        command.refuse(new ServerFailure(action.serverError as ServerErrorCode, action.message));
         break;
       case "delay":
-        this.#clock.setTimeout(() => command.deliver(), fate.ms);
+        this.#clock.setTimeout(() => command.deliver(), action.ms);
         return;
       case "swallow":
         return;
