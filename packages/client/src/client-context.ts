@@ -9,42 +9,42 @@ import type { Limiter } from "./util/limiter.ts";
 import type { Logger } from "./util/logger.ts";
 import type { Pace } from "./util/pace.ts";
 
-/** What a client hands to the producers, consumers and readers it makes. */
+/** Services that a client shares with its producers, consumers and readers. */
 export interface ClientContext {
   readonly connector: TopicConnector;
   readonly lookup: LookupService;
-  /** Connects to any broker of the cluster. Undefined while the service URL is not one of brokers. */
+  /** Connects to any broker in the cluster. Undefined while the service URL is HTTP. */
   readonly serviceConnector: TopicConnector | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
-  /** Turns of the client's attempts to reconnect. */
+  /** Rate-limits reconnect attempts across the client. */
   readonly attemptPace: Pace;
   readonly operationTimeoutMs: number;
-  /** Bytes of payload held by all producers of the client together. */
+  /** Limits pending payload bytes across all producers. */
   readonly memoryLimiter: Limiter;
-  /** Changes when the client switches to another cluster, where the same message ids mean other messages. */
+  /** Changes on a cluster switch, because message ids are only meaningful within one cluster. */
   readonly clusterEpoch?: () => number;
-  /** An id for a producer, unique within the client and so on every connection of it. */
+  /** Unique within the client, and therefore on each connection. */
   nextProducerId(): number;
-  /** An id for a consumer, unique within the client and so on every connection of it. */
+  /** Unique within the client, and therefore on each connection. */
   nextConsumerId(): number;
-  /** To be called when a producer, consumer or reader is closed or has failed: the client forgets it. */
+  /** Call when a producer, consumer or reader closes or fails, so that the client stops tracking it. */
   onClosed(closable: Closable): void;
 }
 
-/** What a client closes when it is closed itself. */
+/** A resource that is closed with its client. */
 export interface Closable {
   readonly topic: string;
   readonly name: string;
-  /** Of a consumer. */
+  /** Set for consumers. */
   readonly subscription?: string | undefined;
   readonly state: SessionStateName;
-  /** @param options.drain whether what is still to be sent is sent first; default true */
+  /** @param options.drain whether to flush pending data first; default true */
   close(options?: CallOptions & { readonly drain?: boolean }): Promise<void>;
-  /** Of the running interval, and in total. */
+  /** Returns the current interval's statistics and the totals. */
   statistics(): ProducerStatistics | ConsumerStatistics;
-  /** Begins the next interval of the statistics. Not for users, so that public interfaces do not have it. */
+  /** Starts a new statistics interval. Not part of the public interfaces. */
   restartStatistics?(): void;
 }

@@ -8,27 +8,25 @@ import { createAttemptPace } from "./session/attempt-pace.ts";
 import { type Clock, type Random, systemClock } from "./util/clock.ts";
 import { Limiter } from "./util/limiter.ts";
 
-/** What a client takes from the computer it runs on; tests put their own in. */
+/** System dependencies that tests can override. */
 export interface ClientEnvironment {
   readonly clock: Clock;
   readonly random: Random;
   readonly dialer: Dialer;
 }
 
-/** What a client wants to hear of its machinery. */
 export interface RuntimeEvents {
   readonly onOpened: (connection: Connection) => void;
   readonly onClosed: (connection: Connection, error: Error) => void;
   readonly onForgotten: (closable: Closable) => void;
 }
 
-/** The machinery of a client. */
 export interface ClientRuntime {
   readonly context: ClientContext;
   readonly clusters: ClusterSwitch;
 }
 
-/** Puts a client's lookup, connections and limits together. Nothing is connected before it is needed. */
+/** Wires up a client's lookup, connections and limits. Connections open lazily. */
 export function createClientRuntime(
   options: ResolvedClientOptions,
   environment: Partial<ClientEnvironment>,

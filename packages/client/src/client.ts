@@ -35,44 +35,43 @@ import { anySignal } from "./util/any-signal.ts";
 import { type Listener, TypedEmitter } from "./util/typed-emitter.ts";
 import { waitFor } from "./util/wait-for.ts";
 
-/** A connection, as events tell of it. */
+/** Identifies the connection in a client event. */
 export interface ConnectionEvent {
-  /** Number of the connection, unique within the client. */
+  /** Unique within the client. */
   readonly connectionId: number;
   /** `host:port` of the broker. */
   readonly remote: string;
 }
 
-/** What one producer, consumer, reader or table view of a client has done. */
+/** Statistics for one producer, consumer, reader or table view. */
 export interface StatisticsEvent {
   /** The producer, consumer, reader or table view itself. */
   readonly of: object;
   readonly topic: string;
   readonly name: string;
-  /** Of a consumer. */
+  /** The subscription name, for consumers. */
   readonly subscription: string | undefined;
   readonly statistics: ProducerStatistics | ConsumerStatistics;
 }
 
-/** What a client tells of. */
+/** Events emitted by the client. */
 export interface ClientEvents {
-  /** A connection has passed its handshake. */
+  /** A connection completed its handshake. */
   readonly connected: ConnectionEvent;
-  /** A connection that was open has ended. */
+  /** An established connection closed. */
   readonly disconnected: ConnectionEvent & { readonly error: Error };
-  /** The end of an interval, once for each producer, consumer, reader and table view: see `statsIntervalMs`. */
+  /** Emitted every `statsIntervalMs` for each producer, consumer, reader and table view. */
   readonly statistics: StatisticsEvent;
-  /** A producer, consumer, reader or table view is closed or has failed: what it did in all. */
+  /** Emitted with the final totals when a producer, consumer, reader or table view closes or fails. */
   readonly finalStatistics: StatisticsEvent;
 }
 
 type State = { readonly kind: "open" } | { readonly kind: "closing" | "closed"; readonly done: Promise<void> };
 
 /**
- * A client of one Pulsar cluster: makes producers, consumers and readers, which share its connections.
+ * A Pulsar client. Creates producers, consumers and readers, which share its connections.
  *
- * Nothing is connected before the first of them is made, and none of them fails because a connection is lost: they
- * reconnect by themselves. Close the client at the end; it closes all that it made.
+ * The client connects on first use and reconnects automatically. Closing it closes everything it created.
  */
 export class PulsarClient {
   readonly #options: ResolvedClientOptions;
@@ -80,22 +79,22 @@ export class PulsarClient {
   readonly #emitter: TypedEmitter<ClientEvents>;
   readonly #closables: Set<Closable> = new Set();
   readonly #making: Set<Promise<Closable>> = new Set();
-  /** Aborted when the client is closed: whatever is being made then is given up. */
+  /** Aborted on close to cancel the creation of new resources. */
   readonly #closing: AbortController = new AbortController();
-  /** Aborted when the close must not wait for anything any more. */
+  /** Aborted when `close()` must stop draining. */
   readonly #hurry: AbortController = new AbortController();
   readonly #reports: StatisticsReports;
   readonly #transactions: Transactions;
   #state: State = { kind: "open" };
 
   /**
-   * @param options at least the service URL
-   * @param environment clock, randomness and sockets of another kind, for tests
-   * @throws InvalidConfigurationError that lists every option that cannot be used
+   * @param options must include a service URL or provider
+   * @param environment overrides the clock, randomness and sockets in tests
+   * @throws InvalidConfigurationError listing every invalid option
    */
   constructor(options: ClientOptions, environment: Partial<ClientEnvironment> = {}) {
     this.#options = resolveClientOptions(options);
-    // As many listeners as there are calls under way: no sign of a leak.
+    // Each in-flight call adds a listener, so Node's leak warning would be a false alarm.
     setMaxListeners(0, this.#closing.signal);
     this.#emitter = new TypedEmitter(this.#options.logger);
     this.#runtime = createClientRuntime(this.#options, environment, {
@@ -117,25 +116,27 @@ export class PulsarClient {
   }
 
   /**
-   * Makes a producer; resolves when a broker has taken it in. Errors that may pass are retried until the operation
-   * timeout. Rejects with a typed error, InvalidConfigurationError among them. On a partitioned topic it publishes to
-   * all partitions; when one of them refuses, the call rejects and the others are closed.
+   * Creates a producer and resolves once the broker has registered it. Transient errors are retried until the operation
+   * timeout. Rejects with a PulsarError such as InvalidConfigurationError.
+   *
+   * On a partitioned topic the producer publishes to all partitions. If one fails to connect, the others are closed and
+   * the call rejects.
    */
   createProducer<T = Uint8Array>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#make(call, async (context, signal) => {
       const resolved = resolveProducerOptions(options);
       const name = parseTopic(resolved.topic);
       const withFullName = { ...resolved, topic: name.toString() };
-      // Without asking, a broker would take the name of a partitioned topic for a plain topic, which nobody reads.
+      // Without this lookup, the broker would treat a partitioned topic as a plain topic that no consumer reads.
       const partitions = await this.#partitions(withFullName.topic, signal);
       return createProducer(withFullName, context, { partitions, partitionIndex: name.partitionIndex }, signal);
     });
   }
 
   /**
-   * Makes a consumer and its subscription of one topic, of several, or of all that match a pattern; resolves when the
-   * brokers have taken it in. When one of several topics or partitions refuses, the call rejects and the others are closed;
-   * topics that a pattern finds are tried again later, unless all of them refuse. Otherwise like createProducer.
+   * Subscribes to a topic, a list of topics or a pattern, and resolves once the brokers have registered the consumer.
+   * If one topic or partition fails, the others are closed and the call rejects. Topics matched by a pattern are
+   * retried later instead, unless all of them fail. Otherwise behaves like {@link createProducer}.
    */
   subscribe<T = Uint8Array>(
     options: MultiTopicsConsumerOptions<T>,
@@ -149,7 +150,8 @@ export class PulsarClient {
   }
 
   /**
-   * Makes a reader of one topic or of several; resolves when the brokers have taken it in. Otherwise like createProducer.
+   * Creates a reader for one or more topics and resolves once the brokers have registered it. Retries and rejects like
+   * {@link createProducer}.
    */
   createReader<T = Uint8Array>(options: ReaderOptions<T>, call: CallOptions = {}): Promise<Reader<T>> {
     return this.#make(call, async (context, signal) =>
@@ -158,9 +160,10 @@ export class PulsarClient {
   }
 
   /**
-   * Opens a transaction: give it to `send()` and `acknowledge()`, then commit it. Rejects with NotAllowedError where the broker
-   * has transactions turned off, TimeoutError when the coordinator does not answer, as Apache Pulsar's does not at its
-   * limit of open transactions, InvalidConfigurationError, or the error of the lookup.
+   * Starts a transaction. Pass it to `send()` and `acknowledge()`, then commit it.
+   *
+   * Rejects with NotAllowedError if the broker has transactions disabled, InvalidConfigurationError, a lookup error, or
+   * TimeoutError if the coordinator does not respond. Apache Pulsar stops responding at its open transaction limit.
    */
   async newTransaction(options: TransactionOptions = {}, call: CallOptions = {}): Promise<Transaction> {
     this.#requireOpen();
@@ -168,11 +171,11 @@ export class PulsarClient {
   }
 
   /**
-   * Calls a function with a new transaction, which is committed when the function has returned, and aborted when it throws or
-   * rejects. Resolves with what the function gave.
+   * Runs `work` in a new transaction and resolves with its result. Commits on success and aborts if `work` throws or
+   * rejects.
    *
-   * Rejects with what the function threw, as it is; if the abort fails too, with that error as its `abortError`. Otherwise
-   * like {@link newTransaction} and {@link Transaction.commit}.
+   * The error from `work` is rethrown. If the abort also fails, that failure is attached as `abortError`. See {@link
+   * newTransaction} and {@link Transaction.commit} for other errors.
    */
   async transaction<R>(
     work: (transaction: Transaction) => Promise<R> | R,
@@ -183,9 +186,9 @@ export class PulsarClient {
   }
 
   /**
-   * Makes a table view: the last value of each key of a topic, kept up to date. Resolves when everything was read that the
-   * topic has at that moment. Otherwise like createProducer; after the reader is there, only reading no message for the
-   * operation timeout though there is one ends it with TimeoutError.
+   * Creates a table view, a live map of the latest value for each key in a topic. Resolves once all existing messages
+   * are read. Retries and rejects like {@link createProducer}. The initial read times out only if it makes no progress
+   * for the operation timeout.
    */
   createTableView<T = Uint8Array>(options: TableViewOptions<T>, call: CallOptions = {}): Promise<TableView<T>> {
     return this.#make(call, async (context, signal) =>
@@ -194,8 +197,8 @@ export class PulsarClient {
   }
 
   /**
-   * Full names of the topics that hold a topic's messages: its partitions, or the topic itself when it has none. The
-   * topic is created if it does not exist and the broker allows that.
+   * Returns the full names of a topic's partitions, or of the topic itself if it is not partitioned. Creates a missing
+   * topic if the broker allows auto-creation.
    */
   async getPartitionsForTopic(topic: string, call: CallOptions = {}): Promise<string[]> {
     this.#requireOpen();
@@ -206,15 +209,15 @@ export class PulsarClient {
     return Array.from({ length: count }, (_, index) => name.partition(index).toString());
   }
 
-  /** What every producer, consumer, reader and table view of the client has done, those that are closed left out. */
+  /** Returns statistics for every open producer, consumer, reader and table view. */
   statistics(): StatisticsEvent[] {
     return [...this.#closables].map(statisticsOf);
   }
 
   /**
-   * Finds out whether the client can work: whether the service answers, the brokers of its topics, or of others, can be
-   * reached, and all that it made is attached. What does not work is told in the report; the call itself rejects only with
-   * InvalidConfigurationError, InvalidTopicNameError, AlreadyClosedError, or the signal's reason.
+   * Checks that the service responds, the topics' brokers are reachable, and all producers and consumers are connected.
+   * Failed checks appear in the report. The call only rejects with InvalidConfigurationError, InvalidTopicNameError,
+   * AlreadyClosedError or the signal's reason.
    */
   async checkHealth(options: CheckHealthOptions = {}): Promise<HealthReport> {
     this.#requireOpen();
@@ -222,27 +225,28 @@ export class PulsarClient {
   }
 
   /**
-   * Leads the client to another cluster. All connections are closed; producers, consumers and readers look their topics
-   * up there and go on, with what is pending: messages without a receipt are sent again, to the new cluster. Open
-   * transactions fail with TransactionNotFoundError, unless the two URLs share a host and port.
+   * Switches the client to another cluster. All connections close, producers, consumers and readers reconnect there,
+   * and pending messages are resent. Open transactions fail with TransactionNotFoundError unless the two URLs share a
+   * host and port.
    *
-   * @param credentials in place of those in the client's options
-   * @throws InvalidServiceUrlError; AlreadyClosedError
+   * @param credentials overrides those in the client options
+   * @throws InvalidServiceUrlError, AlreadyClosedError
    */
   updateServiceUrl(serviceUrl: string, credentials: Omit<ServiceInfo, "serviceUrl"> = {}): void {
     this.#requireOpen();
     this.#switchTo({ ...credentials, serviceUrl });
   }
 
-  /** Adds a listener of {@link ClientEvents}; the returned function removes it. */
+  /** Adds a listener for one of the {@link ClientEvents}. Returns a function that removes it. */
   on<K extends keyof ClientEvents>(event: K, listener: Listener<ClientEvents[K]>): () => void {
     return this.#emitter.on(event, listener);
   }
 
   /**
-   * Closes all readers, consumers and producers, which send what they still hold, aborts the transactions that are open, then
-   * closes all connections. Whatever is being made meanwhile rejects with AlreadyClosedError. A second call resolves together with the first, and may ask for
-   * more hurry. Rejects with InvalidConfigurationError for options that cannot be used, and with nothing else.
+   * Flushes and closes all readers, consumers and producers, aborts open transactions, then closes all connections.
+   * Calls that are still creating a resource reject with AlreadyClosedError.
+   *
+   * A second call resolves with the first and can cut the draining short. Only rejects with InvalidConfigurationError.
    */
   close(options: CloseClientOptions = {}): Promise<void> {
     let resolved: ResolvedCloseOptions;
@@ -258,12 +262,12 @@ export class PulsarClient {
     return done;
   }
 
-  /** Closes the client: for `await using`. */
+  /** Closes the client at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  /** Makes something that the client is to close, and gives it up when the client is closed first. */
+  /** Creates and tracks a resource. Closing the client cancels the creation. */
   async #make<C extends Closable>(
     call: CallOptions,
     make: (context: ClientContext, signal: AbortSignal) => Promise<C>,
@@ -274,7 +278,7 @@ export class PulsarClient {
     try {
       const closable = await making;
       this.#closables.add(closable);
-      // Closed in the moment between: close() waits for what is being made and takes it along.
+      // If the client closed in the meantime, close() is waiting for this resource and will close it.
       this.#requireOpen();
       return closable;
     } catch (error) {
@@ -305,7 +309,7 @@ export class PulsarClient {
   #switchTo(service: ServiceInfo): void {
     const { defaults, logger } = this.#options;
     const target = toServiceTarget(service, defaults);
-    logger.info("going to another service URL", { serviceUrl: formatServiceUrl(target) });
+    logger.info("switching service URL", { serviceUrl: formatServiceUrl(target) });
     const { clusters } = this.#runtime;
     const isSameCluster = clusters.isCurrentCluster(target);
     clusters.switchTo(target);
@@ -330,11 +334,12 @@ export class PulsarClient {
     if (signal.aborted) hurry();
     else signal.addEventListener("abort", hurry);
     const { clock, operationTimeoutMs: timeoutMs } = this.#runtime.context;
-    const onTimeout = (): TimeoutError => new TimeoutError(`the service URL provider did not close in ${timeoutMs} ms`);
-    // Of the user's making, it may hang. It is told in any case: nothing else ends its timers.
+    const onTimeout = (): TimeoutError =>
+      new TimeoutError(`timed out after ${timeoutMs} ms waiting for the service URL provider to close`);
+    // A custom provider may hang. Close it even on a forced close, since nothing else stops its timers.
     await waitFor(this.#closeProvider(), { signal, clock, timeoutMs, onTimeout }).catch(() => {});
     await Promise.allSettled(this.#making);
-    // Whoever was waiting for these has added them to the closables by now: its reaction came first.
+    // The new resources are in #closables by now, because their creators awaited these promises first.
     const drain = !signal.aborted;
     await Promise.allSettled([...this.#closables].map((closable) => closable.close({ drain })));
     this.#closables.clear();
@@ -343,7 +348,7 @@ export class PulsarClient {
     if (this.#state.kind === "closing") this.#state = { kind: "closed", done: this.#state.done };
   }
 
-  /** Nothing is waited for any more: what is pending rejects, and without connections every question to a broker ends. */
+  /** Rejects pending operations and closes the connections, which fails all in-flight requests. */
   #dropAll(): void {
     for (const closable of this.#closables) closable.close({ drain: false }).catch(() => {});
     this.#transactions.drop();

@@ -1,4 +1,4 @@
-/** Stable codes of everything this package rejects or throws with. New releases may add to them, never change one. */
+/** Stable error codes. A release may add codes but never changes existing ones. */
 export type PulsarErrorCode =
   | "ALREADY_CLOSED"
   | "AUTHENTICATION"
@@ -42,7 +42,7 @@ export type PulsarErrorCode =
   | "UNKNOWN_SERVER_ERROR"
   | "UNSUPPORTED_VERSION";
 
-/** What an error is about. */
+/** Optional details attached to an error. */
 export interface PulsarErrorContext {
   readonly topic?: string | undefined;
   readonly producerName?: string | undefined;
@@ -56,21 +56,21 @@ export interface PulsarErrorContext {
 const BRAND = Symbol.for("pulsewire.PulsarError");
 
 /**
- * Base of all errors of this package. Match on {@link PulsarError.code}, which is stable, rather than on the message or
- * with `instanceof`: two copies of the package may be loaded.
+ * Base class for the errors of this package. Match on {@link PulsarError.code}: messages may change, and `instanceof`
+ * fails when two copies of the package are loaded.
  */
 export abstract class PulsarError extends Error {
-  /** Stable code of the failure. */
+  /** Stable error code. */
   abstract readonly code: PulsarErrorCode;
-  /** Whether the same call may succeed later without anybody changing anything. */
+  /** Whether retrying the same call may succeed. */
   abstract readonly retryable: boolean;
   /** Name of the broker's ServerError; undefined when the failure did not come from a broker. */
   readonly serverError: string | undefined;
-  /** Topic concerned, where there is one. */
+  /** The affected topic, if any. */
   readonly topic: string | undefined;
-  /** Producer concerned, where there is one. */
+  /** The affected producer, if any. */
   readonly producerName: string | undefined;
-  /** Consumer concerned, where there is one. */
+  /** The affected consumer, if any. */
   readonly consumerName: string | undefined;
 
   constructor(message: string, context: PulsarErrorContext = {}) {
@@ -90,7 +90,7 @@ export abstract class PulsarError extends Error {
 // On the prototype, not as a field: isolated declarations cannot name a computed member.
 Object.defineProperty(PulsarError.prototype, BRAND, { value: true });
 
-/** No answer within the time allowed. */
+/** The operation timed out. */
 export class TimeoutError extends PulsarError {
   override readonly name = "TimeoutError";
   readonly code = "TIMEOUT";
@@ -104,28 +104,28 @@ export class AlreadyClosedError extends PulsarError {
   readonly retryable = false;
 }
 
-/** The connection was lost before the answer came. */
+/** The connection was lost before the response arrived. */
 export class NotConnectedError extends PulsarError {
   override readonly name = "NotConnectedError";
   readonly code = "NOT_CONNECTED";
   readonly retryable = true;
 }
 
-/** No connection could be made, or the peer broke the protocol. */
+/** Connecting failed, or the peer violated the protocol. */
 export class ConnectError extends PulsarError {
   override readonly name = "ConnectError";
   readonly code = "CONNECT";
   readonly retryable = true;
 }
 
-/** The broker of a topic could not be found, e.g. because redirects do not end. */
+/** The topic lookup failed, e.g. because of too many redirects. */
 export class LookupError extends PulsarError {
   override readonly name = "LookupError";
   readonly code = "LOOKUP";
   readonly retryable = true;
 }
 
-/** The broker has too many lookups to answer. */
+/** Too many lookups are pending. */
 export class TooManyRequestsError extends PulsarError {
   override readonly name = "TooManyRequestsError";
   readonly code = "TOO_MANY_REQUESTS";
@@ -139,7 +139,7 @@ export class ServiceNotReadyError extends PulsarError {
   readonly retryable = true;
 }
 
-/** The broker does not accept the credentials, or the client could not obtain any. */
+/** The broker rejected the credentials, or the client could not obtain them. */
 export class AuthenticationError extends PulsarError {
   override readonly name = "AuthenticationError";
   readonly code = "AUTHENTICATION";
@@ -147,8 +147,8 @@ export class AuthenticationError extends PulsarError {
 }
 
 /**
- * The broker was reached, but not over TLS: its certificate is not trusted or names another host, it does not accept the
- * client's, or it speaks no TLS there.
+ * The TLS handshake failed: the broker's certificate is untrusted or does not match the host, the broker rejected the
+ * client certificate, or the port does not use TLS.
  */
 export class TlsError extends PulsarError {
   override readonly name = "TlsError";
@@ -156,21 +156,21 @@ export class TlsError extends PulsarError {
   readonly retryable = false;
 }
 
-/** The principal may not do this. */
+/** The principal lacks permission for the operation. */
 export class AuthorizationError extends PulsarError {
   override readonly name = "AuthorizationError";
   readonly code = "AUTHORIZATION";
   readonly retryable = false;
 }
 
-/** The topic, or its namespace, does not exist and is not created by asking. */
+/** The topic or its namespace does not exist and was not auto-created. */
 export class TopicNotFoundError extends PulsarError {
   override readonly name = "TopicNotFoundError";
   readonly code = "TOPIC_NOT_FOUND";
   readonly retryable = false;
 }
 
-/** The subscription does not exist and is not created by asking. */
+/** The subscription does not exist and was not auto-created. */
 export class SubscriptionNotFoundError extends PulsarError {
   override readonly name = "SubscriptionNotFoundError";
   readonly code = "SUBSCRIPTION_NOT_FOUND";
@@ -184,82 +184,82 @@ export class ConsumerNotFoundError extends PulsarError {
   readonly retryable = true;
 }
 
-/** Somebody else is on the subscription in a way that excludes this consumer. */
+/** Another consumer on the subscription prevents this one from joining. */
 export class ConsumerBusyError extends PulsarError {
   override readonly name = "ConsumerBusyError";
   readonly code = "CONSUMER_BUSY";
   readonly retryable = false;
 }
 
-/** The broker could not give the consumer its share, e.g. for overlapping hash ranges. */
+/** The broker could not assign the consumer, e.g. because hash ranges overlap. */
 export class ConsumerAssignError extends PulsarError {
   override readonly name = "ConsumerAssignError";
   readonly code = "CONSUMER_ASSIGN";
   readonly retryable = false;
 }
 
-/** Another producer has this name, or the topic to itself. */
+/** Another producer has the same name or exclusive access to the topic. */
 export class ProducerBusyError extends PulsarError {
   override readonly name = "ProducerBusyError";
   readonly code = "PRODUCER_BUSY";
   readonly retryable = false;
 }
 
-/** Another producer took the topic for itself. Final. */
+/** Another producer took exclusive access to the topic. This producer cannot recover. */
 export class ProducerFencedError extends PulsarError {
   override readonly name = "ProducerFencedError";
   readonly code = "PRODUCER_FENCED";
   readonly retryable = false;
 }
 
-/** The backlog quota of the topic is used up. */
+/** The topic's backlog quota is exceeded. */
 export class ProducerBlockedQuotaExceededError extends PulsarError {
   override readonly name = "ProducerBlockedQuotaExceededError";
   readonly code = "PRODUCER_BLOCKED_QUOTA_EXCEEDED";
   readonly retryable = true;
 }
 
-/** maxPendingMessages messages wait for their receipts already. */
+/** The producer has reached `maxPendingMessages`. */
 export class ProducerQueueIsFullError extends PulsarError {
   override readonly name = "ProducerQueueIsFullError";
   readonly code = "PRODUCER_QUEUE_IS_FULL";
   readonly retryable = true;
 }
 
-/** The messages that wait to be sent hold memoryLimitBytes already. */
+/** Pending messages have reached the client's `memoryLimitBytes`. */
 export class MemoryBufferIsFullError extends PulsarError {
   override readonly name = "MemoryBufferIsFullError";
   readonly code = "MEMORY_BUFFER_IS_FULL";
   readonly retryable = true;
 }
 
-/** The message, with its metadata, does not fit into the broker's maximum message size. */
+/** The message and its metadata exceed the broker's maximum message size. */
 export class MessageTooBigError extends PulsarError {
   override readonly name = "MessageTooBigError";
   readonly code = "MESSAGE_TOO_BIG";
   readonly retryable = false;
 }
 
-/** A message that cannot be sent as it is, or that was received and cannot be read. */
+/** An outgoing message is invalid, or a received message is malformed. */
 export class InvalidMessageError extends PulsarError {
   override readonly name = "InvalidMessageError";
   readonly code = "INVALID_MESSAGE";
   readonly retryable = false;
 }
 
-/** The topic is terminated: it takes no more messages. Final. */
+/** The topic is terminated and permanently rejects new messages. */
 export class TopicTerminatedError extends PulsarError {
   override readonly name = "TopicTerminatedError";
   readonly code = "TOPIC_TERMINATED";
   readonly retryable = false;
 }
 
-/** The schema is not compatible with the topic's. */
+/** The schema is incompatible with the topic's schema. */
 export class IncompatibleSchemaError extends PulsarError {
   override readonly name = "IncompatibleSchemaError";
   readonly code = "INCOMPATIBLE_SCHEMA";
   readonly retryable = false;
-  /** Newest version of the topic's schema, from 0; undefined where it could not be found out. */
+  /** The topic's latest schema version, starting at 0, or undefined if unknown. */
   readonly schemaVersion: bigint | undefined;
 
   constructor(message: string, context: PulsarErrorContext & { readonly schemaVersion?: bigint | undefined } = {}) {
@@ -268,14 +268,14 @@ export class IncompatibleSchemaError extends PulsarError {
   }
 }
 
-/** A schema could not turn a value into bytes, or bytes into a value. */
+/** A schema failed to encode or decode a value. */
 export class SchemaSerializationError extends PulsarError {
   override readonly name = "SchemaSerializationError";
   readonly code = "SCHEMA_SERIALIZATION";
   readonly retryable = false;
 }
 
-/** A message was damaged on its way. */
+/** A message was corrupted in transit. */
 export class ChecksumError extends PulsarError {
   override readonly name = "ChecksumError";
   readonly code = "CHECKSUM";
@@ -289,28 +289,28 @@ export class CryptoError extends PulsarError {
   readonly retryable = false;
 }
 
-/** Not a service URL such as `pulsar://host:6650`. */
+/** The service URL is invalid. A valid one looks like `pulsar://host:6650`. */
 export class InvalidServiceUrlError extends PulsarError {
   override readonly name = "InvalidServiceUrlError";
   readonly code = "INVALID_SERVICE_URL";
   readonly retryable = false;
 }
 
-/** Not a topic name. */
+/** The topic name is invalid. */
 export class InvalidTopicNameError extends PulsarError {
   override readonly name = "InvalidTopicNameError";
   readonly code = "INVALID_TOPIC_NAME";
   readonly retryable = false;
 }
 
-/** The broker refuses this operation here. */
+/** The operation is not allowed. */
 export class NotAllowedError extends PulsarError {
   override readonly name = "NotAllowedError";
   readonly code = "NOT_ALLOWED";
   readonly retryable = false;
 }
 
-/** This release of the client, or this broker, cannot do that. */
+/** The client or the broker does not support the operation. */
 export class NotSupportedError extends PulsarError {
   override readonly name = "NotSupportedError";
   readonly code = "NOT_SUPPORTED";
@@ -331,14 +331,14 @@ export class BrokerPersistenceError extends PulsarError {
   readonly retryable = true;
 }
 
-/** The broker needs a newer protocol for this. */
+/** The broker requires a newer protocol version. */
 export class UnsupportedVersionError extends PulsarError {
   override readonly name = "UnsupportedVersionError";
   readonly code = "UNSUPPORTED_VERSION";
   readonly retryable = false;
 }
 
-/** Another transaction has acknowledged the message, or it is acknowledged for good. */
+/** The message is already acknowledged, either permanently or in another transaction. */
 export class TransactionConflictError extends PulsarError {
   override readonly name = "TransactionConflictError";
   readonly code = "TRANSACTION_CONFLICT";
@@ -352,7 +352,7 @@ export class TransactionCoordinatorNotFoundError extends PulsarError {
   readonly retryable = true;
 }
 
-/** A transaction was aborted instead of committed, since something in it had failed: see the cause. */
+/** The transaction was aborted because one of its operations failed. See `cause`. */
 export class TransactionHasOperationFailedError extends PulsarError {
   override readonly name = "TransactionHasOperationFailedError";
   readonly code = "TRANSACTION_HAS_OPERATION_FAILED";
@@ -373,24 +373,27 @@ export class TransactionNotFoundError extends PulsarError {
   readonly retryable = false;
 }
 
-/** The broker failed without saying why, or in a way this release does not know. */
+/** The broker returned an unspecified or unrecognised error. */
 export class UnknownServerError extends PulsarError {
   override readonly name = "UnknownServerError";
   readonly code = "UNKNOWN_SERVER_ERROR";
   readonly retryable = true;
 }
 
-/** One option that cannot be used as given. */
+/** Describes one invalid option. */
 export interface OptionProblem {
-  /** Name of the option, with a dot for one inside another: `tls.ca`. */
+  /** The option name, dotted if nested: `tls.ca`. */
   readonly option: string;
-  /** What was given, as text. */
+  /** A description of the value received. */
   readonly given: string;
-  /** What is accepted, e.g. `an integer from 1`. */
+  /** The accepted values, e.g. `an integer from 1 to 8`. */
   readonly expected: string;
 }
 
-/** Options that cannot be used; lists every bad one at once. */
+/** The `expected` value of an unknown option. */
+export const UNKNOWN_OPTION = "omitted (unknown option)";
+
+/** One or more options are invalid. The error lists all of them. */
 export class InvalidConfigurationError extends PulsarError {
   override readonly name = "InvalidConfigurationError";
   readonly code = "INVALID_CONFIGURATION";
@@ -399,7 +402,9 @@ export class InvalidConfigurationError extends PulsarError {
   readonly problems: readonly OptionProblem[];
 
   constructor(subject: string, problems: readonly OptionProblem[]) {
-    const list = problems.map(({ option, given, expected }) => `${option} must be ${expected}, got ${given}`);
+    const list = problems.map(({ option, given, expected }) =>
+      expected === UNKNOWN_OPTION ? `unknown option "${option}"` : `${option} must be ${expected}, got ${given}`,
+    );
     super(`invalid ${subject}: ${list.join("; ")}`);
     this.problems = problems;
   }

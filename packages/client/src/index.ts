@@ -1,5 +1,3 @@
-// The client
-
 // Values and schemas
 export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
 export { MessageId } from "@pulsewire/protocol";

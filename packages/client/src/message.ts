@@ -2,42 +2,41 @@ import type { MessageId } from "@pulsewire/protocol";
 import type { EncryptionContext } from "./crypto/encryption-context.ts";
 
 /**
- * A message as a consumer or reader hands it out. Nothing of it is decoded before it is asked for.
+ * A message received by a consumer or reader. Fields are decoded lazily.
  *
- * Its bytes are views into the entry that it arrived in, which belongs to the messages of that entry alone: they stay
- * valid and unchanged for as long as the message is kept, and keeping one message of a batch keeps the batch in memory.
- * Copy what is to be kept long.
+ * Its buffers are views into the received entry and stay valid for the life of the message. Retaining one message keeps
+ * its whole batch in memory, so copy any bytes that you store long term.
  */
 export interface Message<T> {
-  /** Where the message is in its topic. */
+  /** The message's position in its topic. */
   readonly messageId: MessageId;
-  /** Full name of the topic; of its partition, where it has partitions. */
+  /** Fully qualified topic name, or partition name if the topic is partitioned. */
   readonly topic: string;
   /**
-   * The payload decoded by the schema, once; null for a tombstone ({@link isNull}).
+   * The decoded payload, cached after the first access. Null for a tombstone ({@link isNull}).
    *
-   * @throws SchemaSerializationError when the schema cannot read the payload. The message can still be acknowledged.
+   * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
   readonly value: T | null;
-  /** The payload as it is; empty for a tombstone. A view, see above. */
+  /** The raw payload, as a view into the received entry. Empty for a tombstone. */
   readonly data: Buffer;
   /** True for a message without a value, which removes its key when a topic is compacted. */
   readonly isNull: boolean;
-  /** Whether the message has a key; an empty one counts. */
+  /** Whether the message has a key, even an empty one. */
   readonly hasKey: boolean;
-  /** The key as text; for a key that was given as bytes their base64 form. Undefined without a key. */
+  /** The key, if any. Binary keys are base64-encoded. */
   readonly key: string | undefined;
-  /** The key as bytes, those of its UTF-8 form if it was given as text. Undefined without a key. */
+  /** The key as bytes, if any. String keys are UTF-8-encoded. */
   readonly keyBytes: Buffer | undefined;
-  /** Decides the order in Key_Shared instead of the key; undefined if the producer gave none. */
+  /** Overrides the key for ordering on Key_Shared subscriptions, if the producer set it. */
   readonly orderingKey: Buffer | undefined;
-  /** What the producer attached. */
+  /** Application properties set by the producer. */
   readonly properties: Readonly<Record<string, string>>;
-  /** When the producer sent it, by its own clock: milliseconds since 1970. */
+  /** Publish time on the producer's clock, in milliseconds since the epoch. */
   readonly publishTime: number;
-  /** When what it tells of happened: milliseconds since 1970; undefined if the producer said nothing. */
+  /** Event time in milliseconds since the epoch, if the producer set it. */
   readonly eventTime: number | undefined;
-  /** Number that the producer counts its messages by. */
+  /** The sequence id assigned by the producer. */
   readonly sequenceId: bigint;
   readonly producerName: string;
   /**
@@ -45,17 +44,17 @@ export interface Message<T> {
    * counted and may reset the count, so 0 does not mean that this is the first delivery.
    */
   readonly redeliveryCount: number;
-  /** Version of the schema it was written with; undefined where the producer did not say. */
+  /** The writer's schema version, if the producer set it. */
   readonly schemaVersion: Buffer | undefined;
-  /** When the broker stored it, milliseconds since 1970; undefined unless the broker exposes it. */
+  /** When the broker stored the message, in milliseconds since the epoch. Undefined unless the broker exposes it. */
   readonly brokerPublishTime: number | undefined;
-  /** Place in the topic counted in messages from 0; undefined unless the broker exposes it. */
+  /** Zero-based message index in the topic. Undefined unless the broker exposes it. */
   readonly index: bigint | undefined;
-  /** Cluster that the message was replicated from; undefined for one published here. */
+  /** The source cluster of a replicated message, or undefined if published locally. */
   readonly replicatedFrom: string | undefined;
   /**
-   * How the message was encrypted; undefined for one that was not. It also tells whether the payload is still encrypted,
-   * which only `cryptoFailureAction: "CONSUME"` lets happen.
+   * Encryption details, or undefined for an unencrypted message. Also reports whether the payload is still encrypted,
+   * which only happens with `cryptoFailureAction: "CONSUME"`.
    */
   readonly encryptionContext: EncryptionContext | undefined;
 }

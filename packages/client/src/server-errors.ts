@@ -32,7 +32,7 @@ import {
 
 type ErrorClass = new (message: string, context?: PulsarErrorContext) => PulsarError;
 
-// The type demands an entry for each ServerError of the protocol, so that a new one cannot be forgotten.
+// The type requires an entry for every ServerError.
 const CLASS_OF: Readonly<Record<keyof typeof ServerError, ErrorClass>> = {
   UnknownError: UnknownServerError,
   MetadataError: BrokerMetadataError,
@@ -63,9 +63,9 @@ const CLASS_OF: Readonly<Record<keyof typeof ServerError, ErrorClass>> = {
 };
 
 /**
- * The typed error for a broker's ServerError. Numbers that this release does not know become UnknownServerError.
+ * Converts a broker's ServerError to a PulsarError. Unrecognised codes become UnknownServerError.
  *
- * @param message the broker's own words; may be empty
+ * @param message the broker's error text, which may be empty
  */
 export function fromServerError(
   code: number,

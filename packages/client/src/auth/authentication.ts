@@ -1,54 +1,50 @@
 import type { TlsIdentity } from "../tls/tls-identity.ts";
 
-/** What credentials are asked for. */
+/** Describes a request for credentials. */
 export interface AuthenticationRequest {
-  /** Host that the connection goes to. */
+  /** The host being connected to. */
   readonly host: string;
   /**
-   * What the broker asks in the next step of an exchange; undefined where one begins: for CONNECT, when a credential has
-   * expired and is to be renewed, and over HTTP.
+   * The broker's challenge in a multi-step exchange. Undefined for the first step: on CONNECT, on a credential refresh
+   * and over HTTP.
    */
   readonly challenge: Uint8Array | undefined;
   /**
-   * The same object for all requests of one connection, for a WeakMap that remembers how far an exchange is. A request over
-   * HTTP has one of its own.
+   * Identifies the connection. Use it as a WeakMap key for the state of a multi-step exchange. Each HTTP request gets
+   * its own object.
    */
   readonly connection: object;
-  /** Aborted when the connection closes or its time is up. */
+  /** Aborted when the connection closes or times out. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Gives the credentials of connections: one call for each CONNECT and for each AUTH_CHALLENGE, so that a renewed
- * credential is picked up without a reconnect, and a method may take several steps, as those of SASL do. Write your own for
- * other methods. Keep secrets in private fields (`#token`): nothing that prints an object shows those.
+ * Supplies credentials. It is called for every CONNECT and AUTH_CHALLENGE, which allows refreshing without a reconnect
+ * and multi-step methods such as SASL. In a custom implementation, keep secrets in private fields (`#token`) so that
+ * they are not logged with the object.
  */
 export interface Authentication {
-  /** Name of the method as the broker knows it: `token`, `basic`, `tls`, ... */
+  /** The broker's name for the method, e.g. `token`, `basic` or `tls`. */
   readonly methodName: string;
   /**
-   * May reject; the connection attempt then fails with AuthenticationError, which is final while something is being made
-   * and retried by what was connected before. When it takes longer than the connection timeout, the attempt fails with
-   * TimeoutError.
+   * Returns the credentials. A rejection fails the connection attempt with AuthenticationError, which is retried on a
+   * reconnect but not on the first connect. Exceeding the connection timeout fails it with TimeoutError.
    */
   getAuthData(request: AuthenticationRequest): Uint8Array | Promise<Uint8Array>;
-  /**
-   * Headers for lookups over HTTP, e.g. `Authorization`; one call for each request. May reject, like getAuthData. Default
-   * none.
-   */
+  /** Returns headers such as `Authorization` for each HTTP lookup. None by default. May reject like `getAuthData`. */
   getHttpHeaders?(
     request: AuthenticationRequest,
   ): Readonly<Record<string, string>> | Promise<Readonly<Record<string, string>>>;
   /**
-   * The certificate to show on TLS connections; one call for each. May reject, like getAuthData. Default that of the `tls`
-   * option, or none.
+   * Returns the client certificate for each TLS connection. Defaults to the one in the `tls` option, if any. May reject
+   * like `getAuthData`.
    */
   getTlsIdentity?(): TlsIdentity | Promise<TlsIdentity>;
-  /** Told when the broker has refused what was given for a request: whatever is cached is of no use any more. */
+  /** Called when the broker rejects the credentials. Discard any cached ones. */
   onRefused?(request: AuthenticationRequest): void;
 }
 
-/** No credentials: the default. */
+/** The default, which sends no credentials. */
 export const noAuthentication: Authentication = {
   methodName: "none",
   getAuthData: () => new Uint8Array(),

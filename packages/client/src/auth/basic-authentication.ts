@@ -1,25 +1,25 @@
 import { OptionReader } from "../options/option-reader.ts";
 import type { Authentication } from "./authentication.ts";
 
-/** Options of {@link BasicAuthentication}, as the Java client's parameters. */
+/** Options for {@link BasicAuthentication}, named as in the Java client. */
 export interface BasicAuthenticationOptions {
-  /** Name of the user, without a colon. */
+  /** The user name. Must not contain a colon. */
   readonly userId: string;
-  /** The password, or a function that gives the present one for each connection. */
+  /** The password, or a function that returns it for each connection. */
   readonly password: string | (() => string | Promise<string>);
 }
 
-/** Authentication with a user's name and password. They are sent as they are, so use it over TLS. */
+/** Authenticates with a user name and password. Both are sent in plaintext, so use TLS. */
 export class BasicAuthentication implements Authentication {
   readonly methodName = "basic";
   readonly #userId: string;
   readonly #password: BasicAuthenticationOptions["password"];
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: BasicAuthenticationOptions) {
     const reader = new OptionReader("BasicAuthentication options", options);
-    this.#userId = reader.required("userId", "", isUserId, "a text without a colon");
-    this.#password = reader.required("password", "", isPassword, "a text or a function");
+    this.#userId = reader.required("userId", "", isUserId, "a non-empty string without a colon");
+    this.#password = reader.required("password", "", isPassword, "a string or a function");
     reader.finish();
   }
 
@@ -33,7 +33,7 @@ export class BasicAuthentication implements Authentication {
 
   async #credential(): Promise<string> {
     const password: unknown = typeof this.#password === "function" ? await this.#password() : this.#password;
-    if (typeof password !== "string") throw new TypeError("the password must be a text");
+    if (typeof password !== "string") throw new TypeError("password must be a string");
     return `${this.#userId}:${password}`;
   }
 }

@@ -7,7 +7,7 @@ import { TokenAuthentication } from "./token-authentication.ts";
 
 type Params = Readonly<Record<string, string>>;
 
-/** By the last part of the Java class's name, and by the short name that clients in C++ have for it. */
+/** Keyed by the simple Java class name and by the C++ client's short name. */
 const PLUGINS: Readonly<Record<string, (text: string) => Authentication>> = {
   AuthenticationToken: createToken,
   token: createToken,
@@ -20,12 +20,12 @@ const PLUGINS: Readonly<Record<string, (text: string) => Authentication>> = {
 };
 
 /**
- * Makes the credentials that a configuration of another Pulsar client describes, such as `client.conf`.
+ * Creates an Authentication from another Pulsar client's configuration, such as `client.conf`.
  *
- * @param plugin `authPlugin`: `org.apache.pulsar.client.impl.auth.AuthenticationToken`, or `...Tls`, `...Basic`,
- *   `...oauth2.AuthenticationOAuth2`; also `token`, `tls`, `basic`, `oauth2`
- * @param params `authParams`: `token:...`, `file:///...`, `name:value,name:value`, or JSON
- * @throws InvalidConfigurationError that shows no secret
+ * @param plugin `authPlugin`: `org.apache.pulsar.client.impl.auth.AuthenticationToken`, `...Tls`, `...Basic` or
+ *   `...oauth2.AuthenticationOAuth2`, or the short name `token`, `tls`, `basic` or `oauth2`
+ * @param params `authParams`: `token:...`, `file:///...`, `name:value,name:value` or JSON
+ * @throws InvalidConfigurationError with secrets redacted
  */
 export function createAuthentication(plugin: string, params: string): Authentication {
   const name = plugin.slice(plugin.lastIndexOf(".") + 1);
@@ -33,9 +33,9 @@ export function createAuthentication(plugin: string, params: string): Authentica
   if (create !== undefined) return create(params.trim());
   throw invalid({
     option: "authPlugin",
-    // Whoever mixes the two up has put a secret here.
-    given: /^[\w.$]{1,100}$/.test(plugin) ? JSON.stringify(plugin) : `a text of ${plugin.length} characters`,
-    expected: "that of a token, TLS, Basic or OAuth2",
+    // This is a secret if the caller swapped the arguments.
+    given: /^[\w.$]{1,100}$/.test(plugin) ? JSON.stringify(plugin) : `a string of ${plugin.length} characters`,
+    expected: "a token, TLS, Basic or OAuth2 plugin",
   });
 }
 
@@ -74,8 +74,8 @@ function createOAuth2(text: string): Authentication {
 }
 
 /**
- * JSON, or `name:value` with commas in between, as far as values have none. Names that nobody knows are passed over, as in Java:
- * no error may show them, since `otto:password` looks the same.
+ * Parses JSON or comma-separated `name:value` pairs (values cannot contain commas). Unknown names are ignored, as in
+ * Java. Reporting them could leak a `user:password` pair.
  */
 function readParams(text: string): Params {
   if (!text.startsWith("{")) {
@@ -85,12 +85,12 @@ function readParams(text: string): Params {
   try {
     return JSON.parse(text) as Params;
   } catch {
-    // The error of the parser would show a part of the text.
-    throw invalid({ option: "authParams", given: `a text of ${text.length} characters`, expected: "valid JSON" });
+    // The parser's error would quote part of the secret.
+    throw invalid({ option: "authParams", given: `a string of ${text.length} characters`, expected: "valid JSON" });
   }
 }
 
-/** Java writes durations by ISO 8601: `PT10S`. */
+/** Parses a Java ISO 8601 duration such as `PT10S`. */
 function toMs(option: string, duration: string | undefined): number | undefined {
   if (duration === undefined) return undefined;
   const parts = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?$/i.exec(duration);

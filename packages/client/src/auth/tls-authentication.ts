@@ -3,17 +3,17 @@ import { isPemSource, type PemSource } from "../tls/pem-source.ts";
 import type { TlsIdentity } from "../tls/tls-identity.ts";
 import type { Authentication } from "./authentication.ts";
 
-const PEM = "PEM text or bytes, the path of a file, or a function";
+const PEM = "a PEM string or bytes, a file path, or a function";
 
 /**
- * Authentication with a certificate, which the client shows on its TLS connections (mutual TLS): the broker takes its common
- * name for the role. A certificate that is replaced, in its file or by its function, is used by the next connection.
+ * Authenticates with a client certificate (mutual TLS). The broker uses its common name as the role. A renewed
+ * certificate from a file or function takes effect on the next connection.
  */
 export class TlsAuthentication implements Authentication {
   readonly methodName = "tls";
   readonly #identity: TlsIdentity;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(identity: TlsIdentity) {
     const reader = new OptionReader("TlsAuthentication options", identity);
     const nothing: PemSource = "";
@@ -25,7 +25,7 @@ export class TlsAuthentication implements Authentication {
     reader.finish();
   }
 
-  /** Nothing: the certificate has said it already. */
+  /** Returns no data, because the certificate is the credential. */
   getAuthData(): Uint8Array {
     return new Uint8Array();
   }

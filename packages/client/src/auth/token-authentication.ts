@@ -3,8 +3,8 @@ import { readSecretFile } from "../util/secret-file.ts";
 import type { Authentication, AuthenticationRequest } from "./authentication.ts";
 
 /**
- * A token; or the file that holds the present one; or a function that gives it. Files are read, and functions called, for
- * each connection, each renewal and each request over HTTP.
+ * A token, a file that contains it, or a function that returns it. Files and functions are evaluated for every
+ * connection, refresh and HTTP request.
  */
 export type TokenSource =
   | string
@@ -12,19 +12,18 @@ export type TokenSource =
   | ((request: AuthenticationRequest) => string | Promise<string>);
 
 /**
- * Authentication with a token, e.g. a JSON web token. White space around it is no part of it.
+ * Authenticates with a token such as a JWT. Surrounding whitespace is trimmed.
  *
- * With a file or a function the token is renewed in place: when it expires the broker asks, and the present one is sent on
- * the same connection.
+ * With a file or function, an expired token is refreshed at the broker's request without reconnecting.
  */
 export class TokenAuthentication implements Authentication {
   readonly methodName = "token";
   readonly #source: TokenSource;
 
-  /** @throws InvalidConfigurationError for what is none of these, such as a variable that is not set */
+  /** @throws InvalidConfigurationError for an invalid source, such as an unset environment variable */
   constructor(token: TokenSource) {
     const reader = new OptionReader("TokenAuthentication", { token });
-    this.#source = reader.required("token", "", isTokenSource, "a text, a function, or an object with the file");
+    this.#source = reader.required("token", "", isTokenSource, "a string, a function or { file }");
     reader.finish();
   }
 
@@ -38,9 +37,9 @@ export class TokenAuthentication implements Authentication {
 
   async #token(request: AuthenticationRequest): Promise<string> {
     const text: unknown = await currentToken(this.#source, request);
-    // Whatever it is, it is not shown: it may be a secret that only has a line break too many.
+    // Never print the value: it may be a real token with a stray line break.
     if (typeof text !== "string" || !/^\s*\S+\s*$/.test(text)) {
-      throw new TypeError("the token must be a text of at least one character, without white space in it");
+      throw new TypeError("token must be a non-empty string without whitespace");
     }
     return text.trim();
   }

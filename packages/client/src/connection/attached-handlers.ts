@@ -2,16 +2,15 @@ import type { CommandBodies, Int64 } from "@pulsewire/protocol";
 import type { PulsarError } from "../errors.ts";
 import type { BrokerUrls, ConsumerHandler, ProducerHandler, TopicListHandler } from "./connection.ts";
 
-// CommandTopicMigrated.ResourceType of the protocol.
+// CommandTopicMigrated.ResourceType.Producer
 const MIGRATED_PRODUCER = 0;
 
-/** The producers, consumers and watchers of topic lists of one connection, by id. Frames for ids that nobody has (any more) find nobody. */
+/** A connection's producers, consumers and topic list watchers, by id. Frames with an unknown id are ignored. */
 export class AttachedHandlers {
   readonly #producers: Map<Int64, ProducerHandler> = new Map();
   readonly #consumers: Map<Int64, ConsumerHandler> = new Map();
   readonly #topicListWatchers: Map<Int64, TopicListHandler> = new Map();
 
-  /** How many are attached. */
   get size(): number {
     return this.#producers.size + this.#consumers.size + this.#topicListWatchers.size;
   }
@@ -52,21 +51,18 @@ export class AttachedHandlers {
     return this.#topicListWatchers.get(id);
   }
 
-  /** CLOSE_PRODUCER from the broker. */
   onCloseProducer(body: CommandBodies["CLOSE_PRODUCER"]): void {
     const handler = this.#producers.get(body.producerId);
     this.#producers.delete(body.producerId);
     handler?.onClosedByBroker(assignedBroker(body));
   }
 
-  /** CLOSE_CONSUMER from the broker. */
   onCloseConsumer(body: CommandBodies["CLOSE_CONSUMER"]): void {
     const handler = this.#consumers.get(body.consumerId);
     this.#consumers.delete(body.consumerId);
     handler?.onClosedByBroker(assignedBroker(body));
   }
 
-  /** TOPIC_MIGRATED. */
   onTopicMigrated(body: CommandBodies["TOPIC_MIGRATED"]): void {
     const { brokerServiceUrl, brokerServiceUrlTls } = body;
     const resources = body.resourceType === MIGRATED_PRODUCER ? this.#producers : this.#consumers;
@@ -74,9 +70,9 @@ export class AttachedHandlers {
   }
 
   /**
-   * The connection is gone: everybody is told and forgotten.
+   * Detaches all handlers and notifies them that the connection closed.
    *
-   * @param guard runs a callback so that what it throws stops nobody else's
+   * @param guard isolates each callback's exceptions
    */
   closeAll(error: PulsarError, guard: (callback: () => void) => void): void {
     const handlers = [...this.#producers.values(), ...this.#consumers.values(), ...this.#topicListWatchers.values()];

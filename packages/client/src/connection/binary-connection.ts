@@ -39,7 +39,6 @@ import { RejectedRequests } from "./rejected-requests.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
 import { WriteQueue } from "./write-queue.ts";
 
-/** What a connection is made of. */
 export interface ConnectionOptions {
   readonly id: number;
   readonly address: BrokerAddress;
@@ -47,16 +46,16 @@ export interface ConnectionOptions {
   readonly authentication: Authentication;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Milliseconds for dialling and handshake together. */
+  /** Covers both dialling and the handshake. */
   readonly connectionTimeoutMs: number;
   readonly keepAliveIntervalMs: number;
-  /** Milliseconds for a request that says nothing else. */
+  /** The default for requests without their own timeout. */
   readonly requestTimeoutMs: number;
-  /** Said of the client in CONNECT, behind its version. */
+  /** Appended to the client version in CONNECT. */
   readonly description?: string | undefined;
-  /** Answers TooManyRequests within a minute after which the connection is closed. */
+  /** Number of TooManyRequests responses in one minute that closes the connection. */
   readonly maxNumberOfRejectedRequestPerConnection: number;
-  /** Called once when the connection has ended, also when it was never open. */
+  /** Called once on close, even if the connection never opened. */
   readonly onClosed: (connection: Connection, error: PulsarError) => void;
 }
 
@@ -76,13 +75,12 @@ type State =
     }
   | { readonly kind: "closed"; readonly error: PulsarError };
 
-// SEND_RECEIPT as every broker writes it: type field, type number. It holds no bytes field, so it needs no copy.
+// Brokers write the type field first, so byte 1 is the type. SEND_RECEIPT has no bytes fields and needs no copy.
 const SEND_RECEIPT_NUMBER = 7;
 
 /**
- * A connection over a transport: cuts bytes into frames, dispatches each command to whom it concerns, sends frames. It
- * makes the handshake, answers and sends PING, and keeps requests and handlers by id; each of these has its own file.
- * The pool makes and owns it. No exception leaves its event methods.
+ * A broker connection, owned by the pool. Decodes and dispatches frames, and coordinates the handshake, keep-alive and
+ * pending requests. Its event handlers never throw.
  */
 export class BinaryConnection implements Connection {
   readonly #options: ConnectionOptions;
@@ -103,12 +101,12 @@ export class BinaryConnection implements Connection {
     },
     onError: (body) => this.#onError(body),
     onAuthChallenge: (challenge) => this.#refresh.onChallenge(challenge),
-    onViolation: (reason) => this.close(new ConnectError(`${this.#target()} broke the protocol: ${reason}`)),
+    onViolation: (reason) => this.close(new ConnectError(`protocol error from ${this.#target()}: ${reason}`)),
   };
   #state: State = { kind: "dialling" };
   #openTimer: Timer | undefined;
-  /** What the opening waits for, for the message when the time is up. */
-  #waitingFor = "connection with";
+  /** The current connect phase, for the timeout message. */
+  #waitingFor = "a connection to";
   #requestId = 0;
 
   constructor(options: ConnectionOptions) {
@@ -120,7 +118,8 @@ export class BinaryConnection implements Connection {
       intervalMs,
       clock,
       ping: () => void this.write(encodeCommand("PING", {})),
-      onDead: () => this.close(new NotConnectedError(`${this.remote} was silent for ${intervalMs} ms after a PING`)),
+      onDead: () =>
+        this.close(new NotConnectedError(`timed out after ${intervalMs} ms waiting for a PONG from ${this.remote}`)),
     });
     const write = (frame: Uint8Array): void => void this.write(frame);
     this.#credentials = new ConnectionCredentials(options.authentication, options.address.physical.host);
@@ -146,7 +145,7 @@ export class BinaryConnection implements Connection {
     return this.#state.kind === "open";
   }
 
-  /** Whether a producer, consumer or watcher is attached, or an answer is waited for. */
+  /** Whether any handler is attached or any request is pending. */
   get isInUse(): boolean {
     return this.#handlers.size > 0 || this.#pending.size > 0;
   }
@@ -171,11 +170,13 @@ export class BinaryConnection implements Connection {
     return this.#state.kind === "open" ? this.#state.writes.queuedBytes : 0;
   }
 
-  /** Dials and makes the handshake. To be called once. Rejects with a typed error; the connection is closed then. */
+  /** Dials and runs the handshake. Call once. On failure, closes the connection and rejects with a PulsarError. */
   open(): Promise<void> {
     const { clock, connectionTimeoutMs } = this.#options;
     this.#openTimer = clock.setTimeout(() => {
-      this.close(new TimeoutError(`no ${this.#waitingFor} ${this.#target()} within ${connectionTimeoutMs} ms`));
+      this.close(
+        new TimeoutError(`timed out after ${connectionTimeoutMs} ms waiting for ${this.#waitingFor} ${this.#target()}`),
+      );
     }, connectionTimeoutMs);
     void this.#dial();
     return this.#opened.promise;
@@ -323,11 +324,11 @@ export class BinaryConnection implements Connection {
       this.#decoder.decode(chunk, this.#onFrame);
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
-      this.close(new ConnectError(`${this.#target()} broke the protocol: ${reason}`, { cause }));
+      this.close(new ConnectError(`protocol error from ${this.#target()}: ${reason}`, { cause }));
     }
   }
 
-  // Throws for a command that cannot be decoded; #onData closes the connection then.
+  // Throws on a malformed command, which makes #onData close the connection.
   readonly #onFrame = (frame: FrameView): void => {
     if (this.#state.kind === "closed") return;
     const command = decodeFrame(frame);
@@ -339,7 +340,7 @@ export class BinaryConnection implements Connection {
   #dispatch(command: Command, frame: FrameView): void {
     const state = this.#state;
     if (command.type === "PING") {
-      // What already waits is sign of life enough. A peer that does not read must not fill the memory with PONGs.
+      // Queued data already proves liveness, and PONGs must not pile up for a peer that does not read.
       if ("writes" in state && !state.writes.isBehind) state.writes.write(encodeCommand("PONG", {}));
       return;
     }
@@ -359,10 +360,14 @@ export class BinaryConnection implements Connection {
   }
 
   #onError({ requestId, error, message }: CommandBodies["ERROR"]): void {
-    // -1 speaks of the connection itself, e.g. of credentials that were not accepted at their renewal.
+    // Id -1 is a connection-level error, e.g. a rejected credential refresh.
     if (requestId === -1) this.close(fromServerError(error, message));
     else if (!this.#pending.fail(requestId, error, message)) {
-      this.#options.logger.debug("ignored an ERROR", { connection: this.id, requestId: String(requestId), message });
+      this.#options.logger.debug("ignored an ERROR for an unknown request", {
+        connection: this.id,
+        requestId: String(requestId),
+        message,
+      });
     }
   }
 
@@ -374,7 +379,7 @@ export class BinaryConnection implements Connection {
     return new NotConnectedError(`the connection to ${this.remote} was lost: ${reason}`, { cause });
   }
 
-  /** What requests and handlers are told at the end, and whoever comes after it. */
+  /** Builds the error for requests and handlers when the connection is not open. */
   #endOfRequest(context: PulsarErrorContext): PulsarError {
     const cause = this.#state.kind === "closed" ? this.#state.error : undefined;
     if (cause?.code === "ALREADY_CLOSED") return new AlreadyClosedError(cause.message, { ...context, cause });
@@ -385,19 +390,19 @@ export class BinaryConnection implements Connection {
   #target(): string {
     const { logical, physical } = this.#options.address;
     const [broker, socket] = [formatHostPort(logical), formatHostPort(physical)];
-    return broker === socket ? broker : `${broker} by way of ${socket}`;
+    return broker === socket ? broker : `${broker} via ${socket}`;
   }
 
   #guard(callback: () => void): void {
     try {
       callback();
     } catch (error) {
-      this.#options.logger.error("a handler of the connection failed", { connection: this.id, error });
+      this.#options.logger.error("a connection handler threw", { connection: this.id, error });
     }
   }
 }
 
-/** Decodes the command of a frame so that the result may be kept. */
+/** Decodes a frame's command into an object that is safe to retain. */
 function decodeFrame({ buffer, commandStart, commandEnd, end }: FrameView): Command {
   const isOwnMemory = commandEnd < end;
   if (isOwnMemory || buffer[commandStart + 1] === SEND_RECEIPT_NUMBER) {

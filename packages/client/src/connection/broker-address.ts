@@ -1,14 +1,13 @@
-/** A host and a port. */
 export interface HostPort {
   readonly host: string;
   readonly port: number;
 }
 
-/** Where a broker is, and how to get there. */
+/** A broker's advertised address and the address used to reach it. */
 export interface BrokerAddress {
   /** The broker itself. */
   readonly logical: HostPort;
-  /** What to open the socket to: the broker, or a proxy in front of it. */
+  /** The socket's target: the broker or a proxy. */
   readonly physical: HostPort;
 }
 
@@ -17,7 +16,7 @@ export function formatHostPort({ host, port }: HostPort): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** True when the broker is reached through another address: CONNECT names the broker in `proxy_to_broker_url` then. */
+/** Whether the broker is behind a proxy, in which case CONNECT must set `proxy_to_broker_url`. */
 export function isProxied(address: BrokerAddress): boolean {
   return formatHostPort(address.logical) !== formatHostPort(address.physical);
 }

@@ -2,18 +2,16 @@ import type { Command, CommandBodies, FrameView, Int64 } from "@pulsewire/protoc
 import type { AttachedHandlers } from "./attached-handlers.ts";
 import type { ResponseType } from "./request-types.ts";
 
-/** Where the commands of an open connection go. */
 export interface CommandReceiver {
   readonly handlers: AttachedHandlers;
-  /** An answer to a request. */
   onResponse(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): void;
   onError(body: CommandBodies["ERROR"]): void;
   onAuthChallenge(challenge: Uint8Array | undefined): void;
-  /** The peer sent what no broker may send. */
+  /** Called when the peer violates the protocol. */
   onViolation(reason: string): void;
 }
 
-/** Hands a command from a broker to whom it concerns. PING and PONG are answered before it comes here. */
+/** Routes a broker command to its handler. The connection handles PING and PONG itself. */
 export function dispatchCommand(command: Command, frame: FrameView, receiver: CommandReceiver): void {
   const { handlers } = receiver;
   switch (command.type) {
@@ -75,12 +73,12 @@ export function dispatchCommand(command: Command, frame: FrameView, receiver: Co
     case "PING":
     case "PONG":
       return;
-    // Answers that only brokers give one another: nobody waits for them.
+    // Broker-to-broker responses, which no client request expects.
     case "END_TXN_ON_PARTITION_RESPONSE":
     case "END_TXN_ON_SUBSCRIPTION_RESPONSE":
       return;
     case "CONNECTED":
-      receiver.onViolation("a second CONNECTED");
+      receiver.onViolation("duplicate CONNECTED");
       return;
     case "CONNECT":
     case "AUTH_RESPONSE":
@@ -108,7 +106,7 @@ export function dispatchCommand(command: Command, frame: FrameView, receiver: Co
     case "TC_CLIENT_CONNECT_REQUEST":
     case "WATCH_TOPIC_LIST":
     case "WATCH_TOPIC_LIST_CLOSE":
-      receiver.onViolation(`${command.type} is not for clients`);
+      receiver.onViolation(`unexpected client command ${command.type}`);
       return;
   }
 }

@@ -2,10 +2,10 @@ import { ConnectError, PulsarError, TlsError } from "../errors.ts";
 import { isTlsFailure } from "../tls/tls-failure.ts";
 
 /**
- * The typed error for a connection that could not be made.
+ * Wraps a connect failure in a PulsarError.
  *
- * @param what what happened, to which the reason is added
- * @param cause what the socket said; undefined when it said nothing
+ * @param what the message prefix
+ * @param cause the socket error, if any
  */
 export function toConnectFailure(what: string, cause: unknown): PulsarError {
   if (PulsarError.isPulsarError(cause)) return cause;
@@ -14,7 +14,7 @@ export function toConnectFailure(what: string, cause: unknown): PulsarError {
 }
 
 function reasonOf(cause: unknown): string {
-  // A name with several addresses: Node gives one error for each, and no message of its own.
+  // For a host with several addresses, Node aggregates one error per address under an empty message.
   if (cause instanceof AggregateError) return cause.errors.map(reasonOf).join(", ");
   return cause instanceof Error ? cause.message : String(cause);
 }

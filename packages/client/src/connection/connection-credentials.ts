@@ -3,14 +3,14 @@ import { askForAuthData, tellRefused } from "../auth/ask-for-credentials.ts";
 import type { Authentication, AuthenticationRequest } from "../auth/authentication.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 
-// What a broker asks for a renewed credential with, whatever the method: an exchange begins anew.
+// Brokers send this challenge to restart authentication, regardless of the method.
 const REFRESH = Buffer.from("PulsarAuthRefresh");
 
-/** The credentials of one connection, as its Authentication gives them step by step. */
+/** Runs the authentication exchange for one connection. */
 export class ConnectionCredentials {
   readonly #authentication: Authentication;
   readonly #host: string;
-  /** Stands for the connection in the eyes of the Authentication. */
+  /** Identifies this connection to the Authentication. */
   readonly #connection: object = Object.freeze({});
   #last: AuthenticationRequest | undefined;
 
@@ -23,10 +23,7 @@ export class ConnectionCredentials {
     return this.#authentication.methodName;
   }
 
-  /**
-   * The credential for CONNECT, or the answer to a challenge. Rejects with AuthenticationError when there is none, with
-   * TimeoutError or the signal's reason when aborted.
-   */
+  /** Returns the auth data for CONNECT or a challenge. Rejects like {@link askForAuthData}. */
   get(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
     const isBeginning = challenge === undefined || REFRESH.equals(challenge);
     this.#last = {
@@ -38,7 +35,7 @@ export class ConnectionCredentials {
     return askForAuthData(this.#authentication, this.#last);
   }
 
-  /** The frame that answers an AUTH_CHALLENGE. Rejects as {@link get} does. */
+  /** Encodes the AUTH_RESPONSE for a challenge. Rejects like {@link get}. */
   async encodeResponse(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
     const authData = await this.get(challenge, signal);
     return encodeCommand("AUTH_RESPONSE", {
@@ -48,7 +45,7 @@ export class ConnectionCredentials {
     });
   }
 
-  /** Event: the broker did not accept the last credential. */
+  /** Call when the broker rejects the last credential. */
   onRefused(): void {
     if (this.#last !== undefined) tellRefused(this.#authentication, this.#last);
   }

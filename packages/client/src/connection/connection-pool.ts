@@ -10,7 +10,6 @@ import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
 import type { Connection } from "./connection.ts";
 import type { Dialer } from "./dialer.ts";
 
-/** What a pool makes its connections with. */
 export interface ConnectionPoolOptions {
   readonly dialer: Dialer;
   readonly authentication: Authentication;
@@ -21,35 +20,34 @@ export interface ConnectionPoolOptions {
   readonly requestTimeoutMs: number;
   readonly description?: string | undefined;
   readonly maxNumberOfRejectedRequestPerConnection: number;
-  /** Connections to each broker, one of which is chosen by chance each time. */
+  /** Each `get()` picks one of them at random. */
   readonly connectionsPerBroker: number;
-  /** Milliseconds after which a connection that nobody uses is closed; 0 for never. */
+  /** 0 keeps idle connections open. */
   readonly connectionMaxIdleMs: number;
   readonly random: Random;
-  /** Gives the number of the next connection; from 1 on if absent. */
+  /** Defaults to counting from 1. */
   readonly nextConnectionId?: (() => number) | undefined;
-  /** Told of each connection that passed its handshake and of its end. */
+  /** This and `onClosed` fire only for connections that complete the handshake. */
   readonly onOpened?: ((connection: Connection) => void) | undefined;
   readonly onClosed?: ((connection: Connection, error: Error) => void) | undefined;
 }
 
-/** A connection that is open or on its way to be. */
+/** An open or opening connection. */
 interface Slot {
   readonly connection: BinaryConnection;
   readonly opened: Promise<void>;
-  /** Moment, on the monotonic clock, since when nobody has been seen to use it. */
+  /** Monotonic time at which a sweep first found the connection idle. */
   idleSince: number | undefined;
 }
 
-// Dials of one address that may follow one another at once, and how long each further one waits for its turn. However
-// many producers and consumers want a broker that is away, they share these.
+// Rate limit for dialling one address, shared by all producers and consumers waiting for an unreachable broker.
 const DIAL_BURST = 10;
 const DIAL_INTERVAL_MS = 500;
 const SWEEPS_PER_IDLE_TIME = 4;
 
 /**
- * The connections of a client, by broker, socket address and place. Whoever asks for the same one at the same time
- * shares one attempt; a failed attempt or a lost connection is forgotten at once, so the next call dials anew.
+ * Pools connections by broker, socket address and index. Concurrent callers share one connect attempt. Failed and lost
+ * connections are removed immediately, so the next call dials again.
  */
 export class ConnectionPool {
   readonly #options: ConnectionPoolOptions;
@@ -63,28 +61,28 @@ export class ConnectionPool {
     this.#options = options;
   }
 
-  /** Number of connections, open and on their way. */
+  /** Includes connections that are still opening. */
   get size(): number {
     return this.#slots.size;
   }
 
-  /** An open connection to a broker. An aborted wait leaves the attempt running for others. */
+  /** Returns an open connection. Aborting does not cancel the shared connect attempt. */
   async get(address: BrokerAddress, signal?: AbortSignal): Promise<Connection> {
     signal?.throwIfAborted();
     this.#closing.signal.throwIfAborted();
     const { connectionsPerBroker, random } = this.#options;
-    // Not in turn: the steps of making a producer are regular, so that some places would see lookups only.
+    // Not round-robin: producer creation follows a fixed pattern, so some connections would only get lookups.
     const place = Math.floor(random() * connectionsPerBroker);
     const key = `${formatHostPort(address.logical)} ${formatHostPort(address.physical)} ${place}`;
     const slot = this.#slots.get(key) ?? this.#dial(key, address);
     slot.idleSince = undefined;
-    // An attempt has a deadline of its own.
+    // The attempt has its own timeout.
     await untilAborted(signal, () => slot.opened);
     slot.idleSince = undefined;
     return slot.connection;
   }
 
-  /** Closes all connections; those on their way fail. Idempotent; the pool gives no connection afterwards. */
+  /** Closes all connections and rejects pending and future `get()` calls. Idempotent. */
   close(error: PulsarError = closedError()): void {
     this.#closing.abort(error);
     this.#options.clock.clearTimeout(this.#sweepTimer);
@@ -110,7 +108,7 @@ export class ConnectionPool {
       this.#dials.delete(key);
       onOpened?.(connection);
     });
-    // Whoever waits is told; when nobody does, nobody misses it.
+    // Avoids an unhandled rejection when the promise is not awaited.
     opened.catch(() => {});
     const slot: Slot = { connection, opened, idleSince: undefined };
     this.#slots.set(key, slot);
@@ -140,7 +138,6 @@ export class ConnectionPool {
     );
   }
 
-  /** Closes the connections that nobody has used for long. */
   #releaseIdle(): void {
     const { clock, connectionMaxIdleMs } = this.#options;
     const now = clock.monotonicNow();
@@ -149,7 +146,7 @@ export class ConnectionPool {
       if (!connection.isOpen || connection.isInUse) slot.idleSince = undefined;
       else if (slot.idleSince === undefined) slot.idleSince = now;
       else if (now - slot.idleSince >= connectionMaxIdleMs) {
-        connection.close(new NotConnectedError(`nobody used the connection for ${connectionMaxIdleMs} ms`));
+        connection.close(new NotConnectedError(`the connection was idle for ${connectionMaxIdleMs} ms`));
       }
     }
   }

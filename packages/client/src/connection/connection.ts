@@ -10,120 +10,115 @@ import type {
 import type { PulsarError } from "../errors.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
 
-/** Where the broker says a producer or consumer should go next (PIP-307), or where a migrated topic lives. */
+/** The target of a broker redirect (PIP-307) or topic migration. */
 export interface BrokerUrls {
   readonly brokerServiceUrl?: string | undefined;
   readonly brokerServiceUrlTls?: string | undefined;
 }
 
-/** How one request is made. */
 export interface RequestOptions {
-  /** Milliseconds to wait for the answer; the client's operation timeout by default. */
+  /** Defaults to the client's operation timeout. */
   readonly timeoutMs?: number | undefined;
-  /** Gives up when aborted, rejecting with the signal's reason. The broker may still do what was asked. */
+  /** Rejects the request with the signal's reason. The broker may still process it. */
   readonly signal?: AbortSignal | undefined;
-  /** Topic, producer or consumer that a failure is about. */
+  /** This and the names below are attached to errors. */
   readonly topic?: string | undefined;
   readonly producerName?: string | undefined;
   readonly consumerName?: string | undefined;
   /**
-   * Called when a PRODUCER is queued behind an exclusive one (`producer_ready=false`). The request stays open without a
-   * deadline until its turn comes.
+   * Called when a PRODUCER is queued behind an exclusive one (`producer_ready=false`). The request then stays pending
+   * with no timeout.
    */
   readonly onQueued?: (() => void) | undefined;
 }
 
-/**
- * What an attached producer hears from its connection. Called synchronously while a frame is dispatched; exceptions are
- * logged and dropped.
- */
+/** Connection callbacks for a producer. They run synchronously during dispatch; exceptions are logged and ignored. */
 export interface ProducerHandler {
   onSendReceipt(receipt: CommandSendReceipt): void;
   onSendError(error: CommandSendError): void;
-  /** CLOSE_PRODUCER from the broker; the handler is detached already. */
+  /** The broker sent CLOSE_PRODUCER. The handler is already detached. */
   onClosedByBroker(hint: BrokerUrls | undefined): void;
-  /** TOPIC_MIGRATED; CLOSE_PRODUCER follows unless the request to create the producer is still open. */
+  /** CLOSE_PRODUCER follows, unless the PRODUCER request is still pending. */
   onTopicMigrated(urls: BrokerUrls): void;
-  /** The connection is gone; the handler is detached already. Called once. */
+  /** Called once. The handler is already detached. */
   onConnectionClosed(error: PulsarError): void;
 }
 
-/** What an attached consumer hears from its connection, under the same rules as {@link ProducerHandler}. */
+/** Connection callbacks for a consumer. See {@link ProducerHandler}. */
 export interface ConsumerHandler {
-  /** The payload part of the frame is `buffer[payloadStart..payloadEnd)`, in memory that may be kept. */
+  /** The payload is `buffer[payloadStart..payloadEnd)` and is safe to retain. */
   onMessage(message: CommandMessage, buffer: Uint8Array, payloadStart: number, payloadEnd: number): void;
   onActiveConsumerChange(isActive: boolean): void;
   onReachedEndOfTopic(): void;
-  /** CLOSE_CONSUMER from the broker; the handler is detached already. */
+  /** The broker sent CLOSE_CONSUMER. The handler is already detached. */
   onClosedByBroker(hint: BrokerUrls | undefined): void;
-  /** TOPIC_MIGRATED; CLOSE_CONSUMER follows unless the SUBSCRIBE is still open. */
+  /** CLOSE_CONSUMER follows, unless the SUBSCRIBE request is still pending. */
   onTopicMigrated(urls: BrokerUrls): void;
-  /** The connection is gone; the handler is detached already. Called once. */
+  /** Called once. The handler is already detached. */
   onConnectionClosed(error: PulsarError): void;
 }
 
-/** What the watcher of a topic list hears from its connection, under the same rules as {@link ProducerHandler}. */
+/** Connection callbacks for a topic list watcher. See {@link ProducerHandler}. */
 export interface TopicListHandler {
-  /** WATCH_TOPIC_UPDATE (PIP-145); the first may come together with the answer to WATCH_TOPIC_LIST. */
+  /** WATCH_TOPIC_UPDATE (PIP-145). The first may arrive in the same chunk as the WATCH_TOPIC_LIST response. */
   onTopicListUpdate(update: CommandWatchTopicUpdate): void;
-  /** The connection is gone; the handler is detached already. Called once. */
+  /** Called once. The handler is already detached. */
   onConnectionClosed(error: PulsarError): void;
 }
 
 /**
- * One connection to a broker that has passed its handshake. It knows ids and handlers, never a producer or a consumer,
- * and never reconnects: whoever uses it hears that it closed and gets another from the pool.
+ * An established broker connection that routes frames to handlers by id. It never reconnects: when it closes, its users
+ * get a new one from the pool.
  */
 export interface Connection {
-  /** Number for log lines, unique within the client. */
+  /** Unique within the client. Used in logs. */
   readonly id: number;
   /** `host:port` of the broker. */
   readonly remote: string;
   readonly isOpen: boolean;
-  /** Bytes of the largest message the broker takes. */
+  /** The broker's maximum message size. */
   readonly maxMessageSizeBytes: number;
   /** The lower of both sides' protocol versions. */
   readonly protocolVersion: number;
   /** The version string from CONNECTED, e.g. `Pulsar Server4.0.7`. */
   readonly serverVersion?: string | undefined;
-  /** What the broker says it can do. */
+  /** The features that the broker advertises. */
   readonly features: FeatureFlags;
 
   /**
-   * Sends a request and waits for its answer. Rejects with the typed error of an ERROR (or of an error inside the
-   * answer), TimeoutError, NotConnectedError when the connection closes, NotSupportedError when the broker is too old
-   * for the request, or the signal's reason.
+   * Sends a request and resolves with its response. Rejects with the broker's error, TimeoutError, NotConnectedError if
+   * the connection closes, NotSupportedError if the broker is too old, or the signal's reason.
    */
   request<T extends RequestType>(
     type: T,
     body: Omit<CommandBodies[T], "requestId">,
     options?: RequestOptions,
   ): Promise<ResponseBody<T>>;
-  /** An id that no other request of this connection has. */
+  /** Unique within this connection. */
   nextRequestId(): Int64;
 
   /**
-   * Queues a whole frame; all frames of one tick leave together. After the close it is dropped silently. The frame must
-   * not be changed afterwards.
+   * Queues a frame, which the caller must not modify afterwards. Frames from one tick are written together. A closed
+   * connection drops the frame.
    *
-   * @returns false when more than 1 MiB waits for the socket: pause until {@link onceDrained} calls back
+   * @returns false once 1 MiB is queued: pause until {@link onceDrained} calls back
    */
   write(frame: Uint8Array): boolean;
-  /** Bytes that wait for the socket. */
+  /** Bytes not yet written to the socket. */
   readonly queuedBytes: number;
-  /** Calls once, in a microtask, when less than 1 MiB waits for the socket. Never calls after the close. */
+  /** Calls back once, in a microtask, when less than 1 MiB is queued. Does nothing after close. */
   onceDrained(callback: () => void): void;
 
-  /** Frames for this producer id go to the handler from now on. Attach before PRODUCER is sent. */
+  /** Routes the producer's frames to the handler. Call before sending PRODUCER. */
   attachProducer(producerId: number, handler: ProducerHandler): void;
   detachProducer(producerId: number): void;
-  /** Frames for this consumer id go to the handler from now on. Attach before SUBSCRIBE is sent. */
+  /** Routes the consumer's frames to the handler. Call before sending SUBSCRIBE. */
   attachConsumer(consumerId: number, handler: ConsumerHandler): void;
   detachConsumer(consumerId: number): void;
-  /** Updates for this watcher id go to the handler from now on. Attach before WATCH_TOPIC_LIST is sent. */
+  /** Routes the watcher's updates to the handler. Call before sending WATCH_TOPIC_LIST. */
   attachTopicListWatcher(watcherId: number, handler: TopicListHandler): void;
   detachTopicListWatcher(watcherId: number): void;
 
-  /** Closes the socket; everything pending settles with the error, every handler hears it. Idempotent. */
+  /** Closes the socket, rejects pending requests and notifies all handlers. Idempotent. */
   close(error?: PulsarError): void;
 }

@@ -3,24 +3,22 @@ import type { Clock, Timer } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
 import type { ConnectionCredentials } from "./connection-credentials.ts";
 
-// The broker gives a minute, by default, before it closes the connection.
+// By default the broker waits a minute before it closes the connection.
 const RETRY_MS = 1000;
 
-/** What a refresh needs. */
 export interface CredentialRefreshOptions {
   readonly credentials: ConnectionCredentials;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly signal: AbortSignal;
-  /** Milliseconds that the credentials may take. */
+  /** Timeout for each attempt to get credentials. */
   readonly timeoutMs: number;
-  /** Sends a frame. */
   readonly write: (frame: Uint8Array) => void;
 }
 
 /**
- * Answers the AUTH_CHALLENGE that comes when a credential has expired. Credentials that cannot be had in
- * time are asked for again each second, until they are there or the broker closes the connection. Traffic goes on meanwhile.
+ * Responds to the AUTH_CHALLENGE sent when credentials expire. Retries every second until it succeeds or the broker
+ * closes the connection. Other traffic is not blocked.
  */
 export class CredentialRefresh {
   readonly #options: CredentialRefreshOptions;
@@ -31,14 +29,13 @@ export class CredentialRefresh {
     this.#options = options;
   }
 
-  /** Event: AUTH_CHALLENGE came. A newer challenge replaces an older one. */
+  /** A new challenge supersedes any earlier one. */
   onChallenge(challenge: Uint8Array | undefined): void {
     this.#options.clock.clearTimeout(this.#timer);
     this.#challenges += 1;
     void this.#answer(challenge, this.#challenges);
   }
 
-  /** Stops for good. */
   stop(): void {
     this.#challenges = Number.NaN;
     this.#options.clock.clearTimeout(this.#timer);
@@ -48,7 +45,7 @@ export class CredentialRefresh {
     const { credentials, signal, timeoutMs, write, clock, logger } = this.#options;
     const abort = new AbortController();
     const deadline = clock.setTimeout(
-      () => abort.abort(new TimeoutError(`nothing came within ${timeoutMs} ms`)),
+      () => abort.abort(new TimeoutError(`timed out after ${timeoutMs} ms`)),
       timeoutMs,
     );
     try {
@@ -56,7 +53,7 @@ export class CredentialRefresh {
       if (number === this.#challenges) write(frame);
     } catch (error) {
       if (number !== this.#challenges) return;
-      logger.warn("the credentials could not be renewed, trying again", { error });
+      logger.warn("failed to refresh credentials, retrying", { error });
       this.#timer = clock.setTimeout(() => void this.#answer(challenge, number), RETRY_MS);
     } finally {
       clock.clearTimeout(deadline);

@@ -1,32 +1,32 @@
 import type { HostPort } from "./broker-address.ts";
 
-/** What a transport tells. Called from socket callbacks, so none of these may throw. */
+/** Transport callbacks. They run inside socket callbacks and must not throw. */
 export interface TransportEvents {
-  /** Bytes came. The memory is reused after the call: whatever is kept must be copied. */
+  /** The buffer is reused after the call, so copy any bytes you keep. */
   onData(chunk: Uint8Array): void;
-  /** Everything queued has gone to the operating system. */
+  /** The write buffer has been flushed to the operating system. */
   onDrain(): void;
-  /** The transport is closed, by whichever side. Called once; nothing else follows. */
+  /** Called once, as the last event, whichever side closed the transport. */
   onClose(error: Error | undefined): void;
-  /** What the opening waits for from now on, for the message when the time is up: `connection with`. */
+  /** Reports the current connect phase for the timeout message, e.g. `a connection to`. */
   onWaitingFor?(what: string): void;
 }
 
 /** A byte stream to a peer. */
 export interface Transport {
-  /** Queues bytes, which must not be changed afterwards. */
+  /** Queues bytes. The caller must not modify them afterwards. */
   write(bytes: Uint8Array): void;
-  /** Holds back writes until {@link Transport.uncork}, which sends them together. */
+  /** Buffers writes until {@link Transport.uncork}. */
   cork(): void;
   uncork(): void;
-  /** Bytes that wait for the operating system. */
+  /** Bytes not yet flushed to the operating system. */
   readonly queuedBytes: number;
-  /** Closes at once, dropping what waits. Idempotent; `onClose` follows. */
+  /** Closes immediately and discards queued bytes. Idempotent; `onClose` follows. */
   destroy(): void;
 }
 
 /**
- * Opens a byte stream to an address. Rejects when that fails, and with the signal's reason when aborted. Events before
- * the promise resolves are possible: data may follow the connect at once.
+ * Opens a transport. Rejects on failure, or with the signal's reason when aborted. Events may fire before the promise
+ * resolves.
  */
 export type Dialer = (address: HostPort, events: TransportEvents, signal: AbortSignal) => Promise<Transport>;

@@ -11,7 +11,7 @@ import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 import type { ConnectionCredentials } from "./connection-credentials.ts";
 
-/** What both sides agreed on. */
+/** Negotiated connection parameters. */
 export interface HandshakeResult {
   readonly serverVersion: string;
   readonly protocolVersion: number;
@@ -19,23 +19,21 @@ export interface HandshakeResult {
   readonly features: FeatureFlags;
 }
 
-/** What a handshake needs. */
 export interface HandshakeOptions {
   readonly address: BrokerAddress;
   readonly credentials: ConnectionCredentials;
-  /** Said of the client behind its version. */
+  /** Appended to the client version. */
   readonly description?: string | undefined;
   readonly signal: AbortSignal;
-  /** Sends a frame. */
   readonly write: (frame: Uint8Array) => void;
-  /** CONNECTED came. This or {@link HandshakeOptions.onFailed} is called, once, before the next frame is looked at. */
+  /** Either this or {@link HandshakeOptions.onFailed} is called once, before the next frame is processed. */
   readonly onConnected: (result: HandshakeResult) => void;
   readonly onFailed: (error: PulsarError) => void;
-  /** What is waited for from now on, for the message when the time is up. */
+  /** Reports the current handshake phase for the timeout message. */
   readonly onWaitingFor: (what: string) => void;
 }
 
-// What Java says of itself. supports_topic_watchers is a broker's answer, not a client's claim.
+// The same flags as the Java client. Only brokers set supports_topic_watchers.
 const CLIENT_FEATURES: FeatureFlags = {
   supportsAuthRefresh: true,
   supportsBrokerEntryMetadata: true,
@@ -45,8 +43,8 @@ const CLIENT_FEATURES: FeatureFlags = {
 };
 
 /**
- * The opening of a connection: CONNECT, any number of AUTH_CHALLENGE and AUTH_RESPONSE, CONNECTED. Takes the commands
- * that come meanwhile and calls back once; deadlines are its owner's business.
+ * Runs the handshake: CONNECT, any number of AUTH_CHALLENGE and AUTH_RESPONSE rounds, then CONNECTED. The caller
+ * enforces the timeout.
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
@@ -56,7 +54,7 @@ export class Handshake {
     this.#options = options;
   }
 
-  /** Sends CONNECT as soon as the credentials are there. */
+  /** Sends CONNECT once the credentials are available. */
   async start(): Promise<void> {
     const { credentials, address, description, signal, write } = this.#options;
     try {
@@ -77,7 +75,6 @@ export class Handshake {
     }
   }
 
-  /** Event: a command came before the handshake was over. */
   onCommand(command: Command): void {
     if (command.type === "CONNECTED") this.#onConnected(command.body);
     else if (command.type === "AUTH_CHALLENGE") void this.#answer(command.body.challenge?.authData);
@@ -85,7 +82,7 @@ export class Handshake {
     else this.#fail(new ConnectError(`the broker sent ${command.type} before CONNECTED`));
   }
 
-  /** Event: the connection ended first. Nothing is sent or called back any more. */
+  /** Cancels the handshake. No more frames are sent and no callback fires. */
   stop(): void {
     this.#isOver = true;
   }
@@ -125,9 +122,9 @@ export class Handshake {
 
   async #whileWaiting(answer: Promise<Uint8Array>): Promise<Uint8Array> {
     const { credentials, onWaitingFor } = this.#options;
-    onWaitingFor(`credentials of method ${credentials.methodName} for`);
+    onWaitingFor(`${credentials.methodName} credentials for`);
     const data = await answer;
-    onWaitingFor("end of the handshake with");
+    onWaitingFor("the handshake with");
     return data;
   }
 }

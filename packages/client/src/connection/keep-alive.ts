@@ -1,12 +1,10 @@
 import type { Clock, Timer } from "../util/clock.ts";
 
-/** What a keep-alive needs. */
 export interface KeepAliveOptions {
   readonly intervalMs: number;
   readonly clock: Clock;
-  /** Sends a PING. */
   readonly ping: () => void;
-  /** The peer has shown no life for a whole interval after a PING. */
+  /** Called when the peer stays silent for a full interval after a PING. */
   readonly onDead: () => void;
 }
 
@@ -23,7 +21,7 @@ export class KeepAlive {
     this.#options = options;
   }
 
-  /** Starts the clock. To be called once. */
+  /** Starts the timer. Call once. */
   start(): void {
     this.#timer = this.#options.clock.setTimeout(this.#tick, this.#options.intervalMs);
   }
@@ -33,7 +31,6 @@ export class KeepAlive {
     this.#isAwaitingLife = false;
   }
 
-  /** Stops for good. */
   stop(): void {
     this.#options.clock.clearTimeout(this.#timer);
     this.#timer = undefined;

@@ -14,7 +14,7 @@ interface Pending {
   onAbort: (() => void) | undefined;
 }
 
-/** The parts of an answer that say it is a refusal; each answer type has some of them. */
+/** The error fields of a response. Their names vary by response type. */
 interface Refusal {
   readonly error?: number | undefined;
   readonly message?: string | undefined;
@@ -23,34 +23,32 @@ interface Refusal {
 }
 
 /**
- * The requests of one connection that wait for their answers, by request id. Each settles exactly once: by its answer,
- * an ERROR, its deadline, its signal, or the end of the connection. An answer that comes later finds nobody and is
- * ignored, as is one to an id that was never given out.
+ * Tracks a connection's in-flight requests by id. Each settles exactly once: on a response, an ERROR, a timeout, an
+ * abort or a disconnect. Late responses and unknown ids are ignored.
  */
 export class PendingRequests {
   readonly #clock: Clock;
   readonly #pending: Map<Int64, Pending> = new Map();
   readonly #onRejected: (error: PulsarError, type: RequestType) => void;
 
-  /** @param onRejected told of each refusal, right after its request has been rejected */
+  /** @param onRejected called after a request is rejected with a broker error */
   constructor(clock: Clock, onRejected: (error: PulsarError, type: RequestType) => void = () => {}) {
     this.#clock = clock;
     this.#onRejected = onRejected;
   }
 
-  /** Number of requests that wait. */
   get size(): number {
     return this.#pending.size;
   }
 
-  /** Waits for the answer to a request that is being sent. */
+  /** Registers a request and resolves with its response. */
   add(id: Int64, type: RequestType, timeoutMs: number, options: RequestOptions): Promise<CommandBodies[ResponseType]> {
     return new Promise((resolve, reject) => {
       const { signal } = options;
       const pending: Pending = { type, options, resolve, reject, timer: undefined, onAbort: undefined };
       this.#pending.set(id, pending);
       pending.timer = this.#clock.setTimeout(() => {
-        const message = `no answer to ${type} within ${timeoutMs} ms`;
+        const message = `timed out after ${timeoutMs} ms waiting for a response to ${type}`;
         this.#take(id)?.reject(new TimeoutError(message, options));
       }, timeoutMs);
       if (signal === undefined) return;
@@ -59,20 +57,16 @@ export class PendingRequests {
     });
   }
 
-  /**
-   * An answer came.
-   *
-   * @returns an error when it is not the kind of answer the request calls for: the peer is out of step then
-   */
+  /** Settles a request. Returns an error if the response type does not match, which is a protocol violation. */
   settle(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): PulsarError | undefined {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     const expected = RESPONSE_OF[pending.type];
     if (type !== expected) {
-      return new ConnectError(`the broker answered ${pending.type} with ${type} instead of ${expected}`);
+      return new ConnectError(`the broker responded to ${pending.type} with ${type} instead of ${expected}`);
     }
     if (type === "PRODUCER_SUCCESS" && (body as CommandBodies["PRODUCER_SUCCESS"]).producerReady === false) {
-      // Queued behind an exclusive producer: the real answer follows under the same id, whenever that may be.
+      // Queued behind an exclusive producer. The final response uses the same id and may take indefinitely long.
       this.#clock.clearTimeout(pending.timer);
       pending.timer = undefined;
       pending.options.onQueued?.();
@@ -86,7 +80,7 @@ export class PendingRequests {
     return undefined;
   }
 
-  /** An ERROR came. Says whether a request waited for it. */
+  /** Handles an ERROR. Returns whether it matched a pending request. */
   fail(id: Int64, code: number, message: string): boolean {
     const pending = this.#take(id);
     if (pending === undefined) return false;
@@ -94,7 +88,6 @@ export class PendingRequests {
     return true;
   }
 
-  /** The connection is gone: everything that waits is rejected. */
   failAll(error: (options: RequestOptions) => PulsarError): void {
     for (const id of this.#pending.keys()) {
       const pending = this.#take(id);
@@ -108,7 +101,7 @@ export class PendingRequests {
     this.#onRejected(error, pending.type);
   }
 
-  /** Removes a request and what belongs to its waiting. */
+  /** Removes a request along with its timer and abort listener. */
   #take(id: Int64): Pending | undefined {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;

@@ -1,22 +1,22 @@
 import type { Clock } from "../util/clock.ts";
 
-// As in Java: rejections that are further apart are no sign of a broker that has too much to do.
+// Same window as the Java client. Occasional rejections do not indicate overload.
 const WINDOW_MS = 60_000;
 
-/** Counts the requests that a broker rejected with TooManyRequests, and says when that is too often. */
+/** Counts a broker's TooManyRequests responses to detect overload. */
 export class RejectedRequests {
   readonly #clock: Clock;
   readonly #limit: number;
   #count = 0;
   #since = 0;
 
-  /** @param limit rejections within a minute that are borne */
+  /** @param limit rejections per minute at which the connection is closed */
   constructor(clock: Clock, limit: number) {
     this.#clock = clock;
     this.#limit = limit;
   }
 
-  /** Event: a request was rejected. @returns whether the connection is to be given up */
+  /** Records a rejection. Returns whether to close the connection. */
   onRejected(): boolean {
     const now = this.#clock.monotonicNow();
     if (now - this.#since >= WINDOW_MS) {

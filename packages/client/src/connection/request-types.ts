@@ -1,6 +1,6 @@
 import type { CommandBodies } from "@pulsewire/protocol";
 
-/** The commands that are answered by request id, each with the type of its answer. ERROR answers any of them. */
+/** Maps each request to its response type. Any request may also get an ERROR. */
 export interface ResponseTypes {
   readonly PRODUCER: "PRODUCER_SUCCESS";
   readonly SUBSCRIBE: "SUCCESS";
@@ -25,16 +25,13 @@ export interface ResponseTypes {
   readonly END_TXN: "END_TXN_RESPONSE";
 }
 
-/** A command that is answered by request id. */
+/** A command whose response is matched by request id. */
 export type RequestType = keyof ResponseTypes;
 
-/** The type of the answer to a request. */
 export type ResponseType<T extends RequestType = RequestType> = ResponseTypes[T];
 
-/** The body of the answer to a request. */
 export type ResponseBody<T extends RequestType> = CommandBodies[ResponseType<T>];
 
-/** The answer that each request waits for. */
 export const RESPONSE_OF: ResponseTypes = {
   PRODUCER: "PRODUCER_SUCCESS",
   SUBSCRIBE: "SUCCESS",

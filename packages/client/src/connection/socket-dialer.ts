@@ -5,12 +5,11 @@ import type { HostPort } from "./broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
 
 const READ_BUFFER_BYTES = 256 * 1024;
-// For each address of a name but the last. Node's 250 ms would rule out a broker that is a third of a second away.
+// Applies to every resolved address except the last. Node's default of 250 ms is too short for distant brokers.
 const ADDRESS_TIMEOUT_MS = 2000;
 
 /**
- * Opens TCP sockets, or TLS ones when a context for TLS is given. Reads into one buffer per socket, which is reused, and
- * sends small writes without delay.
+ * Creates a TCP dialer, or a TLS dialer if given a context. Each socket reuses one read buffer and sets TCP_NODELAY.
  */
 export function createSocketDialer(tls: TlsContext | undefined): Dialer {
   return async (address, events, signal) => {
@@ -20,12 +19,12 @@ export function createSocketDialer(tls: TlsContext | undefined): Dialer {
     events.onWaitingFor?.("certificates for");
     const options = await tls.connectionOptions(address.host, signal);
     signal.throwIfAborted();
-    events.onWaitingFor?.("connection with");
+    events.onWaitingFor?.("a connection to");
     return open(connectTls({ ...target, ...options }), "secureConnect", events, signal);
   };
 }
 
-/** Waits until a socket is ready to be written to. */
+/** Resolves once the socket is writable. */
 function open(
   socket: Socket,
   readyEvent: "connect" | "secureConnect",

@@ -1,13 +1,10 @@
 import { nextTick, queueMicrotask } from "../util/timers.ts";
 import type { Transport } from "./dialer.ts";
 
-// Above this, senders are asked to keep their frames to themselves. It holds several full batches.
+// Backpressure threshold, large enough for several full batches.
 const HIGH_WATER_BYTES = 1024 * 1024;
 
-/**
- * Sends frames to a transport so that all frames of one tick leave in one system call, and tells senders when the
- * transport is behind.
- */
+/** Coalesces the frames of one tick into a single system call and signals backpressure. */
 export class WriteQueue {
   readonly #transport: Transport;
   #isCorked = false;
@@ -18,37 +15,36 @@ export class WriteQueue {
     this.#transport = transport;
   }
 
-  /** Bytes that wait for the operating system. */
+  /** Bytes not yet flushed to the operating system. */
   get queuedBytes(): number {
     return this.#transport.queuedBytes;
   }
 
-  /** Whether more than 1 MiB waits. */
+  /** Whether the queue has reached the high-water mark. */
   get isBehind(): boolean {
     return this.#transport.queuedBytes >= HIGH_WATER_BYTES;
   }
 
-  /** Queues a frame; dropped after {@link close}. Returns false when more than 1 MiB waits. */
+  /** Queues a frame, or drops it after {@link close}. Returns false at the high-water mark. */
   write(frame: Uint8Array): boolean {
     if (this.#isClosed) return true;
     if (!this.#isCorked) {
       this.#isCorked = true;
       this.#transport.cork();
-      // Runs when the current callback and all promise reactions to it are through: a whole chunk's worth of answers.
+      // Runs after the current callback and its promise reactions, so all replies to one chunk share a write.
       nextTick(this.#uncork);
     }
     this.#transport.write(frame);
     return !this.isBehind;
   }
 
-  /** Calls once when the transport is not behind: in a microtask if it is not now. Never calls after {@link close}. */
+  /** Calls back once the transport drains, or in a microtask if it has room now. Does nothing after {@link close}. */
   onceDrained(callback: () => void): void {
     if (this.#isClosed) return;
     if (this.isBehind) this.#waiting.push(callback);
     else queueMicrotask(callback);
   }
 
-  /** Event: the transport has drained. */
   onDrain(): void {
     const callbacks = this.#waiting;
     if (callbacks.length === 0) return;
@@ -56,7 +52,7 @@ export class WriteQueue {
     for (const callback of callbacks) queueMicrotask(callback);
   }
 
-  /** Drops everything from now on. What was written in this tick is still handed to the transport. */
+  /** Flushes the writes of the current tick and drops later ones. */
   close(): void {
     if (this.#isClosed) return;
     this.#uncork();

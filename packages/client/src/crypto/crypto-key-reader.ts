@@ -1,38 +1,38 @@
-/** A key as a {@link CryptoKeyReader} gives it. */
+/** A key returned by a {@link CryptoKeyReader}. */
 export interface EncryptionKeyInfo {
   /**
-   * The key in PEM, RSA or a named curve. A public key as SPKI, PKCS#1 or certificate; a private key as PKCS#8, PKCS#1 or
-   * SEC1, not encrypted. A block of curve parameters may come before it.
+   * A PEM-encoded RSA or named-curve key. Public keys may be SPKI, PKCS#1 or a certificate; private keys may be
+   * unencrypted PKCS#8, PKCS#1 or SEC1. An EC parameters block may precede the key.
    */
   readonly key: string | Uint8Array;
   /**
-   * What is to be known of a public key when its private key is looked for, such as its version. It goes with each message,
-   * readable for everybody, and comes back to {@link CryptoKeyReader.getPrivateKey}.
+   * Helps to find the matching private key, e.g. a key version. Sent in plaintext with every message and passed to
+   * {@link CryptoKeyReader.getPrivateKey}.
    */
   readonly metadata?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What a {@link CryptoKeyReader} answers: a key, or undefined where it has none of that name; at once or later. */
+/** The result of a {@link CryptoKeyReader} call: the key, undefined for an unknown name, or a promise of either. */
 export type EncryptionKeyAnswer = EncryptionKeyInfo | undefined | Promise<EncryptionKeyInfo | undefined>;
 
 /**
- * Where the keys are that messages are encrypted for and decrypted with, as in the Java client. It is asked seldom: for a
- * public key when a producer is made and each time its data key is renewed, for a private key when a data key is met that
- * was not met before. To throw or to reject counts as having no such key.
+ * Supplies encryption keys, like the Java interface of the same name. Public keys are requested when a producer is
+ * created and whenever its data key is renewed. Private keys are requested once per new data key. Throwing or rejecting
+ * is treated as a missing key.
  */
 export interface CryptoKeyReader {
   /**
-   * The public key of a recipient.
+   * Returns a recipient's public key.
    *
    * @param keyName one of the producer's `encryptionKeys`
-   * @param metadata empty
+   * @param metadata always empty
    */
   getPublicKey(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyAnswer;
   /**
-   * The private key to a public key that a message was encrypted for. Of several names, one that is known here is enough.
+   * Returns a recipient's private key. If a message has several recipients, any one of their keys is enough.
    *
-   * @param keyName as the producer called it
-   * @param metadata as the producer's reader gave it with the public key
+   * @param keyName the name the producer used
+   * @param metadata the metadata that the producer's key reader returned with the public key
    */
   getPrivateKey(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyAnswer;
 }

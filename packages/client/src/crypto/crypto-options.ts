@@ -5,15 +5,15 @@ import type { ConsumerCryptoFailureAction } from "./entry-decryption.ts";
 import { isKeyNames } from "./message-encryption.ts";
 import type { ProducerEncryptionOptions } from "./producer-encryption.ts";
 
-/** Reads the options of a producer. One without the other is a problem: messages would go out readable, against the intention. */
+/** Requires the keys and the key reader together. With only one, messages would silently be sent in plaintext. */
 export function readProducerEncryption(read: OptionReader): ProducerEncryptionOptions {
-  const encryptionKeys = [...new Set(read.value("encryptionKeys", [], isKeyNames, "a list of names"))];
+  const encryptionKeys = [...new Set(read.value("encryptionKeys", [], isKeyNames, "an array of key names"))];
   const cryptoKeyReader = readCryptoKeyReader(read);
   if (encryptionKeys.length > 0 && !read.has("cryptoKeyReader")) {
-    read.problem("cryptoKeyReader", undefined, "given with encryptionKeys");
+    read.problem("cryptoKeyReader", undefined, "set together with encryptionKeys");
   }
   if (cryptoKeyReader !== undefined && !read.has("encryptionKeys")) {
-    read.problem("encryptionKeys", undefined, "given with a cryptoKeyReader");
+    read.problem("encryptionKeys", undefined, "set together with cryptoKeyReader");
   }
   return {
     encryptionKeys,
@@ -22,17 +22,14 @@ export function readProducerEncryption(read: OptionReader): ProducerEncryptionOp
   };
 }
 
-/** Reads the option `cryptoKeyReader` of any factory. */
 export function readCryptoKeyReader(read: OptionReader): CryptoKeyReader | undefined {
   return read.value("cryptoKeyReader", undefined, isKeyReader, "an object with getPublicKey and getPrivateKey");
 }
 
-/** Reads the option `cryptoFailureAction` of a consumer or reader. */
 export function readCryptoFailureAction(read: OptionReader): ConsumerCryptoFailureAction {
   return read.oneOf("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"], "FAIL");
 }
 
-/** Reads the options of a consumer. */
 export function readDecryption(read: OptionReader): {
   readonly dataKeys: DataKeys | undefined;
   readonly cryptoFailureAction: ConsumerCryptoFailureAction;

@@ -3,22 +3,19 @@ import { type EncryptionKeys, readEncryptionPrivateKey, unwrapDataKey } from "@p
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { type KeyPatience, reasonOf, requestKey } from "./key-request.ts";
 
-/** Data keys that are remembered at most: each producer has one at a time. */
+/** Maximum number of cached data keys. Each producer uses one at a time. */
 const MAX_KNOWN = 1000;
 
-/** A data key on its way, and what may give it up. */
+/** A pending data key and the signal that cancels loading it. */
 interface Loading {
   readonly dataKey: Promise<KeyObject>;
   readonly signal: AbortSignal | undefined;
 }
 
-/**
- * The data keys that a consumer has met, on all its partitions. Private keys are asked for when one is met for the first
- * time only.
- */
+/** Caches data keys across a consumer's partitions, so the key reader is called only for new ones. */
 export class DataKeys {
   readonly #keyReader: CryptoKeyReader;
-  /** By the encrypted form, oldest first. */
+  /** Keyed by the encrypted data key, oldest first. */
   readonly #known: Map<string, KeyObject> = new Map();
   readonly #loading: Map<string, Loading> = new Map();
 
@@ -26,7 +23,7 @@ export class DataKeys {
     this.#keyReader = keyReader;
   }
 
-  /** The data key behind any of its encrypted forms; undefined when it must be {@link load}ed. */
+  /** Returns the cached data key, or undefined if it needs a {@link load}. */
   get(wrapped: readonly EncryptionKeys[]): KeyObject | undefined {
     for (const { value } of wrapped) {
       const dataKey = this.#known.get(toText(value));
@@ -35,7 +32,7 @@ export class DataKeys {
     return undefined;
   }
 
-  /** Decrypts a data key with the first private key that can be had. Rejects with what was wrong with each name. */
+  /** Decrypts a data key with the first usable private key. The rejection lists the failure for each key name. */
   load(wrapped: readonly EncryptionKeys[], patience: KeyPatience): Promise<KeyObject> {
     const id = wrapped.map(({ value }) => toText(value)).join();
     const underWay = this.#loading.get(id);
@@ -77,7 +74,7 @@ export class DataKeys {
   }
 }
 
-/** The bytes as the key of a map: one character each. */
+/** Encodes bytes as a map key. */
 function toText(value: Uint8Array): string {
   return Buffer.from(value.buffer, value.byteOffset, value.length).toString("latin1");
 }

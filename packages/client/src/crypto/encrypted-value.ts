@@ -2,26 +2,26 @@ import { compressionTypeToWire, type MessageMetadata } from "@pulsewire/protocol
 import { InvalidMessageError } from "../errors.ts";
 import type { EncryptionContext } from "./encryption-context.ts";
 
-/** How a value was encrypted before it was sent: what {@link EncryptionContext} says of a received message. */
+/** Describes an already encrypted value, using the fields of a received message's {@link EncryptionContext}. */
 export type ValueEncryption = Pick<EncryptionContext, "keys" | "param"> &
   Partial<Pick<EncryptionContext, "algorithm" | "compressionType" | "uncompressedMessageSize" | "batchSize">>;
 
-/** The fields of an entry's metadata that tell how its payload is to be read. */
+/** The metadata fields needed to decrypt and decode a payload. */
 export type ValueEncryptionFields = Pick<
   MessageMetadata,
   "encryptionKeys" | "encryptionAlgo" | "encryptionParam" | "compression" | "uncompressedSize" | "numMessagesInBatch"
 >;
 
 /**
- * The metadata of an entry whose payload is encrypted already.
+ * Builds the metadata for an already encrypted payload.
  *
- * @param payloadBytes its size where nothing says what it was before
- * @throws InvalidMessageError for what does not say how to decrypt it
+ * @param payloadBytes the default uncompressed size
+ * @throws InvalidMessageError if `keys` or `param` is missing
  */
 export function valueEncryptionFields(given: ValueEncryption, payloadBytes: number): ValueEncryptionFields {
   const { keys, param, algorithm, compressionType = "NONE", uncompressedMessageSize, batchSize } = given;
   if (!(keys instanceof Map) || keys.size === 0 || !(param instanceof Uint8Array) || param.length === 0) {
-    throw new InvalidMessageError("encryptionContext must have at least one of the keys, and the param");
+    throw new InvalidMessageError("encryptionContext must have non-empty keys and param");
   }
   return {
     encryptionKeys: Array.from(given.keys, ([key, { value, metadata }]) => ({

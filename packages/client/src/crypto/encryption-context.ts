@@ -5,41 +5,41 @@ import {
   type MessageMetadata,
 } from "@pulsewire/protocol";
 
-/** A data key as it was encrypted for one recipient. */
+/** A data key encrypted for one recipient. */
 export interface EncryptedDataKey {
   readonly value: Buffer;
-  /** What the producer's key reader said of the public key. */
+  /** The public key's metadata, from the producer's key reader. */
   readonly metadata: Readonly<Record<string, string>>;
 }
 
-/** How the entry of a message was encrypted: all it takes to decrypt it elsewhere. */
+/** The parameters needed to decrypt a message outside the client. */
 export interface EncryptionContext {
-  /** The data key, by the names of the recipients' keys. */
+  /** The encrypted data key for each recipient, by key name. */
   readonly keys: ReadonlyMap<string, EncryptedDataKey>;
   /** The initialisation vector. */
   readonly param: Buffer;
-  /** What the producer calls its algorithm; most say nothing. */
+  /** The algorithm name. Most producers omit it. */
   readonly algorithm: string | undefined;
-  /** How the payload was compressed before it was encrypted; undefined for a way this release does not know. */
+  /** The compression applied before encryption, or undefined if this release does not recognise it. */
   readonly compressionType: CompressionType | undefined;
-  /** Bytes of the payload before that. */
+  /** Payload size in bytes before compression. */
   readonly uncompressedMessageSize: number;
-  /** Messages in the batch; undefined outside of one. */
+  /** Number of messages in the batch, or undefined if not batched. */
   readonly batchSize: number | undefined;
   /**
-   * True where `cryptoFailureAction: "CONSUME"` handed the message out although it could not be decrypted. Its `data` is the
-   * payload as it arrived: to be decrypted, decompressed, and taken apart where there is a `batchSize`.
+   * True if decryption failed and `cryptoFailureAction: "CONSUME"` delivered the message anyway. Its `data` is then the
+   * raw payload: decrypt it, decompress it and, if `batchSize` is set, split the batch.
    */
   readonly isDecryptionFailed: boolean;
 }
 
-/** Metadata of an entry that is handed out as it is, in place of its own, which would have it decompressed and taken apart. */
+/** Substitute metadata for an entry delivered still encrypted. Prevents decompression and batch splitting. */
 export interface SealedMetadata extends MessageMetadata {
-  /** Its own. */
+  /** The original metadata. */
   readonly sealed: MessageMetadata;
 }
 
-/** Makes an encrypted entry one message, with its payload as it is. */
+/** Presents an encrypted entry as a single message with the raw payload. */
 export function toSealed(metadata: MessageMetadata, payloadBytes: number): SealedMetadata {
   return {
     ...metadata,
@@ -52,17 +52,17 @@ export function toSealed(metadata: MessageMetadata, payloadBytes: number): Seale
   };
 }
 
-/** The metadata that an entry came with. */
+/** Returns the metadata as received from the broker. */
 export function originalOf(metadata: MessageMetadata): MessageMetadata {
   return isSealed(metadata) ? metadata.sealed : metadata;
 }
 
-/** Whether an entry is handed out as it is. */
+/** Whether the entry is delivered still encrypted. */
 export function isSealed(metadata: MessageMetadata): metadata is SealedMetadata {
   return "sealed" in metadata;
 }
 
-/** What the metadata of an entry says of its encryption; undefined when it was not encrypted. */
+/** Returns undefined for an unencrypted entry. */
 export function encryptionContextOf(metadata: MessageMetadata): EncryptionContext | undefined {
   const { encryptionKeys, encryptionAlgo, encryptionParam, compression, uncompressedSize, numMessagesInBatch } =
     originalOf(metadata);

@@ -5,12 +5,11 @@ import { toSealed } from "./encryption-context.ts";
 import { type KeyPatience, reasonOf } from "./key-request.ts";
 
 /**
- * What a consumer does with a message that it cannot decrypt: not hand it out and leave it on the subscription, acknowledge
- * and drop it, or hand it out as it is.
+ * How a consumer handles a message it cannot decrypt: `FAIL` skips it and leaves it unacknowledged, `DISCARD`
+ * acknowledges and drops it, and `CONSUME` delivers it still encrypted.
  */
 export type ConsumerCryptoFailureAction = "FAIL" | "DISCARD" | "CONSUME";
 
-/** What {@link EntryDecryption} works with. */
 export interface EntryDecryptionOptions {
   /** Undefined without a key reader. */
   readonly dataKeys: DataKeys | undefined;
@@ -18,22 +17,22 @@ export interface EntryDecryptionOptions {
   readonly patience: KeyPatience;
 }
 
-/** An encrypted entry after the attempt to open it. */
+/** The result of a decryption attempt. */
 export type OpenedEntry =
-  /** To be read on, decrypted or as one message that is not. */
+  /** Ready to decode: either decrypted, or passed through as a single encrypted message. */
   | { readonly kind: "open"; readonly entry: Entry }
-  /** To be tried again when this has resolved; it never rejects. */
+  /** Retry once `until` resolves. It never rejects. */
   | { readonly kind: "waiting"; readonly until: Promise<void> }
-  /** Not to be handed out. */
+  /** Must not be delivered. */
   | { readonly kind: "refused"; readonly reason: string; readonly isDiscarded: boolean };
 
 /**
- * Opens the encrypted entries of one topic or partition, or does with them what the failure action says. It keeps no entry:
- * the inbox holds back what has to wait, with everything behind it.
+ * Decrypts the entries of one topic or partition and applies the failure action. It buffers nothing: the receiver queue
+ * holds an entry that is waiting for its key, and all entries after it.
  */
 export class EntryDecryption {
   readonly #options: EntryDecryptionOptions;
-  /** Why data keys could not be had, by the names and bytes they came with; for the entries that waited meanwhile. */
+  /** Load failures by key name and value, so that queued entries do not repeat a failed load. */
   #failures: Map<string, string> = new Map();
 
   constructor(options: EntryDecryptionOptions) {
@@ -43,7 +42,7 @@ export class EntryDecryption {
   /** @param wrapped the entry's encryption keys, at least one */
   open(entry: Entry, wrapped: readonly EncryptionKeys[]): OpenedEntry {
     const { dataKeys, patience } = this.#options;
-    if (dataKeys === undefined) return this.#fail(entry, "there is no cryptoKeyReader");
+    if (dataKeys === undefined) return this.#fail(entry, "no cryptoKeyReader is configured");
     const dataKey = dataKeys.get(wrapped);
     if (dataKey !== undefined) return this.#decrypt(entry, dataKey);
     const id = idOf(wrapped);
@@ -59,7 +58,7 @@ export class EntryDecryption {
     return { kind: "waiting", until };
   }
 
-  /** Nothing waits any more: what arrives from now on has its keys looked for again. */
+  /** Call once no entries are waiting, so that later entries retry the keys that failed. */
   forgetFailures(): void {
     this.#failures = new Map();
   }

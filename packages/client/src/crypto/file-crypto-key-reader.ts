@@ -2,13 +2,13 @@ import { readFile } from "node:fs/promises";
 import type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 import { type KeyCollection, KeyFinder } from "./key-collection.ts";
 
-/** Reads keys from PEM files, each time anew: a file that is replaced counts from the next data key on. */
+/** Reads keys from PEM files without caching. A replaced file takes effect with the next data key. */
 export class FileCryptoKeyReader implements CryptoKeyReader {
   readonly #paths: KeyFinder<string | URL>;
 
   /**
-   * @param paths of the files, or their `file:` URLs
-   * @throws InvalidConfigurationError for anything that is neither
+   * @param paths file paths or `file:` URLs
+   * @throws InvalidConfigurationError for any other value
    */
   constructor(paths: KeyCollection<string | URL>) {
     this.#paths = new KeyFinder("key files", paths, isPath, "the path of a PEM file");

@@ -1,25 +1,25 @@
 import type { BatchPayload, CommandSend, MessageMetadata } from "@pulsewire/protocol";
 
-/** The entry that a copied message came in. */
+/** The entry that a message was copied from. */
 export interface OriginalEntry {
   readonly metadata: MessageMetadata;
   readonly payload: Uint8Array;
 }
 
-/** Makes the SEND frames of a producer in place of the protocol's own encoder: with an encrypted payload. */
+/** Replaces a producer's SEND frame encoder with one that encrypts the payload. */
 export interface FrameEncryption {
-  /** Bytes that the encryption adds to an entry, with room to spare for one more recipient. */
+  /** Encryption overhead per entry, including headroom for one more recipient. */
   readonly overheadBytes: number;
   /**
-   * The entry that the message of the present `send()` is a copy of: it comes back with the message's frames, which may be encoded
-   * later. Absent where messages are no copies.
+   * The entry that the current `send()` is copying, if any. The producer saves it with the message because frames may
+   * be encoded later.
    */
   readonly original?: OriginalEntry | undefined;
   /**
-   * Encodes an entry. Its payload is compressed, if it is to be.
+   * Encrypts and encodes an entry. Any compression must already be applied.
    *
-   * @param original what {@link FrameEncryption.original} was when the message was sent
-   * @throws CryptoError when it cannot be encrypted and must not go without
+   * @param original the value of {@link FrameEncryption.original} when the message was sent
+   * @throws CryptoError if encryption fails and plaintext is not allowed
    */
   encodeFrame(
     send: CommandSend,
@@ -27,11 +27,10 @@ export interface FrameEncryption {
     payload: Uint8Array | BatchPayload,
     original?: OriginalEntry,
   ): Uint8Array;
-  /** Encrypts for these recipients from now on. Absent where that is not the producer's to choose. */
+  /** Changes the recipients. Absent if they are fixed. */
   setKeyNames?(keyNames: readonly string[]): Promise<void>;
 }
 
-/** The bytes of a payload, whichever way it is held. */
 export function bytesOf(payload: Uint8Array | BatchPayload): Uint8Array {
   return payload instanceof Uint8Array ? payload : payload.buffer.subarray(payload.start, payload.end);
 }

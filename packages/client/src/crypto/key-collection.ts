@@ -1,18 +1,17 @@
 import { OptionReader } from "../options/option-reader.ts";
 
-/** Keys by name. `K` says what stands for a key: its text, or the path of its file. */
+/** Keys by name. `K` is either the key itself or a file path. */
 export interface KeyCollection<K> {
   /** Public keys, by the names in the producer's `encryptionKeys`. */
   readonly publicKeys?: Readonly<Record<string, K>> | undefined;
   /** Private keys, by the same names. */
   readonly privateKeys?: Readonly<Record<string, K>> | undefined;
-  /** For every other name. */
+  /** Used for names not in `publicKeys`. */
   readonly defaultPublicKey?: K | undefined;
-  /** For every other name. */
+  /** Used for names not in `privateKeys`. */
   readonly defaultPrivateKey?: K | undefined;
 }
 
-/** Finds keys in a {@link KeyCollection}. */
 export class KeyFinder<K> {
   readonly #public: ReadonlyMap<string, K>;
   readonly #private: ReadonlyMap<string, K>;
@@ -20,15 +19,15 @@ export class KeyFinder<K> {
   readonly #defaultPrivate: K | undefined;
 
   /**
-   * @param subject what the collection is of, for the message of an error
-   * @throws InvalidConfigurationError listing everything that is no key, or that there is none
+   * @param subject names the collection in error messages
+   * @throws InvalidConfigurationError listing every invalid value
    */
   constructor(subject: string, keys: KeyCollection<K>, isKey: (value: unknown) => value is K, expected: string) {
     const read = new OptionReader(subject, keys);
     const isRecord = (value: unknown): value is Readonly<Record<string, K>> =>
       typeof value === "object" && value !== null && !Array.isArray(value) && Object.values(value).every(isKey);
     const byName = (name: string): ReadonlyMap<string, K> =>
-      new Map(Object.entries(read.value(name, {}, isRecord, `an object, each value ${expected}`)));
+      new Map(Object.entries(read.value(name, {}, isRecord, `an object in which each value is ${expected}`)));
     this.#public = byName("publicKeys");
     this.#private = byName("privateKeys");
     this.#defaultPublic = read.value("defaultPublicKey", undefined, isKey, expected);

@@ -2,24 +2,22 @@ import type { Clock } from "../util/clock.ts";
 import { waitFor } from "../util/wait-for.ts";
 import type { EncryptionKeyAnswer, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 
-/** How patiently a key reader is waited for. */
 export interface KeyPatience {
   readonly clock: Clock;
   readonly operationTimeoutMs: number;
-  /** Gives up when aborted. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Asks a key reader. Rejects with the reason where it has no such key, fails, or takes longer than the operation timeout. */
+/** Calls a key reader. Rejects if the key is missing, the reader fails or the operation timeout expires. */
 export async function requestKey(
   ask: () => EncryptionKeyAnswer,
   { clock, signal, operationTimeoutMs: timeoutMs }: KeyPatience,
 ): Promise<EncryptionKeyInfo> {
-  const onTimeout = (): Error => new Error(`the key reader gave no answer within ${timeoutMs} ms`);
+  const onTimeout = (): Error => new Error(`timed out after ${timeoutMs} ms waiting for the key reader`);
   const answered = new Promise<EncryptionKeyInfo | undefined>((resolve) => resolve(ask()));
   const info = await waitFor(answered, { clock, signal, timeoutMs, onTimeout });
   if (info === undefined || info === null) throw new Error("the key reader has no such key");
-  if (!isKeyInfo(info)) throw new Error("the key reader gave something else than a key in PEM and metadata of texts");
+  if (!isKeyInfo(info)) throw new Error("the key reader must return a PEM key, and metadata values must be strings");
   return info;
 }
 
@@ -28,7 +26,6 @@ function isKeyInfo({ key, metadata = {} }: EncryptionKeyInfo): boolean {
   return (isText(key) || key instanceof Uint8Array) && Object.values(metadata).every(isText);
 }
 
-/** Why something failed, as a part of a sentence. */
 export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

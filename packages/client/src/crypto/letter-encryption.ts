@@ -6,13 +6,13 @@ import { bytesOf, type FrameEncryption, type OriginalEntry } from "./frame-encry
 import { seal } from "./wrapped-data-key.ts";
 
 /**
- * Encrypts copies of encrypted messages, so that whoever could read the original can read the copy, and nobody else: with the
- * data key of the original, and a vector of its own. What could not be decrypted is copied as it is.
+ * Encrypts dead letter and retry copies with the original's data key and a new IV, so exactly the same recipients can
+ * read them. A message that could not be decrypted is copied unchanged.
  *
- * For producers without batches.
+ * The producer must have batching disabled.
  */
 export class LetterEncryption implements FrameEncryption {
-  /** Only batches are measured beforehand. */
+  /** The overhead is only used to size batches. */
   readonly overheadBytes = 0;
   readonly #dataKeys: DataKeys | undefined;
   #original: OriginalEntry | undefined;
@@ -25,7 +25,7 @@ export class LetterEncryption implements FrameEncryption {
     return this.#original;
   }
 
-  /** Encrypts like this entry whatever is sent before `send` returns. */
+  /** Uses the data key of `original` for every message that `send` sends synchronously. */
   encryptLike<R>(original: OriginalEntry, send: () => R): R {
     this.#original = original;
     try {
@@ -41,24 +41,24 @@ export class LetterEncryption implements FrameEncryption {
     payload: Uint8Array | BatchPayload,
     original?: OriginalEntry,
   ): Uint8Array {
-    if (original === undefined) throw new CryptoError("it is not known of which message this is a copy");
+    if (original === undefined) throw new CryptoError("cannot encrypt a copy without the original message");
     if (isSealed(original.metadata)) return copySealed(send, metadata, original.metadata.sealed, original.payload);
     const { encryptionKeys = [] } = original.metadata;
     const secret = this.#dataKeys?.get(encryptionKeys);
-    if (secret === undefined) throw new CryptoError("the data key of an encrypted message is not known any more");
+    if (secret === undefined) throw new CryptoError("the data key of the original message is no longer cached");
     const sealed = seal({ secret, encryptionKeys }, metadata, bytesOf(payload));
     return encodeSendFrame(send, sealed.metadata, sealed.payload);
   }
 }
 
-/** The payload as it arrived, with everything that it takes to read it. */
+/** Copies the raw payload and the metadata needed to decrypt it. */
 function copySealed(
   send: CommandSend,
   metadata: MessageMetadata,
   original: MessageMetadata,
   payload: Uint8Array,
 ): Uint8Array {
-  if (metadata.uuid !== undefined) throw new CryptoError("an encrypted message that cannot be read cannot be cut");
+  if (metadata.uuid !== undefined) throw new CryptoError("cannot chunk a message that could not be decrypted");
   const { encryptionKeys, encryptionAlgo, encryptionParam, compression, uncompressedSize } = original;
   const { numMessagesInBatch, uuid, chunkId, numChunksFromMsg, totalChunkMsgSize } = original;
   return encodeSendFrame(

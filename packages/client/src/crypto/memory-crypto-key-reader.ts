@@ -1,13 +1,13 @@
 import type { CryptoKeyReader, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 import { type KeyCollection, KeyFinder } from "./key-collection.ts";
 
-/** Reads keys that are at hand, each as its PEM text or bytes. */
+/** Supplies keys from in-memory PEM strings or bytes. */
 export class MemoryCryptoKeyReader implements CryptoKeyReader {
   readonly #keys: KeyFinder<string | Uint8Array>;
 
-  /** @throws InvalidConfigurationError for anything that is no text and no bytes */
+  /** @throws InvalidConfigurationError if a key is not a non-empty string or Uint8Array */
   constructor(keys: KeyCollection<string | Uint8Array>) {
-    this.#keys = new KeyFinder("keys", keys, isPem, "the PEM of a key, as text or bytes");
+    this.#keys = new KeyFinder("keys", keys, isPem, "a PEM key as a string or bytes");
   }
 
   getPublicKey(keyName: string): EncryptionKeyInfo | undefined {

@@ -7,10 +7,9 @@ import { bytesOf, type FrameEncryption } from "./frame-encryption.ts";
 import { reasonOf } from "./key-request.ts";
 import { createWrappedDataKey, seal, sealBytes, type WrappedDataKey } from "./wrapped-data-key.ts";
 
-/** What a producer does with a message that cannot be encrypted: reject it, or publish it as it is. */
+/** How a producer handles a message it cannot encrypt: `FAIL` rejects it and `SEND` publishes it in plaintext. */
 export type ProducerCryptoFailureAction = "FAIL" | "SEND";
 
-/** The options of a producer that concern its encryption. */
 export interface EncryptionSettings {
   readonly topic: string;
   readonly encryptionKeys: readonly string[];
@@ -18,26 +17,24 @@ export interface EncryptionSettings {
   readonly cryptoFailureAction: ProducerCryptoFailureAction;
 }
 
-/** What the encryption takes from the client. */
 export interface RenewalContext {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly operationTimeoutMs: number;
 }
 
-/** How long a data key is used, as in the Java client. */
+/** Lifetime of a data key, the same as in the Java client. */
 export const DATA_KEY_RENEWAL_MS: number = 4 * 60 * 60 * 1000;
-/** How soon a renewal that failed is tried again. */
 export const RENEWAL_RETRY_MS = 60_000;
-/** The open batch may have been measured before a recipient was added: about what a key of 4096 bits takes. */
+/** About one 4096-bit key, in case a recipient is added after the open batch was sized. */
 const SPARE_BYTES = 1024;
 
 /**
- * Encrypts the entries of one producer, of all its partitions. The data key is made beforehand, wrapped for every recipient,
- * and exchanged as a whole: however long a key reader takes, no entry waits for it.
+ * Encrypts entries for all partitions of a producer. The data key is generated and wrapped in advance, then swapped in
+ * atomically, so a slow key reader never delays a send.
  *
- * Where the public keys cannot be read when the data key is due for renewal, it serves on for as long again at most. After
- * that, entries meet the failure action until a renewal succeeds.
+ * If renewal fails, the old key stays in use for at most one more period. After that the failure action applies until a
+ * renewal succeeds.
  */
 export class MessageEncryption implements FrameEncryption {
   readonly #settings: EncryptionSettings;
@@ -46,10 +43,10 @@ export class MessageEncryption implements FrameEncryption {
   #keyNames: readonly string[];
   #dataKey: WrappedDataKey;
   #madeAtMs: number;
-  /** Why the data key must not be used any more. */
+  /** Set once the data key has expired. */
   #failure: CryptoError | undefined;
   #timer: Timer | undefined;
-  /** One renewal at a time: the last one that was asked for counts. */
+  /** Serialises renewals so that the last request wins. */
   #renewal: Promise<unknown> = Promise.resolve();
 
   private constructor(settings: EncryptionSettings, context: RenewalContext, dataKey: WrappedDataKey) {
@@ -62,9 +59,9 @@ export class MessageEncryption implements FrameEncryption {
   }
 
   /**
-   * Reads the public keys and makes the first data key. To be closed with its producer.
+   * Reads the public keys and generates the first data key. Close the result with its producer.
    *
-   * @throws CryptoError that names the keys that cannot be read; the reason of the signal
+   * @throws CryptoError naming the unreadable keys, or the signal's reason
    */
   static async open(
     settings: EncryptionSettings,
@@ -90,21 +87,21 @@ export class MessageEncryption implements FrameEncryption {
   }
 
   /**
-   * Makes a data key for these recipients; what is sent after this has resolved is for them alone. Where that fails,
-   * nothing has changed.
+   * Generates a data key for new recipients. Once this resolves, only they can read new messages. A failure leaves the
+   * current key in place.
    *
    * @throws CryptoError, InvalidConfigurationError, AlreadyClosedError
    */
   async setKeyNames(keyNames: readonly string[]): Promise<void> {
     if (!isKeyNames(keyNames) || keyNames.length === 0) {
-      const given = Array.isArray(keyNames) ? `an array of ${keyNames.length}` : typeof keyNames;
-      const problem = { option: "encryptionKeys", given, expected: "a list of at least one name" };
+      const given = Array.isArray(keyNames) ? `an array of length ${keyNames.length}` : typeof keyNames;
+      const problem = { option: "encryptionKeys", given, expected: "a non-empty array of key names" };
       throw new InvalidConfigurationError("encryption keys", [problem]);
     }
     await this.#renew([...new Set(keyNames)]);
   }
 
-  /** Lets go of the timer and of a renewal under way. May be called again. */
+  /** Cancels the timer and any renewal in progress. Idempotent. */
   close(): void {
     this.#context.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -143,15 +140,14 @@ export class MessageEncryption implements FrameEncryption {
     const { topic, cryptoFailureAction } = this.#settings;
     const isSpent = clock.monotonicNow() - this.#madeAtMs >= 2 * DATA_KEY_RENEWAL_MS;
     if (isSpent) {
-      const message = `the data key could not be renewed in time: ${reasonOf(error)}`;
+      const message = `the data key expired and could not be renewed: ${reasonOf(error)}`;
       this.#failure = new CryptoError(message, { topic, cause: error });
     }
-    logger.warn("a data key could not be renewed", { topic, error: reasonOf(error), isSpent, cryptoFailureAction });
+    logger.warn("failed to renew the data key", { topic, error: reasonOf(error), isSpent, cryptoFailureAction });
     this.#renewIn(RENEWAL_RETRY_MS);
   }
 }
 
-/** Whether a value is a list of names of keys. */
 export function isKeyNames(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((name) => typeof name === "string" && name !== "");
 }

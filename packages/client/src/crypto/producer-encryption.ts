@@ -4,24 +4,22 @@ import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import type { FrameEncryption } from "./frame-encryption.ts";
 import { MessageEncryption, type ProducerCryptoFailureAction } from "./message-encryption.ts";
 
-/** The options of a producer that concern its encryption, with the defaults filled in. */
+/** A producer's encryption options, with defaults applied. */
 export interface ProducerEncryptionOptions {
-  /** Empty for no encryption. */
+  /** Empty if encryption is disabled. */
   readonly encryptionKeys: readonly string[];
-  /** Present with encryption keys. */
+  /** Always set if there are encryption keys. */
   readonly cryptoKeyReader: CryptoKeyReader | undefined;
   readonly cryptoFailureAction: ProducerCryptoFailureAction;
 }
 
-/** Options to make a producer of, and its encryption once that is open. */
 interface Encryptable extends ProducerEncryptionOptions {
   readonly topic: string;
   readonly encryption?: FrameEncryption | undefined;
 }
 
 /**
- * Makes a producer together with the encryption that its options ask for, which ends with it. Without any it is made
- * right away. Rejects as {@link MessageEncryption.open} and as `make` does.
+ * Sets up encryption if the options enable it, then creates the producer. Closing the producer closes the encryption.
  */
 export async function withEncryption<O extends Encryptable, P>(
   options: O,
@@ -44,14 +42,14 @@ export async function withEncryption<O extends Encryptable, P>(
   }
 }
 
-/** Changes the recipients of a producer that encrypts. Rejects as {@link MessageEncryption.setKeyNames}. */
+/** Changes an encrypting producer's recipients. See {@link MessageEncryption.setKeyNames} for errors. */
 export async function setKeyNames(
   encryption: FrameEncryption | undefined,
   keyNames: readonly string[],
   topic: string,
 ): Promise<void> {
   if (encryption?.setKeyNames === undefined) {
-    throw new NotAllowedError("the producer was made without encryptionKeys", { topic });
+    throw new NotAllowedError("the producer was created without encryptionKeys", { topic });
   }
   await encryption.setKeyNames(keyNames);
 }

@@ -14,19 +14,19 @@ import { CryptoError } from "../errors.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { type KeyPatience, reasonOf, requestKey } from "./key-request.ts";
 
-/** A data key, ready for use, and what the metadata says of it: itself encrypted for each recipient. */
+/** A data key and its encrypted form for each recipient. */
 export interface WrappedDataKey {
   readonly secret: KeyObject;
   readonly encryptionKeys: readonly EncryptionKeys[];
 }
 
-/** Heads of the fields, of each recipient's and of its texts. */
+/** Allowance for protobuf field headers, per recipient and per metadata pair. */
 const FIELD_BYTES = 16;
 
 /**
- * Makes a data key for some recipients.
+ * Generates a data key and wraps it for each recipient.
  *
- * @throws CryptoError that names every recipient whose public key cannot be had
+ * @throws CryptoError naming every recipient whose public key is unavailable
  */
 export async function createWrappedDataKey(
   keyNames: readonly string[],
@@ -56,7 +56,7 @@ export async function createWrappedDataKey(
   return { secret: createSecretKey(dataKey), encryptionKeys };
 }
 
-/** Encrypts a payload, and says in the metadata how. */
+/** Encrypts a payload and adds the encryption parameters to the metadata. */
 export function seal(
   { secret, encryptionKeys }: WrappedDataKey,
   metadata: MessageMetadata,
@@ -69,7 +69,7 @@ export function seal(
   };
 }
 
-/** Bytes that {@link seal} adds to an entry at most. */
+/** Returns the maximum number of bytes that {@link seal} adds to an entry. */
 export function sealBytes({ encryptionKeys }: WrappedDataKey): number {
   let bytes = ENCRYPTION_TAG_BYTES + ENCRYPTION_IV_BYTES + FIELD_BYTES;
   for (const { key, value, metadata = [] } of encryptionKeys) {

@@ -4,24 +4,24 @@ import type { Message } from "../message.ts";
 import type { ProducerMessage } from "../producer/producer-message.ts";
 
 /**
- * Published on `pulsewire:send:start` before a message is encoded, and as the same object on `pulsewire:send:end` when its
- * `send()` has settled.
+ * Published on `pulsewire:send:start` before a message is encoded. The same object is published on `pulsewire:send:end`
+ * when `send()` settles.
  */
 export interface SendDiagnostics {
-  /** Full name of the topic, or of the partition. */
+  /** Fully qualified topic or partition name. */
   readonly topic: string;
   readonly producerName: string;
-  /** A subscriber of the start may put another message in its place, e.g. with more properties. */
+  /** A `start` subscriber may replace the message, e.g. to add properties. */
   message: ProducerMessage<unknown>;
-  /** At the end, if it was stored. */
+  /** Set on `end` if the message was stored. */
   messageId?: MessageId;
-  /** At the end, if it failed. */
+  /** Set on `end` if the send failed. */
   error?: unknown;
 }
 
-/** Published on `pulsewire:message:received` when a message is handed to the application. */
+/** Published on `pulsewire:message:received` when a message is delivered to the application. */
 export interface ReceivedDiagnostics {
-  /** Full name of the topic, or of the partition. */
+  /** Fully qualified topic or partition name. */
   readonly topic: string;
   readonly subscription: string;
   readonly consumerName: string;
@@ -29,58 +29,59 @@ export interface ReceivedDiagnostics {
 }
 
 /**
- * Published on `pulsewire:receive:start` when the application asks for messages: by `receive`, `batchReceive`, `readNext`, or a
- * turn of a loop; and as the same object on `pulsewire:receive:end` when that has ended. Not of a `messageListener`.
+ * Published on `pulsewire:receive:start` for each `receive`, `batchReceive`, `readNext` or iterator step. The same
+ * object is published on `pulsewire:receive:end` when the call settles. Not published for a `messageListener`.
  */
 export interface ReceiveDiagnostics {
-  /** Full name of the topic; with several topics the consumer's name for all of them. */
+  /** Fully qualified topic name, or the `topic` property of a multi-topic consumer. */
   readonly topic: string;
   readonly subscription: string;
   readonly consumerName: string;
-  /** False for readers, table views and other subscriptions that the broker forgets. */
+  /** False for readers, table views and other non-durable subscriptions. */
   readonly isDurable: boolean;
-  /** Whether several messages are asked for at once. */
+  /** Whether this is a batch receive. */
   readonly isBatch: boolean;
-  /** At the end: what was handed out; empty when a batch or a loop ended without any. */
+  /** Set on `end` to the delivered messages. May be empty for a batch or a finished iterator. */
   messages?: readonly Message<unknown>[];
-  /** At the end, if it failed; also by its timeout or signal. */
+  /** Set on `end` if the call failed, timed out or was aborted. */
   error?: unknown;
 }
 
 /**
- * Published on `pulsewire:listener:start` before a `messageListener` is called, and as the same object on
- * `pulsewire:listener:end` when that call, and the promise it gave, has ended.
+ * Published on `pulsewire:listener:start` before a `messageListener` is called. The same object is published on
+ * `pulsewire:listener:end` when the listener returns or its promise settles.
  */
 export interface ListenerDiagnostics {
-  /** Full name of the topic, or of the partition. */
+  /** Fully qualified topic or partition name. */
   readonly topic: string;
   readonly subscription: string;
   readonly consumerName: string;
   readonly message: Message<unknown>;
-  /** Calls the listener. A subscriber of the start may put a function around it, e.g. to call it in a context. */
+  /** Calls the listener. A `start` subscriber may wrap it, e.g. to run it in an async context. */
   call: () => void | Promise<void>;
-  /** At the end, if it threw or rejected. */
+  /** Set on `end` if the listener threw or rejected. */
   error?: unknown;
 }
 
 /**
- * Published by frameworks that call handlers of messages, as `@pulsewire/nestjs` does: on `pulsewire:handler:start` before one is
- * called, and as the same object on `pulsewire:handler:end` when that call, and the promise or stream it gave, has ended.
+ * Published by frameworks such as `@pulsewire/nestjs` on `pulsewire:handler:start` before a message handler is called.
+ * The same object is published on `pulsewire:handler:end` when the handler, and any promise or stream it returns,
+ * completes.
  */
 export interface HandlerDiagnostics {
-  /** Full name of the topic, or what the names of topics look like. */
+  /** Fully qualified topic name or topic pattern. */
   readonly topic: string;
   readonly subscription: string;
-  /** Name of the handler, e.g. `Orders.store`; undefined where it has none. */
+  /** Handler name, e.g. `Orders.store`, or undefined if anonymous. */
   readonly handler: string | undefined;
-  /** At the end, if it failed. */
+  /** Set on `end` if the handler failed. */
   error?: unknown;
 }
 
-/** What became of a message: its handlers are done, it comes again, or it is a dead letter. */
+/** Whether a message was handled, scheduled for redelivery or sent to the dead letter topic. */
 export type MessageOutcome = "handled" | "retried" | "deadLettered";
 
-/** Published by such frameworks on `pulsewire:message:settled`. */
+/** Published by frameworks on `pulsewire:message:settled`. */
 export interface SettledDiagnostics extends Pick<HandlerDiagnostics, "topic" | "subscription"> {
   readonly message: Message<unknown>;
   readonly outcome: MessageOutcome;
@@ -91,32 +92,32 @@ export interface AcknowledgedDiagnostics {
   readonly topic: string;
   readonly subscription: string;
   readonly consumerName: string;
-  /** What the application acknowledged. */
+  /** The message or id that the application passed. */
   readonly message: Message<unknown> | MessageId;
-  /** Whether everything before it is acknowledged with it. */
+  /** Whether all earlier messages are acknowledged too. */
   readonly isCumulative: boolean;
 }
 
 /** Published on `pulsewire:connection:opened` and `pulsewire:connection:closed`. */
 export interface ConnectionDiagnostics {
-  /** Number of the connection, unique within the client. */
+  /** Unique within the client. */
   readonly connectionId: number;
   /** `host:port` of the broker. */
   readonly remote: string;
-  /** Why it was closed. */
+  /** The error that closed the connection. */
   readonly error?: Error;
 }
 
-/** Published on `pulsewire:lookup:start`, and as the same object on `pulsewire:lookup:end`. */
+/** Published on `pulsewire:lookup:start`. The same object is published on `pulsewire:lookup:end`. */
 export interface LookupDiagnostics {
   readonly topic: string;
-  /** At the end: `host:port` of the broker found. */
+  /** Set on `end` to the broker's `host:port`. */
   broker?: string;
-  /** At the end, if it failed. */
+  /** Set on `end` if the lookup failed. */
   error?: unknown;
 }
 
-// Each is asked whether it has subscribers before anything is made for it.
+// Check `hasSubscribers` before building a payload.
 export const sendStart: Channel = channel("pulsewire:send:start");
 export const sendEnd: Channel = channel("pulsewire:send:end");
 export const messageReceived: Channel = channel("pulsewire:message:received");

@@ -7,7 +7,7 @@ import type { Clock } from "../util/clock.ts";
 import { waitFor } from "../util/wait-for.ts";
 import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
 
-// Any broker can say who serves a topic, also one that does not exist: nothing is created by the question.
+// The topic need not exist, and a lookup does not create it.
 const ANY_TOPIC = "persistent://public/default/health-check";
 /** Errors that a working broker returns for one topic. */
 const TOPIC_ERRORS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TOPIC_NOT_FOUND"] as const);
@@ -17,11 +17,11 @@ const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted
 type Context = Pick<ClientContext, "lookup" | "connector" | "clock" | "backoff" | "random" | "operationTimeoutMs">;
 
 /**
- * Checks the service, the topics and what is attached, all at the same time and within one deadline.
+ * Checks the service, topics, producers and consumers concurrently under one deadline.
  *
- * @param closables what the client has made and not closed
- * @param signal ends the check, which rejects with its reason
- * @throws InvalidConfigurationError; InvalidTopicNameError
+ * @param closables the client's open producers, consumers, readers and table views
+ * @param signal rejects the check with its reason when aborted
+ * @throws InvalidConfigurationError, InvalidTopicNameError
  */
 export async function checkHealth(
   given: CheckHealthOptions,
@@ -33,7 +33,7 @@ export async function checkHealth(
   const names = topics?.map((topic) => parseTopic(topic));
   const deadline = new AbortController();
   const timer = context.clock.setTimeout(
-    () => deadline.abort(new TimeoutError(`no answer within ${timeoutMs} ms`)),
+    () => deadline.abort(new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`)),
     timeoutMs,
     true,
   );
@@ -58,7 +58,7 @@ function readOptions(given: CheckHealthOptions): {
   readonly timeoutMs: number;
   readonly topics: readonly string[] | undefined;
 } {
-  const options = new OptionReader("options of checkHealth", given);
+  const options = new OptionReader("checkHealth options", given);
   const timeoutMs = options.integer("timeoutMs", { default: 5000, min: 1, max: 2 ** 31 - 1 });
   const topics = options.value("topics", undefined, isTopicList, "an array of topic names");
   options.value("signal", undefined, (value): value is AbortSignal => value instanceof AbortSignal, "an AbortSignal");
@@ -66,7 +66,7 @@ function readOptions(given: CheckHealthOptions): {
   return { timeoutMs, topics };
 }
 
-/** Topics without partitions, and partitions, that something is attached to. */
+/** Returns the partitions and non-partitioned topics in use. */
 function usedTopics(closables: readonly Closable[]): string[] {
   const names = closables.flatMap((closable) => {
     const partitions = [...closable.statistics().partitions.keys()];
@@ -115,14 +115,14 @@ function attachmentOf({ topic, name, subscription, state }: Closable): Attachmen
 
 async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<unknown>): Promise<HealthCheck> {
   const startedAt = clock.monotonicNow();
-  const onTimeout = (): TimeoutError => new TimeoutError("no answer in time");
+  const onTimeout = (): TimeoutError => new TimeoutError("the health check timed out");
   const error = await waitFor(work(), { signal, clock, onTimeout }).then(() => undefined, toPulsarError);
   return { isHealthy: error === undefined, latencyMs: clock.monotonicNow() - startedAt, error };
 }
 
 function toPulsarError(error: unknown): PulsarError {
   if (PulsarError.isPulsarError(error)) return error;
-  return new ConnectError("the check failed", { cause: error });
+  return new ConnectError("the health check failed", { cause: error });
 }
 
 function isTopicList(value: unknown): value is readonly string[] {

@@ -1,20 +1,20 @@
 import type { PulsarError } from "../errors.ts";
 import type { SessionStateName } from "../session/session-types.ts";
 
-/** How one thing was found. */
+/** The result of one check. */
 export interface HealthCheck {
   readonly isHealthy: boolean;
-  /** Milliseconds until the answer, or until it was given up. */
+  /** Milliseconds until the check succeeded, failed or timed out. */
   readonly latencyMs: number;
-  /** Why it does not work; undefined when it does. */
+  /** The failure, or undefined if healthy. */
   readonly error: PulsarError | undefined;
 }
 
-/** Whether a topic, or a partition, can be reached. */
+/** Whether a topic or partition is reachable. */
 export interface TopicHealth extends HealthCheck {
-  /** Full name. */
+  /** Fully qualified topic or partition name. */
   readonly topic: string;
-  /** `host:port` of the broker that serves it, as far as it was found. */
+  /** `host:port` of the owning broker, if known. */
   readonly broker: string | undefined;
 }
 
@@ -22,29 +22,29 @@ export interface TopicHealth extends HealthCheck {
 export interface AttachmentHealth {
   readonly topic: string;
   readonly name: string;
-  /** Of a consumer. */
+  /** The subscription name, for consumers. */
   readonly subscription: string | undefined;
   readonly isHealthy: boolean;
   /** `ready` when it is attached. */
   readonly state: SessionStateName;
 }
 
-/** What a health check has found. */
+/** The result of a health check. */
 export interface HealthReport {
-  /** Whether everything below is. */
+  /** Whether every check passed. */
   readonly isHealthy: boolean;
-  /** Whether the service URL answers a lookup, credentials included. */
+  /** Whether an authenticated lookup through the service URL succeeds. */
   readonly service: HealthCheck;
   readonly topics: readonly TopicHealth[];
   readonly attachments: readonly AttachmentHealth[];
 }
 
-/** How health is checked. */
+/** Options for `checkHealth`. */
 export interface CheckHealthOptions {
-  /** Topics to reach; those with partitions have each of them checked. Default: all that the client uses now. */
+  /** Topics to check, including all their partitions. Defaults to the topics in use. */
   readonly topics?: readonly string[] | undefined;
-  /** Milliseconds for everything together; what has not answered by then is not healthy. Default 5000, at least 1. */
+  /** Overall timeout in milliseconds. Unfinished checks count as unhealthy. Default 5000, minimum 1. */
   readonly timeoutMs?: number | undefined;
-  /** Gives up when aborted: the call rejects with the signal's reason. */
+  /** Aborts the check, which rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }

@@ -2,37 +2,31 @@ import { type Agent as HttpAgent, type IncomingMessage, request as requestHttp }
 import { type Agent as HttpsAgent, request as requestHttps } from "node:https";
 import type { TlsContext } from "../tls/tls-context.ts";
 
-/** What is asked of a web service. */
 export interface HttpRequest {
   readonly url: URL;
   readonly headers: Readonly<Record<string, string>>;
-  /** Sent with POST; GET without it. */
+  /** The method is POST if set, otherwise GET. */
   readonly body?: string | undefined;
-  /** Secures `https:` URLs. */
+  /** Used for `https:` URLs. */
   readonly tls: TlsContext;
-  /** Keeps connections for further requests. Default one connection for each. */
+  /** Agents for connection reuse. By default each request opens its own connection. */
   readonly agents?: { readonly http: HttpAgent; readonly https: HttpsAgent } | undefined;
   readonly maxBodyBytes: number;
   readonly signal: AbortSignal;
-  /** Called when a connection that was made for the request is there. */
+  /** Called once a new connection is established for the request. */
   readonly onConnected?: (() => void) | undefined;
 }
 
-/** An answer with its whole body. */
 export interface HttpAnswer {
   readonly status: number;
-  /** `Location`, where there is one. */
   readonly location: string | undefined;
   readonly body: string;
 }
 
-/** The answer has more bytes than are taken. */
+/** The response body exceeds `maxBodyBytes`. */
 export class BodyTooLargeError extends Error {}
 
-/**
- * Asks a web service once, without following redirects. Rejects with the error of Node when there is no answer, and with
- * BodyTooLargeError.
- */
+/** Sends one HTTP request without following redirects. Rejects with Node's network error or BodyTooLargeError. */
 export async function exchange(request: HttpRequest): Promise<HttpAnswer> {
   const { url, tls, agents, signal, onConnected } = request;
   const method = request.body === undefined ? "GET" : "POST";
@@ -62,7 +56,7 @@ async function readAnswer(answer: IncomingMessage, { url, maxBodyBytes }: HttpRe
   for await (const chunk of answer as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     if (bytes > maxBodyBytes)
-      throw new BodyTooLargeError(`${url.origin} answered with more than ${maxBodyBytes} bytes`);
+      throw new BodyTooLargeError(`the response from ${url.origin} exceeds ${maxBodyBytes} bytes`);
     chunks.push(chunk);
   }
   const { statusCode = 0, headers } = answer;

@@ -22,10 +22,9 @@ import type {
 } from "./lookup-service.ts";
 import { SchemaVersions } from "./schema-versions.ts";
 
-/** What a binary lookup is made of. */
 export interface BinaryLookupOptions extends LookupCallsOptions {
   readonly pool: Pick<ConnectionPool, "get">;
-  /** Whether the service URL is a TLS one: the brokers' TLS addresses are taken then. */
+  /** Whether the service URL uses TLS, which selects the brokers' TLS addresses. */
   readonly usesTls: boolean;
   readonly listenerName: string | undefined;
   readonly lookupProperties: Readonly<Record<string, string>>;
@@ -33,10 +32,9 @@ export interface BinaryLookupOptions extends LookupCallsOptions {
 }
 
 /**
- * Lookup over the binary protocol: asks one host of the service URL and follows redirects from there.
+ * Looks up topics over the binary protocol, starting at a service URL host and following redirects.
  *
- * It retries what another host or a little patience can heal, within the lookup timeout; everything else is its
- * caller's to retry.
+ * Host failures and overload are retried within the lookup timeout. Other errors are left to the caller.
  */
 export class BinaryLookup implements LookupService {
   readonly #options: BinaryLookupOptions;
@@ -72,13 +70,13 @@ export class BinaryLookup implements LookupService {
     try {
       return await this.#calls.run(topic, undefined, (call) => this.#askSchema(call, version));
     } catch (error) {
-      // Also the answer for a topic that is there and has no schema.
+      // Brokers also return this for an existing topic that has no schema.
       if (error instanceof TopicNotFoundError) return undefined;
       throw error;
     }
   }
 
-  /** Asks the service host, then each broker that a redirect names. */
+  /** Queries the service host and follows redirects. */
   async #follow(call: LookupCall): Promise<BrokerAddress> {
     const { maxLookupRedirects, listenerName } = this.#options;
     const { topic, signal } = call;
@@ -92,21 +90,21 @@ export class BinaryLookup implements LookupService {
         { topic, signal, timeoutMs: this.#calls.remainingMs(call) },
       );
       const found = answer.response === LookupType.Connect;
-      // Failed without an error, or no answer at all: an absent field must not be taken for Redirect, which is 0.
+      // Failed without an error code, or the field is missing. A missing field must not default to Redirect (0).
       if (!found && answer.response !== LookupType.Redirect) {
-        throw new LookupError(answer.message || "the broker could not look the topic up", { topic });
+        throw new LookupError(answer.message || "the topic lookup failed", { topic });
       }
       address = this.#addressOf(answer, call);
       if (found) return address;
       authoritative = answer.authoritative === true;
     }
-    throw new LookupError(`more than ${maxLookupRedirects} redirects`, { topic });
+    throw new LookupError(`the lookup exceeded ${maxLookupRedirects} redirects`, { topic });
   }
 
   async #askPartitions(call: LookupCall, autoCreate: boolean): Promise<number> {
     const { topic, signal } = call;
     const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
-    // An older broker would take an unknown field for consent.
+    // An older broker ignores the field and auto-creates the topic anyway.
     const canForbid = connection.features.supportsGetPartitionedMetadataWithoutAutoCreation === true;
     const body = { topic, metadataAutoCreationEnabled: canForbid ? autoCreate : undefined };
     const answer = await connection.request("PARTITIONED_METADATA", body, {
@@ -115,12 +113,12 @@ export class BinaryLookup implements LookupService {
       timeoutMs: this.#calls.remainingMs(call),
     });
     if (answer.response !== PartitionedMetadataLookupType.Success) {
-      throw new LookupError(answer.message || "the broker could not tell the partitions", { topic });
+      throw new LookupError(answer.message || "the broker did not return a partition count", { topic });
     }
     return answer.partitions ?? 0;
   }
 
-  /** @param call its topic is the namespace */
+  /** @param call holds the namespace in `topic` */
   async #listTopics(call: LookupCall, options: TopicsOfNamespaceOptions): Promise<readonly string[] | undefined> {
     const { topic: namespace, signal } = call;
     const { mode, pattern: topicsPattern, hash: topicsHash } = options;
@@ -130,7 +128,7 @@ export class BinaryLookup implements LookupService {
       { namespace, mode: TopicsMode[mode], topicsPattern, topicsHash },
       { topic: namespace, signal, timeoutMs: this.#calls.remainingMs(call) },
     );
-    // Brokers that know nothing of hashes leave the field out and send the list.
+    // Brokers without hash support omit the field and always send the list.
     return answer.changed === false ? undefined : (answer.topics ?? []);
   }
 
@@ -140,12 +138,12 @@ export class BinaryLookup implements LookupService {
     const options = { topic, timeoutMs: this.#calls.remainingMs(call) };
     const answer = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
     if (answer.schema === undefined) return undefined;
-    // In memory of its own: it is kept.
+    // Copied because it outlives the read buffer.
     const version = answer.schemaVersion === undefined ? undefined : Uint8Array.from(answer.schemaVersion);
     return { info: schemaInfoFromWire(answer.schema), version };
   }
 
-  /** A connection within what is left of the time allowed. */
+  /** Connects within the remaining lookup time. */
   #connect(address: BrokerAddress, call: LookupCall): Promise<Connection> {
     const { pool, clock } = this.#options;
     const { signal, topic } = call;
@@ -153,10 +151,9 @@ export class BinaryLookup implements LookupService {
     return waitFor(pool.get(address, signal), { clock, signal, timeoutMs: this.#calls.remainingMs(call), onTimeout });
   }
 
-  /** The broker that an answer names, and how to get there. */
   #addressOf(answer: CommandLookupTopicResponse, call: LookupCall): BrokerAddress {
     const logical = selectBrokerUrl(answer, this.#options.usesTls, call.topic);
-    // A proxy, or a broker that cannot be reached at the address it gives itself.
+    // Set by a proxy, or by a broker that is unreachable at its advertised address.
     return { logical, physical: answer.proxyThroughServiceUrl === true ? call.host : logical };
   }
 }

@@ -4,21 +4,21 @@ import type { BrokerUrls } from "../connection/connection.ts";
 import { LookupError } from "../errors.ts";
 
 /**
- * The address of the broker that an answer or a hint names: the TLS one exactly when the service URL is a TLS one.
+ * Picks the broker address from a lookup response or redirect hint, using the TLS URL if the service URL uses TLS.
  *
- * @throws LookupError when it is missing or no URL
+ * @throws LookupError if the URL is missing or invalid
  */
 export function selectBrokerUrl(urls: BrokerUrls, usesTls: boolean, topic: string): HostPort {
   const url = usesTls ? urls.brokerServiceUrlTls : urls.brokerServiceUrl;
   if (url === undefined || url === "") {
-    throw new LookupError(`the broker names no ${usesTls ? "TLS " : ""}address for the topic`, { topic });
+    throw new LookupError(`the broker returned no ${usesTls ? "TLS " : ""}address for the topic`, { topic });
   }
   let host: HostPort | undefined;
   try {
     host = parseServiceUrl(url).hosts[0];
   } catch (cause) {
-    throw new LookupError(`the broker names an address that is no URL: ${url}`, { topic, cause });
+    throw new LookupError(`the broker returned an invalid URL: ${url}`, { topic, cause });
   }
-  if (host === undefined) throw new LookupError(`the broker names an address without a host: ${url}`, { topic });
+  if (host === undefined) throw new LookupError(`the broker returned a URL without a host: ${url}`, { topic });
   return host;
 }

@@ -23,10 +23,9 @@ import type {
 import { topicSchemaOfJson } from "./schema-json.ts";
 import { SchemaVersions } from "./schema-versions.ts";
 
-/** What a lookup over HTTP is made of. */
 export interface HttpLookupOptions extends LookupCallsOptions {
   readonly requester: HttpRequester;
-  /** Whether the service URL is an https one: the brokers' TLS addresses are taken then. */
+  /** Whether the service URL uses HTTPS, which selects the brokers' TLS addresses. */
   readonly usesTls: boolean;
   readonly listenerName: string | undefined;
   readonly maxLookupRedirects: number;
@@ -35,10 +34,7 @@ export interface HttpLookupOptions extends LookupCallsOptions {
 const NOT_PERMITTED = /^(?:Unauthorized to validate|Don't have permission|This operation requires)/;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 307, 308]);
 
-/**
- * Lookup over the brokers' web service: `lookup/v2/topic` and `admin/v2`, for service URLs that begin with `http`. What
- * is retried, and how long, is as with the binary protocol.
- */
+/** Looks up topics through `lookup/v2/topic` and `admin/v2` for HTTP service URLs. Retries like the binary lookup. */
 export class HttpLookup implements LookupService {
   readonly #options: HttpLookupOptions;
   readonly #calls: LookupCalls;
@@ -67,7 +63,7 @@ export class HttpLookup implements LookupService {
       const path = `admin/v2/${TopicName.parse(topic).restPath}/partitions`;
       const { partitions } = recordOf(await this.#ask(call, path, { checkAllowAutoCreation }), call);
       if (Number.isSafeInteger(partitions) && (partitions as number) >= 0) return partitions as number;
-      throw new LookupError("the broker could not tell the partitions", { topic });
+      throw new LookupError("the broker did not return a partition count", { topic });
     });
   }
 
@@ -81,7 +77,7 @@ export class HttpLookup implements LookupService {
         if (error instanceof TopicNotFoundError) return [];
         throw error;
       }
-      throw new LookupError("the broker could not list the topics", { topic: namespace });
+      throw new LookupError("the broker did not return a topic list", { topic: namespace });
     });
   }
 
@@ -104,7 +100,7 @@ export class HttpLookup implements LookupService {
     }
   }
 
-  /** Asks the service host, then each broker that a redirect names; gives the body of the answer. */
+  /** Queries the service host, follows redirects and returns the response body. */
   async #ask(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
     const { clock, usesTls, maxLookupRedirects, requester } = this.#options;
     const abort = new AbortController();
@@ -122,7 +118,7 @@ export class HttpLookup implements LookupService {
     } finally {
       clock.clearTimeout(timer);
     }
-    throw new LookupError(`more than ${maxLookupRedirects} redirects`, { topic: call.topic });
+    throw new LookupError(`the lookup exceeded ${maxLookupRedirects} redirects`, { topic: call.topic });
   }
 
   #redirected(from: URL, { location }: HttpAnswer, { topic }: LookupCall): URL {
@@ -130,11 +126,11 @@ export class HttpLookup implements LookupService {
     try {
       to = new URL(location ?? "", from);
     } catch (cause) {
-      throw new LookupError(`the broker redirects to what is no URL: ${location}`, { topic, cause });
+      throw new LookupError(`the broker redirected to an invalid URL: ${location}`, { topic, cause });
     }
-    // Credentials must not leave the protection that the user asked for.
+    // A downgrade from HTTPS would expose the credentials.
     if (to.protocol === from.protocol || to.protocol === "https:") return to;
-    throw new LookupError(`the broker redirects from ${from.origin} to ${to.origin}`, { topic });
+    throw new LookupError(`refusing an insecure redirect from ${from.origin} to ${to.origin}`, { topic });
   }
 }
 
@@ -142,14 +138,14 @@ function parse(body: string, { topic }: LookupCall): unknown {
   try {
     return JSON.parse(body);
   } catch (cause) {
-    throw new LookupError("the broker's answer is no JSON", { topic, cause });
+    throw new LookupError("the broker's response is not valid JSON", { topic, cause });
   }
 }
 
 function recordOf(body: string, call: LookupCall): Readonly<Record<string, unknown>> {
   const value = parse(body, call);
   if (typeof value === "object" && value !== null) return value as Readonly<Record<string, unknown>>;
-  throw new LookupError("the broker's answer is no JSON object", { topic: call.topic });
+  throw new LookupError("the broker's response is not a JSON object", { topic: call.topic });
 }
 
 function textOf(value: unknown): string | undefined {
@@ -160,7 +156,7 @@ function errorOf({ status, body }: HttpAnswer, topic: string): PulsarError {
   const message = `HTTP ${status}: ${reasonIn(body)}`;
   switch (status) {
     case 401:
-      // Brokers say this also to those whom they know, and who may not do it.
+      // Brokers also return 401 to authenticated clients that lack permission.
       return NOT_PERMITTED.test(reasonIn(body))
         ? new AuthorizationError(message, { topic })
         : new AuthenticationError(message, { topic });
@@ -177,13 +173,13 @@ function errorOf({ status, body }: HttpAnswer, topic: string): PulsarError {
   }
 }
 
-/** Brokers write `{"reason": "..."}`, servers in front of them what they like. */
+/** Brokers return `{"reason": "..."}`, but a proxy may return anything. */
 function reasonIn(body: string): string {
   try {
     const { reason } = JSON.parse(body) as { readonly reason?: unknown };
     if (typeof reason === "string") return reason;
   } catch {
-    // No JSON: shown as it is.
+    // Not JSON, so use the raw body.
   }
   return body.slice(0, 200);
 }

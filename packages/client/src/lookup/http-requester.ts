@@ -7,27 +7,27 @@ import { BodyTooLargeError, exchange, type HttpAnswer } from "../http/http-excha
 import type { TlsContext } from "../tls/tls-context.ts";
 import { isTlsFailure } from "../tls/tls-failure.ts";
 
-/** Asks a broker's web service. */
+/** Sends requests to a broker's web service. */
 export interface HttpRequester {
   /**
-   * Rejects with ConnectError or TlsError when there is no answer, AuthenticationError when there are no credentials, or the
-   * signal's reason.
+   * Rejects with ConnectError or TlsError on a network failure, AuthenticationError if credentials are unavailable, or
+   * the signal's reason.
    */
   get(url: URL, signal: AbortSignal): Promise<HttpAnswer>;
-  /** Closes the connections that wait for further requests. */
+  /** Closes the keep-alive connections. */
   close(): void;
 }
 
 // A list of a million topics takes about 60 MB.
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
 
-/** Asks by `node:http` and `node:https`, over connections that are kept, with the headers that the credentials give. */
+/** Sends authenticated requests over keep-alive connections with `node:http` and `node:https`. */
 export class NodeHttpRequester implements HttpRequester {
   readonly #authentication: Authentication;
   readonly #tls: TlsContext;
   readonly #agents = {
     http: new HttpAgent({ keepAlive: true }),
-    // A resumed session would go on with the certificate of its beginning.
+    // A resumed TLS session would keep using the old certificate after a renewal.
     https: new HttpsAgent({ keepAlive: true, maxCachedSessions: 0 }),
   } as const;
 
@@ -62,6 +62,6 @@ function toError(url: URL, cause: unknown): PulsarError {
   if (PulsarError.isPulsarError(cause)) return cause;
   if (cause instanceof BodyTooLargeError) return new LookupError(cause.message);
   const reason = cause instanceof Error ? cause.message || cause.name : String(cause);
-  const message = `no answer from ${url.origin}: ${reason}`;
+  const message = `request to ${url.origin} failed: ${reason}`;
   return isTlsFailure(cause) ? new TlsError(message, { cause }) : new ConnectError(message, { cause });
 }

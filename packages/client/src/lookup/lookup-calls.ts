@@ -7,12 +7,11 @@ import type { Logger } from "../util/logger.ts";
 import { sleep } from "../util/sleep.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 
-/** What questions to the hosts of a service URL need. */
 export interface LookupCallsOptions {
   readonly hosts: ServiceHosts;
-  /** Bounds the lookups in flight; the others wait in line. */
+  /** Limits concurrent lookups. The rest are queued. */
   readonly inFlight: Limiter;
-  /** Bounds the lookups that wait in line. */
+  /** Maximum number of queued lookups. */
   readonly maxWaitingLookups: number;
   readonly lookupTimeoutMs: number;
   readonly backoff: BackoffOptions;
@@ -21,13 +20,12 @@ export interface LookupCallsOptions {
   readonly logger: Logger;
 }
 
-/** One question, with its deadline. */
 export interface LookupCall {
-  /** Topic or namespace that is asked about. */
+  /** The topic or namespace to look up. */
   readonly topic: string;
   readonly signal: AbortSignal | undefined;
   readonly deadline: number;
-  /** The host of the service URL that is asked in this try. */
+  /** The service host for the current attempt. */
   host: HostPort;
 }
 
@@ -41,13 +39,10 @@ const HOST_FAILED: ReadonlySet<PulsarErrorCode> = new Set([
   "LOOKUP",
   "UNKNOWN_SERVER_ERROR",
 ] as const);
-// The host is overloaded or not up yet: later, and elsewhere if there is more than one.
+// The host is overloaded or still starting: retry later, on another host if there is one.
 const HOST_BUSY: ReadonlySet<PulsarErrorCode> = new Set(["TOO_MANY_REQUESTS", "SERVICE_NOT_READY"] as const);
 
-/**
- * Runs the questions of a lookup, whatever they are asked over: so many at a time, each within the lookup timeout and on
- * as many hosts of the service URL as that allows.
- */
+/** Applies the concurrency limit, timeout and host failover to both binary and HTTP lookups. */
 export class LookupCalls {
   readonly #options: LookupCallsOptions;
 
@@ -56,8 +51,8 @@ export class LookupCalls {
   }
 
   /**
-   * Runs one question in its turn. Rejects with TooManyRequestsError when too many wait already, TimeoutError, the signal's
-   * reason, or as the question does.
+   * Runs a lookup once a slot is free. Rejects with TooManyRequestsError if the queue is full, TimeoutError, the
+   * signal's reason or the lookup's own error.
    */
   async run<T>(topic: string, signal: AbortSignal | undefined, ask: (call: LookupCall) => Promise<T>): Promise<T> {
     const { inFlight, lookupTimeoutMs, clock, hosts } = this.#options;
@@ -74,7 +69,7 @@ export class LookupCalls {
     const { inFlight, maxWaitingLookups, lookupTimeoutMs, clock } = this.#options;
     if (inFlight.tryAcquire(1)) return;
     if (inFlight.waiting >= maxWaitingLookups) {
-      const message = `${inFlight.used} lookups are under way and ${inFlight.waiting} wait for them`;
+      const message = `too many lookups: ${inFlight.used} in flight and ${inFlight.waiting} queued`;
       throw new TooManyRequestsError(message, { topic: call.topic });
     }
     const abort = new AbortController();
@@ -98,9 +93,9 @@ export class LookupCalls {
         hosts.onFailed(call.host);
         if (isBusy) {
           const delayMs = delays.next();
-          // Not ready is also a topic's state: only overload is waited for here, the rest by whoever wants the topic.
+          // Only overload is retried here. ServiceNotReady may be specific to the topic, so the caller retries it.
           if (error.code !== "TOO_MANY_REQUESTS" || clock.monotonicNow() + delayMs >= call.deadline) throw error;
-          logger.debug("too many lookups, waiting", { topic: call.topic, delayMs });
+          logger.debug("too many lookups, backing off", { topic: call.topic, delayMs });
           await sleep(delayMs, clock, call.signal);
         } else {
           if (untried === 0 || clock.monotonicNow() >= call.deadline) throw error;
@@ -110,13 +105,12 @@ export class LookupCalls {
     }
   }
 
-  /** Milliseconds that are left, at least 1. */
+  /** Returns the time until the deadline, at least 1 ms. */
   remainingMs(call: LookupCall): number {
     return Math.max(1, call.deadline - this.#options.clock.monotonicNow());
   }
 
-  /** What a question is rejected with that had no answer in time. */
   timeout(topic: string): PulsarError {
-    return new TimeoutError(`no answer to the lookup within ${this.#options.lookupTimeoutMs} ms`, { topic });
+    return new TimeoutError(`timed out after ${this.#options.lookupTimeoutMs} ms waiting for the lookup`, { topic });
   }
 }

@@ -7,7 +7,6 @@ import { selectBrokerUrl } from "./broker-url.ts";
 import type { LookupService } from "./lookup-service.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 
-/** What a connector is made of. */
 export interface LookupConnectorOptions {
   readonly lookup: LookupService;
   readonly pool: Pick<ConnectionPool, "get">;
@@ -15,10 +14,10 @@ export interface LookupConnectorOptions {
   readonly usesTls: boolean;
 }
 
-/** Finds the broker of a topic by lookup, or by the hint that a broker gave, and takes a connection from the pool. */
+/** Finds a topic's broker from a redirect hint or a lookup and returns a pooled connection to it. */
 export class LookupConnector implements TopicConnector {
   readonly #options: LookupConnectorOptions;
-  /** Whether brokers are behind a proxy, as far as the newest lookup tells. A hint does not say. */
+  /** Whether the last lookup went through a proxy. Hints do not carry this information. */
   #isProxied = false;
 
   constructor(options: LookupConnectorOptions) {
@@ -57,7 +56,7 @@ export class LookupConnector implements TopicConnector {
     }
   }
 
-  /** The address a hint names; undefined when it names none that can be used. */
+  /** Returns the hinted address, or undefined if the hint has no URL for this scheme. */
   #follow(hint: BrokerUrls, topic: string): BrokerAddress | undefined {
     const { hosts, usesTls } = this.#options;
     const url = usesTls ? hint.brokerServiceUrlTls : hint.brokerServiceUrl;

@@ -1,57 +1,49 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import type { BrokerAddress } from "../connection/broker-address.ts";
 
-/** How a lookup is made. */
 export interface LookupOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How the partitions of a topic are asked for. */
 export interface PartitionsOptions extends LookupOptions {
   /**
-   * Whether the broker may create a missing topic, if its own settings allow that. Default true. With false a missing
-   * topic is TopicNotFoundError, provided that the broker understands the question; older ones create it.
+   * Whether the broker may auto-create a missing topic. Default true. If false, a missing topic rejects with
+   * TopicNotFoundError, except on older brokers, which create it anyway.
    */
   readonly autoCreate?: boolean | undefined;
 }
 
-/** Topics of a namespace, and how they are listed. */
 export interface TopicsOfNamespaceOptions extends LookupOptions {
-  /** Which topics; the broker knows of non-persistent ones only while they are in use. */
+  /** Non-persistent topics are listed only while they are in use. */
   readonly mode: TopicsModeName;
-  /** Pattern that the broker may apply, without a domain in front; it need not. */
+  /** A filter without the domain prefix. The broker may ignore it. */
   readonly pattern?: string | undefined;
-  /** `topicListHash` of what the caller has already: an equal list is not sent again. */
+  /** The `topicListHash` of the caller's current list. An unchanged list is not resent. */
   readonly hash?: string | undefined;
 }
 
 /** `mode` of GET_TOPICS_OF_NAMESPACE. */
 export type TopicsModeName = "PERSISTENT" | "NON_PERSISTENT" | "ALL";
 
-/** A schema that a topic has. */
 export interface TopicSchema {
   readonly info: SchemaInfo;
-  /** As messages carry it; undefined where the broker did not say. */
+  /** The version in wire format, or undefined if the broker omitted it. */
   readonly version: Uint8Array | undefined;
 }
 
-/** Answers where topics are, and what is in them. */
+/** Looks up brokers, partitions, topic lists and schemas. */
 export interface LookupService {
-  /**
-   * The broker that serves a topic (one partition of it, if it is partitioned). Rejects with the typed error of the
-   * broker, LookupError, or TimeoutError after the lookup timeout.
-   */
+  /** Finds the broker that owns a topic or partition. Rejects with a broker error, LookupError or TimeoutError. */
   lookup(topic: string, options?: LookupOptions): Promise<BrokerAddress>;
-  /** Number of partitions; 0 for a topic that is not partitioned, or does not exist yet. */
+  /** Returns the partition count, or 0 if the topic is not partitioned or does not exist yet. */
   partitions(topic: string, options?: PartitionsOptions): Promise<number>;
   /**
-   * Full names of the topics of a namespace, partitions by their own names; more than match the pattern where the broker
-   * did not apply it. Undefined when the list is the one with the given hash. None for a namespace that does not exist.
+   * Lists a namespace's topics by full name, with each partition listed separately. The result is unfiltered if the
+   * broker ignored the pattern, undefined if the hash matches, and empty if the namespace does not exist.
    */
   topicsOfNamespace(namespace: string, options: TopicsOfNamespaceOptions): Promise<readonly string[] | undefined>;
   /**
-   * A version of a topic's schema, the newest where none is named; undefined where there is none. Partitions have that of
-   * their topic.
+   * Fetches a schema version (the latest by default), or undefined if missing. Partitions share their topic's schema.
    */
   schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined>;
 }

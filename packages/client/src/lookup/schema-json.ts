@@ -2,18 +2,18 @@ import { isSchemaType, packKeyValue, type SchemaInfo, schemaVersionToBytes } fro
 import { LookupError } from "../errors.ts";
 import type { TopicSchema } from "./lookup-service.ts";
 
-/** A schema as the admin REST interface shows it. @throws LookupError for anything else */
+/** Parses a schema from the admin REST API. @throws LookupError if it is invalid */
 export function topicSchemaOfJson(json: Readonly<Record<string, unknown>>, topic: string): TopicSchema {
   const { type, data, properties = {}, version } = json;
   if (typeof type !== "string" || !isSchemaType(type) || typeof data !== "string") {
-    throw new LookupError("the broker's answer is no schema that is known here", { topic });
+    throw new LookupError("the broker returned an invalid or unsupported schema", { topic });
   }
   const schemaData = type === "KEY_VALUE" ? pairOf(data) : Buffer.from(data, "utf8");
   const info: SchemaInfo = { name: topic, type, schemaData, properties: properties as SchemaInfo["properties"] };
   return { info, version: Number.isSafeInteger(version) ? schemaVersionToBytes(BigInt(version as number)) : undefined };
 }
 
-/** Both halves of a pair are shown as JSON inside JSON, or as an empty text where there is no definition. */
+/** The key and value schemas are nested JSON, or an empty string if they have no definition. */
 function pairOf(data: string): Uint8Array {
   const { key, value } = JSON.parse(data) as { readonly key: unknown; readonly value: unknown };
   return packKeyValue({ key: definitionOf(key), value: definitionOf(value) });

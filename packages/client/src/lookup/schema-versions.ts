@@ -1,17 +1,13 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { TopicSchema } from "./lookup-service.ts";
 
-/** Versions that are kept; beyond it the one that was found first is asked for again. */
+/** Cache size. The oldest entry is evicted first. */
 const MAX_VERSIONS = 1000;
 
-/**
- * Remembers the versions of schemas that a cluster has told, which never change: the consumers of all partitions ask for
- * each once. A version that is missing, or could not be had, is asked for anew.
- */
+/** Caches schema versions, which are immutable, across all partitions. Misses and failures are not cached. */
 export class SchemaVersions {
   readonly #found: Map<string, Promise<TopicSchema | undefined>> = new Map();
 
-  /** @param ask asks the cluster */
   find(
     topic: string,
     version: Uint8Array,

@@ -3,7 +3,7 @@ import type { ConnectionPool } from "../connection/connection-pool.ts";
 import type { TopicConnector } from "../session/session-types.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 
-/** Takes a connection to a host of the service URL from the pool: for questions that every broker can answer. */
+/** Returns a pooled connection to a service URL host, for requests that any broker can serve. */
 export class ServiceConnector implements TopicConnector {
   readonly #pool: Pick<ConnectionPool, "get">;
   readonly #hosts: ServiceHosts;

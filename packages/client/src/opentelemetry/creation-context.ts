@@ -18,21 +18,21 @@ const getter: TextMapGetter<Properties> = {
   keys: (properties) => Object.keys(properties),
 };
 
-/** The span in whose context a message was made, by its properties; undefined where they name none. */
+/** Extracts the creation span context from message properties, if present. */
 export function creationSpanOf(properties: Properties | undefined): SpanContext | undefined {
   if (!isObject(properties)) return undefined;
   const creation = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, properties, getter));
   return creation !== undefined && trace.isSpanContextValid(creation) ? creation : undefined;
 }
 
-/** Another context with what a message brought along; its span is that of the message if it brought one. */
+/** Extends `base` with the context propagated in the message, including its span. */
 export function withContextOf(message: Message<unknown>, base: Context): Context {
   return propagation.extract(base, message.properties, getter);
 }
 
-/** A message that takes a context along, in its properties; the same one where there is nothing to take. */
+/** Injects a context into a copy of the message. Returns the original if there is nothing to inject. */
 export function carrying<T>(message: ProducerMessage<T>, context: Context): ProducerMessage<T> {
-  // Properties that are none are for the producer to refuse.
+  // Leave invalid properties for the producer to reject.
   if (message.properties !== undefined && !isObject(message.properties)) return message;
   const carried: Record<string, string> = {};
   propagation.inject(context, carried);
@@ -40,7 +40,7 @@ export function carrying<T>(message: ProducerMessage<T>, context: Context): Prod
   return { ...message, properties: { ...message.properties, ...carried } };
 }
 
-/** Links to where messages were made, each with what there is to say of the message. */
+/** Builds a link to each message's creation span. */
 export function linksTo(messages: readonly Message<unknown>[]): Link[] {
   return messages.flatMap((message) => {
     const creation = creationSpanOf(message.properties);

@@ -5,8 +5,8 @@ import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
 
 /**
- * Metrics of the handlers that a framework calls. They run in the span of their message already; here it learns of their failure,
- * which the framework deals with and the client never hears of.
+ * Records metrics for framework handlers. Also records failures on the active message span, because the framework
+ * catches them before the client sees them.
  */
 export class HandlerTelemetry {
   readonly #scope: TelemetryScope;

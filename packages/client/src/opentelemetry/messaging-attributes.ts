@@ -3,25 +3,24 @@ import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { splitPartition } from "../partitions/partition-name.ts";
 
-/** What is done with messages: both the name and the type of the operation in the semantic conventions. */
+/** Used as both the operation name and the operation type in the semantic conventions. */
 export type Operation = "send" | "receive" | "process";
 
-/** Who does it. */
+/** The producer or consumer that performs an operation. */
 export interface Actor {
-  /** Full name of the topic, or of its partition; undefined where it is done to several topics. */
+  /** Fully qualified topic or partition name. Undefined if the operation spans several topics. */
   readonly topic: string | undefined;
   /** Name of the producer or consumer. */
   readonly clientId?: string | undefined;
-  /** Undefined for a reader: the name of its subscription says nothing. */
+  /** Undefined for readers, whose subscription names are not meaningful. */
   readonly subscription?: string | undefined;
 }
 
-/** Name of a span. */
 export function spanName(operation: Operation, { topic }: Actor): string {
   return topic === undefined ? operation : `${operation} ${splitPartition(topic).topic}`;
 }
 
-/** What spans and metrics have in common: nothing that has a value of its own for each message. */
+/** Returns the low-cardinality attributes shared by spans and metrics. */
 export function operationAttributes(operation: Operation, { topic, subscription }: Actor): Attributes {
   const destination = topic === undefined ? undefined : splitPartition(topic);
   return {
@@ -34,14 +33,12 @@ export function operationAttributes(operation: Operation, { topic, subscription 
   };
 }
 
-/** What a span says of an operation. */
 export function spanAttributes(operation: Operation, actor: Actor): Attributes {
   const { clientId } = actor;
   const attributes = operationAttributes(operation, actor);
   return clientId === undefined ? attributes : { ...attributes, "messaging.client.id": clientId };
 }
 
-/** What a span or a link says of one message. */
 export function messageAttributes(message: Message<unknown>): Attributes {
   return {
     "messaging.message.id": message.messageId.toString(),
@@ -49,7 +46,7 @@ export function messageAttributes(message: Message<unknown>): Attributes {
   };
 }
 
-/** What several messages have in common: their partition, else their topic, else nothing. */
+/** Returns the partition that all messages share, otherwise the topic they share, otherwise undefined. */
 export function commonTopic(messages: readonly Message<unknown>[]): string | undefined {
   const partitions = new Set(messages.map(({ topic }) => topic));
   const common =
@@ -57,7 +54,7 @@ export function commonTopic(messages: readonly Message<unknown>[]): string | und
   return common.size === 1 ? [...common][0] : undefined;
 }
 
-/** The kind of an error: the code of a PulsarError, else its name. */
+/** Returns a PulsarError's code, or any other error's name. */
 export function errorType(error: unknown): string {
   if (PulsarError.isPulsarError(error)) return error.code;
   return error instanceof Error ? error.name : "_OTHER";

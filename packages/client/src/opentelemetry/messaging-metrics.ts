@@ -1,13 +1,13 @@
 import type { Attributes, Counter, Histogram, Meter, UpDownCounter } from "@opentelemetry/api";
 import { type Actor, errorType, type Operation, operationAttributes } from "./messaging-attributes.ts";
 
-/** Seconds, as the semantic conventions want them. */
+/** In seconds, as the semantic conventions recommend. */
 const BOUNDARIES = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
 
-/** How an operation failed; undefined if it did not. */
+/** Undefined on success. */
 export type Failure = { readonly error?: unknown } | undefined;
 
-/** The client metrics of the semantic conventions, and those of handlers, which they do not know. */
+/** The client metrics from the semantic conventions, plus Pulsewire's own handler metrics. */
 export class MessagingMetrics {
   readonly #sent: Counter;
   readonly #consumed: Counter;
@@ -36,15 +36,15 @@ export class MessagingMetrics {
       ...duration,
     });
     this.#handlerDuration = meter.createHistogram("pulsewire.handler.duration", {
-      description: "Duration of the calls of a framework's handlers.",
+      description: "Duration of message handler calls.",
       ...duration,
     });
     this.#activeHandlers = meter.createUpDownCounter("pulsewire.handler.active", {
-      description: "Number of handlers' calls that are under way.",
+      description: "Number of handler calls in progress.",
       unit: "{call}",
     });
     this.#settled = meter.createCounter("pulsewire.handler.messages", {
-      description: "Number of messages that were handled, come again, or became dead letters.",
+      description: "Number of messages that were handled, retried or dead-lettered.",
       unit: "{message}",
     });
   }
@@ -56,34 +56,29 @@ export class MessagingMetrics {
     this.#operationDuration.record(durationMs / 1000, attributes);
   }
 
-  /** Counts messages that were handed to the application. */
+  /** Counts messages delivered to the application. */
   consumed(operation: Operation, actor: Actor, count: number): void {
     this.#consumed.add(count, operationAttributes(operation, actor));
   }
 
-  /** Takes down how long a receive took. */
   received(actor: Actor, durationMs: number, failure: Failure): void {
     this.#operationDuration.record(durationMs / 1000, withError("receive", actor, failure));
   }
 
-  /** Takes down how long the application worked on a message. */
   processed(actor: Actor, durationMs: number, failure: Failure): void {
     this.#processDuration.record(durationMs / 1000, withError("process", actor, failure));
   }
 
-  /** A call of a handler has begun. */
   handlerStarted(attributes: Attributes): void {
     this.#activeHandlers.add(1, attributes);
   }
 
-  /** It has ended. */
   handlerEnded(attributes: Attributes, durationMs: number, failure: Failure): void {
     this.#activeHandlers.add(-1, attributes);
     const type = failure === undefined ? {} : { "error.type": errorType(failure.error) };
     this.#handlerDuration.record(durationMs / 1000, { ...attributes, ...type });
   }
 
-  /** Counts a message that a framework has decided on. */
   settled(actor: Actor, outcome: string): void {
     this.#settled.add(1, { ...operationAttributes("process", actor), "pulsewire.outcome": outcome });
   }

@@ -6,7 +6,7 @@ import { type Actor, messageAttributes, spanAttributes, spanName } from "./messa
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
 
-/** A span for each message that is worked on, active meanwhile, in the trace of the `send()`. */
+/** Runs message processing in an active span that continues the sender's trace. */
 export class ProcessTelemetry {
   readonly #scope: TelemetryScope;
 
@@ -14,21 +14,17 @@ export class ProcessTelemetry {
     this.#scope = scope;
   }
 
-  /** Puts the span around the call of a listener. */
+  /** Wraps a listener call in a span. */
   readonly onListener = (published: unknown): void => {
     const listener = published as ListenerDiagnostics;
     const { topic, subscription, consumerName: clientId, message, call } = listener;
     const actor = { topic, subscription, clientId };
     this.#scope.metrics.consumed("process", actor, 1);
-    // Not the context that is active here: it is whatever the consumer was made in.
+    // The active context is the one the consumer was created in, which is unrelated to this message.
     listener.call = () => this.run(actor, message, ROOT_CONTEXT, call);
   };
 
-  /**
-   * Runs what works on a message.
-   *
-   * @param base context of the span where the message brings none
-   */
+  /** @param base the parent context if the message carries none */
   run<R>(actor: Actor, message: Message<unknown>, base: Context, action: () => R): R {
     const parent = withContextOf(message, base);
     const options = {

@@ -8,15 +8,18 @@ import { ReceiveTelemetry } from "./receive-telemetry.ts";
 import { SendTelemetry } from "./send-telemetry.ts";
 import { SCOPE_NAME, TelemetryScope } from "./telemetry-scope.ts";
 
-/** Options of a {@link PulsarInstrumentation}. */
+/** Options for {@link PulsarInstrumentation}. */
 export interface PulsarInstrumentationConfig {
-  /** Default true: begins when it is made. With false, when it is registered or {@link PulsarInstrumentation.enable} is called. */
+  /**
+   * Whether to start on construction. Default true. Otherwise it starts when registered or on {@link
+   * PulsarInstrumentation.enable}.
+   */
   enabled?: boolean;
 }
 
 /**
- * Spans and metrics of all clients of this process, by OpenTelemetry's semantic conventions for messaging. Goes into the
- * `instrumentations` of an SDK like any other; used by itself it goes to the global providers.
+ * Records spans and metrics for every client in the process, following OpenTelemetry's messaging conventions. Add it to
+ * an SDK's `instrumentations`, or use it standalone with the global providers.
  */
 export class PulsarInstrumentation {
   readonly instrumentationName: string = SCOPE_NAME;
@@ -45,14 +48,14 @@ export class PulsarInstrumentation {
     if (this.#config.enabled === true) this.enable();
   }
 
-  /** Begins. Harmless when it has begun. */
+  /** Starts recording. Idempotent. */
   enable(): void {
     if (this.#isEnabled) return;
     this.#isEnabled = true;
     for (const [channel, listener] of this.#subscriptions) subscribe(channel, listener);
   }
 
-  /** Ends: from then on the clients pay nothing for it. */
+  /** Stops recording and removes all instrumentation overhead. */
   disable(): void {
     this.#isEnabled = false;
     for (const [channel, listener] of this.#subscriptions) unsubscribe(channel, listener);
@@ -75,10 +78,10 @@ export class PulsarInstrumentation {
   }
 
   /**
-   * Works on a message that was received, in a span of its own that belongs to the trace of the `send()` and is active
-   * meanwhile. Calls of a `messageListener` have such a span by themselves.
+   * Runs `action` in an active `process` span that continues the sender's trace. A `messageListener` gets this span
+   * automatically.
    *
-   * @returns what the action gives; the span ends with its promise
+   * @returns the action's result. If it is a promise, the span ends when it settles.
    */
   process<R>(message: Message<unknown>, action: () => R): R {
     if (!this.#isEnabled) return action();

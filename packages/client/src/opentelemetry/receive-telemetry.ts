@@ -14,8 +14,8 @@ interface OpenReceive {
 }
 
 /**
- * A span for each receive that gave messages, with a link to where each was made. Readers and table views are counted, but
- * have no spans: they read what is there again and again.
+ * Records a span for each receive that returns messages, linked to their creation spans. Readers and table views get
+ * metrics but no spans, because they replay the same messages.
  */
 export class ReceiveTelemetry {
   readonly #scope: TelemetryScope;
@@ -26,7 +26,7 @@ export class ReceiveTelemetry {
     this.#scope = scope;
   }
 
-  /** Who has received a message; undefined for one that came before the instrumentation, or to a listener. */
+  /** Returns undefined if the message went to a listener or arrived before instrumentation started. */
   receiverOf(message: Message<unknown>): Actor | undefined {
     return this.#receivers.get(message);
   }
@@ -76,7 +76,7 @@ export class ReceiveTelemetry {
   }
 }
 
-/** Whether a receive without messages has failed: not by its timeout or signal, nor by the close. */
+/** Timeouts, aborts and closing the consumer do not count as failures. */
 function isFailure(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && error.code !== "TIMEOUT" && error.code !== "ALREADY_CLOSED";
 }

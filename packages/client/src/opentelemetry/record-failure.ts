@@ -1,7 +1,6 @@
 import { type Span, SpanStatusCode } from "@opentelemetry/api";
 import { errorType } from "./messaging-attributes.ts";
 
-/** Takes down in a span why its operation failed. */
 export function recordFailure(span: Span, error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   span.recordException(error instanceof Error ? error : message);

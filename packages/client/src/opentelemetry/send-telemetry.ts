@@ -11,8 +11,8 @@ interface OpenSend {
 }
 
 /**
- * A span for each `send()`, whose context the message takes along. A message that brings one already, as a copy of a
- * received one does, keeps it, and the span links to it.
+ * Records a span for each `send()` and propagates its context in the message. A message that already has a context,
+ * such as a forwarded one, keeps it, and the span links to it.
  */
 export class SendTelemetry {
   readonly #scope: TelemetryScope;

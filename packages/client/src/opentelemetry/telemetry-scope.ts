@@ -2,10 +2,10 @@ import { type MeterProvider, metrics, type Tracer, type TracerProvider, trace } 
 import { PACKAGE_VERSION } from "../connection/client-version.ts";
 import { MessagingMetrics } from "./messaging-metrics.ts";
 
-/** Name under which spans and metrics of this package are found. */
+/** The instrumentation scope name. */
 export const SCOPE_NAME = "@pulsewire/client";
 
-/** Where spans and metrics go: to the providers that were given, else to the global ones. */
+/** Supplies the tracer and metrics from the configured providers, falling back to the global ones. */
 export class TelemetryScope {
   #tracerProvider: TracerProvider | undefined;
   #meterProvider: MeterProvider | undefined;
@@ -22,7 +22,7 @@ export class TelemetryScope {
     this.#metrics = undefined;
   }
 
-  /** Taken when it is first needed: the global providers may be set after the instrumentation was made. */
+  /** Resolved lazily because the global providers may be registered after the instrumentation is created. */
   get tracer(): Tracer {
     this.#tracer ??= (this.#tracerProvider ?? trace.getTracerProvider()).getTracer(SCOPE_NAME, PACKAGE_VERSION);
     return this.#tracer;

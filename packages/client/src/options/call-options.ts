@@ -1,8 +1,8 @@
-/** Something that may be given up. */
+/** Options for a cancellable call. */
 export interface CallOptions {
   /**
-   * Gives up when aborted: the call rejects with the signal's reason. What makes something leaves nothing behind; what a
-   * broker was asked for already, e.g. a seek, it may still do.
+   * Aborts the call, which rejects with the signal's reason. Partly created resources are cleaned up, but a request
+   * that was already sent, such as a seek, may still take effect.
    */
   readonly signal?: AbortSignal | undefined;
 }

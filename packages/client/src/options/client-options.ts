@@ -8,84 +8,87 @@ import { adaptPino } from "../util/pino-logger.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "./tls-options.ts";
 
-/** Where a client goes: a service URL, or a provider of it. */
+/** Selects the cluster with either a service URL or a provider. */
 export type ClientServiceOptions =
   | {
       /**
-       * `pulsar://host:6650`, or `pulsar+ssl://` for TLS; `http://host:8080` or `https://` to look topics up by the web
-       * service. Several hosts with commas. Ports default to 6650, 6651, 8080 and 8443.
+       * `pulsar://host:6650`, or `pulsar+ssl://` for TLS. Use `http://host:8080` or `https://` for HTTP lookups.
+       * Separate multiple hosts with commas. The default ports are 6650, 6651, 8080 and 8443 respectively.
        */
       readonly serviceUrl: string;
       readonly serviceUrlProvider?: undefined;
     }
   | {
-      /** Gives the service URL and follows its changes: AutoClusterFailover, ControlledClusterFailover, or your own. */
+      /** Supplies a service URL that can change: AutoClusterFailover, ControlledClusterFailover or your own. */
       readonly serviceUrlProvider: ServiceUrlProvider;
       readonly serviceUrl?: undefined;
     };
 
-/** Options of a client. Durations are milliseconds. */
+/** Client options. Durations are in milliseconds. */
 export type ClientOptions = ClientSettings & ClientServiceOptions;
 
-/** Options of a client wherever it goes. */
+/** Client options other than the service URL. */
 export interface ClientSettings {
-  /** Credentials. Default none. */
+  /** Credentials. None by default. */
   readonly authentication?: Authentication | undefined;
-  /** TLS settings, for a `pulsar+ssl://` or `https://` URL. Default: Node's certificates, host name verified. */
+  /** TLS settings for a `pulsar+ssl://` or `https://` URL. By default, trusts Node's CAs and verifies the host name. */
   readonly tls?: TlsOptions | undefined;
-  /** For requests such as creating a producer, subscribing, seeking. Default 30 000, at least 1. */
+  /** Timeout for operations such as creating a producer, subscribing and seeking. Default 30,000, minimum 1. */
   readonly operationTimeoutMs?: number | undefined;
-  /** For a lookup, its redirects included. Default operationTimeoutMs, at least 1. */
+  /** Timeout for a lookup, including redirects. Defaults to `operationTimeoutMs`, minimum 1. */
   readonly lookupTimeoutMs?: number | undefined;
-  /** For opening a socket and the handshake together. Default 10 000, at least 1. */
+  /** Timeout for connecting, including the handshake. Default 10,000, minimum 1. */
   readonly connectionTimeoutMs?: number | undefined;
-  /** Between PINGs; a peer silent for another such interval is given up. Default 30 000, at least 1. */
+  /**
+   * Interval between PINGs. The connection closes if the peer is silent for one more interval. Default 30,000, minimum
+   * 1.
+   */
   readonly keepAliveIntervalMs?: number | undefined;
-  /** Redirects that a lookup follows. Default 20, at least 0. */
+  /** Maximum redirects per lookup. Default 20, minimum 0. */
   readonly maxLookupRedirects?: number | undefined;
-  /** Lookups in flight at a time, the rest wait in line. Default 5000, at least 1. */
+  /** Maximum concurrent lookups. The rest are queued. Default 5000, minimum 1. */
   readonly concurrentLookupRequests?: number | undefined;
   /**
-   * Lookups in flight and in line together; what is above rejects with TooManyRequestsError, and is retried by what
-   * reconnects. Default 50 000, at least concurrentLookupRequests.
+   * Maximum lookups in flight or queued. Further lookups reject with TooManyRequestsError, which reconnecting producers
+   * and consumers retry. Default 50,000, minimum `concurrentLookupRequests`.
    */
   readonly maxLookupRequests?: number | undefined;
-  /** Told to the broker with each binary lookup, for load managers of its operator. Default none. */
+  /** Properties sent with each binary lookup, for custom load managers. None by default. */
   readonly lookupProperties?: Readonly<Record<string, string>> | undefined;
   /**
-   * Answers TooManyRequests within a minute after which a connection is closed and made anew, perhaps to another host.
-   * Default 50, at least 1.
+   * Number of TooManyRequests responses in one minute that triggers a reconnect, possibly to another host. Default 50,
+   * minimum 1.
    */
   readonly maxNumberOfRejectedRequestPerConnection?: number | undefined;
-  /** Connections to each broker. Default 1, at least 1. */
+  /** Number of connections to each broker. Default 1, minimum 1. */
   readonly connectionsPerBroker?: number | undefined;
-  /** After which a connection that nobody uses is closed; 0 for never. Default 60 000, at least 0. */
+  /** Closes a connection that has been unused for this long. Default 60,000; 0 disables it. */
   readonly connectionMaxIdleMs?: number | undefined;
-  /** Told to the broker as part of the client version, as its statistics show it. Default none, at most 64 characters. */
+  /** Appended to the client version shown in broker statistics. At most 64 characters. None by default. */
   readonly description?: string | undefined;
-  /** Advertised listener of the brokers to connect to. Default the broker's own choice. */
+  /** The advertised listener to connect to. By default the broker chooses. */
   readonly listenerName?: string | undefined;
-  /** Where log lines go: `console`, a logger of pino, or anything like them. Default nowhere. */
+  /** `console`, a pino logger or any compatible object. Logging is off by default. */
   readonly logger?: Logger | undefined;
   /**
-   * Delays between attempts to reconnect: the first, the one that none exceeds, and the one that none exceeds while no
-   * broker can be reached. Default 100, 60 000 and 2000. Also a policy of your own, and a bound of the attempts.
+   * Reconnect backoff. Defaults: `initialMs` 100, `maxMs` 60,000 and `unreachableMaxMs` 2000 (the cap while no broker
+   * is reachable). Also accepts a custom `policy` and `maxReconnects`.
    */
   readonly backoff?: Partial<BackoffOptions> | undefined;
   /**
-   * Milliseconds between `statistics` events and log lines, one for each producer, consumer and reader, after each of which
-   * their intervals begin anew; 0 for none. Default 0, at least 0.
+   * How often to emit and log `statistics` for each producer, consumer and reader. Each report resets the interval
+   * counters. Default 0 (disabled).
    */
   readonly statsIntervalMs?: number | undefined;
-  /** Bytes that the producers of the client may hold for sending, all together; 0 for no bound. Default 64 MiB. */
+  /** Maximum bytes of pending messages across all producers. Default 64 MiB; 0 means unlimited. */
   readonly memoryLimitBytes?: number | undefined;
 }
 
-/** The options of a client with every default filled in. */
+/** Client options with defaults applied. */
 export interface ResolvedClientOptions {
-  /** Where to begin, with which credentials. */
+  /** The initial cluster and its credentials. */
   readonly target: ServiceTarget;
-  /** Credentials for services that come without their own. */
+  /** Used for clusters that have no credentials of their own. */
   readonly defaults: Pick<ServiceTarget, "tls" | "authentication">;
   readonly serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly operationTimeoutMs: number;
@@ -107,10 +110,10 @@ export interface ResolvedClientOptions {
   readonly memoryLimitBytes: number;
 }
 
-// A timer of Node cannot wait longer; longer ones would fire at once.
+// Node fires a timer immediately if its delay exceeds this.
 const LONGEST_MS = 2 ** 31 - 1;
 
-/** Fills in defaults. @throws InvalidConfigurationError that lists every option that cannot be used */
+/** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveClientOptions(given: ClientOptions): ResolvedClientOptions {
   const options = new OptionReader("client options", given);
   const durationMs = (name: string, byDefault: number): number =>
@@ -148,7 +151,7 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
     }),
     connectionsPerBroker: options.integer("connectionsPerBroker", { default: 1, min: 1 }),
     connectionMaxIdleMs: options.integer("connectionMaxIdleMs", { default: 60_000, min: 0, max: LONGEST_MS }),
-    description: options.value("description", undefined, isDescription, "a text of 1 to 64 characters"),
+    description: options.value("description", undefined, isDescription, "a string of 1 to 64 characters"),
     listenerName: options.text("listenerName"),
     logger: readLogger(options),
     backoff: readBackoff(options),
@@ -159,7 +162,7 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
   return Object.freeze(resolved);
 }
 
-// Stands for what could not be read, so that reading goes on.
+// Stands in for an invalid URL so that validation can continue.
 const NOWHERE = { scheme: "pulsar", hosts: [], usesTls: false } as const;
 
 function readTarget(
@@ -169,8 +172,8 @@ function readTarget(
 ): ServiceTarget {
   const nowhere = { ...NOWHERE, ...defaults };
   if (options.has("serviceUrlProvider")) {
-    const given = options.value("serviceUrl", undefined, isText, "left out, since serviceUrlProvider gives it");
-    if (given !== undefined) options.problem("serviceUrl", given, "left out, since serviceUrlProvider gives it");
+    const given = options.value("serviceUrl", undefined, isText, "omitted when serviceUrlProvider is set");
+    if (given !== undefined) options.problem("serviceUrl", given, "omitted when serviceUrlProvider is set");
     return provider === undefined ? nowhere : toServiceTarget(provider.current, defaults);
   }
   const serviceUrl = options.required("serviceUrl", undefined, isText, SERVICE_URL_FORM);
@@ -178,10 +181,14 @@ function readTarget(
   try {
     const target = { ...parseServiceUrl(serviceUrl), ...defaults };
     if (options.has("tls") && !target.usesTls) {
-      options.problem("tls", {}, "left out, unless serviceUrl begins with pulsar+ssl:// or https://");
+      options.problem("tls", {}, "omitted unless serviceUrl starts with pulsar+ssl:// or https://");
     }
     if (defaults.authentication.methodName === "tls" && !target.usesTls) {
-      options.problem("authentication", {}, "another, unless serviceUrl begins with pulsar+ssl:// or https://");
+      options.problem(
+        "authentication",
+        {},
+        "a method other than TLS unless serviceUrl starts with pulsar+ssl:// or https://",
+      );
     }
     return target;
   } catch {

@@ -1,28 +1,27 @@
 import { OptionReader } from "./option-reader.ts";
 
-/** How a client is closed. */
+/** Options for closing a client. */
 export interface CloseClientOptions {
   /**
-   * Lets producers publish what they hold and wait for the receipts, and consumers send their acknowledgements. Default
-   * true. With false everything pending rejects with AlreadyClosedError and the connections are cut at once.
+   * Whether to wait for pending sends and flush acknowledgements. Default true. If false, pending operations reject
+   * with AlreadyClosedError and connections close immediately.
    */
   readonly drain?: boolean | undefined;
-  /** Milliseconds after which the close goes on without draining. Default none: each send has its own timeout. At least 0. */
+  /** Stops draining after this many milliseconds, minimum 0. By default only each send's own timeout applies. */
   readonly timeoutMs?: number | undefined;
-  /** Goes on without draining when aborted, as after `timeoutMs`. */
+  /** Stops draining when aborted, like `timeoutMs`. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The options of a close with every default filled in. */
 export interface ResolvedCloseOptions {
   readonly drain: boolean;
   readonly timeoutMs: number | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
-/** Fills in defaults. @throws InvalidConfigurationError that lists every option that cannot be used */
+/** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveCloseOptions(given: CloseClientOptions): ResolvedCloseOptions {
-  const options = new OptionReader("options of close", given);
+  const options = new OptionReader("close options", given);
   const drain = options.boolean("drain", true);
   const timeoutMs = options.integer("timeoutMs", { default: 0, min: 0, max: 2 ** 31 - 1 });
   const signal = options.value("signal", undefined, isSignal, "an AbortSignal");

@@ -1,22 +1,20 @@
-import { InvalidConfigurationError, type OptionProblem } from "../errors.ts";
+import { InvalidConfigurationError, type OptionProblem, UNKNOWN_OPTION } from "../errors.ts";
 
-/** Limits and default of a number. */
 export interface NumberRule {
   readonly default: number;
-  /** Smallest value accepted. */
   readonly min: number;
-  /** Largest value accepted; 2^53 - 1 if absent. */
+  /** Inclusive. Defaults to 2^53 - 1. */
   readonly max?: number;
 }
 
 const LONGEST_SHOWN = 60;
-// Options whose text no message may show, misspelt and unknown ones included. With a user's name some give the password.
+// Values of matching options are redacted, even for unknown options. Users sometimes put a password in userId.
 const SECRET = /auth|token|passw|passphrase|secret|credential|private|userid/i;
 
 /**
- * Reads the options of one factory by name, with defaults, and collects everything that is wrong with them. Each reader
- * method returns a usable value whatever was given, so that reading goes on; {@link OptionReader.finish} then throws one
- * InvalidConfigurationError that lists all problems. Options nobody read are problems too: they are likely misspelt.
+ * Validates options and applies defaults. Each method records any problem and still returns a usable value, so that
+ * {@link OptionReader.finish} can report all problems in one error. Options that were never read are reported as
+ * unknown.
  */
 export class OptionReader {
   readonly #subject: string;
@@ -26,8 +24,8 @@ export class OptionReader {
   readonly #problems: OptionProblem[];
 
   /**
-   * @param subject what the options are of, for the message: `client options`
-   * @param options as given by the user; anything
+   * @param subject names the options in the error message, e.g. `client options`
+   * @param options unvalidated user input
    */
   constructor(
     subject: string,
@@ -49,52 +47,49 @@ export class OptionReader {
     }
   }
 
-  /** An integer within the rule. */
   integer(name: string, rule: NumberRule): number {
     const max = rule.max ?? Number.MAX_SAFE_INTEGER;
     const expected =
-      rule.max === undefined ? `an integer from ${rule.min}` : `an integer from ${rule.min} to ${rule.max}`;
+      rule.max === undefined ? `an integer of at least ${rule.min}` : `an integer from ${rule.min} to ${rule.max}`;
     const isValid = (value: unknown): value is number =>
       Number.isSafeInteger(value) && (value as number) >= rule.min && (value as number) <= max;
     return this.value(name, rule.default, isValid, expected);
   }
 
-  /** An integer within the rule that must be there; the rule's default only keeps the reading going. */
+  /** The rule's default is only a placeholder that lets validation continue. */
   requiredInteger(name: string, rule: NumberRule): number {
     const value = this.integer(name, rule);
-    if (!this.has(name)) this.problem(name, undefined, `an integer from ${rule.min}`);
+    if (!this.has(name)) this.problem(name, undefined, `an integer of at least ${rule.min}`);
     return value;
   }
 
-  /** True or false. */
   boolean(name: string, fallback: boolean): boolean {
     return this.value(name, fallback, (value): value is boolean => typeof value === "boolean", "true or false");
   }
 
-  /** Text with at least one character; undefined when absent. */
+  /** Reads an optional non-empty string. */
   text(name: string): string | undefined {
-    return this.value(name, undefined, isText, "a text of at least one character");
+    return this.value(name, undefined, isText, "a non-empty string");
   }
 
-  /** Text with at least one character that must be there. */
+  /** Reads a required non-empty string. */
   requiredText(name: string): string {
-    return this.required(name, "", isText, "a text of at least one character");
+    return this.required(name, "", isText, "a non-empty string");
   }
 
-  /** One of a list of words. */
   oneOf<T extends string>(name: string, words: readonly T[], fallback: T): T {
     const isWord = (value: unknown): value is T => words.includes(value as T);
     return this.value(name, fallback, isWord, words.map((word) => JSON.stringify(word)).join(" or "));
   }
 
-  /** Texts by name, copied and frozen; empty when absent. */
+  /** Returns a frozen copy of a string record, empty by default. */
   properties(name: string): Readonly<Record<string, string>> {
     const isProperties = (value: unknown): value is Readonly<Record<string, string>> =>
       isPlainRecord(value) && Object.values(value).every((text) => typeof text === "string");
-    return Object.freeze({ ...this.value(name, {}, isProperties, "an object whose values are texts") });
+    return Object.freeze({ ...this.value(name, {}, isProperties, "an object with string values") });
   }
 
-  /** Anything that a guard accepts; the fallback when absent. */
+  /** Reads an optional value checked by a type guard. */
   value<T, F>(name: string, fallback: F, isValid: (value: unknown) => value is T, expected: string): T | F {
     const value = this.#take(name);
     if (value === undefined) return fallback;
@@ -103,7 +98,7 @@ export class OptionReader {
     return fallback;
   }
 
-  /** Anything that a guard accepts and that must be there. The fallback only keeps the reading going. */
+  /** Reads a required value. The fallback is only a placeholder that lets validation continue. */
   required<T>(name: string, fallback: T, isValid: (value: unknown) => value is T, expected: string): T {
     const value = this.#take(name);
     if (isValid(value)) return value;
@@ -111,33 +106,32 @@ export class OptionReader {
     return fallback;
   }
 
-  /** Options inside an option: their names get this one's before them. Empty when absent. */
+  /** Returns a reader for a nested object, which defaults to empty. Its problems use dotted names. */
   nested(name: string): OptionReader {
     const parent = { prefix: `${this.#prefix}${name}.`, problems: this.#problems };
     return new OptionReader(this.#subject, this.#take(name) ?? {}, parent);
   }
 
-  /** Whether the option was given. */
   has(name: string): boolean {
     return this.#options[name] !== undefined;
   }
 
-  /** Adds a problem, e.g. of options that do not go together. */
+  /** Records a problem, such as conflicting options. */
   problem(name: string, given: unknown, expected: string): void {
     const isSecret = typeof given === "string" && SECRET.test(name);
-    const shown = isSecret ? `a text of ${given.length} characters` : show(given);
+    const shown = isSecret ? `a string of ${given.length} characters` : show(given);
     this.#problems.push({ option: `${this.#prefix}${name}`, given: shown, expected });
   }
 
   /**
-   * To be called after the last option; for nested options too, before the outermost.
+   * Call after reading the last option, on nested readers first.
    *
-   * @throws InvalidConfigurationError when anything was wrong, from the outermost reader only
+   * @throws InvalidConfigurationError if there are problems (outermost reader only)
    */
   finish(): void {
     for (const name of Object.keys(this.#options)) {
       if (!this.#read.has(name) && this.#options[name] !== undefined) {
-        this.problem(name, this.#options[name], "left out, there is no such option");
+        this.problem(name, this.#options[name], UNKNOWN_OPTION);
       }
     }
     if (this.#prefix === "" && this.#problems.length > 0) {
@@ -159,12 +153,12 @@ function isText(value: unknown): value is string {
   return typeof value === "string" && value !== "";
 }
 
-/** A value as text for a message, without ever throwing and without its secrets: only scalars are shown whole. */
+/** Formats a value for an error message. Never throws, and prints only scalars to avoid leaking secrets. */
 function show(value: unknown): string {
   switch (typeof value) {
     case "string": {
-      if (value.includes("-----BEGIN ")) return "a text in PEM form";
-      // What stands before an @ in an address may be a password.
+      if (value.includes("-----BEGIN ")) return "a PEM string";
+      // The userinfo of a URL may contain a password.
       const shown = value.replace(/\/\/[^/]*@/g, "//***@");
       return JSON.stringify(shown.length > LONGEST_SHOWN ? `${shown.slice(0, LONGEST_SHOWN)}…` : shown);
     }
@@ -180,6 +174,6 @@ function show(value: unknown): string {
       return "a symbol";
     case "object":
       if (value === null) return "null";
-      return Array.isArray(value) ? `an array of ${value.length}` : "an object";
+      return Array.isArray(value) ? `an array of length ${value.length}` : "an object";
   }
 }

@@ -3,42 +3,38 @@ import { isPemSource, type PemSource } from "../tls/pem-source.ts";
 import type { OptionReader } from "./option-reader.ts";
 
 /**
- * TLS as a client may want it, for `pulsar+ssl://` and `https://`. Certificates and keys may be given as PEM text or bytes,
- * as the path of a file, or by a function; all of them are looked at again for each new connection, so that renewed ones are
- * used without a restart.
+ * TLS options for `pulsar+ssl://` and `https://`. Certificates and keys may be PEM strings or bytes, file paths or
+ * functions. They are reloaded for each new connection, so renewing them needs no restart.
  */
 export interface TlsOptions {
-  /** Authorities that are trusted instead of those on Node's own list. */
+  /** Trusted certificate authorities. Replaces Node's defaults. */
   readonly ca?: PemSource | readonly PemSource[] | undefined;
-  /** Own certificate chain, for mutual TLS. TlsAuthentication has it too, and makes it the client's credential. */
+  /** Client certificate chain for mutual TLS. Use TlsAuthentication to also authenticate with it. */
   readonly cert?: PemSource | undefined;
-  /** Private key of {@link TlsOptions.cert}. */
+  /** Private key for {@link TlsOptions.cert}. */
   readonly key?: PemSource | undefined;
-  /** Passphrase of the key. */
+  /** Passphrase for the private key. */
   readonly passphrase?: string | undefined;
-  /** Oldest version that is spoken. Default `TLSv1.2`. */
+  /** Minimum TLS version. Default `TLSv1.2`. */
   readonly minVersion?: SecureVersion | undefined;
-  /** Newest version that is spoken. Default `TLSv1.3`. */
+  /** Maximum TLS version. Default `TLSv1.3`. */
   readonly maxVersion?: SecureVersion | undefined;
-  /** Cipher suites as OpenSSL lists them, with colons. Default Node's. */
+  /** Colon-separated OpenSSL cipher list. Defaults to Node's. */
   readonly ciphers?: string | undefined;
-  /** A ready-made context in place of all of the above, and of the certificate of TlsAuthentication. */
+  /** A prebuilt context. Overrides the options above and the TlsAuthentication certificate. */
   readonly secureContext?: SecureContext | undefined;
-  /** Name asked for (SNI) and checked, in place of the host that is connected to. */
+  /** Overrides the host name used for SNI and certificate verification. */
   readonly servername?: string | undefined;
-  /** Whether the broker's certificate must name the host that is connected to. Default true. */
+  /** Whether the broker's certificate must match the host name. Default true. */
   readonly hostnameVerification?: boolean | undefined;
-  /**
-   * Accepts any certificate whatsoever, so that anybody on the way can read and change everything. Default false; each
-   * client that has it logs a warning.
-   */
+  /** Disables certificate verification, which allows man-in-the-middle attacks. Logs a warning. Default false. */
   readonly allowInsecureConnection?: boolean | undefined;
 }
 
 const VERSIONS: readonly SecureVersion[] = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"];
-const PEM = "PEM text or bytes, the path of a file, or a function";
+const PEM = "a PEM string or bytes, a file path, or a function";
 
-/** Fills in defaults; what is wrong goes to the reader. */
+/** Applies defaults and records problems on the reader. */
 export function readTlsOptions(tls: OptionReader): TlsOptions {
   const minVersion = tls.oneOf("minVersion", VERSIONS, "TLSv1.2");
   const resolved: TlsOptions = {
@@ -49,17 +45,17 @@ export function readTlsOptions(tls: OptionReader): TlsOptions {
     minVersion,
     maxVersion: tls.oneOf("maxVersion", VERSIONS, "TLSv1.3"),
     ciphers: tls.text("ciphers"),
-    secureContext: tls.value("secureContext", undefined, isSecureContext, "a SecureContext of node:tls"),
+    secureContext: tls.value("secureContext", undefined, isSecureContext, "a SecureContext from node:tls"),
     servername: tls.text("servername"),
     hostnameVerification: tls.boolean("hostnameVerification", true),
     allowInsecureConnection: tls.boolean("allowInsecureConnection", false),
   };
   if ((resolved.cert === undefined) !== (resolved.key === undefined)) {
     const missing = resolved.cert === undefined ? "cert" : "key";
-    tls.problem(missing, undefined, "given together with the other of cert and key");
+    tls.problem(missing, undefined, "set, because cert and key are required together");
   }
   if (VERSIONS.indexOf(resolved.maxVersion ?? "TLSv1.3") < VERSIONS.indexOf(minVersion)) {
-    tls.problem("maxVersion", resolved.maxVersion, `${minVersion} or newer, as minVersion says`);
+    tls.problem("maxVersion", resolved.maxVersion, `at least minVersion (${minVersion})`);
   }
   tls.finish();
   return Object.freeze(resolved);

@@ -1,20 +1,19 @@
 import type { ClientContext } from "../client-context.ts";
 import type { Timer } from "../util/clock.ts";
 
-/** What to look for, and what to do then. */
 export interface PartitionUpdatesOptions {
   readonly topic: string;
   readonly intervalMs: number;
   readonly context: Pick<ClientContext, "lookup" | "clock" | "logger">;
-  /** How many partitions are in use already. */
+  /** Returns the number of partitions in use. */
   readonly known: () => number;
-  /** Takes the new ones into use. A rejection is logged, and the next interval tries again. */
+  /** Attaches the new partitions. A rejection is logged and retried at the next interval. */
   readonly onMore: (count: number, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * Asks now and then whether a topic has more partitions. A topic that has fewer, or is gone, changes nothing: partitions
- * never become fewer, and asking must not create what somebody has deleted.
+ * Polls a topic for new partitions. A lower count or missing topic is ignored, because partition counts never shrink.
+ * Polling never recreates a deleted topic.
  */
 export class PartitionUpdates {
   readonly #options: PartitionUpdatesOptions;
@@ -26,7 +25,7 @@ export class PartitionUpdates {
     this.#options = options;
   }
 
-  /** Begins to ask, first after one interval. */
+  /** Schedules the first poll for one interval from now. */
   start(): void {
     const { context, intervalMs } = this.#options;
     if (this.#abort.signal.aborted) return;
@@ -35,7 +34,7 @@ export class PartitionUpdates {
     }, intervalMs);
   }
 
-  /** Stops for good; resolves when what was under way is given up. */
+  /** Stops permanently. Resolves once any in-flight poll has ended. */
   stop(): Promise<void> {
     this.#abort.abort();
     this.#options.context.clock.clearTimeout(this.#timer);
@@ -49,7 +48,7 @@ export class PartitionUpdates {
       const count = await context.lookup.partitions(topic, { signal, autoCreate: false });
       if (count > known() && !signal.aborted) await onMore(count, signal);
     } catch (error) {
-      if (!signal.aborted) context.logger.warn("the partitions could not be updated", { topic, error });
+      if (!signal.aborted) context.logger.warn("failed to update partitions", { topic, error });
     }
   }
 }

@@ -3,41 +3,39 @@ import type { ClientContext } from "../client-context.ts";
 import { InvalidTopicNameError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 
-/** What holds messages: a partition of a topic, or a topic that has none. */
+/** A partition or a non-partitioned topic. */
 export interface TopicPartition {
-  /** Full name. */
+  /** Fully qualified name. */
   readonly topic: string;
-  /** -1 for a topic without partitions. */
+  /** -1 for a non-partitioned topic. */
   readonly partitionIndex: number;
 }
 
-/** A topic with what is to be consumed of it. */
 export interface TopicPartitions {
-  /** Full name of the topic. */
+  /** Fully qualified name. */
   readonly topic: string;
   readonly partitions: readonly TopicPartition[];
-  /** How many partitions the topic has, 0 for none. */
+  /** 0 for a non-partitioned topic. */
   readonly count: number;
 }
 
-/** How partitions are asked for. */
 export interface FindOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Default true: a missing topic is created if the broker's settings allow that. */
+  /** Whether the broker may auto-create a missing topic. Default true. */
   readonly autoCreate?: boolean | undefined;
 }
 
-/** Reads the name of a topic. @throws InvalidTopicNameError */
+/** @throws InvalidTopicNameError */
 export function parseTopic(topic: string): TopicName {
   try {
     return TopicName.parse(topic);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidTopicNameError(`${JSON.stringify(topic)} is no topic name: ${reason}`, { topic, cause });
+    throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${reason}`, { topic, cause });
   }
 }
 
-/** Asks how many partitions a topic has, 0 for none; errors that may pass are retried until the operation timeout. */
+/** Returns the partition count, or 0 if not partitioned. Retries transient errors until the operation timeout. */
 export function countPartitions(
   topic: string,
   context: Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs">,
@@ -48,7 +46,7 @@ export function countPartitions(
   return retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal });
 }
 
-/** Finds all partitions of a topic, like {@link countPartitions}. */
+/** Lists a topic's partitions. Retries like {@link countPartitions}. */
 export async function findPartitions(
   name: TopicName,
   context: Parameters<typeof countPartitions>[1],
@@ -58,7 +56,7 @@ export async function findPartitions(
   return { topic: name.toString(), partitions: partitionsOf(name, count), count };
 }
 
-/** The partitions of a topic from an index on, or the topic itself where it has none. */
+/** Lists the partitions starting at `from`, or the topic itself if it is not partitioned. */
 export function partitionsOf(name: TopicName, count: number, from = 0): TopicPartition[] {
   if (count === 0) return [{ topic: name.toString(), partitionIndex: name.partitionIndex }];
   return Array.from({ length: count - from }, (_, offset) => ({

@@ -1,9 +1,9 @@
-/** Names and values of a series; one that is undefined or empty is left out. */
+/** The labels of a series. Undefined and empty values are omitted. */
 export type MetricLabels = Readonly<Record<string, string | undefined>>;
 
 /** One value of a series. */
 export interface MetricSample {
-  /** What follows the name of the metric, for the parts of a histogram or summary. */
+  /** Appended to the metric name for histogram and summary samples. */
   readonly suffix?: "_bucket" | "_sum" | "_count" | undefined;
   readonly labels: MetricLabels;
   readonly value: number;
@@ -11,23 +11,23 @@ export interface MetricSample {
 
 /** One metric with its series. */
 export interface Metric {
-  /** Must be a metric name as Prometheus has them. */
+  /** A valid Prometheus metric name. */
   readonly name: string;
   readonly help: string;
   readonly type: "counter" | "gauge" | "summary" | "histogram";
   readonly samples: readonly MetricSample[];
 }
 
-/** Whatever has metrics of its own, e.g. the server of `@pulsewire/nestjs`. */
+/** A provider of additional metrics, such as the `@pulsewire/nestjs` server. */
 export interface MetricSource {
-  /** All of them as they are now. */
+  /** Returns the current metrics. */
   metrics(): readonly Metric[];
 }
 
-/** Media type of the text that {@link expose} makes. */
+/** Media type of the output of {@link expose}. */
 export const CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-/** Each metric once, with the samples of all that have its name. */
+/** Combines the samples of metrics that share a name. */
 export function merge(metrics: readonly Metric[]): readonly Metric[] {
   const merged = new Map<string, Metric>();
   for (const metric of metrics) {
@@ -38,7 +38,7 @@ export function merge(metrics: readonly Metric[]): readonly Metric[] {
   return [...merged.values()];
 }
 
-/** Metrics in Prometheus' text format 0.0.4. */
+/** Formats metrics in the Prometheus text format 0.0.4. */
 export function expose(metrics: readonly Metric[]): string {
   return metrics.map(toText).join("");
 }

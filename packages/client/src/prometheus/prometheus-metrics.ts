@@ -5,27 +5,27 @@ import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import { CONTENT_TYPE, expose, type Metric, type MetricLabels, type MetricSource, merge } from "./exposition.ts";
 import { type Counts, RunningTotals } from "./running-totals.ts";
 
-/** Name and meaning of each counter. Stable: new releases may add to them, never change one. */
+/** Help text by counter name. Releases may add counters but never rename or redefine one. */
 const COUNTERS = {
-  pulsar_client_producer_messages_sent_total: "Messages whose receipt came.",
-  pulsar_client_producer_bytes_sent_total: "Bytes of their payloads, keys and properties before compression.",
-  pulsar_client_producer_send_errors_total: "Messages whose send was rejected after they were let in.",
-  pulsar_client_producer_receipts_total: "Receipts: one for each batch, chunk, or message by itself.",
-  pulsar_client_consumer_messages_received_total: "Messages that the application took.",
-  pulsar_client_consumer_bytes_received_total: "Bytes of their payloads.",
-  pulsar_client_consumer_acks_total: "Message ids in acknowledgements sent.",
-  pulsar_client_consumer_ack_errors_total: "Message ids in acknowledgements refused or not answered.",
-  pulsar_client_consumer_redeliveries_requested_total: "Entries asked for again.",
-  pulsar_client_connections_opened_total: "Connections that passed their handshake.",
-  pulsar_client_connections_closed_total: "Connections that have ended.",
+  pulsar_client_producer_messages_sent_total: "Messages confirmed by the broker.",
+  pulsar_client_producer_bytes_sent_total: "Payload, key and property bytes sent, before compression.",
+  pulsar_client_producer_send_errors_total: "Messages that failed after being queued.",
+  pulsar_client_producer_receipts_total: "Send receipts, one per batch, chunk or unbatched message.",
+  pulsar_client_consumer_messages_received_total: "Messages delivered to the application.",
+  pulsar_client_consumer_bytes_received_total: "Payload bytes delivered to the application.",
+  pulsar_client_consumer_acks_total: "Message ids acknowledged.",
+  pulsar_client_consumer_ack_errors_total: "Message ids whose acknowledgement was rejected or got no response.",
+  pulsar_client_consumer_redeliveries_requested_total: "Entries requested for redelivery.",
+  pulsar_client_connections_opened_total: "Connections that completed the handshake.",
+  pulsar_client_connections_closed_total: "Connections closed.",
 } as const;
 
-/** Name and meaning of each value that goes up and down. Stable as well. */
+/** Help text by gauge name. As stable as the counters. */
 const GAUGES = {
-  pulsar_client_producers: "Producers that are open.",
-  pulsar_client_producer_pending_messages: "Messages without a receipt.",
-  pulsar_client_consumers: "Consumers, readers and table views that are open.",
-  pulsar_client_consumer_queued_messages: "Messages that have arrived and wait to be received.",
+  pulsar_client_producers: "Open producers.",
+  pulsar_client_producer_pending_messages: "Messages awaiting a send receipt.",
+  pulsar_client_consumers: "Open consumers, readers and table views.",
+  pulsar_client_consumer_queued_messages: "Messages in the receiver queue.",
 } as const;
 
 const LATENCY = "pulsar_client_producer_send_latency_seconds";
@@ -35,22 +35,21 @@ const QUANTILE_NAMES = Object.keys(QUANTILES) as (keyof typeof QUANTILES)[];
 type CounterName = keyof typeof COUNTERS;
 type GaugeName = keyof typeof GAUGES;
 
-/** What is needed of a client. */
 type MeasuredClient = Pick<PulsarClient, "statistics" | "on">;
 
 /**
- * What clients, and others with metrics, have done, for Prometheus: made from their statistics when it is asked for, so that it
- * costs nothing in between. Counts everything from the moment it is made, also of what is closed by the time of the next call.
+ * Exposes client statistics and other metric sources to Prometheus. Metrics are computed on demand, so there is no
+ * overhead between scrapes. Counters include producers and consumers that closed after this object was created.
  */
 export class PrometheusMetrics {
-  /** To be sent with the text. */
+  /** The `Content-Type` header for the response. */
   readonly contentType: string = CONTENT_TYPE;
   readonly #clients: readonly MeasuredClient[];
   readonly #others: readonly MetricSource[];
   readonly #totals: RunningTotals = new RunningTotals();
   readonly #connections: { opened: number; closed: number } = { opened: 0, closed: 0 };
 
-  /** @param sources all clients, and others, whose metrics go to one endpoint */
+  /** @param sources the clients and other metric sources to expose on one endpoint */
   constructor(...sources: readonly (MeasuredClient | MetricSource)[]) {
     this.#others = sources.filter((source) => "metrics" in source);
     const clients = sources.filter((source) => "statistics" in source);
@@ -66,7 +65,7 @@ export class PrometheusMetrics {
     }
   }
 
-  /** The metrics as they are now, in text format 0.0.4. */
+  /** Returns the current metrics in text format 0.0.4. */
   text(): string {
     const events = this.#clients.flatMap((client) => client.statistics());
     for (const event of events) this.#count(event);
@@ -92,7 +91,7 @@ export class PrometheusMetrics {
 
 function partsOf<S extends ProducerStatistics | ConsumerStatistics>(topic: string, statistics: S): Map<string, S> {
   const partitions = statistics.partitions as ReadonlyMap<string, S>;
-  // A consumer of several topics has none of them at times; its own name is not one.
+  // A multi-topic consumer may have no topics, and its placeholder name must not become a label.
   return partitions.size === 0 && topic.includes("://") ? new Map([[topic, statistics]]) : new Map(partitions);
 }
 
@@ -139,7 +138,7 @@ function gaugesOf(events: readonly StatisticsEvent[]): Metric[] {
   return Object.entries(GAUGES).map(([name, help]) => ({ name, help, type: "gauge", samples: sums.samples(name) }));
 }
 
-/** Latencies of the running interval; of several producers on a topic the slowest counts. */
+/** Reports the current interval's latencies, using the slowest producer on each topic. */
 function latencyOf(events: readonly StatisticsEvent[]): Metric {
   const slowest = new Map<string, Record<keyof typeof QUANTILES, number>>();
   for (const { topic: name, statistics } of events) {
@@ -156,7 +155,7 @@ function latencyOf(events: readonly StatisticsEvent[]): Metric {
   );
   return {
     name: LATENCY,
-    help: "From send to receipt, by the oldest message of each batch.",
+    help: "Time from send to receipt for the oldest message in each batch.",
     type: "summary",
     samples,
   };

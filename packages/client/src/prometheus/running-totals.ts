@@ -1,6 +1,5 @@
 import type { Metric, MetricLabels } from "./exposition.ts";
 
-/** Counts by name. */
 export type Counts = Readonly<Record<string, number>>;
 
 interface Series {
@@ -8,20 +7,17 @@ interface Series {
   readonly totals: Map<string, number>;
 }
 
-/**
- * Adds up counters of sources that come and go, so that no sum ever goes back: what a source has counted stays counted
- * when it is gone.
- */
+/** Sums counters across sources. Totals never decrease, even when a source goes away. */
 export class RunningTotals {
   readonly #series: Map<string, Series> = new Map();
-  /** What each source had counted when it was last looked at, by part. */
+  /** The last counts seen, by source and part. */
   readonly #seen: WeakMap<object, Map<string, Counts>> = new WeakMap();
 
   /**
-   * Takes in what a source has counted since it was last looked at.
+   * Adds the increase since the last call for this source and part.
    *
-   * @param part of the source, which counts by itself
-   * @param counts running totals of that part
+   * @param part an independently counted part of the source, such as a partition
+   * @param counts the part's running totals
    */
   add(source: object, part: string, labels: MetricLabels, counts: Counts): void {
     const parts = this.#seen.get(source) ?? new Map<string, Counts>();
@@ -31,12 +27,11 @@ export class RunningTotals {
     const { totals } = this.#seriesOf(labels);
     for (const [name, count] of Object.entries(counts)) {
       const last = before?.[name] ?? 0;
-      // Below what it was it has begun anew: a partition that was left and came back.
+      // A lower count means a reset, e.g. a partition that was removed and added again.
       totals.set(name, (totals.get(name) ?? 0) + (count < last ? count : count - last));
     }
   }
 
-  /** The series of one counter. */
   samples(name: string): Metric["samples"] {
     return [...this.#series.values()].flatMap(({ labels, totals }) => {
       const value = totals.get(name);

@@ -6,16 +6,12 @@ import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { Reader, ReaderEvents, ReaderState } from "./reader.ts";
 
-/** What a reader reads with. */
 export interface ReadingConsumer<T> extends Consumer<T> {
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
   restartStatistics(): void;
 }
 
-/**
- * A reader: a consumer on a subscription of its own that ends with it, which acknowledges cumulatively as it reads, so that
- * the broker knows how far it is.
- */
+/** A reader backed by a non-durable consumer, which acknowledges cumulatively to report its position to the broker. */
 export class ConsumerReader<T> implements Reader<T> {
   readonly topic: string;
   readonly name: string;
@@ -47,7 +43,6 @@ export class ConsumerReader<T> implements Reader<T> {
     return this.#consumer.statistics();
   }
 
-  /** Begins the next interval of the statistics. */
   restartStatistics(): void {
     this.#consumer.restartStatistics();
   }

@@ -9,7 +9,7 @@ import { readerMaker } from "./reader-maker.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { requireStartForSeveral } from "./reader-start.ts";
 
-/** Makes a reader of a topic or of several, partitioned or not, and attaches it. Nothing stays behind when it rejects. */
+/** Creates and connects a reader for one or more topics. Cleans up on failure. */
 export async function createReader<T>(
   options: ResolvedReaderOptions<T>,
   context: ClientContext,
@@ -35,7 +35,7 @@ async function readOne<T>(
   const consumer = maker.create(
     {
       options: toConsumerOptions(options, topic, context, () => reader),
-      // The client knows the reader, not the consumer in it.
+      // The client tracks the reader, not its inner consumer.
       context: { ...context, onClosed: () => context.onClosed(reader) },
       partitionIndex: partitions[0]?.partitionIndex ?? -1,
     },

@@ -5,18 +5,18 @@ import { type StartPosition, toStartPosition } from "../consumer/position/start-
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { startIdOf } from "./reader-start.ts";
 
-/** How the consumer of one partition is made for a reader: it begins where the reader is to begin, not at a subscription. */
+/** Returns a factory for partition consumers that begin at the reader's start position. */
 export function readerMaker<T>({
   start,
   startMessageIdInclusive: isInclusive,
 }: ResolvedReaderOptions<T>): PartitionMaker<T> {
-  // The place of a time is found by a seek, before anything is handed out.
+  // A start timestamp is applied with a seek before any message is delivered.
   const positionOf = (topic: string): StartPosition =>
     start.kind === "id" ? toStartPosition(startIdOf(start.of, topic), isInclusive) : { kind: "latest" };
   const beginsWithLast = new WeakSet<PartitionConsumer<T>>();
   return {
     create: (parts, isLater) => {
-      // What was added later has nothing that the reader was not to see.
+      // Every message in a partition added later is newer than the reader.
       const position: StartPosition = isLater ? { kind: "earliest" } : positionOf(parts.options.topic);
       const rollbackSec = start.kind === "rollback" && !isLater ? start.durationSec : undefined;
       const place = { start: position, startMessageRollbackDurationSec: rollbackSec };
@@ -30,7 +30,7 @@ export function readerMaker<T>({
       if (start.kind === "time" && !isLater) {
         await consumer.seek({ timestamp: start.publishTime }, { signal });
       } else if (beginsWithLast.has(consumer)) {
-        // A broker takes "latest" for the place behind the last message: it has to be asked for that message's id.
+        // To the broker, "latest" means after the last message, so seek to that message's id.
         const last = await consumer.getLastMessageId({ signal });
         if (last.entryId >= 0n) await consumer.seek(last, { signal });
       }

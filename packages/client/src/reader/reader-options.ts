@@ -14,76 +14,74 @@ import type { Random } from "../util/clock.ts";
 import type { ReaderListener } from "./reader-listener.ts";
 import { type ReaderStart, type ReaderStartFunction, type ReaderStartId, readReaderStart } from "./reader-start.ts";
 
-/** Options of `client.createReader`: of one topic or of several. */
+/** Options for `client.createReader`. */
 export type ReaderOptions<T = Uint8Array> = TopicReaderOptions<T> | MultiTopicsReaderOptions<T>;
 
-/** Options of a reader of one topic, partitioned or not. */
+/** Options for reading a single topic, which may be partitioned. */
 export interface TopicReaderOptions<T = Uint8Array> extends ReaderSettings<T> {
   /** Topic to read, e.g. `orders` or `persistent://tenant/namespace/orders`. */
   readonly topic: string;
   readonly topics?: undefined;
 }
 
-/** Options of a reader of several topics. */
+/** Options for reading multiple topics. */
 export interface MultiTopicsReaderOptions<T = Uint8Array> extends ReaderSettings<T> {
-  /** Topics to read, at least one and each once, partitioned or not. When one cannot be had, none is kept. */
+  /** A non-empty list of distinct topics, which may be partitioned. If one fails, creating the reader fails. */
   readonly topics: readonly string[];
   readonly topic?: undefined;
 }
 
-/** Options of every reader. Names and defaults are those of the Java client unless said otherwise. */
+/** Options shared by all readers. Names and defaults match the Java client unless noted. */
 export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   /**
-   * Where to begin: behind this message, at the first one of the topic, or behind the last. With several partitions or
-   * topics an id of one of them does not say where to begin in the others: they begin at `earliest`, at `latest`, or where
-   * a function says, which is called with the full name of each. One of this, `startTimestamp` and
-   * `startMessageFromRollbackDurationMs` is required.
+   * Where to start: after the given message, at the first message (`earliest`) or after the last (`latest`). With
+   * multiple partitions or topics, use `earliest`, `latest` or a function, which receives each one's full name. Set
+   * exactly one of `startMessageId`, `startTimestamp` and `startMessageFromRollbackDurationMs`.
    */
   readonly startMessageId?: ReaderStartId | ReaderStartFunction | undefined;
-  /** Default false. With true the start message itself is read too; for `latest` the last message of each partition. */
+  /** Whether to include the start message. For `latest`, that is each partition's last message. Default false. */
   readonly startMessageIdInclusive?: boolean | undefined;
-  /** Begins with the first message published at or after this time, in milliseconds since 1970; a seek does that. */
+  /** Seeks to the first message published at or after this time, in milliseconds since the epoch. */
   readonly startTimestamp?: number | undefined;
-  /** Begins with the messages published so many milliseconds ago, in whole seconds. */
+  /** Starts this many milliseconds in the past, rounded up to whole seconds. */
   readonly startMessageFromRollbackDurationMs?: number | undefined;
-  /** Name in the broker's statistics; five random letters by default. */
+  /** The name shown in broker statistics. Defaults to five random letters. */
   readonly readerName?: string | undefined;
-  /** Name of the subscription that the reader has at the broker; `reader-` and ten random hexadecimal digits by default. */
+  /** The reader's subscription name. Defaults to `reader-` plus ten random hex digits. */
   readonly subscriptionName?: string | undefined;
-  /** What the default subscription name begins with, for permissions that go by it. Not with `subscriptionName`. */
+  /** Prefix for the generated subscription name, for prefix-based permissions. Conflicts with `subscriptionName`. */
   readonly subscriptionRolePrefix?: string | undefined;
-  /** Messages that are fetched ahead of the application, for each partition. Default 1000, at least 1. A batch may exceed it. */
+  /** Number of messages to prefetch per partition. Default 1000, minimum 1. A batch may exceed it. */
   readonly receiverQueueSize?: number | undefined;
-  /** Bytes of them, from all partitions of a topic together, as far as it can be foreseen. Default 64 MiB, at least 1. */
+  /** Approximate limit on prefetched bytes across a topic's partitions. Default 64 MiB, minimum 1. */
   readonly receiverQueueSizeBytes?: number | undefined;
-  /** Default true: partitions that are added to a topic later are read too, from their beginning. */
+  /** Whether to discover new partitions and read them from the start. Default true. */
   readonly autoUpdatePartitions?: boolean | undefined;
-  /** Milliseconds between two looks for them. Default 60 000, at least 1. */
+  /** Interval between checks for new partitions. Default 60,000, minimum 1. */
   readonly autoUpdatePartitionsIntervalMs?: number | undefined;
-  /** How payloads become values; raw bytes by default. */
+  /** Decodes payloads. Defaults to raw bytes. */
   readonly schema?: Schema<T> | undefined;
-  /** Gets every message, in place of `readNext()` and the like, which are refused then. */
+  /** Receives every message. When set, `readNext()` and iteration are not allowed. */
   readonly readerListener?: ReaderListener<T> | undefined;
-  /** Default false. Reads the compacted topic: the last message of each key. */
+  /** Whether to read the compacted topic, which has only the latest message per key. Default false. */
   readonly readCompacted?: boolean | undefined;
-  /** Shown in the broker's statistics of the reader. */
+  /** Shown in the broker's statistics for this reader. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
-  /** Where the private keys are that encrypted messages are read with. Without it there are none. */
+  /** Supplies the private keys for encrypted messages. None by default. */
   readonly cryptoKeyReader?: CryptoKeyReader | undefined;
   /**
-   * What becomes of a message that cannot be decrypted. Default "FAIL": it is passed over, like with "DISCARD". "CONSUME" hands
-   * it out as it is: see the option of the same name of a consumer.
+   * How to handle a message that cannot be decrypted. `FAIL` (the default) and `DISCARD` skip it. `CONSUME` delivers it
+   * still encrypted, like the consumer option.
    */
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
 }
 
-/** The options with every default filled in. */
 export interface ResolvedReaderOptions<T> {
-  /** One where `topic` was given. */
+  /** Has one element if `topic` was set. */
   readonly topics: readonly string[];
-  /** Whether `topics` was given. */
+  /** Whether `topics` was set. */
   readonly isOfList: boolean;
-  /** Stands for all topics of a list. */
+  /** The placeholder topic name of a multi-topic reader. */
   readonly title: string;
   readonly start: ReaderStart;
   readonly startMessageIdInclusive: boolean;
@@ -105,10 +103,10 @@ export interface ResolvedReaderOptions<T> {
 const SUBSCRIPTION_DIGITS = 10;
 
 /**
- * Fills in the defaults.
+ * Applies defaults.
  *
- * @param random picks the letters and digits of default names
- * @throws InvalidConfigurationError listing every option that cannot be used
+ * @param random generates the default names
+ * @throws InvalidConfigurationError listing every invalid option
  */
 export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Random): ResolvedReaderOptions<T> {
   const read = new OptionReader("reader options", options);
@@ -134,7 +132,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     limits: readMessageLimits(read),
   };
   const topic = isOfList ? read.text("topic") : undefined;
-  if (topic !== undefined) read.problem("topic", topic, "left out with topics");
+  if (topic !== undefined) read.problem("topic", topic, "omitted when topics is set");
   read.finish();
   return Object.freeze(resolved);
 }
@@ -147,7 +145,7 @@ function readSubscriptionName(read: OptionReader, random: Random): string {
   const name = read.text("subscriptionName");
   const prefix = read.text("subscriptionRolePrefix");
   if (name !== undefined && prefix !== undefined) {
-    read.problem("subscriptionRolePrefix", prefix, "left out with subscriptionName");
+    read.problem("subscriptionRolePrefix", prefix, "omitted when subscriptionName is set");
   }
   const digits = Array.from({ length: SUBSCRIPTION_DIGITS }, () => Math.floor(random() * 16).toString(16)).join("");
   return name ?? (prefix === undefined ? `reader-${digits}` : `${prefix}-reader-${digits}`);

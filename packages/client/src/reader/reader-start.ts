@@ -2,29 +2,29 @@ import { MessageId } from "@pulsewire/protocol";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { OptionReader } from "../options/option-reader.ts";
 
-/** A message that a reader begins with, or behind which it does. */
+/** A reader's start position. */
 export type ReaderStartId = MessageId | "earliest" | "latest";
 
-/** Chooses where each partition begins: called once for each, with its full name (that of the topic where it has none). */
+/** Returns a start position. Called once with the full name of each partition or non-partitioned topic. */
 export type ReaderStartFunction = (topic: string) => ReaderStartId;
 
-/** Where a reader begins. */
 export type ReaderStart =
   | { readonly kind: "id"; readonly of: ReaderStartId | ReaderStartFunction }
   | { readonly kind: "time"; readonly publishTime: number }
   | { readonly kind: "rollback"; readonly durationSec: number };
 
-const ID_RULE = 'a message id, "earliest", "latest", or a function that gives one';
-const SEVERAL_RULE = '"earliest", "latest" or a function where there are several partitions or topics';
+const ID_RULE = 'a message id, "earliest", "latest", or a function that returns one';
+const SEVERAL_RULE = '"earliest", "latest" or a function when reading multiple partitions or topics';
 const ROLLBACK = "startMessageFromRollbackDurationMs";
 
-/** Reads the one option of three that says where to begin. */
+/** Reads the three mutually exclusive start options. */
 export function readReaderStart(read: OptionReader): ReaderStart {
   const id = read.value("startMessageId", undefined, isStart, ID_RULE);
   const publishTime = read.integer("startTimestamp", { default: 0, min: 0 });
   const rollbackMs = read.integer(ROLLBACK, { default: 1, min: 1 });
   const [first, ...others] = (["startTimestamp", ROLLBACK, "startMessageId"] as const).filter((name) => read.has(name));
-  for (const name of others) read.problem(name, name === ROLLBACK ? rollbackMs : id, `left out with ${String(first)}`);
+  for (const name of others)
+    read.problem(name, name === ROLLBACK ? rollbackMs : id, `omitted when ${String(first)} is set`);
   if (first === "startTimestamp") return { kind: "time", publishTime };
   if (first === ROLLBACK) return { kind: "rollback", durationSec: Math.ceil(rollbackMs / 1000) };
   if (first === undefined) read.problem("startMessageId", undefined, ID_RULE);
@@ -32,20 +32,20 @@ export function readReaderStart(read: OptionReader): ReaderStart {
 }
 
 /**
- * The id that a partition begins with.
+ * Resolves a partition's start id. Errors from a start function propagate.
  *
- * @throws InvalidConfigurationError when a function gives none, or what the function throws
+ * @throws InvalidConfigurationError if the function returns an invalid value
  */
 export function startIdOf(of: ReaderStartId | ReaderStartFunction, topic: string): MessageId {
   const id: unknown = typeof of === "function" ? of(topic) : of;
   if (id === "earliest") return MessageId.earliest;
   if (id === "latest") return MessageId.latest;
   if (MessageId.isMessageId(id)) return id;
-  const given = `a function that gives ${id === null ? "null" : `a ${typeof id}`} for ${topic}`;
+  const given = `a function that returns ${id === null ? "null" : `a ${typeof id}`} for ${topic}`;
   throw new InvalidConfigurationError("reader options", [{ option: "startMessageId", given, expected: ID_RULE }]);
 }
 
-/** Refuses the id of a single message where there is more than one partition. @throws InvalidConfigurationError */
+/** A specific message id cannot position multiple partitions. @throws InvalidConfigurationError */
 export function requireStartForSeveral(start: ReaderStart): void {
   if (start.kind !== "id" || !MessageId.isMessageId(start.of)) return;
   if (start.of.equals(MessageId.earliest) || start.of.equals(MessageId.latest)) return;

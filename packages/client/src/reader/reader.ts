@@ -5,69 +5,67 @@ import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 
-/** Whether a reader is attached to a broker, on its way there, or done. */
+/** The connection state of a reader. */
 export type ReaderState = ConsumerState;
 
-/** Events of a reader. */
+/** Events emitted by a reader. */
 export type ReaderEvents = Omit<ConsumerEvents, "activeConsumerChange">;
 
 /**
- * Reads a topic, or several, from a place of its own choice, without a subscription that outlives it. After the loss of its
- * connection it goes on behind the last message it handed out. Partitions are read in turn, each in its own order; one that
- * is added later is read from its beginning.
+ * Reads one or more topics from a chosen position, without a durable subscription. After a reconnect it resumes after
+ * the last delivered message. Partitions are read round-robin, each in order, and new partitions are read from the
+ * start.
  *
- * An async iterable: `for await (const message of reader)` reads on and waits at the end of the topic until the reader is
- * closed; leaving the loop does not close it.
+ * `for await (const message of reader)` waits for new messages until the reader closes. Exiting the loop does not close
+ * the reader.
  */
 export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
-  /** Full name of the topic; with several topics a name for all of them, `MultiTopicsReader-` and five letters. */
+  /** Fully qualified topic name, or `MultiTopicsReader-` plus five letters for a multi-topic reader. */
   readonly topic: string;
-  /** Full names of the topics that are read, each with its state: the worst one of its partitions. */
+  /** The state of each topic, by full name. A partitioned topic reports the worst state among its partitions. */
   readonly topics: ReadonlyMap<string, ReaderState>;
   readonly name: string;
   readonly state: ReaderState;
-  /** Whether the topic is terminated and everything in it was read; of several partitions or topics, whether all are. */
+  /** Whether every topic and partition is terminated and fully read. */
   readonly hasReachedEndOfTopic: boolean;
-  /** Messages that have arrived and wait to be read. */
+  /** Number of messages in the receiver queue. */
   readonly queuedMessages: number;
 
   /**
-   * The next message. Rejects with TimeoutError, the reason of the signal, AlreadyClosedError, or the error the reader
-   * failed with.
+   * Resolves with the next message. Rejects with TimeoutError, the signal's reason, AlreadyClosedError or the error
+   * that failed the reader.
    */
   readNext(options?: ReceiveOptions): Promise<Message<T>>;
 
   /**
-   * Whether there is a message after the last one read: then `readNext` gives one without waiting for somebody to publish
-   * it. Asks the broker if need be; of several partitions or topics, whether any has one. Rejects with TimeoutError,
-   * NotConnectedError, or the broker's error.
+   * Resolves with whether any topic or partition has an unread message, so that `readNext` need not wait for a
+   * producer. Queries the broker if needed. Rejects with TimeoutError, NotConnectedError or the broker's error.
    */
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
 
-  /** What was read, with rates: made anew by each call. */
+  /** Returns a snapshot of the reader's counters and rates. */
   statistics(): ConsumerStatistics;
 
-  /** Messages until the reader is closed, or the signal is aborted; then the loop ends, without an error. */
+  /** Iterates over messages. Ends without an error when the reader closes or the signal aborts. */
   messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>>;
 
   /**
-   * Goes to another place; the next message is the one asked for. Of several partitions or topics, a time,
-   * `MessageId.earliest` and `MessageId.latest` move all, any other id the one it is of; a function chooses for each.
-   * Rejects like {@link hasMessageAvailable}, and with InvalidConfigurationError or InvalidMessageError for a target that
-   * is none.
+   * Moves the read position to the target. A timestamp, `MessageId.earliest` or `MessageId.latest` moves all partitions
+   * and topics, any other id moves only its own, and a function picks a target for each. Rejects like {@link
+   * hasMessageAvailable}, or with InvalidConfigurationError or InvalidMessageError for an invalid target.
    */
   seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void>;
 
   /**
-   * Id of the last message in the topic; its entry id is -1 when there is none. Rejects with NotSupportedError where there
-   * are several partitions or topics, and for a non-persistent topic, which keeps none.
+   * Returns the id of the topic's last message, with entry id -1 if the topic is empty. Rejects with NotSupportedError
+   * for multiple partitions or topics, and for a non-persistent topic.
    */
   getLastMessageId(call?: CallOptions): Promise<MessageId>;
 
-  /** The last message id of each partition, with its topic; of a topic without partitions the one. */
+  /** Returns the last message id of each partition or non-partitioned topic. Each id includes its topic. */
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
 
-  /** Closes the reader. Reads that wait reject with AlreadyClosedError. May be called again. */
+  /** Closes the reader. Pending reads reject with AlreadyClosedError. Idempotent. */
   close(call?: CallOptions): Promise<void>;
 
   /** Adds a listener; the returned function removes it. Listeners run after the change is complete. */

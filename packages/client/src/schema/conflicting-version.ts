@@ -3,8 +3,8 @@ import { IncompatibleSchemaError, PulsarError } from "../errors.ts";
 import type { LookupService } from "../lookup/lookup-service.ts";
 
 /**
- * The error, and for an incompatible schema also the version that it is incompatible with: brokers do not tell. Anything else,
- * or what cannot be found out, stays as it is.
+ * Adds the topic's latest schema version to an IncompatibleSchemaError, since brokers omit it. Returns the error
+ * unchanged if it has another type or the lookup fails.
  */
 export async function withConflictingVersion(error: unknown, lookup: Pick<LookupService, "schema">): Promise<unknown> {
   if (!PulsarError.isPulsarError(error) || error.code !== "INCOMPATIBLE_SCHEMA" || error.topic === undefined) {
@@ -15,7 +15,7 @@ export async function withConflictingVersion(error: unknown, lookup: Pick<Lookup
   const schemaVersion = newest?.version === undefined ? undefined : schemaVersionFromBytes(newest.version);
   if (newest === undefined || schemaVersion === undefined) return error;
   return new IncompatibleSchemaError(
-    `the schema conflicts with that of the topic, which is of type ${newest.info.type} in version ${schemaVersion}: ${message}`,
+    `the schema is incompatible with the topic's ${newest.info.type} schema, version ${schemaVersion}: ${message}`,
     { topic, producerName, consumerName, serverError, cause: error, schemaVersion },
   );
 }

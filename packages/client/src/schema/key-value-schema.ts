@@ -10,24 +10,23 @@ import {
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import type { Schema } from "./schema.ts";
 
-/** A pair of values, either of which may be missing. */
+/** A key/value pair. Either part may be null. */
 export interface KeyValue<K, V> {
   readonly key: K | null;
   readonly value: V | null;
 }
 
-/** The decoders of both halves. */
 interface Halves<K, V> {
   readonly key: SchemaDecoder<K>;
   readonly value: SchemaDecoder<V>;
 }
 
-/** What Java declares for bytes that are half of a pair. */
+/** The schema that the Java client registers for a raw key or value. */
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
 
 /**
- * A schema of pairs. INLINE puts both into the payload; SEPARATED makes the key that of the message, so that it decides the
- * partition and what compaction keeps.
+ * Creates a key/value schema. INLINE puts both in the payload. SEPARATED uses the key as the message key, so it
+ * controls routing and compaction.
  */
 export function keyValueSchema<K, V>(
   key: Schema<K>,
@@ -56,7 +55,6 @@ export function keyValueSchema<K, V>(
   };
 }
 
-/** Decodes pairs in either form. */
 export function keyValueDecoder<K, V>(
   { key, value }: Halves<K, V>,
   encodingType: KeyValueEncodingType,

@@ -4,12 +4,11 @@ import type { Schema } from "./schema.ts";
 
 type PrepareContext = Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs">;
 
-/** Loads what a schema needs, where it needs anything. Rejects as its `load` does. */
 export async function loadSchema<T>({ schema }: { readonly schema: Schema<T> }): Promise<void> {
   if (schema.load !== undefined) await schema.load();
 }
 
-/** The options with the schema that a producer is to use: loaded, and chosen by the topic's where it asks for that. */
+/** Loads a producer's schema and, if it has `forTopic`, resolves it against the topic's current schema. */
 export async function withProducerSchema<O extends { readonly topic: string; readonly schema: Schema<T> }, T>(
   options: O,
   context: PrepareContext,

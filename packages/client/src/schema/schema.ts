@@ -19,87 +19,87 @@ import {
 } from "./protobuf/protobuf-schema.ts";
 
 /**
- * How values become payloads and payloads become values, and what the broker is told about it. The type parameter goes
- * from the producer's `send` to the consumer's `message.value`.
+ * Encodes and decodes message values and describes their type to the broker. `T` types both the producer's `send` and
+ * the consumer's `message.value`.
  */
 export type Schema<T> = SchemaOf<T>;
 
-/** What a validator makes of a value is checked again when it is read: a validator must take what it gives. */
+/** Values are validated on both send and receive, so a validator must accept its own output. */
 type Repeatable<V extends StandardValidator> = OutputOf<V> extends InputOf<V> ? V : never;
 
 /**
- * The built-in schemas. One that has nothing to choose is a value, `Schema.string`; one that has is a function,
- * `Schema.avro(definition)`. What a schema cannot write without loss is refused with SchemaSerializationError.
+ * The built-in schemas. Simple ones are values (`Schema.string`) and configurable ones are functions
+ * (`Schema.avro(definition)`). Sending a value that cannot be encoded without loss fails with SchemaSerializationError.
  */
 export interface BuiltInSchemas {
-  /** Payloads as they are: nothing is encoded, decoded or declared. The default. */
+  /** Raw bytes, with no registered schema. The default. */
   readonly bytes: Schema<Uint8Array>;
-  /** Text in UTF-8, declared to the broker as type String. */
+  /** UTF-8 strings, registered as type String. */
   readonly string: Schema<string>;
   readonly boolean: Schema<boolean>;
   readonly int8: Schema<number>;
   readonly int16: Schema<number>;
   readonly int32: Schema<number>;
   readonly int64: Schema<bigint>;
-  /** 32 bits: a number keeps about seven digits. */
+  /** 32-bit floats, with about seven significant digits. */
   readonly float: Schema<number>;
   readonly double: Schema<number>;
-  /** Java's `java.util.Date`: a moment in whole milliseconds. */
+  /** Java's `java.util.Date`, with millisecond precision. */
   readonly date: Schema<Date>;
-  /** Java's `java.sql.Time`, which has the same form as a date. */
+  /** Java's `java.sql.Time`, encoded like `date`. */
   readonly time: Schema<Date>;
-  /** Java's `java.sql.Timestamp`, of which whole milliseconds are kept. */
+  /** Java's `java.sql.Timestamp`, with millisecond precision. */
   readonly timestamp: Schema<Date>;
-  /** Java's `Instant`: a moment in nanoseconds since 1970, as `Temporal.Instant` counts them. */
+  /** Java's `Instant`, in nanoseconds since the epoch like `Temporal.Instant`. */
   readonly instant: Schema<bigint>;
-  /** A day without time zone, e.g. `2024-02-29`. */
+  /** A date without a time zone, e.g. `2024-02-29`. */
   readonly localDate: Schema<string>;
-  /** A time of day without time zone, up to nanoseconds, e.g. `10:15:30.123`. */
+  /** A time without a time zone, with up to nanosecond precision, e.g. `10:15:30.123`. */
   readonly localTime: Schema<string>;
-  /** Both, e.g. `2024-02-29T10:15:30`. */
+  /** A date and time without a time zone, e.g. `2024-02-29T10:15:30`. */
   readonly localDateTime: Schema<string>;
 
   /**
-   * Values as JSON, of the type that a validator gives them; see {@link JsonSchemaOptions}.
+   * Creates a JSON schema whose type is inferred from a validator. See {@link JsonSchemaOptions}.
    *
-   * @throws InvalidConfigurationError when there is no definition and the validator cannot give one
+   * @throws InvalidConfigurationError if there is no definition and none can be derived from the validator
    */
   json<V extends StandardValidator>(
     options: JsonSchemaOptions & { readonly validator: V & Repeatable<V> },
   ): Schema<OutputOf<V>>;
-  /** Values as JSON, of the type that an Avro definition describes. */
+  /** Creates a JSON schema whose type is inferred from an Avro definition. */
   json<const D extends AvroTypeDefinition>(options: {
     readonly definition: D;
     readonly validator?: undefined;
     readonly bigints?: boolean | undefined;
   }): Schema<AvroJsonValue<D>>;
-  /** Values as JSON, of a type that you name: `Schema.json<Order>({ definition })`. */
+  /** Creates a JSON schema with an explicit type: `Schema.json<Order>({ definition })`. */
   json<T>(options: JsonSchemaOptions & { readonly validator?: undefined }): Schema<T>;
 
   /**
-   * Records in Avro's binary form; needs the package `avsc`. Messages that were written with another version of the schema
-   * are read by that version. A `long` is a bigint, a `timestamp-millis` a Date, a `decimal` a text.
+   * Creates a binary Avro schema. Requires the `avsc` package. Messages written with another schema version are
+   * resolved against it. A `long` is a bigint, a `timestamp-millis` a Date, and a `decimal` a string.
    *
-   * @throws InvalidConfigurationError for a text that is no JSON
+   * @throws InvalidConfigurationError for invalid JSON
    */
   avro<const D extends AvroTypeDefinition>(definition: D): LoadableSchema<AvroValue<D>>;
-  /** The same of a type that you name, for definitions that come as text or from a file: `Schema.avro<Order>(text)`. */
+  /** Creates an Avro schema with an explicit type, for a definition loaded at run time: `Schema.avro<Order>(text)`. */
   avro<T>(definition: AvroDefinition): LoadableSchema<T>;
 
-  /** Protobuf by generated code of yours, declared as Java's `Schema.PROTOBUF` does. */
+  /** Creates a Protobuf schema from generated code, registered like Java's `Schema.PROTOBUF`. */
   protobuf<T>(codec: ProtobufCodec<T>, options: ProtobufOptions): Schema<T>;
-  /** Protobuf by generated code of yours, declared with its descriptors as Java's `Schema.PROTOBUF_NATIVE` does. */
+  /** Creates a Protobuf schema from generated code and descriptors, like Java's `Schema.PROTOBUF_NATIVE`. */
   protobufNative<T>(codec: ProtobufCodec<T>, options: ProtobufNativeOptions): Schema<T>;
 
   /**
-   * Pairs of values. `INLINE`, the default, puts both into the payload; `SEPARATED` makes the key that of the message, so that
-   * it decides the partition and what compaction keeps.
+   * Creates a key/value schema. `INLINE` (the default) puts both in the payload. `SEPARATED` uses the key as the
+   * message key, so it controls routing and compaction.
    */
   keyValue<K, V>(key: Schema<K>, value: Schema<V>, encodingType?: KeyValueEncodingType): Schema<KeyValue<K, V>>;
 
-  /** For consumers and readers: whatever comes, decoded by the schema that each message was written with. */
+  /** For consumers and readers: decodes each message with its writer's schema. */
   readonly autoConsume: Schema<GenericRecord>;
-  /** For producers: payloads that were encoded elsewhere, refused where they do not fit the schema that the topic has. */
+  /** For producers: publishes pre-encoded payloads and rejects any that do not match the topic's schema. */
   readonly autoProduceBytes: Schema<Uint8Array>;
 }
 

@@ -5,15 +5,15 @@ import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import type { Schema } from "./schema.ts";
 
-// A producer can put any bytes into the schema version of each message. Real versions have eight.
+// A producer can put arbitrary bytes in a message's schema version. Real versions are eight bytes long.
 const MAX_VERSIONS = 1000;
 const MAX_VERSION_BYTES = 256;
 
-/** What messages of one version of a topic's schema are read by. */
+/** The decoder for one version of a topic's schema. */
 export interface WriterSchema<T> {
-  /** Resolves when the decoder is there, or cannot be had; never rejects. Undefined from then on. */
+  /** Resolves when loading succeeds or fails, and is undefined afterwards. Never rejects. */
   readonly loading: Promise<void> | undefined;
-  /** @throws the reason why it cannot be had */
+  /** @throws the load error, if loading failed */
   readonly decoder: SchemaDecoder<T>;
 }
 
@@ -22,23 +22,22 @@ type State<T> =
   | { readonly kind: "ready"; readonly decoder: SchemaDecoder<T> }
   | { readonly kind: "failed"; readonly error: unknown; readonly isFinal: boolean };
 
-/** What the schemas of messages are looked up with. */
 export interface WriterSchemasOptions<T>
   extends Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs" | "logger"> {
   readonly schema: Schema<T>;
   readonly topic: string;
-  /** Aborted when the consumer ends. */
+  /** Aborted when the consumer closes or fails. */
   readonly signal: AbortSignal;
 }
 
-/** The schemas that a topic's messages were written with; undefined for a schema that does not ask for them. */
+/** Returns undefined if the schema does not use writer schemas. */
 export function createWriterSchemas<T>(options: WriterSchemasOptions<T>): WriterSchemas<T> | undefined {
   return options.schema.forWriter === undefined ? undefined : new WriterSchemas(options);
 }
 
 /**
- * Finds the decoder for each version of the schema that a consumer's messages were written with, once. While it is looked up
- * the messages of this topic wait; where it cannot be had, they are handed out all the same and their value throws.
+ * Loads and caches a decoder per schema version. Delivery on the topic pauses while one loads. If loading fails,
+ * messages are still delivered, but reading `value` throws.
  */
 export class WriterSchemas<T> {
   readonly #options: WriterSchemasOptions<T>;
@@ -48,20 +47,16 @@ export class WriterSchemas<T> {
     this.#options = options;
   }
 
-  /**
-   * What a message is read by; undefined for the consumer's own schema, as where the producer did not name a version.
-   *
-   * @param version of the message's metadata
-   */
+  /** Returns the writer schema for a message's version, or undefined to use the consumer's own schema. */
   of(version: Uint8Array | undefined): WriterSchema<T> | undefined {
     const hasVersion = version !== undefined && version.length > 0;
-    // Some clients never name it, and there is no own schema to fall back on.
+    // Some clients never set a version, and AUTO_CONSUME has no schema to fall back on.
     if (!hasVersion && this.#options.schema.info?.type !== "AUTO_CONSUME") return undefined;
     if (hasVersion && version.length > MAX_VERSION_BYTES) return this.of(version.subarray(0, MAX_VERSION_BYTES));
     const key = hasVersion ? Buffer.from(version).toString("latin1") : "";
     let known = this.#versions.get(key);
     if (known === undefined) {
-      // The message's metadata would keep the whole entry in memory.
+      // Copied because a view would keep the whole entry in memory.
       const own = hasVersion ? Uint8Array.from(version) : undefined;
       known = new Version(() => this.#load(own));
       if (this.#versions.size >= MAX_VERSIONS) this.#versions.clear();
@@ -71,7 +66,7 @@ export class WriterSchemas<T> {
     return known;
   }
 
-  /** The next broker may be one of another cluster, which counts its versions by itself. */
+  /** Clears the cache. The next broker may belong to another cluster, with different version numbers. */
   forget(): void {
     this.#versions.clear();
   }
@@ -83,10 +78,10 @@ export class WriterSchemas<T> {
       if (found !== undefined) return (await schema.forWriter?.(found.info)) ?? schema;
       if (version === undefined) return schema;
     } catch (error) {
-      logger.warn("the schema of messages cannot be had", { topic, version: numberOf(version), error });
+      logger.warn("failed to load the writer schema", { topic, version: numberOf(version), error });
       throw error;
     }
-    const message = `the broker does not have version ${numberOf(version)} of the topic's schema any more`;
+    const message = `the broker no longer has version ${numberOf(version)} of the topic's schema`;
     throw new SchemaSerializationError(message, { topic });
   }
 }
@@ -111,7 +106,7 @@ class Version<T> implements WriterSchema<T> {
     throw state.kind === "failed" ? state.error : new Error("the schema is still being looked up");
   }
 
-  /** Tries again what may succeed by now. Messages do not wait for it: they have waited once. */
+  /** Retries a transient failure in the background, without blocking delivery again. */
   refresh(): void {
     if (this.#state.kind !== "failed" || this.#state.isFinal || this.#isRefreshing) return;
     this.#isRefreshing = true;

@@ -5,21 +5,21 @@ import { createSocketProbe, type ServiceProbe } from "./probe-service.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "./service-url-provider.ts";
 
-/** Options of {@link AutoClusterFailover}. Durations are milliseconds. */
+/** Options for {@link AutoClusterFailover}. Durations are in milliseconds. */
 export interface AutoClusterFailoverOptions {
-  /** The cluster to use while it is there: its service URL, with credentials where they are not the client's. */
+  /** The preferred cluster's service URL and optional credentials. */
   readonly primary: ServiceInfo;
-  /** The clusters to use in its place, the best first. At least one. */
+  /** One or more fallback clusters, in order of preference. */
   readonly secondary: readonly ServiceInfo[];
-  /** How long the cluster in use must be away before another is taken; 0 for the first check that finds it away. */
+  /** How long the current cluster must be unreachable before failover. With 0, one failed check is enough. */
   readonly failoverDelayMs: number;
-  /** How long the primary must be back before it is taken again; 0 for the first check that finds it there. */
+  /** How long the primary must be reachable before switching back. With 0, one successful check is enough. */
   readonly switchBackDelayMs: number;
-  /** Between checks. Default 30 000, at least 1. */
+  /** Interval between checks. Default 30,000, minimum 1. */
   readonly checkIntervalMs?: number | undefined;
 }
 
-/** What a failover takes from the computer it runs on; tests put their own in. */
+/** System dependencies that tests can override. */
 export interface FailoverEnvironment {
   readonly clock: Clock;
   readonly probe: ServiceProbe;
@@ -28,10 +28,11 @@ export interface FailoverEnvironment {
 const LONGEST_MS = 2 ** 31 - 1;
 
 /**
- * Leads a client to another cluster when its own cannot be reached, and back when it can again (PIP-121). Checks by
- * opening a socket; both delays are counted in checks, so a switch takes up to one interval longer.
+ * Fails over to a secondary cluster when the current one is unreachable, and switches back when the primary recovers
+ * (PIP-121). Probes by opening a socket. Delays are evaluated at each check, so a switch may take up to one extra
+ * interval.
  *
- * What one cluster has, another need not have: messages, subscriptions and their positions only if it replicates them.
+ * Messages, subscriptions and cursors only carry over if the clusters replicate them.
  */
 export class AutoClusterFailover implements ServiceUrlProvider {
   readonly #clock: Clock;
@@ -43,18 +44,23 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   readonly #check: PeriodicCheck;
   #client: ServiceUrlClient | undefined;
   #current: ServiceInfo;
-  /** Moments, on the monotonic clock, of the first of the failed checks in use, and of the good ones of the primary. */
+  /** Monotonic times at which the current cluster was first seen down and the primary first seen up again. */
   #awaySince: number | undefined;
   #primaryBackSince: number | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: AutoClusterFailoverOptions, environment: Partial<FailoverEnvironment> = {}) {
     const reader = new OptionReader("AutoClusterFailover options", options);
-    const form = "a service URL in an object: { serviceUrl }";
+    const form = "an object with a valid serviceUrl";
     const nowhere: ServiceInfo = { serviceUrl: "" };
     const durationMs = { default: 0, min: 0, max: LONGEST_MS };
     this.#primary = reader.required("primary", nowhere, isServiceInfo, form);
-    const secondary = reader.required("secondary", [], areServices, `an array of at least one of ${form}`);
+    const secondary = reader.required(
+      "secondary",
+      [],
+      areServices,
+      `a non-empty array in which each element is ${form}`,
+    );
     this.#services = [this.#primary, ...secondary];
     this.#failoverDelayMs = reader.requiredInteger("failoverDelayMs", durationMs);
     this.#switchBackDelayMs = reader.requiredInteger("switchBackDelayMs", durationMs);
@@ -94,7 +100,7 @@ export class AutoClusterFailover implements ServiceUrlProvider {
       if (!signal.aborted) this.#switchTo(service);
       return;
     }
-    this.#client?.logger.warn("no cluster can be reached", { serviceUrl: this.#current.serviceUrl });
+    this.#client?.logger.warn("no cluster is reachable", { serviceUrl: this.#current.serviceUrl });
   }
 
   async #lookForPrimary(signal: AbortSignal): Promise<void> {

@@ -17,35 +17,35 @@ import type { Clock, Random } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
 import type { ServiceTarget } from "./service-target.ts";
 
-/** What the links of one client have in common. */
+/** Shared by all links of a client. */
 export interface ClusterLinkOptions {
   readonly options: ResolvedClientOptions;
   readonly clock: Clock;
   readonly random: Random;
-  /** Opens sockets in place of the computer's own, for tests. */
+  /** Overrides the socket dialer in tests. */
   readonly dialer: Dialer | undefined;
-  /** Bounds the lookups of all links together. */
+  /** Limits concurrent lookups across all links. */
   readonly inFlight: Limiter;
   readonly nextConnectionId: () => number;
   readonly onOpened: (connection: Connection) => void;
   readonly onClosed: (connection: Connection, error: Error) => void;
 }
 
-/** The way to the brokers of one service URL: its lookup, and the connections made with its credentials. */
+/** The lookup service and connection pool for one service URL and its credentials. */
 export interface ClusterLink {
   readonly lookup: LookupService;
   readonly connector: TopicConnector;
-  /** Connects to any broker. Undefined for a URL of web services. */
+  /** Connects to any broker. Undefined for an HTTP service URL. */
   readonly serviceConnector: TopicConnector | undefined;
-  /** Closes all connections; whoever uses one hears the error. */
+  /** Closes all connections with the given error. */
   close(error: PulsarError): void;
 }
 
-/** Makes the link to a service. Nothing is connected before it is needed. */
+/** Creates a link. Connections open lazily. */
 export function createClusterLink(target: ServiceTarget, common: ClusterLinkOptions): ClusterLink {
   const { options, clock, random, inFlight, nextConnectionId, onOpened, onClosed } = common;
   const { usesTls, authentication } = target;
-  // The certificate that the credentials have goes before the one in the options, as in Java.
+  // As in Java, the Authentication's certificate overrides the one in the TLS options.
   const getIdentity = authentication.getTlsIdentity?.bind(authentication);
   const tls = new TlsContext(target.tls, { getIdentity, logger: options.logger });
   if (usesTls) warnOfRisks(target.tls, options.logger);

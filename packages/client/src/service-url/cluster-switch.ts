@@ -6,17 +6,16 @@ import { type ClusterLink, type ClusterLinkOptions, createClusterLink } from "./
 import { type ServiceTarget, toServiceTarget } from "./service-target.ts";
 
 /**
- * The cluster that a client uses now, and those that single topics have moved to. Producers and consumers hold on to
- * the lookup and connectors of this switch, and so are led to another cluster when they next ask: they do at once, since
- * the connections to the old one are closed.
+ * Routes lookups and connections to the current cluster, or to the cluster that a topic has migrated to. A switch
+ * closes the old connections, so producers and consumers reconnect through this object to the new cluster.
  */
 export class ClusterSwitch {
   readonly #options: ClusterLinkOptions;
   #target: ServiceTarget;
   #current: ClusterLink;
-  /** By service URL. */
+  /** Keyed by service URL. */
   readonly #migrated: Map<string, ClusterLink> = new Map();
-  /** When the move of a topic was first heard of, in switches until then: what was before the last is over. */
+  /** The switch count when each migration was first seen. A later switch invalidates the migration. */
   readonly #heardAt: WeakMap<BrokerUrls, number> = new WeakMap();
   #switches = 0;
   #isClosed = false;
@@ -35,7 +34,7 @@ export class ClusterSwitch {
     connect: async (topic, options) => {
       const { serviceConnector } = this.#current;
       if (serviceConnector !== undefined) return serviceConnector.connect(topic, options);
-      throw new NotSupportedError("the service URL is one of web services", { topic });
+      throw new NotSupportedError("this operation is not supported with an HTTP service URL", { topic });
     },
   };
 
@@ -45,7 +44,7 @@ export class ClusterSwitch {
     this.#current = createClusterLink(target, options);
   }
 
-  /** Connects to any broker. Undefined while the service URL is one of web services. */
+  /** Connects to any broker. Undefined while the service URL is HTTP. */
   get serviceConnector(): TopicConnector | undefined {
     return this.#current.serviceConnector === undefined ? undefined : this.#serviceConnector;
   }
@@ -55,7 +54,7 @@ export class ClusterSwitch {
     return hosts.some(({ host, port }) => this.#target.hosts.some((own) => own.host === host && own.port === port));
   }
 
-  /** Goes to another cluster, or to the same with other credentials: every connection is closed and made anew. */
+  /** Switches cluster or credentials, closing every connection. */
   switchTo(target: ServiceTarget): void {
     if (this.#isClosed) return;
     const previous = this.#current;
@@ -75,7 +74,7 @@ export class ClusterSwitch {
     this.#current.close(error);
   }
 
-  /** The link to where a topic has moved (PIP-188); the present cluster's when it has not, or the URL is of no use. */
+  /** Returns the link for a migrated topic (PIP-188), or the current link if there is no usable migration URL. */
   #linkTo(cluster: BrokerUrls | undefined): ClusterLink {
     if (cluster === undefined || this.#isOver(cluster)) return this.#current;
     const serviceUrl = this.#target.usesTls ? cluster.brokerServiceUrlTls : cluster.brokerServiceUrl;
@@ -97,7 +96,7 @@ export class ClusterSwitch {
     try {
       return toServiceTarget({ serviceUrl }, this.#target);
     } catch (cause) {
-      throw new LookupError(`the broker says that the topic has moved to what is no URL: ${serviceUrl}`, { cause });
+      throw new LookupError(`the topic migrated to an invalid URL: ${serviceUrl}`, { cause });
     }
   }
 
@@ -108,5 +107,5 @@ export class ClusterSwitch {
 }
 
 function switchedError(): NotConnectedError {
-  return new NotConnectedError("the client has gone to another service URL");
+  return new NotConnectedError("the client switched to another service URL");
 }

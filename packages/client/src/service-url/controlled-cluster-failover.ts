@@ -9,17 +9,17 @@ import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "./service-url-provider.ts";
 
-/** Options of {@link ControlledClusterFailover}. Durations are milliseconds. */
+/** Options for {@link ControlledClusterFailover}. Durations are in milliseconds. */
 export interface ControlledClusterFailoverOptions {
-  /** The cluster to use until the controller names one. */
+  /** The cluster to use until the controller responds. */
   readonly defaultService: ServiceInfo;
-  /** `http://` or `https://` address that tells which cluster to use. */
+  /** The controller's `http://` or `https://` URL, which returns the cluster to use. */
   readonly urlProvider: string;
-  /** Headers of the request, e.g. `Authorization`. Default none. */
+  /** Request headers, e.g. `Authorization`. None by default. */
   readonly urlProviderHeaders?: Readonly<Record<string, string>> | undefined;
-  /** TLS settings of the request. Default: Node's certificates, host name verified. */
+  /** TLS settings for the controller. By default, trusts Node's CAs and verifies the host name. */
   readonly urlProviderTls?: TlsOptions | undefined;
-  /** Between requests. Default 30 000, at least 1. */
+  /** Polling interval. Default 30,000, minimum 1. */
   readonly checkIntervalMs?: number | undefined;
   /**
    * Converts the controller's parsed JSON response. The default reads the Java client's fields: `serviceUrl`,
@@ -32,7 +32,7 @@ export interface ControlledClusterFailoverOptions {
 const LONGEST_MS = 2 ** 31 - 1;
 const REQUEST_TIMEOUT_MS = 10_000;
 
-/** Leads a client to the cluster that a controller names at a URL, which is asked from time to time (PIP-121). */
+/** Polls a controller URL and switches the client to the cluster it returns (PIP-121). */
 export class ControlledClusterFailover implements ServiceUrlProvider {
   readonly #clock: Clock;
   readonly #url: URL;
@@ -42,16 +42,16 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   readonly #check: PeriodicCheck;
   #client: ServiceUrlClient | undefined;
   #current: ServiceInfo;
-  /** The answer that led to the present cluster. */
+  /** The response that selected the current cluster. */
   #answer: string | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ControlledClusterFailoverOptions, environment: { readonly clock?: Clock } = {}) {
     const reader = new OptionReader("ControlledClusterFailover options", options);
     const nowhere: ServiceInfo = { serviceUrl: "" };
-    const form = "a service URL in an object: { serviceUrl }";
+    const form = "an object with a valid serviceUrl";
     this.#current = reader.required("defaultService", nowhere, isServiceInfo, form);
-    const url = reader.required("urlProvider", "http://localhost", isWebAddress, "an http:// or https:// address");
+    const url = reader.required("urlProvider", "http://localhost", isWebAddress, "an http:// or https:// URL");
     this.#url = new URL(url);
     const headers = reader.properties("urlProviderHeaders");
     this.#tls = readTlsOptions(reader.nested("urlProviderTls"));
@@ -92,13 +92,16 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       this.#current = service;
     } catch (error) {
       if (!signal.aborted)
-        this.#client?.logger.warn("the controller's answer is of no use", { url: this.#url.origin, error });
+        this.#client?.logger.warn("failed to get a service URL from the controller", { url: this.#url.origin, error });
     }
   }
 
   async #ask(signal: AbortSignal): Promise<string> {
     const abort = new AbortController();
-    const timer = this.#clock.setTimeout(() => abort.abort(new Error("no answer in time")), REQUEST_TIMEOUT_MS);
+    const timer = this.#clock.setTimeout(
+      () => abort.abort(new Error(`timed out after ${REQUEST_TIMEOUT_MS} ms waiting for the controller`)),
+      REQUEST_TIMEOUT_MS,
+    );
     try {
       const { status, body } = await this.#requester.get(this.#url, AbortSignal.any([signal, abort.signal]));
       if (status !== 200) throw new Error(`HTTP ${status}`);
@@ -113,20 +116,20 @@ function parse(answer: string): unknown {
   try {
     return JSON.parse(answer);
   } catch {
-    // The error of the parser would show a part of the answer, which may hold credentials.
-    throw new TypeError("the answer must be JSON");
+    // The parser's error would quote the response, which may contain credentials.
+    throw new TypeError("the response must be JSON");
   }
 }
 
 function readJavaAnswer(answer: unknown, tls: TlsOptions | undefined): ServiceInfo {
-  if (typeof answer !== "object" || answer === null) throw new TypeError("the answer must be a JSON object");
+  if (typeof answer !== "object" || answer === null) throw new TypeError("the response must be a JSON object");
   const {
     serviceUrl,
     tlsTrustCertsFilePath: ca,
     authPluginClassName,
     authParamsString,
   } = answer as Readonly<Record<string, unknown>>;
-  if (typeof serviceUrl !== "string" || serviceUrl === "") throw new TypeError("the answer must have a serviceUrl");
+  if (typeof serviceUrl !== "string" || serviceUrl === "") throw new TypeError("the response must have a serviceUrl");
   const service = typeof ca === "string" && ca.trim() !== "" ? { serviceUrl, tls: { ...tls, ca } } : { serviceUrl };
   if (typeof authPluginClassName !== "string" || typeof authParamsString !== "string") return service;
   return { ...service, authentication: createAuthentication(authPluginClassName, authParamsString) };

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "../util/clock.ts";
 
-/** Runs a check again and again, each after a pause behind the end of the one before, until it is stopped. */
+/** Runs a check repeatedly, with a fixed delay between the end of one run and the start of the next. */
 export class PeriodicCheck {
   readonly #clock: Clock;
   readonly #intervalMs: number;
@@ -9,20 +9,20 @@ export class PeriodicCheck {
   #timer: Timer | undefined;
   #running: Promise<void> = Promise.resolve();
 
-  /** @param check must not reject, and must come to its end soon when the signal aborts */
+  /** @param check must not reject, and must finish promptly when aborted */
   constructor(clock: Clock, intervalMs: number, check: (signal: AbortSignal) => Promise<void>) {
     this.#clock = clock;
     this.#intervalMs = intervalMs;
     this.#check = check;
   }
 
-  /** Begins with a pause, or at once. */
+  /** Runs the first check after one interval, or immediately. */
   start(atOnce = false): void {
     if (atOnce) this.#run();
     else this.#timer = this.#clock.setTimeout(() => this.#run(), this.#intervalMs);
   }
 
-  /** Resolves when nothing is under way any more. */
+  /** Resolves once any running check has finished. */
   async stop(): Promise<void> {
     this.#abort.abort();
     this.#clock.clearTimeout(this.#timer);

@@ -3,16 +3,16 @@ import type { HostPort } from "../connection/broker-address.ts";
 import { createSocketDialer } from "../connection/socket-dialer.ts";
 import type { Clock } from "../util/clock.ts";
 
-/** Says whether a service can be reached. Never rejects. */
+/** Resolves with whether a service is reachable. Never rejects. */
 export type ServiceProbe = (serviceUrl: string, signal: AbortSignal) => Promise<boolean>;
 
 const PROBE_TIMEOUT_MS = 10_000;
 
-/** A probe as Java makes it: a service is there when one of its hosts accepts a socket within ten seconds. */
+/** As in Java, a service is up if any of its hosts accepts a TCP connection within ten seconds. */
 export function createSocketProbe(clock: Clock): ServiceProbe {
   return async (serviceUrl, signal) => {
     const abort = new AbortController();
-    const timer = clock.setTimeout(() => abort.abort(new Error("no connection in time")), PROBE_TIMEOUT_MS);
+    const timer = clock.setTimeout(() => abort.abort(new Error("the probe timed out")), PROBE_TIMEOUT_MS);
     const either = AbortSignal.any([signal, abort.signal]);
     try {
       await Promise.any(parseServiceUrl(serviceUrl).hosts.map((host) => touch(host, either)));
@@ -21,8 +21,8 @@ export function createSocketProbe(clock: Clock): ServiceProbe {
       return false;
     } finally {
       clock.clearTimeout(timer);
-      // The others that are still on their way.
-      abort.abort(new Error("the probe is over"));
+      // Cancels the remaining connect attempts.
+      abort.abort(new Error("the probe finished"));
     }
   };
 }

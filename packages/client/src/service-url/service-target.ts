@@ -4,7 +4,7 @@ import type { HostPort } from "../connection/broker-address.ts";
 import { InvalidServiceUrlError } from "../errors.ts";
 import type { TlsOptions } from "../options/tls-options.ts";
 
-/** Where a client goes, and with what: a service URL taken apart, with the credentials for it. */
+/** A parsed service URL and its credentials. */
 export interface ServiceTarget {
   readonly scheme: ServiceUrlScheme;
   readonly hosts: readonly HostPort[];
@@ -13,19 +13,19 @@ export interface ServiceTarget {
   readonly authentication: Authentication;
 }
 
-/** A service URL, and the credentials for it where they are not those of the client. */
+/** A service URL with optional credentials that override the client's. */
 export interface ServiceInfo {
   readonly serviceUrl: string;
-  /** Default: as the client's options say. */
+  /** Defaults to the client's `authentication` option. */
   readonly authentication?: Authentication | undefined;
-  /** Default: as the client's options say. */
+  /** Defaults to the client's `tls` option. */
   readonly tls?: TlsOptions | undefined;
 }
 
-/** What a service URL looks like, for messages. */
+/** Describes a valid service URL in error messages. */
 export const SERVICE_URL_FORM = "a service URL such as pulsar://localhost:6650 or http://localhost:8080";
 
-/** Takes a service URL apart. @throws InvalidServiceUrlError when it is none */
+/** Parses the service URL. @throws InvalidServiceUrlError */
 export function toServiceTarget(
   info: ServiceInfo,
   defaults: Pick<ServiceTarget, "tls" | "authentication">,
@@ -39,7 +39,6 @@ export function toServiceTarget(
   }
 }
 
-/** Whether a value names a service that a client can use. */
 export function isServiceInfo(value: unknown): value is ServiceInfo {
   if (typeof value !== "object" || value === null) return false;
   const { serviceUrl } = value as Partial<ServiceInfo>;

@@ -2,9 +2,9 @@ import type { TlsOptions } from "../options/tls-options.ts";
 import type { Logger } from "../util/logger.ts";
 import type { ServiceInfo } from "./service-target.ts";
 
-/** What a client lends to its {@link ServiceUrlProvider}. */
+/** The part of the client exposed to its {@link ServiceUrlProvider}. */
 export interface ServiceUrlClient {
-  /** Leads the client to another service: see PulsarClient.updateServiceUrl. Does nothing once the client is closed. */
+  /** Switches the service URL, like `PulsarClient.updateServiceUrl`. Does nothing once the client is closed. */
   update(service: ServiceInfo): void;
   readonly logger: Logger;
   /** The client's TLS options, for a provider that overrides only some of them. */
@@ -12,14 +12,14 @@ export interface ServiceUrlClient {
 }
 
 /**
- * Decides which service a client uses, and may change its mind. Each provider serves one client. Write your own, or take
- * AutoClusterFailover or ControlledClusterFailover.
+ * Selects a client's service URL and can change it at run time. Each instance serves one client. Use
+ * AutoClusterFailover or ControlledClusterFailover, or implement your own.
  */
 export interface ServiceUrlProvider {
-  /** The service to use now. Read when the client is made, before start. */
+  /** The current service. The client's constructor reads it before calling `start`. */
   readonly current: ServiceInfo;
-  /** Called once, when the client is made. Must not throw. */
+  /** Called once, when the client is created. Must not throw. */
   start(client: ServiceUrlClient): void;
-  /** Called once, when the client is closed: ends whatever is under way. Errors are logged. */
+  /** Called once, when the client closes, to stop background work. Errors are logged. */
   close(): void | Promise<void>;
 }

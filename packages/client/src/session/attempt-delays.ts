@@ -2,12 +2,12 @@ import type { Random } from "../util/clock.ts";
 import { Backoff, type BackoffOptions } from "./backoff.ts";
 import type { Redirect } from "./session-types.ts";
 
-/** Decides how long a session waits before each attempt to attach. */
+/** Computes the delay before each of a session's attach attempts. */
 export class AttemptDelays {
   readonly #options: BackoffOptions;
   readonly #backoff: Backoff;
   #lastMs = 0;
-  /** Whether a broker sent the session to where it is attached, or tries to. */
+  /** Whether the current attempt or attachment followed a redirect. */
   #wasRedirected = false;
   #hasServed = false;
 
@@ -16,32 +16,31 @@ export class AttemptDelays {
     this.#backoff = new Backoff(options, random);
   }
 
-  /** Whether as many attempts to reconnect as are allowed have failed in a row. */
+  /** Whether consecutive failures have reached `maxReconnects`. */
   get areUsedUp(): boolean {
     const { maxReconnects = 0 } = this.#options;
     return maxReconnects > 0 && this.#backoff.count >= maxReconnects;
   }
 
-  /** Event: the present attachment has been of use. */
+  /** Marks the current attachment as healthy, so the next disconnect resets the backoff. */
   served(): void {
     this.#hasServed = true;
   }
 
-  /** Event: an attempt is made, after such a delay. */
   onAttempt(delayMs: number, redirect: Redirect | undefined): void {
     this.#lastMs = delayMs;
     this.#wasRedirected = redirect !== undefined;
     this.#hasServed = false;
   }
 
-  /** Milliseconds to wait after an attachment of this duration was lost; none where that was a part of an operation. */
+  /** Returns the delay in milliseconds after a disconnect, or 0 for an expected one such as a seek. */
   afterLoss(attachedForMs: number, redirect: Redirect | undefined, isExpected: boolean): number {
-    // A broker that only accepts and closes, again and again, must not see the shortest delay each time.
+    // Keep backing off from a broker that repeatedly accepts and then closes.
     if (this.#hasServed || attachedForMs >= this.#lastMs) this.#backoff.reset();
     return isExpected || this.#followsAtOnce(redirect) ? 0 : this.#backoff.next();
   }
 
-  /** Milliseconds to wait after an attempt failed. @param isReachable whether a broker could be connected to */
+  /** Returns the delay in milliseconds after a failed attempt. */
   afterFailure(isReachable: boolean, redirect: Redirect | undefined): number {
     const { maxMs, unreachableMaxMs } = this.#options;
     return this.#followsAtOnce(redirect) ? 0 : this.#backoff.next(isReachable ? maxMs : unreachableMaxMs);

@@ -1,36 +1,36 @@
 import type { Random } from "../util/clock.ts";
 
-/** How delays between attempts grow. */
+/** Backoff settings for retries and reconnects. */
 export interface BackoffOptions {
-  /** Milliseconds before the second attempt. Default 100, at least 1. */
+  /** The first retry delay in milliseconds. Default 100, minimum 1. */
   readonly initialMs: number;
-  /** Milliseconds that no delay exceeds. Default 60 000, at least initialMs. */
+  /** The maximum delay in milliseconds. Default 60,000, minimum `initialMs`. */
   readonly maxMs: number;
   /**
-   * Milliseconds that no delay exceeds while no connection to a broker can be made. Default 2000, at most maxMs. Such an
-   * attempt costs no broker anything, and a client that waits longer is late when its broker comes back.
+   * The maximum delay in milliseconds while no broker is reachable. Default 2000, at most `maxMs`. These attempts put
+   * no load on a broker, and longer delays would only slow recovery.
    */
   readonly unreachableMaxMs: number;
   /**
-   * Milliseconds before an attempt to reconnect, counted from 1 since the last that was of use, in place of the doubling
-   * and its jitter; the bounds above hold nevertheless. What is no such number stands for initialMs, and
-   * so does what it throws.
+   * Replaces exponential backoff and jitter. Receives the attempt number, starting at 1 after each healthy connection,
+   * and returns the delay in milliseconds. The maximums still apply. If it throws or returns an invalid delay,
+   * `initialMs` is used.
    */
   readonly policy?: ((attempt: number) => number) | undefined;
   /**
-   * Attempts to reconnect that may fail in a row before a producer, consumer or reader fails with the last error; 0 for any
-   * number. Default 0.
+   * Number of consecutive failed reconnects after which a producer, consumer or reader fails with the last error.
+   * Default 0 (unlimited).
    */
   readonly maxReconnects?: number | undefined;
 }
 
-/** Java's delays: 100 ms doubling to a minute; no longer than 2 s while brokers cannot be reached. */
+/** The Java client's defaults, plus a 2 s cap while brokers are unreachable. */
 export const DEFAULT_BACKOFF: BackoffOptions = { initialMs: 100, maxMs: 60_000, unreachableMaxMs: 2000 };
 
-// Java shortens each delay by up to a tenth.
+// The Java client also shortens each delay by up to 10%.
 const JITTER = 0.1;
 
-/** Delays that double from the initial to the maximum, each shortened by up to a tenth so that clients spread out. */
+/** Exponential backoff with jitter. */
 export class Backoff {
   readonly #options: BackoffOptions;
   readonly #random: Random;
@@ -43,15 +43,15 @@ export class Backoff {
     this.#nextMs = options.initialMs;
   }
 
-  /** Delays given since the start or the last reset. */
+  /** Number of delays since the last reset. */
   get count(): number {
     return this.#count;
   }
 
   /**
-   * Milliseconds to wait now; the next call gives about twice as much.
+   * Returns the next delay in milliseconds.
    *
-   * @param limitMs what this delay must not exceed; the next one doubles from there
+   * @param limitMs caps this delay; the next one doubles from the capped value
    */
   next(limitMs: number = this.#options.maxMs): number {
     this.#count += 1;
@@ -62,7 +62,6 @@ export class Backoff {
     return ms - Math.floor(ms * JITTER * this.#random());
   }
 
-  /** Starts over from the initial delay. */
   reset(): void {
     this.#count = 0;
     this.#nextMs = this.#options.initialMs;

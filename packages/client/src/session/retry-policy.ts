@@ -15,11 +15,10 @@ const RETRIED_ONCE_ATTACHED: ReadonlySet<PulsarErrorCode> = new Set([
 ] as const);
 
 /**
- * Whether a failed attempt to attach ends the session, as the Java client decides it: errors that time does not heal
- * are final, with the exception of those that only a first attempt can take at their word. Anything that is not a
- * PulsarError is a defect and final too: repeating it would only hide it.
+ * Whether a failed attach ends the session, following the Java client. Non-retryable errors are final, although some
+ * only before the first successful attach. Anything other than a PulsarError is a bug that a retry would hide.
  *
- * @param isFirst the session has never been ready
+ * @param isFirst whether the session has never been ready
  */
 export function isFinal(error: unknown, isFirst: boolean): boolean {
   if (!PulsarError.isPulsarError(error)) return true;

@@ -3,9 +3,8 @@ import { sleep } from "../util/sleep.ts";
 import { Backoff, type BackoffOptions } from "./backoff.ts";
 import { isFinal } from "./retry-policy.ts";
 
-/** How often and how long to try. */
 export interface RetryOptions {
-  /** Milliseconds after which no further try begins. */
+  /** No new attempt starts after this time. */
   readonly timeoutMs: number;
   readonly backoff: BackoffOptions;
   readonly clock: Clock;
@@ -14,8 +13,8 @@ export interface RetryOptions {
 }
 
 /**
- * Tries something until it succeeds, fails for good, or the time is up; rejects with the last error then. What is tried
- * must have a deadline of its own.
+ * Retries until success, a non-retryable error or the timeout, and rejects with the last error. Each attempt must
+ * enforce its own timeout.
  */
 export async function retry<T>(attempt: () => Promise<T>, options: RetryOptions): Promise<T> {
   const { clock, signal } = options;
@@ -29,7 +28,7 @@ export async function retry<T>(attempt: () => Promise<T>, options: RetryOptions)
       if (isFinal(error, true)) throw error;
       const remainingMs = deadline - clock.monotonicNow();
       if (remainingMs < options.backoff.initialMs) throw error;
-      // As a session does: tries near the end of the time allowed, however long the delays have grown.
+      // Like a session, shorten the delay so that some attempts fall close to the deadline.
       await sleep(Math.min(delays.next(), Math.ceil(remainingMs / 2)), clock, signal);
     }
   }

@@ -18,10 +18,9 @@ import { ReadyWaiters } from "./ready-waiters.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind, SessionStateName, TopicConnector } from "./session-types.ts";
 
-// What an attempt that got no connection may end with when no broker is there.
+// Before a connection exists, these errors mean that no broker is reachable.
 const UNREACHABLE: ReadonlySet<PulsarErrorCode> = new Set(["CONNECT", "NOT_CONNECTED", "TIMEOUT"] as const);
 
-/** What a session is made of. */
 export interface SessionOptions {
   readonly kind: SessionKind;
   readonly topic: string;
@@ -33,16 +32,16 @@ export interface SessionOptions {
   readonly backoff: BackoffOptions;
   /** Shared by all sessions of a client. */
   readonly attemptPace: Pace;
-  /** Bound of open(), and of each PRODUCER or SUBSCRIBE. Milliseconds. */
+  /** Applies to open() and to each PRODUCER or SUBSCRIBE. */
   readonly operationTimeoutMs: number;
 }
 
-/** One try to attach: waiting for its time, then looking for a connection, then attaching to it. */
+/** One attempt: wait for the backoff, get a connection, then attach. */
 interface Attempt {
   readonly abort: AbortController;
   readonly redirect: Redirect | undefined;
   timer: Timer | undefined;
-  /** The connection it attaches to, once there is one. */
+  /** Set once connected. */
   connection: Connection | undefined;
   isSettled: boolean;
 }
@@ -55,22 +54,21 @@ type State =
   | { readonly kind: "closed" }
   | { readonly kind: "failed"; readonly error: PulsarError };
 
-/** What belongs to open() alone. */
+/** State used only during open(). */
 interface Opening {
   readonly result: Deferred<void>;
-  /** Moment, on the monotonic clock, at which open() gives up. */
+  /** Monotonic time at which open() times out. */
   deadline: number;
   timer: Timer | undefined;
   lastError: PulsarError | undefined;
 }
 
 /**
- * Keeps one producer or consumer attached to the broker of its topic: finds a connection, attaches, notices the loss,
- * backs off, tries again, until it is closed or fails for good. It decides when to try; its {@link Attachment} knows
- * how. It never sends anything itself.
+ * Keeps a producer or consumer attached to its topic's broker, reconnecting with backoff until it closes or fails
+ * permanently. The session decides when to attach, and its {@link Attachment} sends the commands.
  *
- * Events from a connection that is no longer the current one are ignored, and so are results of attempts that were
- * given up: those are undone at the broker, so that no ghost producer or consumer stays there.
+ * Events from stale connections are ignored. Abandoned attempts are detached so that the broker keeps no orphaned
+ * producer or consumer.
  */
 export class Session {
   readonly #options: SessionOptions;
@@ -80,9 +78,9 @@ export class Session {
   #state: State;
   #epoch = 0;
   #hasBeenReady = false;
-  /** The cluster that the topic has moved to, for good. */
+  /** Set once the topic has migrated to another cluster. */
   #cluster: BrokerUrls | undefined;
-  /** Settles when the newest attempt is over. Two never run at once: on the same connection they would share an id. */
+  /** Settles when the latest attempt ends. Attempts are serialised because they would share an id on one connection. */
   #running: Promise<void> = Promise.resolve();
 
   constructor(options: SessionOptions) {
@@ -93,24 +91,23 @@ export class Session {
     this.#state = { kind: "connecting", attempt: undefined, opening };
   }
 
-  /** Public name of the present state. */
   get state(): SessionStateName {
     return this.#state.kind;
   }
 
-  /** The connection it is attached to; undefined unless ready. */
+  /** Undefined unless the session is ready. */
   get connection(): Connection | undefined {
     return this.#state.kind === "ready" ? this.#state.connection : undefined;
   }
 
-  /** Why the session failed; undefined unless it did. */
+  /** Undefined unless the session has failed. */
   get error(): PulsarError | undefined {
     return this.#state.kind === "failed" ? this.#state.error : undefined;
   }
 
   /**
-   * Attaches for the first time. Errors that may pass are retried until the operation timeout and then reported as they
-   * were last; final ones reject at once. A rejected session is failed, an aborted one closed. To be called once.
+   * Attaches for the first time. Call once. Retries transient errors until the operation timeout, then rejects with the
+   * last one. Other errors reject immediately. An error leaves the session failed, and an abort leaves it closed.
    */
   open(signal?: AbortSignal): Promise<void> {
     const state = this.#state;
@@ -132,33 +129,31 @@ export class Session {
     return opening.result.promise.finally(() => signal.removeEventListener("abort", onAbort));
   }
 
-  /** The current connection as soon as there is one. Rejects when the session closes or fails first, or on timeout. */
+  /** Resolves with the connection once ready. Rejects on timeout, or if the session closes or fails first. */
   whenReady(options: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined } = {}): Promise<Connection> {
     const state = this.#state;
     if (state.kind === "ready") return Promise.resolve(state.connection);
     if (state.kind !== "connecting" && state.kind !== "reconnecting") return Promise.reject(this.#closedError());
     const { clock, topic } = this.#options;
-    const onTimeout = (): PulsarError => new TimeoutError("not connected within the time allowed", { topic });
+    const onTimeout = (): PulsarError =>
+      new TimeoutError(`timed out after ${options.timeoutMs} ms waiting for a connection`, { topic });
     return this.#waiters.wait({ ...options, clock, onTimeout });
   }
 
-  /**
-   * Event: the broker has done what the attachment is for, i.e. given a receipt or a message. A loss after that is a new
-   * one, not a repetition, so that its back-off starts over.
-   */
+  /** Call on a receipt or message. It proves that the attachment works, so the next disconnect resets the backoff. */
   served(): void {
     this.#delays.served();
   }
 
-  /** Event: a connection was lost. Reconnects if it was the current one. */
+  /** Reconnects if the lost connection was the current one. */
   connectionLost(connection: Connection, error: PulsarError): void {
     this.#lose(connection, error, undefined, false);
   }
 
   /**
-   * Event: CLOSE_PRODUCER or CLOSE_CONSUMER came, or the topic has moved. A redirect is followed at once, and to an assigned
-   * broker only once. The next one too, if the broker has served in between; else it waits as any attempt does, since
-   * brokers may send us to one another.
+   * Handles CLOSE_PRODUCER, CLOSE_CONSUMER or a migration. A redirect is followed immediately, and an assigned broker
+   * is tried only once. Consecutive redirects with no traffic between them back off, because brokers may redirect in a
+   * loop.
    */
   closedByBroker(connection: Connection, redirect: Redirect | undefined): void {
     const error = new NotConnectedError("closed by the broker", { topic: this.#options.topic });
@@ -166,9 +161,9 @@ export class Session {
   }
 
   /**
-   * Gives the current attachment up and attaches anew, e.g. after a SEND_ERROR that asks for it.
+   * Drops the current attachment and attaches again, e.g. after a SEND_ERROR.
    *
-   * @param isExpected part of an operation such as seek: attaches at once, without back-off
+   * @param isExpected skips the backoff, for operations such as seek
    */
   reconnect(reason: PulsarError, isExpected = false): void {
     const { connection } = this;
@@ -186,10 +181,10 @@ export class Session {
   }
 
   /**
-   * Ends the session; wins over a running attempt. Resolves when the broker has been told and every abandoned attempt
-   * is undone; never rejects, since a broker that cannot be told drops the producer or consumer by itself.
+   * Closes the session and cancels any running attempt. Resolves once everything is detached at the broker. Never
+   * rejects, because an unreachable broker drops the producer or consumer anyway.
    *
-   * @param detach what to do instead of {@link Attachment.detach} when attached
+   * @param detach overrides {@link Attachment.detach} if currently attached
    */
   close(detach?: (connection: Connection) => Promise<void>): Promise<void> {
     const state = this.#state;
@@ -228,7 +223,7 @@ export class Session {
       }
       case "connecting":
       case "reconnecting":
-        // Attached already or about to be, but this event overtook the result.
+        // The event arrived before the attach result was processed.
         if (state.attempt?.connection === connection) this.#retry(error, redirect);
         return;
       case "closing":
@@ -238,7 +233,6 @@ export class Session {
     }
   }
 
-  /** Enters the state of a new attempt, which begins after the delay. */
   #startAttempt(delayMs: number, redirect: Redirect | undefined): void {
     const attempt: Attempt = {
       abort: new AbortController(),
@@ -255,7 +249,7 @@ export class Session {
         ? { kind: "connecting", attempt, opening: state.opening }
         : { kind: "reconnecting", attempt },
     );
-    // No socket may be open now, and a process that waits for its broker to come back must not end.
+    // There may be no open socket, so this timer must keep the process alive.
     if (delayMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#takeTurn(attempt), delayMs, true);
     else this.#takeTurn(attempt);
   }
@@ -315,7 +309,7 @@ export class Session {
     }
     if (!connection.isOpen) {
       const { topic } = this.#options;
-      this.#retry(new NotConnectedError("the connection closed meanwhile", { topic }), undefined);
+      this.#retry(new NotConnectedError("the connection closed while attaching", { topic }), undefined);
       return;
     }
     const state = this.#state;
@@ -335,7 +329,7 @@ export class Session {
       this.fail(
         PulsarError.isPulsarError(error)
           ? error
-          : new UnknownServerError(`attaching failed: ${String(error)}`, { topic, cause: error }),
+          : new UnknownServerError(`failed to attach: ${String(error)}`, { topic, cause: error }),
       );
       return;
     }
@@ -343,7 +337,7 @@ export class Session {
     this.#tell(() => this.#options.attachment.onAttemptFailed?.(error as PulsarError));
   }
 
-  /** Replaces the current attempt by the next one. One that is not over is aborted, and undone when it settles. */
+  /** Starts the next attempt. An unfinished one is aborted, and detached when it settles. */
   #retry(error: PulsarError, redirect: Redirect | undefined): void {
     const state = this.#state;
     if (state.kind === "reconnecting" && this.#delays.areUsedUp) {
@@ -359,17 +353,17 @@ export class Session {
         this.fail(error);
         return;
       }
-      // Java too makes sure of tries near the end of the time allowed, however long the delays have grown.
+      // Like the Java client, shorten the delay so that some attempts fall close to the deadline.
       delayMs = Math.min(delayMs, Math.ceil(remainingMs / 2));
     }
     const { topic, kind, logger } = this.#options;
     // An error such as a revoked permission may need an operator.
     const level = error.retryable ? "info" : "warn";
-    logger[level]("attaching failed, trying again", { topic, kind, delayMs, code: error.code, error: error.message });
+    logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
     this.#startAttempt(delayMs, redirect);
   }
 
-  /** Whether the present attempt has met a broker. */
+  /** Whether the current attempt reached a broker. */
   #isReachable(error: PulsarError): boolean {
     const state = this.#state;
     return ("attempt" in state && state.attempt?.connection !== undefined) || !UNREACHABLE.has(error.code);
@@ -379,7 +373,7 @@ export class Session {
     const state = this.#state;
     if (state.kind !== "connecting") return;
     const { topic, kind, operationTimeoutMs } = this.#options;
-    const message = `the ${kind} was not attached within ${operationTimeoutMs} ms`;
+    const message = `timed out after ${operationTimeoutMs} ms waiting for the ${kind} to attach`;
     this.fail(state.opening.lastError ?? new TimeoutError(message, { topic }));
   }
 
@@ -388,7 +382,7 @@ export class Session {
     return (state.kind === "connecting" || state.kind === "reconnecting") && state.attempt === attempt;
   }
 
-  /** The one place where the state changes: undoes what the old one holds, then tells. */
+  /** Performs every state transition: cleans up the old state, then notifies the attachment. */
   #enter(next: State): void {
     const previous = this.#state;
     const { clock, attachment } = this.#options;
@@ -409,12 +403,12 @@ export class Session {
   #undo(connection: Connection, detach?: (connection: Connection) => Promise<void>): void {
     const { attachment, logger, topic } = this.#options;
     const undoing = (async (): Promise<void> => (detach ? detach(connection) : attachment.detach(connection)))()
-      .catch((error: unknown) => logger.debug("the broker could not be told", { topic, error }))
+      .catch((error: unknown) => logger.debug("failed to detach from the broker", { topic, error }))
       .finally(() => this.#undoing.delete(undoing));
     this.#undoing.add(undoing);
   }
 
-  /** Settles when no attempt is running and nothing is left to undo. */
+  /** Resolves when no attempt or detach is in progress. */
   async #undone(): Promise<void> {
     await this.#running;
     while (this.#undoing.size > 0) await Promise.all(this.#undoing);
@@ -431,7 +425,7 @@ export class Session {
     try {
       callback();
     } catch (error) {
-      this.#options.logger.error("a callback of the session failed", { topic: this.#options.topic, error });
+      this.#options.logger.error("a session callback threw", { topic: this.#options.topic, error });
     }
   }
 }

@@ -2,21 +2,21 @@ import type { Clock } from "../util/clock.ts";
 import { CounterInterval } from "./counter-interval.ts";
 
 /**
- * What a consumer or reader has done, under the names of Java's ConsumerStats. `num...` and rates are of the interval that
- * is running, see `statsIntervalMs` of the client; without one it began with the consumer.
+ * Consumer or reader statistics, named as in Java's ConsumerStats. The `num*` fields and rates cover the current
+ * `statsIntervalMs` interval, or the consumer's lifetime if that option is not set.
  */
 export interface ConsumerStatistics {
-  /** Messages that the application took. */
+  /** Messages delivered to the application. */
   readonly numMsgsReceived: number;
-  /** Bytes of their payloads. */
+  /** Payload bytes delivered to the application. */
   readonly numBytesReceived: number;
-  /** Calls of `receive()` or `readNext()` that ended by their timeout. */
+  /** `receive()` or `readNext()` calls that timed out. */
   readonly numReceiveFailed: number;
-  /** Message ids in acknowledgements sent, a whole batch as one; with `ackReceiptEnabled` in those that were answered. */
+  /** Message ids acknowledged, counting a whole batch as one. With `ackReceiptEnabled`, only confirmed ones count. */
   readonly numAcksSent: number;
-  /** Message ids in acknowledgements that the broker refused or did not answer. */
+  /** Message ids whose acknowledgement was rejected or got no response. */
   readonly numAcksFailed: number;
-  /** Entries asked for again, after negative acknowledgements and ack timeouts. */
+  /** Entries requested for redelivery after a negative acknowledgement or ack timeout. */
   readonly numRedeliveriesRequested: number;
   /** Messages per second. */
   readonly rateMsgsReceived: number;
@@ -28,13 +28,12 @@ export interface ConsumerStatistics {
   readonly totalAcksSent: number;
   readonly totalAcksFailed: number;
   readonly totalRedeliveriesRequested: number;
-  /** Messages that have arrived and wait to be received. */
+  /** Messages in the receiver queue. */
   readonly msgNumInReceiverQueue: number;
-  /** Of several topics or partitions: what each that is consumed now has done, by its full name. Empty otherwise. */
+  /** Statistics for each current topic or partition, by full name. Empty for a single non-partitioned topic. */
   readonly partitions: ReadonlyMap<string, ConsumerStatistics>;
 }
 
-/** Running totals of a consumer. */
 export interface ConsumerTotals {
   msgsReceived: number;
   bytesReceived: number;
@@ -44,7 +43,7 @@ export interface ConsumerTotals {
   redeliveriesRequested: number;
 }
 
-/** Keeps the totals of one consumer, which adds to them, and makes its statistics. */
+/** Builds statistics from `totals`, which the consumer increments directly. */
 export class ConsumerStatisticsRecorder {
   readonly totals: ConsumerTotals = {
     msgsReceived: 0,
@@ -83,16 +82,16 @@ export class ConsumerStatisticsRecorder {
     };
   }
 
-  /** Begins the next interval. */
+  /** Starts a new interval. */
   restart(): void {
     this.#interval.restart({ ...this.totals });
   }
 }
 
 /**
- * The statistics of several topics or partitions.
+ * Aggregates statistics across topics or partitions.
  *
- * @param own what the whole has counted beside them, as calls that no partition knows of
+ * @param own the parent consumer's counts, for calls that belong to no partition
  */
 export function sumConsumerStatistics(
   partitions: ReadonlyMap<string, ConsumerStatistics>,

@@ -1,33 +1,30 @@
-/** Latencies as percentiles, in milliseconds; each at most 7 % above the true value. All 0 before the first. */
+/** Latency percentiles in milliseconds, overestimated by at most 7%. All are 0 until the first sample. */
 export interface LatencyPercentiles {
   readonly p50: number;
   readonly p75: number;
   readonly p95: number;
   readonly p99: number;
   readonly p999: number;
-  /** The largest, exactly. */
+  /** The exact maximum. */
   readonly max: number;
 }
 
-// Buckets per doubling: the width of each is at most a sixteenth of what it holds.
+// Sixteen buckets per power of two keep the relative error within 1/16.
 const SUB_BITS = 4;
 const SUB_BUCKETS = 1 << SUB_BITS;
-// Fractions of a millisecond that are told apart.
+// The resolution is about one microsecond.
 const UNITS_PER_MS = 1024;
-// 35 minutes. What took longer is counted as this long, and shown by the largest.
+// About 35 minutes. Longer latencies are clamped, except in `max`.
 const MAX_UNITS = 0x7fffffff;
 const BUCKETS = (32 - SUB_BITS) * SUB_BUCKETS;
 
-/**
- * Counts latencies in buckets that grow with them: sixteen for each doubling. Its memory is fixed, under 2 KB, and taken
- * when the first one is recorded.
- */
+/** A log-linear histogram. Allocates a fixed buffer of under 2 KB on the first sample. */
 export class LatencyHistogram {
   #counts: Uint32Array | undefined;
   #total = 0;
   #maxMs = 0;
 
-  /** @param times how many had this latency */
+  /** @param times the number of samples with this latency */
   record(ms: number, times: number): void {
     this.#counts ??= new Uint32Array(BUCKETS);
     const bucket = bucketOf(ms);
@@ -36,7 +33,6 @@ export class LatencyHistogram {
     if (ms > this.#maxMs) this.#maxMs = ms;
   }
 
-  /** Adds what another one has counted. */
   add(other: LatencyHistogram): void {
     if (other.#counts === undefined) return;
     this.#counts ??= new Uint32Array(BUCKETS);
@@ -45,7 +41,6 @@ export class LatencyHistogram {
     this.#maxMs = Math.max(this.#maxMs, other.#maxMs);
   }
 
-  /** Begins anew. */
   reset(): void {
     this.#counts?.fill(0);
     this.#total = 0;

@@ -3,42 +3,40 @@ import { CounterInterval } from "./counter-interval.ts";
 import { LatencyHistogram, type LatencyPercentiles } from "./latency-histogram.ts";
 
 /**
- * What a producer has done, under the names of Java's ProducerStats. `num...` and rates are of the interval that is
- * running, see `statsIntervalMs` of the client; without one it began with the producer.
+ * Producer statistics, named as in Java's ProducerStats. The `num*` fields and rates cover the current
+ * `statsIntervalMs` interval, or the producer's lifetime if that option is not set.
  */
 export interface ProducerStatistics {
-  /** Messages whose receipt came. */
+  /** Messages confirmed by the broker. */
   readonly numMsgsSent: number;
-  /** Bytes of their payloads, keys and properties before compression. */
+  /** Payload, key and property bytes sent, before compression. */
   readonly numBytesSent: number;
-  /** Messages whose `send()` rejected after they were let in. */
+  /** Messages that failed after being queued. */
   readonly numSendFailed: number;
-  /** Receipts: one for each batch, chunk, or message by itself. */
+  /** Send receipts, one per batch, chunk or unbatched message. */
   readonly numAcksReceived: number;
   /** Messages per second. */
   readonly sendMsgsRate: number;
   /** Bytes per second. */
   readonly sendBytesRate: number;
-  /** From `send()` to the receipt, by the oldest message of each batch. */
+  /** Time from `send()` to the receipt for the oldest message in each batch. */
   readonly sendLatencyMs: LatencyPercentiles;
   readonly totalMsgsSent: number;
   readonly totalBytesSent: number;
   readonly totalSendFailed: number;
   readonly totalAcksReceived: number;
-  /** Messages without a receipt now. */
+  /** Messages awaiting a receipt. */
   readonly pendingQueueSize: number;
-  /** What they count for in the client's memory limit. */
+  /** Bytes that pending messages count against the client's memory limit. */
   readonly pendingQueueBytes: number;
-  /** `send()` calls that wait for room now. */
+  /** `send()` calls waiting for queue space. */
   readonly waitingMessages: number;
-  /** Of a partitioned topic: what each partition has done, by its full name. Empty otherwise. */
+  /** Statistics for each partition, by full name. Empty for a non-partitioned topic. */
   readonly partitions: ReadonlyMap<string, ProducerStatistics>;
 }
 
-/** What a producer holds now. */
 export type ProducerQueue = Pick<ProducerStatistics, "pendingQueueSize" | "pendingQueueBytes" | "waitingMessages">;
 
-/** Running totals of a producer. */
 export interface ProducerTotals {
   readonly msgsSent: number;
   readonly bytesSent: number;
@@ -46,7 +44,7 @@ export interface ProducerTotals {
   readonly acksReceived: number;
 }
 
-/** Makes the statistics of one producer from the totals that it counts anyway. */
+/** Builds statistics from a producer's running totals. */
 export class ProducerStatisticsRecorder {
   readonly latency: LatencyHistogram = new LatencyHistogram();
   readonly #interval: CounterInterval<keyof ProducerTotals>;
@@ -79,14 +77,13 @@ export class ProducerStatisticsRecorder {
     };
   }
 
-  /** Begins the next interval. */
+  /** Starts a new interval. */
   restart(): void {
     this.#interval.restart(this.#totals());
     this.latency.reset();
   }
 }
 
-/** The statistics of a partitioned topic. */
 export function sumProducerStatistics(
   partitions: ReadonlyMap<string, ProducerStatistics>,
   latencies: Iterable<LatencyHistogram>,

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "../util/clock.ts";
 
-/** Calls back at the end of each interval, until it is stopped. An interval of 0 never ends. */
+/** Calls `report` after each interval until stopped. An interval of 0 disables it. */
 export class StatisticsReports {
   readonly #clock: Clock;
   readonly #intervalMs: number;

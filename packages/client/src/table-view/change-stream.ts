@@ -4,21 +4,21 @@ import type { TableChange } from "./table-view.ts";
 type Result<T> = IteratorResult<TableChange<T>, undefined>;
 
 /**
- * The changes of a table for one reader of its own pace. It holds the names of the keys that changed, not the values: of a
- * key that changes again before it is read, only the newest value is told.
+ * Streams table changes to one iterator. It buffers keys rather than values, so repeated changes to an unread key
+ * collapse into the latest value.
  */
 export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
   readonly #lookUp: (key: string) => T | undefined;
   readonly #onEnd: (stream: ChangeStream<T>) => void;
-  /** Keys that changed, each with whether its reader knows it: it is in what was there, or told before. */
+  /** Maps each changed key to whether it existed the last time the iterator could have seen it. */
   readonly #changed: Map<string, boolean> = new Map();
-  /** Calls that wait; then nothing has changed. */
+  /** Pending `next()` calls. Non-empty only when no changes are buffered. */
   readonly #waiting: Deferred<Result<T>>[] = [];
   #isEnded = false;
-  /** Why it ended, until somebody has heard. */
+  /** The terminal error, cleared once reported. */
   #failure: { readonly error: unknown } | undefined;
 
-  /** @param onEnd called when nothing is to be told any more */
+  /** @param onEnd called once when the stream ends */
   constructor(lookUp: (key: string) => T | undefined, onEnd: (stream: ChangeStream<T>) => void) {
     this.#lookUp = lookUp;
     this.#onEnd = onEnd;
@@ -28,7 +28,7 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
     return this;
   }
 
-  /** Event: a key was set, or removed. */
+  /** Call when a key is set or removed. */
   onChange(key: string, existedBefore: boolean, existsNow: boolean): void {
     const isKnown = this.#changed.get(key) ?? existedBefore;
     if (!isKnown && !existsNow) {
@@ -45,7 +45,7 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
       this.#changed.delete(key);
       return Promise.resolve({ done: false, value: this.#toChange(key) });
     }
-    // The table may fail before the loop comes to look.
+    // The table may fail before the caller awaits this promise.
     const call = new Deferred<Result<T>>().ignoreRejection();
     if (this.#isEnded) this.#settle(call);
     else this.#waiting.push(call);
@@ -57,7 +57,7 @@ export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
     return Promise.resolve({ done: true, value: undefined });
   }
 
-  /** Ends it, calls that wait included; with a failure the first of them, or the next call, rejects. */
+  /** Ends the stream and settles pending calls. A failure rejects the first pending call, or else the next one. */
   end(failure?: { readonly error: unknown }): void {
     if (this.#isEnded) return;
     this.#isEnded = true;

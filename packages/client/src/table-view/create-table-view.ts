@@ -3,14 +3,14 @@ import { createReader } from "../reader/create-reader.ts";
 import { ReaderTableView } from "./reader-table-view.ts";
 import type { ResolvedTableViewOptions } from "./table-view-options.ts";
 
-/** Makes a table view and has it read its topic to the end. Nothing stays behind when it rejects. */
+/** Creates a table view and reads the topic to its end. Cleans up on failure. */
 export async function createTableView<T>(
   options: ResolvedTableViewOptions<T>,
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<ReaderTableView<T>> {
   let view: ReaderTableView<T> | undefined;
-  // The client knows the view, not the reader in it.
+  // The client tracks the view, not its inner reader.
   const onClosed: ClientContext["onClosed"] = (reader) => context.onClosed(view ?? reader);
   const reader = await createReader(options.reader, { ...context, onClosed }, signal);
   const { unreadableMessageListener } = options;

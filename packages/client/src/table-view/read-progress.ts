@@ -6,15 +6,14 @@ import type { Clock } from "../util/clock.ts";
 import { Deferred } from "../util/deferred.ts";
 import { waitFor } from "../util/wait-for.ts";
 
-/** What a {@link ReadProgress} works with. */
 export interface ReadProgressOptions {
   readonly reader: Pick<Reader<unknown>, "topic" | "getLastMessageIds" | "hasMessageAvailable">;
   readonly clock: Clock;
-  /** Longest time without any message though there is one. */
+  /** Maximum time without progress while messages are available. */
   readonly timeoutMs: number;
 }
 
-/** Knows how far somebody has read each partition, and waits until that is far enough. */
+/** Tracks the read position of each partition so that callers can wait to catch up. */
 export class ReadProgress {
   readonly #options: ReadProgressOptions;
   /** Last message read, by partition. */
@@ -27,7 +26,7 @@ export class ReadProgress {
     this.#options = options;
   }
 
-  /** Event: a message was read and dealt with. */
+  /** Call after a message has been applied. */
   onRead({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): void {
     this.#last.set(topic, messageId);
     this.#count += 1;
@@ -35,21 +34,20 @@ export class ReadProgress {
     this.#next = undefined;
   }
 
-  /** Event: nothing is read any more. Whoever waits hears the error, now and later. */
+  /** Call when reading stops. Current and future waiters reject with the error. */
   onEnd(error: unknown): void {
     this.#end ??= { error };
     this.#next?.reject(error);
   }
 
-  /** Why nothing is read any more; undefined while something may be. */
+  /** The reason reading stopped, if it has. */
   get end(): { readonly error: unknown } | undefined {
     return this.#end;
   }
 
   /**
-   * Waits until everything is read that the topic has now. That is known by the ids of the last messages, so that a
-   * producer that goes on does not prolong it; or, where the last one is not handed out (it was compacted away, or cannot be
-   * read), by the broker having no more.
+   * Waits until all existing messages are read. The last message ids are fetched up front, so an active producer cannot
+   * extend the wait. If a last message is compacted away or unreadable, the wait ends when the broker has no more.
    */
   async untilCaughtUp(signal: AbortSignal | undefined): Promise<void> {
     const { reader } = this.#options;
@@ -58,7 +56,7 @@ export class ReadProgress {
       const before = this.#count;
       const hasMore = await this.#wait(reader.hasMessageAvailable(), signal);
       if (hasMore && this.#count === before) await this.#untilNext(signal);
-      // What came together is looked at together; and what the reader has handed out is dealt with by then.
+      // Yield so that delivered messages are applied and a burst needs only one check.
       await this.#turn();
       if (!hasMore) return;
     }
@@ -78,7 +76,7 @@ export class ReadProgress {
   #wait<V>(promise: Promise<V>, signal: AbortSignal | undefined, timeoutMs?: number): Promise<V> {
     const { clock, reader } = this.#options;
     const onTimeout = (): TimeoutError =>
-      new TimeoutError(`no message came for ${this.#options.timeoutMs} ms though there is one`, {
+      new TimeoutError(`timed out after ${this.#options.timeoutMs} ms waiting for a message from the backlog`, {
         topic: reader.topic,
       });
     return waitFor(promise, { signal, clock, timeoutMs, onTimeout });

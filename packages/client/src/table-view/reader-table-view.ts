@@ -8,15 +8,14 @@ import { ChangeStream } from "./change-stream.ts";
 import { ReadProgress } from "./read-progress.ts";
 import type { TableChange, TableView, TableViewEvents, UnreadableTableMessage } from "./table-view.ts";
 
-/** What a table view works with. */
 export interface ReaderTableViewOptions<T> {
-  /** Begins with the first message of the topic. Belongs to the view, which closes it. */
+  /** Starts at the earliest message. The view owns and closes it. */
   readonly reader: Reader<T> & Pick<Closable, "restartStatistics">;
   readonly context: Pick<ClientContext, "clock" | "logger" | "operationTimeoutMs">;
   readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
 }
 
-/** A table that takes in what a reader reads, one message after the other, and tells of it afterwards. */
+/** Applies a reader's messages to a map in order, notifying listeners after each change. */
 export class ReaderTableView<T> implements TableView<T> {
   readonly topic: string;
   readonly name: string;
@@ -80,7 +79,7 @@ export class ReaderTableView<T> implements TableView<T> {
   }
 
   listen(action: (change: TableChange<T>) => unknown): () => void {
-    // A function of its own, so that the same action may be listening twice.
+    // Wrapped so that the same action can be registered twice.
     return this.#emitter.on("change", (change) => action(change));
   }
 
@@ -118,7 +117,6 @@ export class ReaderTableView<T> implements TableView<T> {
     return this.#reader.statistics();
   }
 
-  /** Begins the next interval of the statistics. */
   restartStatistics(): void {
     this.#reader.restartStatistics?.();
   }
@@ -135,7 +133,7 @@ export class ReaderTableView<T> implements TableView<T> {
     return this.#emitter.on(name, listener);
   }
 
-  /** Takes in messages until the reader has no more. Never rejects. */
+  /** Applies messages until the reader ends. Never rejects. */
   async #follow(): Promise<void> {
     try {
       for await (const message of this.#reader) this.#onMessage(message);
@@ -169,10 +167,10 @@ export class ReaderTableView<T> implements TableView<T> {
   #onUnreadable(key: string, { messageId }: Message<T>, cause: unknown): void {
     const error = PulsarError.isPulsarError(cause)
       ? cause
-      : new SchemaSerializationError("the value of a message cannot be read", { topic: this.topic, cause });
-    // Not the error's text: it may show a part of the value.
+      : new SchemaSerializationError("failed to decode the message value", { topic: this.topic, cause });
+    // Omits the error message, which may quote the value.
     const { topic } = this;
-    this.#context.logger.warn("a message of a table cannot be read", {
+    this.#context.logger.warn("the table view skipped an unreadable message", {
       topic,
       messageId: messageId.toString(),
       code: error.code,
@@ -195,7 +193,7 @@ export class ReaderTableView<T> implements TableView<T> {
   }
 }
 
-/** Bytes of their own: a view into the entry that a message came in would keep all of it. */
+/** Copies byte values, because a view would keep the whole entry in memory. */
 function owned<T>(value: T | null): T | null {
   return value instanceof Uint8Array ? (Uint8Array.prototype.slice.call(value) as typeof value) : value;
 }

@@ -6,7 +6,7 @@ import type { Random } from "../util/clock.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { UnreadableTableMessage } from "./table-view.ts";
 
-/** Options of a reader that a table view settles itself: it reads everything, what is compacted that way, and gets it alone. */
+/** Reader options that a table view controls: it reads the whole compacted topic and must receive every message. */
 const SETTLED = {
   topics: undefined,
   startMessageId: "earliest",
@@ -17,24 +17,23 @@ const SETTLED = {
   readerListener: undefined,
 } as const;
 
-/** Options of `client.createTableView`: those of a reader of one topic that do not say where to begin. */
+/** Options for `client.createTableView`: the single-topic reader options without a start position. */
 export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOptions<T>, keyof typeof SETTLED> {
-  /** Called with each message that cannot be read, from the first one on. Such a message stops nothing. */
+  /** Called for each unreadable message, including during the initial read. The view skips it and continues. */
   readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
 }
 
-/** The options with every default filled in. */
 export interface ResolvedTableViewOptions<T> {
   readonly reader: ResolvedReaderOptions<T>;
-  /** Whether the topic keeps its messages: otherwise there is nothing to be read first. */
+  /** A non-persistent topic has no backlog to read first. */
   readonly isPersistent: boolean;
   readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
 }
 
 /**
- * Fills in the defaults.
+ * Applies defaults.
  *
- * @throws InvalidConfigurationError listing every option that cannot be used; InvalidTopicNameError
+ * @throws InvalidConfigurationError listing every invalid option, or InvalidTopicNameError
  */
 export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random: Random): ResolvedTableViewOptions<T> {
   const problems: OptionProblem[] = [];
@@ -45,20 +44,20 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
   const listener = own.value("unreadableMessageListener", undefined, isListener, "a function");
   for (const name of Object.keys(SETTLED)) {
     if (given[name] !== undefined)
-      own.problem(name, given[name], "left out: a table view reads the whole topic by itself");
+      own.problem(name, given[name], "omitted because a table view always reads the whole topic");
   }
   const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...SETTLED }, random));
   if (reader === undefined || problems.length > 0) throw new InvalidConfigurationError("table view options", problems);
   const isPersistent = parseTopic(options.topic).isPersistent;
   return {
-    // Nothing is compacted of a topic that keeps nothing: brokers refuse to read it so.
+    // Brokers reject readCompacted on non-persistent topics.
     reader: { ...reader, readCompacted: isPersistent },
     isPersistent,
     unreadableMessageListener: listener,
   };
 }
 
-/** What a function gives; undefined, with its problems among the others, when it refuses the options. */
+/** Calls `resolve`. On InvalidConfigurationError, collects its problems and returns undefined. */
 function collect<R>(problems: OptionProblem[], resolve: () => R): R | undefined {
   try {
     return resolve();

@@ -1,28 +1,27 @@
 import { nameOf, readSecretFile } from "../util/secret-file.ts";
 
 /**
- * A certificate or a private key in PEM form: the text or the bytes themselves, or where they are: a `file:` URL or a text
- * without `-----BEGIN`, which is the path of a file.
+ * A PEM certificate or private key, as a string, bytes, `file:` URL or path. A string without `-----BEGIN` is treated
+ * as a path.
  */
 export type Pem = string | Uint8Array | URL;
 
-/** A {@link Pem}, or a function that gives the present one. Files are read, and functions called, for each connection. */
+/** A {@link Pem} or a function that returns one. Files and functions are evaluated for each connection. */
 export type PemSource = Pem | (() => Pem | Promise<Pem>);
 
 const BEGINNING = "-----BEGIN ";
 
-/** Whether a value can be a source. */
 export function isPemSource(value: unknown): value is PemSource {
   return isPem(value) || typeof value === "function";
 }
 
-/** What a source holds now. Rejects when that is nothing in PEM form; the error tells a path, but nothing of the content. */
+/** Loads a source. Rejects if it is not PEM; the error may include the path but never the content. */
 export async function readPem(source: PemSource): Promise<Buffer> {
   const pem: unknown = typeof source === "function" ? await source() : source;
-  if (!isPem(pem)) throw new TypeError("the function gave neither a text, nor bytes, nor a file: URL");
+  if (!isPem(pem)) throw new TypeError("the function must return a string, bytes or a file: URL");
   const content = await contentOf(pem);
   if (!content.includes(BEGINNING)) {
-    throw new TypeError(`${pem instanceof Uint8Array ? "what was given" : nameOf(pem)} is not in PEM form`);
+    throw new TypeError(`${pem instanceof Uint8Array ? "the value" : nameOf(pem)} is not in PEM format`);
   }
   return content;
 }

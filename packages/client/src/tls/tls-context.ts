@@ -8,14 +8,13 @@ import { untilAborted } from "../util/until-aborted.ts";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
 
-/** What a context needs besides the options. */
 export interface TlsContextOptions {
-  /** Gives the own certificate, in place of the one in the options. */
+  /** Overrides the client certificate in the options. */
   readonly getIdentity?: (() => TlsIdentity | Promise<TlsIdentity>) | undefined;
   readonly logger?: Logger | undefined;
 }
 
-/** Everything a connection is secured with, read. */
+/** Loaded certificates and keys. */
 interface Material {
   readonly ca: readonly Buffer[] | undefined;
   readonly cert: Buffer | undefined;
@@ -24,9 +23,8 @@ interface Material {
 }
 
 /**
- * Secures the connections of a client, to brokers and to web services alike. For each of them certificates and keys are
- * looked at anew, so that replaced ones are used by the next connection; those that are open stay as they are. Holds all
- * secrets in private fields: nothing that prints an object shows them.
+ * Provides TLS settings for broker and HTTP connections. Certificates and keys are reloaded for each new connection;
+ * open connections are unaffected. Secrets live in private fields so that logging the object does not reveal them.
  */
 export class TlsContext {
   readonly #options: TlsOptions;
@@ -41,8 +39,8 @@ export class TlsContext {
   }
 
   /**
-   * Node's options for a connection to a host, against whose name the certificate is checked: that of the broker, or of a
-   * proxy in front of it. Rejects with AuthenticationError when the certificates cannot be had, or the signal's reason.
+   * Returns Node's TLS options for a broker or proxy, verifying its certificate against `host`. Rejects with
+   * AuthenticationError if the certificates cannot be loaded, or with the signal's reason.
    */
   async connectionOptions(host: string, signal: AbortSignal): Promise<ConnectionOptions> {
     const { servername = host, hostnameVerification, allowInsecureConnection, secureContext } = this.#options;
@@ -50,7 +48,7 @@ export class TlsContext {
       rejectUnauthorized: allowInsecureConnection !== true,
       secureContext: secureContext ?? (await this.#currentContext(signal)),
     };
-    // SNI must not carry an address.
+    // SNI does not allow IP addresses.
     if (isIP(servername) === 0) options.servername = servername;
     else options.checkServerIdentity = (_host, certificate) => checkServerIdentity(servername, certificate);
     if (hostnameVerification === false) options.checkServerIdentity = () => undefined;
@@ -67,10 +65,10 @@ export class TlsContext {
     } catch (cause) {
       signal.throwIfAborted();
       const reason = cause instanceof Error ? cause.message : String(cause);
-      const error = new AuthenticationError(`the certificates for TLS are of no use: ${reason}`, { cause });
+      const error = new AuthenticationError(`failed to load TLS certificates: ${reason}`, { cause });
       if (this.#last === undefined) throw error;
-      // While files are being replaced, a certificate and its key need not belong together.
-      this.#logger.warn("the new certificates for TLS are of no use, staying with the last ones", { error });
+      // The certificate and key may briefly mismatch during a rotation.
+      this.#logger.warn("failed to reload TLS certificates, keeping the previous ones", { error });
       return this.#last.context;
     }
   }
@@ -106,12 +104,12 @@ export class TlsContext {
   }
 }
 
-/** Says loudly what makes a connection insecure. */
+/** Logs a warning if verification is disabled. */
 export function warnOfRisks(options: TlsOptions, logger: Logger): void {
   if (options.allowInsecureConnection === true) {
-    logger.warn("INSECURE: tls.allowInsecureConnection accepts any certificate, so anybody on the way can listen");
+    logger.warn("INSECURE: tls.allowInsecureConnection accepts any certificate, so traffic can be intercepted");
   } else if (options.hostnameVerification === false) {
-    logger.warn("tls.hostnameVerification is off: any trusted certificate passes for the broker's");
+    logger.warn("tls.hostnameVerification is off: any trusted certificate can impersonate the broker");
   }
 }
 

@@ -1,11 +1,11 @@
 import type { PemSource } from "./pem-source.ts";
 
-/** Who somebody is on a TLS connection. */
+/** A client certificate and its private key. */
 export interface TlsIdentity {
-  /** Certificate chain, the own one first. */
+  /** The certificate chain, leaf first. */
   readonly cert: PemSource;
-  /** Private key of the certificate. */
+  /** The certificate's private key. */
   readonly key: PemSource;
-  /** Passphrase of the key. Default none. */
+  /** The key's passphrase, if it has one. */
   readonly passphrase?: string | undefined;
 }

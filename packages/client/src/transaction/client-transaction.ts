@@ -15,36 +15,35 @@ import type { TransactionCoordinators } from "./transaction-coordinators.ts";
 import { TransactionId, type TxnIdBits } from "./transaction-id.ts";
 import { brandTransactions, type TransactionParticipant, type TransactionWork } from "./transaction-work.ts";
 
-/** What an open transaction is made of. */
 export interface ClientTransactionOptions {
   readonly bits: TxnIdBits;
   readonly timeoutMs: number;
-  /** When it was asked for, in monotonic milliseconds: the coordinator's time began later. */
+  /** Monotonic time of the NEW_TXN request. The coordinator's timeout starts later than this. */
   readonly startedAtMs: number;
   readonly coordinators: Pick<TransactionCoordinators, "addTopic" | "addSubscription" | "end">;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Longest wait, before an abort, for what is on its way; and the time between two attempts that nobody asked for. */
+  /** Limits the wait for in-flight operations before an abort, and spaces out automatic abort retries. */
   readonly operationTimeoutMs: number;
-  /** Called when nothing is left to be done for it. */
+  /** Called once the transaction has fully ended. */
   readonly onEnded: (transaction: ClientTransaction) => void;
 }
 
-/** `done` is the attempt to end it, kept when it has succeeded; undefined after one that failed. */
+/** `done` is the current commit or abort attempt. It is kept on success and cleared on failure. */
 type State =
   | { readonly kind: "OPEN" | "COMMITTED" | "ABORTED" | "ERROR" }
   | { readonly kind: "COMMITTING" | "ABORTING" | "TIME_OUT"; readonly done: Promise<void> | undefined };
 
-/** Marks what the coordinator knows of. */
+/** Marks a topic or subscription that is registered with the coordinator. */
 const KNOWN = "known";
 
-// A coordinator that aborts the transaction at the same moment refuses to, then joins in.
+// A coordinator that is already aborting the transaction rejects our abort at first, but accepts a retry.
 const ABORT_ATTEMPTS = 5;
 const ABORT_RETRY_MS = 100;
 
 /**
- * A transaction from its opening to its end: knows who works in it, decides when the coordinator is asked to end it, and sees
- * to it that nothing comes to a topic after an abort. When its time is up it asks too, to learn when everything is undone.
+ * Tracks a transaction's participants, drives its commit or abort, and keeps messages from reaching a topic after an
+ * abort. On timeout it sends its own abort to learn when the rollback is complete.
  */
 export class ClientTransaction implements Transaction, TransactionWork {
   readonly id: TransactionId;
@@ -55,9 +54,9 @@ export class ClientTransaction implements Transaction, TransactionWork {
   readonly #enlisted: Map<string, Promise<void> | typeof KNOWN> = new Map();
   #state: State = { kind: "OPEN" };
   #timer: Timer | undefined;
-  /** A request to commit got no answer that says whether it counts. */
+  /** A commit request ended with an unknown outcome. */
   #mayBeCommitted = false;
-  /** The client has gone to another service URL, where perhaps nobody has ever known of it. */
+  /** The service URL changed, so the coordinator may never have seen this transaction. */
   #hasMoved = false;
   #abandonedWith: PulsarError | undefined;
   #isReleased = false;
@@ -75,7 +74,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   }
 
   get refusal(): PulsarError | undefined {
-    return this.#state.kind === "OPEN" ? undefined : this.#invalidStatus("nothing more can be done in it");
+    return this.#state.kind === "OPEN" ? undefined : this.#invalidStatus("it accepts no more operations");
   }
 
   get isPending(): boolean {
@@ -117,7 +116,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     }
   }
 
-  /** Aborts it if it is open; otherwise waits for the end that was asked for, whose outcome is for who asked to hear. */
+  /** Aborts an open transaction. Otherwise waits for the pending commit or abort, leaving errors to its caller. */
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#state.kind === "OPEN") await this.abort();
     else await this.#underWay();
@@ -132,7 +131,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   }
 
   enlistSubscription(topic: string, subscription: string): Promise<void> | undefined {
-    // A line feed is in no topic's name.
+    // Topic names cannot contain a newline.
     return this.#enlist(`${topic}\n${subscription}`, () =>
       this.#options.coordinators.addSubscription(this.bits, topic, subscription),
     );
@@ -142,19 +141,19 @@ export class ClientTransaction implements Transaction, TransactionWork {
     this.#operations.add(operation);
   }
 
-  /** Event: the client goes to another service URL, perhaps that of another cluster. */
+  /** Call when the client switches service URL. */
   onMoved(): void {
     this.#hasMoved = true;
   }
 
-  /** Drops unsent messages and rejects further work. The coordinator is out of reach and aborts it at its timeout. */
+  /** Drops unsent messages and rejects further work. The unreachable coordinator will abort it on timeout. */
   abandon(error: PulsarError): void {
     this.#abandonedWith = error;
     if (this.#state.kind === "OPEN") this.#abortByItself("TIME_OUT");
     else this.#giveUp(error, false);
   }
 
-  /** Lets go of it, whatever its state: what is left to be done is up to the coordinator. */
+  /** Releases local resources in any state and leaves the rest to the coordinator. */
   release(): void {
     this.#isReleased = true;
     this.#options.clock.clearTimeout(this.#timer);
@@ -177,7 +176,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     return asked;
   }
 
-  /** Starts an attempt to end it. When that fails, the state stays as it is and the next call makes another attempt. */
+  /** Starts a commit or abort attempt. A failure keeps the state, so the next call retries. */
   #begin(kind: "COMMITTING" | "ABORTING" | "TIME_OUT", attempt: () => Promise<void>): Promise<void> {
     this.#options.clock.clearTimeout(this.#timer);
     this.#state = { kind, done: undefined };
@@ -207,35 +206,35 @@ export class ClientTransaction implements Transaction, TransactionWork {
     this.#end("COMMITTED");
   }
 
-  /** Undoes what must not be committed; gives the error for whoever wanted to. */
+  /** Aborts after a failed operation and returns the error for `commit()` to throw. */
   async #abortAfter(cause: unknown): Promise<PulsarError> {
     this.#abortByItself("ABORTING");
     await this.#underWay();
     const reason = cause instanceof Error ? cause.message : String(cause);
-    const message = `transaction ${this.id.toString()} was aborted instead of committed: something in it had failed: ${reason}`;
+    const message = `transaction ${this.id.toString()} was aborted because an operation failed: ${reason}`;
     return new TransactionHasOperationFailedError(message, { cause });
   }
 
-  /** What a refused commit means; undefined when it is committed after all. */
+  /** Interprets a rejected commit. Returns undefined if the transaction did commit. */
   async #whyNotCommitted(error: unknown): Promise<unknown> {
     if (!isGone(error)) return error;
     // A resent commit can race with the first one. Only the text names the status, and a commit that has begun is final.
     if (error instanceof Error && /but it is in COMMITT(ING|ED) status/.test(error.message)) return undefined;
     const { clock, startedAtMs, timeoutMs } = this.#options;
-    // Only the end of a transaction makes a coordinator forget it; that of another cluster has nothing to forget.
+    // A coordinator only forgets a transaction that has ended, but another cluster's coordinator never knew it.
     if (this.#mayBeCommitted && hasCode(error, "TRANSACTION_NOT_FOUND")) {
-      // With so much of its time left it cannot have timed out, even if the clocks of two brokers differ: a request that
-      // was not answered has committed it.
+      // With half the timeout left it cannot have expired, even with clock skew between brokers, so the unanswered
+      // request must have committed it.
       if (!this.#hasMoved && clock.monotonicNow() - startedAtMs <= timeoutMs / 2) return undefined;
       this.#end("ERROR");
       const message = this.#hasMoved
-        ? `it is not known whether transaction ${this.id.toString()} was committed before the client went to another service URL`
-        : `transaction ${this.id.toString()} has ended, but it is not known whether by its commit or by its timeout`;
+        ? `the outcome of transaction ${this.id.toString()} is unknown: the client switched service URL during the commit`
+        : `the outcome of transaction ${this.id.toString()} is unknown: it either committed or timed out`;
       return new TransactionNotFoundError(message, { cause: error });
     }
     this.#abortByItself("TIME_OUT");
     await this.#underWay();
-    const message = `transaction ${this.id.toString()} was not committed: it had timed out after ${timeoutMs} ms`;
+    const message = `transaction ${this.id.toString()} was not committed: it timed out after ${timeoutMs} ms`;
     const Class = hasCode(error, "TRANSACTION_NOT_FOUND") ? TransactionNotFoundError : InvalidTransactionStatusError;
     return this.#abandonedWith ?? new Class(message, { cause: error });
   }
@@ -268,7 +267,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
         await coordinators.end(this.bits, "ABORT", () => {});
         return;
       } catch (error) {
-        // It has ended by itself, everywhere.
+        // The coordinator has already finished aborting it.
         if (hasCode(error, "TRANSACTION_NOT_FOUND")) return;
         if (attempt === ABORT_ATTEMPTS || !hasCode(error, "TRANSACTION_INVALID_STATUS")) throw error;
       }
@@ -276,17 +275,17 @@ export class ClientTransaction implements Transaction, TransactionWork {
     }
   }
 
-  /** Aborts it without being asked to, and again until the coordinator has answered. */
+  /** Aborts in the background, retrying until the coordinator responds. */
   #abortByItself(kind: "ABORTING" | "TIME_OUT"): void {
     const { clock, logger, operationTimeoutMs } = this.#options;
     this.#begin(kind, () => this.#abort(kind === "TIME_OUT" ? kind : "ABORTED")).catch((error: unknown) => {
       if (this.#isReleased) return;
-      logger.warn("a transaction could not be aborted yet", { transaction: this.id.toString(), error });
+      logger.warn("failed to abort a transaction, retrying", { transaction: this.id.toString(), error });
       this.#timer = clock.setTimeout(() => this.#abortByItself(kind), operationTimeoutMs);
     });
   }
 
-  /** Resolves when the attempt to end it that is under way is over, however. */
+  /** Waits for the pending commit or abort attempt, ignoring its result. */
   async #underWay(): Promise<void> {
     if ("done" in this.#state) await this.#state.done?.catch(() => {});
   }

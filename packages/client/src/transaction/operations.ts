@@ -1,9 +1,9 @@
-/** What is under way in a transaction: how much, and what of it has failed first. */
+/** Counts a transaction's in-flight operations and records the first failure. */
 export class Operations {
   #running = 0;
   #failure: { readonly error: unknown } | undefined;
   #waiting: (() => void)[] = [];
-  // The same two for every operation, of which there may be many thousands.
+  // Shared callbacks avoid two closures for each of possibly thousands of operations.
   readonly #onDone = (): void => {
     this.#running -= 1;
     if (this.#running > 0) return;
@@ -16,7 +16,7 @@ export class Operations {
     this.#onDone();
   };
 
-  /** The first failure; undefined while there is none. */
+  /** The first failure, if any. */
   get failure(): { readonly error: unknown } | undefined {
     return this.#failure;
   }
@@ -26,7 +26,7 @@ export class Operations {
     operation.then(this.#onDone, this.#onFailed);
   }
 
-  /** Resolves when nothing is under way. */
+  /** Resolves when no operations are in flight. */
   settled(): Promise<void> {
     return new Promise((resolve) => {
       if (this.#running === 0) resolve();

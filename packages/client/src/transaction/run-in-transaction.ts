@@ -2,8 +2,8 @@ import type { Logger } from "../util/logger.ts";
 import type { Transaction } from "./transaction.ts";
 
 /**
- * Commits a transaction when a function has returned, and aborts it when the function throws. What was thrown is thrown on as it
- * is. When the abort fails too, that error is logged and hung onto it as `abortError`, where it is an object that can be changed.
+ * Runs `work`, then commits. If it throws, aborts and rethrows. An abort failure is logged and attached as `abortError`
+ * if the thrown value is an extensible object.
  */
 export async function runInTransaction<R>(
   transaction: Transaction,
@@ -17,12 +17,12 @@ export async function runInTransaction<R>(
     if (!isCommitted(transaction)) await abortAfter(error, transaction, logger);
     throw error;
   }
-  // One that the function has aborted itself is done with.
+  // The callback may have aborted the transaction itself.
   if (transaction.state !== "ABORTED" && transaction.state !== "ABORTING") await transaction.commit();
   return result;
 }
 
-/** Whether the function has committed it, or tried to. */
+/** Whether the callback has attempted a commit. */
 function isCommitted({ state }: Transaction): boolean {
   return state === "COMMITTED" || state === "COMMITTING" || state === "ERROR";
 }
@@ -31,7 +31,7 @@ async function abortAfter(error: unknown, transaction: Transaction, logger: Logg
   try {
     await transaction.abort();
   } catch (abortError) {
-    logger.warn("a transaction could not be aborted", { transaction: transaction.id.toString(), error: abortError });
+    logger.warn("failed to abort a transaction", { transaction: transaction.id.toString(), error: abortError });
     if (typeof error !== "object" || error === null || !Object.isExtensible(error)) return;
     Object.defineProperty(error, "abortError", { value: abortError, configurable: true, writable: true });
   }

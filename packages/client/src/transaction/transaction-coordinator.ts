@@ -6,29 +6,25 @@ import type { ResponseBody } from "../connection/request-types.ts";
 import { NotAllowedError, PulsarError } from "../errors.ts";
 import { waitFor } from "../util/wait-for.ts";
 
-/** What a coordinator is asked. */
 export type CoordinatorRequest = "NEW_TXN" | "ADD_PARTITION_TO_TXN" | "ADD_SUBSCRIPTION_TO_TXN" | "END_TXN";
 
-/** What a coordinator is reached with. */
 export interface TransactionCoordinatorOptions {
   readonly id: number;
-  /** The partition whose broker has the coordinator. */
+  /** The partition whose broker hosts the coordinator. */
   readonly topic: string;
   readonly context: Pick<ClientContext, "connector" | "clock">;
-  /** Aborted when nothing is asked any more. */
+  /** Aborted on close. */
   readonly closing: AbortSignal;
 }
 
-/** How one attempt is made. */
 export interface CoordinatorCall {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * One transaction coordinator, wherever it is at the moment. It is looked up and told of this client at the first request, and
- * again after whatever suggests that it has moved: a lost connection, or a broker that does not have it (any more). In between
- * nothing is kept alive for it: a transaction does not depend on the connection that it was opened on.
+ * A client for one transaction coordinator. Connects on the first request, and looks it up again after a disconnect or
+ * an error that suggests it moved. It does not hold the connection open, because transactions outlive connections.
  */
 export class TransactionCoordinator {
   readonly #options: TransactionCoordinatorOptions;
@@ -39,7 +35,7 @@ export class TransactionCoordinator {
     this.#options = options;
   }
 
-  /** Asks once. Rejects with a typed error; one that may pass is worth another attempt. */
+  /** Sends one request. The caller retries transient errors. */
   async request<T extends CoordinatorRequest>(
     type: T,
     body: Omit<CommandBodies[T], "requestId">,
@@ -81,8 +77,7 @@ export class TransactionCoordinator {
   }
 }
 
-/** The refusal of a broker without transactions. */
 export function transactionsAreOff(cause?: PulsarError): NotAllowedError {
-  const message = "the broker has transactions turned off: its setting is transactionCoordinatorEnabled";
+  const message = "transactions are disabled on the broker: set transactionCoordinatorEnabled";
   return new NotAllowedError(message, { cause, serverError: cause?.serverError });
 }

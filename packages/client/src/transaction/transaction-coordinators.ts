@@ -8,47 +8,46 @@ import { anySignal } from "../util/any-signal.ts";
 import { type CoordinatorRequest, TransactionCoordinator, transactionsAreOff } from "./transaction-coordinator.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
-/** What coordinators are found and reached with. */
 export type CoordinatorsContext = Pick<
   ClientContext,
   "connector" | "lookup" | "clock" | "random" | "backoff" | "operationTimeoutMs"
 >;
 
-/** Its partitions are the coordinators of a cluster: the broker of a partition has the coordinator of that number. */
+/** The broker that owns partition N of this topic hosts coordinator N. */
 const COORDINATORS_TOPIC = "persistent://pulsar/system/transaction_coordinator_assign";
 
 /**
- * The transaction coordinators of a cluster. New transactions go to them in turn; everything else to the one that has the
- * transaction. Requests are repeated until the operation timeout while what hinders them may pass: opening twice leaves a
- * transaction that times out, and naming a topic, a subscription or the end twice is like naming it once.
+ * Assigns new transactions to a cluster's coordinators round-robin and routes later requests to the owner. Transient
+ * errors are retried until the operation timeout. That is safe: a duplicate NEW_TXN only leaves a transaction that
+ * times out, and the other requests are idempotent.
  */
 export class TransactionCoordinators {
   readonly #context: CoordinatorsContext;
   readonly #coordinators: Map<number, TransactionCoordinator> = new Map();
   readonly #closing: AbortController = new AbortController();
-  /** How many there are; undefined until somebody asks, and after a failure, as the client may be at another cluster. */
+  /** The number of coordinators, fetched lazily. Cleared on failure in case the cluster changed. */
   #count: number | undefined;
   #next: number | undefined;
 
   constructor(context: CoordinatorsContext) {
     this.#context = context;
-    // As many listeners as there are questions under way: no sign of a leak.
+    // Each in-flight request adds a listener, so Node's leak warning would be a false alarm.
     setMaxListeners(0, this.#closing.signal);
   }
 
-  /** Opens a transaction. Rejects with NotAllowedError where the broker has transactions turned off. */
+  /** Opens a transaction. Rejects with NotAllowedError if the broker has transactions disabled. */
   async open(timeoutMs: number, callSignal: AbortSignal): Promise<TxnIdBits> {
     const signal = anySignal(this.#closing.signal, callSignal);
     try {
       const answer = await this.#retry(signal, async (remainingMs) => {
         const tcId = await this.#nextId(signal);
-        // In milliseconds, whatever the field's name says.
+        // The field is in milliseconds, despite its name.
         const body = { tcId, txnTtlSeconds: timeoutMs };
         return this.#coordinator(tcId).request("NEW_TXN", body, { timeoutMs: remainingMs, signal });
       });
       const { txnidLeastBits, txnidMostBits } = answer;
       if (txnidLeastBits === undefined || txnidMostBits === undefined) {
-        throw new UnknownServerError("the coordinator gave the transaction no id");
+        throw new UnknownServerError("the coordinator returned no transaction id");
       }
       return { txnidLeastBits, txnidMostBits };
     } catch (error) {
@@ -57,26 +56,26 @@ export class TransactionCoordinators {
     }
   }
 
-  /** Says that messages in a transaction go to a topic or partition. */
+  /** Registers a topic or partition that the transaction publishes to. */
   async addTopic(txn: TxnIdBits, topic: string): Promise<void> {
     await this.#ask(txn, "ADD_PARTITION_TO_TXN", { ...txn, partitions: [topic] });
   }
 
-  /** Says that acknowledgements in a transaction are on a subscription. */
+  /** Registers a subscription that the transaction acknowledges on. */
   async addSubscription(txn: TxnIdBits, topic: string, subscription: string): Promise<void> {
     await this.#ask(txn, "ADD_SUBSCRIPTION_TO_TXN", { ...txn, subscription: [{ topic, subscription }] });
   }
 
   /**
-   * Ends a transaction everywhere.
+   * Commits or aborts a transaction.
    *
-   * @param onUncertain called when an attempt got no answer that says whether it counts
+   * @param onUncertain called when an attempt ends with an unknown outcome
    */
   async end(txn: TxnIdBits, action: keyof typeof TxnAction, onUncertain: () => void): Promise<void> {
     await this.#ask(txn, "END_TXN", { ...txn, txnAction: TxnAction[action] }, onUncertain);
   }
 
-  /** Gives up everything that is being asked. Nothing can be asked afterwards. */
+  /** Rejects all pending and future requests. */
   close(error: PulsarError = new AlreadyClosedError("the client is closed")): void {
     this.#closing.abort(error);
   }
@@ -99,7 +98,9 @@ export class TransactionCoordinators {
     });
   }
 
-  /** Tries until the operation timeout, and no more seldom than unreachable brokers are tried: a restart takes a while. */
+  /**
+   * Retries until the operation timeout. Delays are capped at `unreachableMaxMs` to recover quickly after a restart.
+   */
   #retry<R>(signal: AbortSignal, attempt: (remainingMs: number) => Promise<R>): Promise<R> {
     const { clock, random, backoff, operationTimeoutMs: timeoutMs } = this.#context;
     const deadline = clock.monotonicNow() + timeoutMs;

@@ -1,16 +1,16 @@
 import { type Int64, toBigInt } from "@pulsewire/protocol";
 
-/** The two halves of a transaction's id, as commands and metadata carry them. */
+/** A transaction id in wire format. */
 export interface TxnIdBits {
   readonly txnidLeastBits: Int64;
   readonly txnidMostBits: Int64;
 }
 
-/** Names a transaction within its cluster. */
+/** Identifies a transaction within its cluster. */
 export class TransactionId {
-  /** Number of the coordinator. */
+  /** The coordinator's id. */
   readonly mostSigBits: bigint;
-  /** Number of the transaction among those of its coordinator. */
+  /** The transaction's sequence number on that coordinator. */
   readonly leastSigBits: bigint;
 
   constructor({ txnidMostBits, txnidLeastBits }: TxnIdBits) {
@@ -18,7 +18,7 @@ export class TransactionId {
     this.leastSigBits = toBigInt(txnidLeastBits);
   }
 
-  /** As brokers and the Java client write it: `(0,5)`. */
+  /** Formats the id like the broker and the Java client: `(0,5)`. */
   toString(): string {
     return `(${this.mostSigBits},${this.leastSigBits})`;
   }

@@ -2,50 +2,50 @@ import { InvalidConfigurationError, type PulsarError } from "../errors.ts";
 import type { Transaction } from "./transaction.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
-/** A producer or consumer that has done something in a transaction. None of these may throw. */
+/** A producer or consumer that takes part in a transaction. These hooks must not throw. */
 export interface TransactionParticipant {
-  /** It is about to be committed: what is collected for it is to go out now. */
+  /** Sends buffered work before the commit. */
   flush?(): void;
   /** Drops unsent work, since there will be no commit. With `resends`, messages that lack a receipt are still resent. */
   giveUp?(error: PulsarError, resends: boolean): void;
-  /** It is undone everywhere. */
+  /** Called once the abort is complete. */
   onAborted?(): void;
 }
 
-/** A transaction as producers and consumers know it. */
+/** The internal transaction interface used by producers and consumers. */
 export interface TransactionWork {
   readonly bits: TxnIdBits;
-  /** Why nothing can be done in it any more; undefined while it is open. */
+  /** The error for new operations, or undefined while the transaction is open. */
   readonly refusal: PulsarError | undefined;
-  /** Whether what is acknowledged in it may count and the brokers have not settled that: it is open or being committed. */
+  /** Whether the transaction is open or committing, so its acknowledgements may still take effect. */
   readonly isPending: boolean;
-  /** Makes whoever works in it known, once for each owner. */
+  /** Registers a participant, once per owner. */
   join(owner: object, create: () => TransactionParticipant): void;
-  /** Tells the coordinator that messages of the topic or partition are to come. Undefined when it knows already. */
+  /** Registers a topic or partition with the coordinator. Returns undefined if already registered. */
   enlistTopic(topic: string): Promise<void> | undefined;
-  /** Tells the coordinator that acknowledgements on a subscription are to come. Undefined when it knows already. */
+  /** Registers a subscription with the coordinator. Returns undefined if already registered. */
   enlistSubscription(topic: string, subscription: string): Promise<void> | undefined;
-  /** Has the commit wait for something, and fail with it. */
+  /** Makes the commit wait for the operation and fail if it fails. */
   track(operation: Promise<unknown>): void;
 }
 
-// A registered symbol, so that the ES module and the CommonJS copy of the package take one another's transactions.
+// A registered symbol lets the ESM and CommonJS builds accept each other's transactions.
 const BRAND = Symbol.for("pulsewire.Transaction");
 
-/** Has the objects of a class count as transactions. */
+/** Marks instances of a class as transactions. */
 export function brandTransactions(prototype: TransactionWork): void {
   Object.defineProperty(prototype, BRAND, { value: true });
 }
 
-/** The inner side of a transaction that the application has passed. @throws InvalidConfigurationError for what is none */
+/** Returns a transaction's internal interface. @throws InvalidConfigurationError for any other value */
 export function workOf(transaction: Transaction, subject: string): TransactionWork {
   if (isWork(transaction)) return transaction;
   const given = transaction === null ? "null" : `a value of type ${typeof transaction}`;
-  const expected = "a transaction made by newTransaction()";
+  const expected = "a transaction created by newTransaction()";
   throw new InvalidConfigurationError(subject, [{ option: "transaction", given, expected }]);
 }
 
-/** The rejection of a call that has failed before it began. Its transaction, if it has one, cannot be committed then. */
+/** Returns a rejected promise for a call that failed early, and prevents its transaction, if any, from committing. */
 export function refused(error: unknown, transaction: Transaction | undefined): Promise<never> {
   const rejection = Promise.reject<never>(error as Error);
   if (transaction !== undefined && isWork(transaction)) transaction.track(rejection);

@@ -1,43 +1,43 @@
 import type { TransactionId } from "./transaction-id.ts";
 
 /**
- * What has become of a transaction, in the Java client's words. `ERROR`: the coordinator does not know it any more, and how it
- * ended is not known here. `TIME_OUT` includes a transaction left behind when the client switched to another cluster.
+ * Transaction states, named as in the Java client. `ERROR` means that the coordinator has forgotten the transaction and
+ * its outcome is unknown. `TIME_OUT` also covers a transaction abandoned by a cluster switch.
  */
 export type TransactionState = "OPEN" | "COMMITTING" | "ABORTING" | "COMMITTED" | "ABORTED" | "ERROR" | "TIME_OUT";
 
-/** How a transaction is opened. */
+/** Options for a new transaction. */
 export interface TransactionOptions {
   /**
-   * Milliseconds after which the broker aborts the transaction unless {@link Transaction.commit} has been called. Default
-   * 60 000, at least 1.
+   * The broker aborts the transaction unless {@link Transaction.commit} is called within this many milliseconds.
+   * Default 60,000, minimum 1.
    */
   readonly timeoutMs?: number | undefined;
 }
 
 /**
- * Messages and acknowledgements that count together or not at all, on any number of topics: what `send()` and `acknowledge()`
- * are given the transaction for. Nobody sees the messages, and the acknowledgements do not count, before it is committed.
+ * An atomic group of sends and acknowledgements across any number of topics. Pass it to `send()` and `acknowledge()`.
+ * Messages become visible and acknowledgements take effect only on commit.
  */
 export interface Transaction extends AsyncDisposable {
-  /** Its name in the cluster. */
+  /** Unique within the cluster. */
   readonly id: TransactionId;
   readonly state: TransactionState;
 
   /**
-   * Waits for what was sent and acknowledged in the transaction, then makes all of it count; resolves when the coordinator has
-   * told every topic and subscription.
+   * Waits for pending sends and acknowledgements, then commits. Resolves once the coordinator has notified every topic
+   * and subscription.
    *
-   * Rejects with TransactionHasOperationFailedError when something in it had failed, TransactionNotFoundError or
-   * InvalidTransactionStatusError when it had timed out: then all of it is undone. With any other error (TimeoutError,
-   * NotConnectedError, ...) the coordinator could not be asked, and the call may be repeated.
+   * Rejects with TransactionHasOperationFailedError if an operation failed, or with TransactionNotFoundError or
+   * InvalidTransactionStatusError if the transaction timed out. In these cases it is rolled back. Other errors, such as
+   * TimeoutError or NotConnectedError, mean that the coordinator was unreachable and the call can be retried.
    */
   commit(): Promise<void>;
 
   /**
-   * Undoes the transaction: its messages are never delivered, and what was acknowledged in it comes again, at once. Resolves also
-   * when the broker had aborted it before. Rejects with InvalidTransactionStatusError once it is or may be committed, or with
-   * the error of the coordinator, which aborts the transaction after its time in any case.
+   * Rolls the transaction back: its messages are never delivered, and messages acknowledged in it are redelivered
+   * immediately. Also resolves if the broker already aborted it. Rejects with InvalidTransactionStatusError if it is or
+   * may be committed, or with the coordinator's error, in which case it is still aborted on timeout.
    */
   abort(): Promise<void>;
 }

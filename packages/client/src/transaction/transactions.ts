@@ -5,17 +5,16 @@ import { ClientTransaction } from "./client-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction.ts";
 import { type CoordinatorsContext, TransactionCoordinators } from "./transaction-coordinators.ts";
 
-/** What transactions are made with. */
 export type TransactionsContext = CoordinatorsContext & Pick<ClientContext, "logger">;
 
-// More than 2^31 - 1 ms no timer can wait for.
+// Node's maximum timer delay.
 const MAX_TIMEOUT_MS = 2_147_483_647;
 
-/** The transactions of one client. Nothing is asked of any coordinator before the first one. */
+/** Manages a client's transactions. Coordinators are not contacted until the first one opens. */
 export class Transactions {
   readonly #context: TransactionsContext;
   #coordinators: TransactionCoordinators;
-  /** Those whose end is not settled. */
+  /** Transactions that have not ended yet. */
   readonly #running: Set<ClientTransaction> = new Set();
 
   constructor(context: TransactionsContext) {
@@ -23,7 +22,7 @@ export class Transactions {
     this.#coordinators = new TransactionCoordinators(context);
   }
 
-  /** Opens one. @throws InvalidConfigurationError; NotAllowedError where the broker has transactions turned off */
+  /** @throws InvalidConfigurationError, or NotAllowedError if the broker has transactions disabled */
   async open(given: TransactionOptions, signal: AbortSignal): Promise<Transaction> {
     const options = new OptionReader("transaction options", given);
     const timeoutMs = options.integer("timeoutMs", { default: 60_000, min: 1, max: MAX_TIMEOUT_MS });
@@ -31,7 +30,7 @@ export class Transactions {
     const startedAtMs = this.#context.clock.monotonicNow();
     const coordinators = this.#coordinators;
     const [opened] = await Promise.allSettled([coordinators.open(timeoutMs, signal)]);
-    // The client switched to another cluster meanwhile.
+    // The client switched clusters during the request.
     if (coordinators !== this.#coordinators) return this.open(given, signal);
     if (opened.status === "rejected") throw opened.reason;
     const transaction = new ClientTransaction({
@@ -61,13 +60,13 @@ export class Transactions {
     for (const transaction of this.#running) transaction.abandon(error);
   }
 
-  /** Aborts what is open and waits for commits under way. Never rejects: what cannot be aborted times out. */
+  /** Aborts open transactions and waits for pending commits. Never rejects: after a failed abort, they time out. */
   async close(): Promise<void> {
     await Promise.allSettled([...this.#running].map((transaction) => transaction[Symbol.asyncDispose]()));
     this.drop();
   }
 
-  /** Gives everything up at once; the coordinators abort what is open after its time. */
+  /** Drops all transactions immediately and leaves the coordinators to time them out. */
   drop(): void {
     this.#coordinators.close();
     for (const transaction of this.#running) transaction.release();

@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 
-/** A signal that is aborted with the first of several. Many calls may listen to it at the same time: no sign of a leak. */
+/** `AbortSignal.any` without the listener leak warning, since many calls may share the signal. */
 export function anySignal(...signals: readonly AbortSignal[]): AbortSignal {
   const any = AbortSignal.any([...signals]);
   setMaxListeners(0, any);

@@ -1,49 +1,46 @@
 import { clearImmediate, clearTimeout, monotonicNow, now, setImmediate, setTimeout } from "./timers.ts";
 
-/** A pending timer of a {@link Clock}; opaque to its holder. */
+/** An opaque timer handle from a {@link Clock}. */
 export type Timer = object;
 
 /**
- * Time as this package sees it. Passed in everywhere, so that tests move it by hand.
- * A timer does not keep the process alive: that is the business of open sockets. The exceptions are waits between two
- * sockets, which say so.
+ * An injectable time source that tests can advance manually. Timers are unref'd by default, because open sockets keep
+ * the process alive.
  */
 export interface Clock {
-  /** Milliseconds since 1970. May jump when the computer's time is set: for timestamps only. */
+  /** Milliseconds since the epoch. May jump, so use it only for timestamps. */
   now(): number;
-  /** Milliseconds since some fixed moment, never going back: for durations and deadlines. */
+  /** Monotonic milliseconds, for durations and deadlines. */
   monotonicNow(): number;
   /**
-   * Calls `fn` once after `ms` milliseconds, or after 2^31 - 1, about 25 days, if that is less. What has come by then is read
-   * first: an answer that is there in time must not count as missing because the process was busy with something else.
+   * Calls `fn` after `ms` milliseconds, capped at 2^31 - 1 (about 25 days). Pending I/O is processed first, so a
+   * blocked event loop does not time out a response that has already arrived.
    *
-   * @param keepsProcess the process must not end before that, default false: e.g. the wait before the next attempt to
-   *   connect, when no socket is open
+   * @param keepsProcess whether the timer keeps the process alive, e.g. between reconnect attempts; default false
    */
   setTimeout(fn: () => void, ms: number, keepsProcess?: boolean): Timer;
-  /** Forgets a timer; harmless when it has fired or is undefined. */
+  /** Cancels a timer. Does nothing if it has fired or is undefined. */
   clearTimeout(timer: Timer | undefined): void;
 }
 
-// Largest delay of a timer, about 25 days.
+// Node's maximum timer delay, about 25 days.
 const MAX_TIMER_MS = 2_147_483_647;
 
 interface SystemTimer {
   readonly timeout: NodeJS.Timeout;
-  /** Set once the time is over. */
+  /** Set once the timeout has fired. */
   call: NodeJS.Immediate | undefined;
 }
 
-/** The computer's own clock. */
 export const systemClock: Clock = {
   now,
   monotonicNow,
   setTimeout: (fn, ms, keepsProcess = false) => {
     const onTimeout = (): void => {
-      // Node looks at its timers before it reads from sockets, and at these calls after that.
+      // Node runs timers before polling for I/O, and immediates after it.
       timer.call = setImmediate(fn);
     };
-    // Node takes a longer time for 1 ms.
+    // Node treats a longer delay as 1 ms.
     const timer: SystemTimer = { timeout: setTimeout(onTimeout, Math.min(ms, MAX_TIMER_MS)), call: undefined };
     if (!keepsProcess) timer.timeout.unref();
     return timer;
@@ -56,5 +53,5 @@ export const systemClock: Clock = {
   },
 };
 
-/** A number from 0 (included) to 1 (excluded), as Math.random gives; passed in so that tests choose it. */
+/** Returns a number in [0, 1), like Math.random. Injectable for tests. */
 export type Random = () => number;

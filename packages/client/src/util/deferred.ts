@@ -1,4 +1,4 @@
-/** A promise with its settling functions outside. Settling twice is harmless: the first call wins. */
+/** A promise that is settled from outside. The first call wins. */
 export class Deferred<T> {
   readonly promise: Promise<T>;
   #resolve: (value: T) => void = unset;
@@ -12,7 +12,6 @@ export class Deferred<T> {
     });
   }
 
-  /** True once resolve or reject was called. */
   get isSettled(): boolean {
     return this.#isSettled;
   }
@@ -27,12 +26,12 @@ export class Deferred<T> {
     this.#reject(error);
   }
 
-  /** Declares that a rejection may go unobserved, e.g. when every holder of the promise is optional. */
+  /** Avoids an unhandled rejection when the promise is not awaited. */
   ignoreRejection(): this {
     this.promise.catch(() => {});
     return this;
   }
 }
 
-// The constructor of Promise runs its function before it returns, so this is never called.
+// Never called, because the Promise executor runs synchronously.
 function unset(): void {}

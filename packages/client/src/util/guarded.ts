@@ -1,6 +1,6 @@
 /**
- * What a call into the application's code gives; undefined when it throws, or is an asynchronous one, whose rejection is
- * reported like what is thrown.
+ * Calls user code and returns its result, or undefined if it throws or returns a promise. Exceptions and rejections go
+ * to `report`.
  */
 export function guarded<R>(call: () => R, report: (error: unknown) => void): R | undefined {
   try {

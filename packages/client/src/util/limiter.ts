@@ -6,13 +6,13 @@ interface Waiter {
 }
 
 /**
- * A bound on something countable: bytes held by producers, lookups in flight. Waiters are served strictly in the order
- * in which they came, so a large demand is not overtaken by small ones for ever.
+ * A weighted semaphore, e.g. for pending bytes or in-flight lookups. Waiters are served in FIFO order, so small
+ * requests cannot starve a large one.
  *
- * A demand larger than the whole limit is admitted when nothing else is taken: otherwise it could never be met.
+ * A request above the limit is granted when nothing else is held. Otherwise it would wait forever.
  */
 export class Limiter {
-  /** The bound; 0 means none. */
+  /** 0 means unlimited. */
   readonly limit: number;
   #used = 0;
   readonly #waiters: RingQueue<Waiter> = new RingQueue();
@@ -21,24 +21,23 @@ export class Limiter {
     this.limit = limit;
   }
 
-  /** What is taken now. Also counted when there is no bound. */
+  /** The amount currently held, tracked even without a limit. */
   get used(): number {
     return this.#used;
   }
 
-  /** Number of waiting demands. */
   get waiting(): number {
     return this.#waiters.length;
   }
 
-  /** Takes the amount if that is possible at once and nobody waits; says whether it did. */
+  /** Acquires the amount only if it is available and the queue is empty. Returns whether it succeeded. */
   tryAcquire(amount: number): boolean {
     if (this.#waiters.length > 0 || !this.#fits(amount)) return false;
     this.#used += amount;
     return true;
   }
 
-  /** Takes the amount when it is free. An aborted wait rejects with the signal's reason and takes nothing. */
+  /** Waits to acquire the amount. An abort rejects with the signal's reason and acquires nothing. */
   acquire(amount: number, signal?: AbortSignal): Promise<void> {
     if (signal?.aborted) return Promise.reject(signal.reason as Error);
     if (this.tryAcquire(amount)) return Promise.resolve();
@@ -60,7 +59,7 @@ export class Limiter {
     });
   }
 
-  /** Gives back what was taken. @throws RangeError when more is given back than was taken */
+  /** @throws RangeError if the amount exceeds what is held */
   release(amount: number): void {
     if (amount > this.#used) throw new RangeError(`released ${amount} of ${this.#used}`);
     this.#used -= amount;

@@ -1,7 +1,7 @@
-/** Named values that go with a log line. */
+/** Structured fields for a log message. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Where log lines go. `console` and a logger of pino fit as they are. What it throws or rejects with is dropped. */
+/** A log destination, such as `console` or a pino logger. Errors from the logger are ignored. */
 export interface Logger {
   debug(message: string, fields?: LogFields): void;
   info(message: string, fields?: LogFields): void;
@@ -9,7 +9,7 @@ export interface Logger {
   error(message: string, fields?: LogFields): void;
 }
 
-/** Drops every line: the default. */
+/** The default logger, which discards everything. */
 export const silentLogger: Logger = {
   debug: () => {},
   info: () => {},
@@ -17,7 +17,7 @@ export const silentLogger: Logger = {
   error: () => {},
 };
 
-/** A logger that a failure of the given one does not leave: there is nobody left to tell. */
+/** Wraps a logger to swallow its errors, since there is nowhere to report them. */
 export function safeLogger(logger: Logger): Logger {
   const guarded =
     (level: keyof Logger) =>

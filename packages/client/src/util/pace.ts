@@ -1,18 +1,17 @@
 import type { Clock } from "./clock.ts";
 
-/** How often something may begin. */
 export interface PaceOptions {
-  /** What may begin at once after a pause. */
+  /** The bucket size. */
   readonly burst: number;
-  /** Milliseconds between the others. */
+  /** Time to refill one token. */
   readonly intervalMs: number;
 }
 
-/** Spreads what many want to begin at the same moment: a burst at once, the others one by one, in their order. */
+/** A FIFO token bucket. */
 export class Pace {
   readonly #clock: Clock;
   readonly #options: PaceOptions;
-  /** Moment, on the monotonic clock, at which all turns so far would have begun without a burst. */
+  /** Monotonic time at which the bucket is full again. */
   #spentUntil = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, options: PaceOptions) {
@@ -20,7 +19,7 @@ export class Pace {
     this.#options = options;
   }
 
-  /** Takes a turn. @returns milliseconds until it begins, 0 for now */
+  /** Reserves a token and returns the milliseconds to wait before using it. */
   takeTurn(): number {
     const now = this.#clock.monotonicNow();
     const { burst, intervalMs } = this.#options;

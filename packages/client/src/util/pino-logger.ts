@@ -3,12 +3,12 @@ import type { LogFields, Logger } from "./logger.ts";
 /** A logger that takes the fields first. */
 type FieldsFirst = Readonly<Record<keyof Logger, (fields: LogFields, message: string) => void>>;
 
-// One of the symbols that pino has registered for everybody, whatever its version; child loggers have it too.
+// A global symbol present on pino loggers of every version, including child loggers.
 const PINO = Symbol.for("pino.serializers");
 
 /**
- * A logger as it is given, or, for one of pino, with its arguments in pino's order: it would drop fields that come behind
- * the message. An error goes under `err`, the name by which pino writes it out.
+ * Swaps the arguments for pino, which drops fields passed after the message, and renames `error` to `err` for pino's
+ * serialiser. Returns other loggers unchanged.
  */
 export function adaptPino(logger: Logger): Logger {
   if (!(PINO in logger)) return logger;

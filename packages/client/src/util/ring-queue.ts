@@ -1,6 +1,6 @@
 /**
- * A first-in first-out queue in a ring of slots: adding and taking cost a few instructions and no memory once the ring
- * has its size. It grows by doubling and never shrinks; taken slots are emptied, so nothing is kept alive.
+ * A FIFO ring buffer that only allocates when it grows. It doubles in size and never shrinks. Vacated slots are cleared
+ * so that their values can be garbage collected.
  */
 export class RingQueue<T> {
   #slots: (T | undefined)[];
@@ -16,19 +16,16 @@ export class RingQueue<T> {
     this.#mask = capacity - 1;
   }
 
-  /** Number of values in the queue. */
   get length(): number {
     return this.#length;
   }
 
-  /** Adds at the end. */
   push(value: T): void {
     if (this.#length > this.#mask) this.#grow();
     this.#slots[(this.#head + this.#length) & this.#mask] = value;
     this.#length += 1;
   }
 
-  /** Adds at the front: the next {@link shift} gives it. */
   unshift(value: T): void {
     if (this.#length > this.#mask) this.#grow();
     this.#head = (this.#head - 1) & this.#mask;
@@ -36,7 +33,6 @@ export class RingQueue<T> {
     this.#length += 1;
   }
 
-  /** Takes the oldest value; undefined when empty. */
   shift(): T | undefined {
     if (this.#length === 0) return undefined;
     const value = this.#slots[this.#head];
@@ -46,18 +42,17 @@ export class RingQueue<T> {
     return value;
   }
 
-  /** The oldest value, left where it is; undefined when empty. */
   peek(): T | undefined {
     return this.#slots[this.#head];
   }
 
-  /** The value at a place counted from the oldest; undefined when out of range. */
+  /** Returns the value at an offset from the head, or undefined if out of range. */
   at(index: number): T | undefined {
     if (index < 0 || index >= this.#length) return undefined;
     return this.#slots[(this.#head + index) & this.#mask];
   }
 
-  /** Removes the first occurrence of a value, keeping the order of the rest; says whether it was there. */
+  /** Removes the first occurrence of a value, preserving order. Returns whether it was found. */
   remove(value: T): boolean {
     if (this.#length > 0 && this.peek() === value) {
       this.shift();
@@ -75,7 +70,7 @@ export class RingQueue<T> {
     return false;
   }
 
-  /** Takes out the values that meet a condition, oldest first, keeping the order of the rest. */
+  /** Removes and returns the matching values, preserving order. */
   takeIf(condition: (value: T) => boolean): T[] {
     const taken: T[] = [];
     for (let left = this.#length; left > 0; left--) {
@@ -86,14 +81,13 @@ export class RingQueue<T> {
     return taken;
   }
 
-  /** Takes everything out, oldest first. */
+  /** Removes and returns all values, oldest first. */
   drain(): T[] {
     const values: T[] = [];
     while (this.#length > 0) values.push(this.shift() as T);
     return values;
   }
 
-  /** Forgets everything. */
   clear(): void {
     this.#slots.fill(undefined);
     this.#head = 0;

@@ -1,6 +1,6 @@
 import type { Clock } from "./clock.ts";
 
-/** Waits so many milliseconds; the process stays alive for it. An aborted wait rejects with the signal's reason. */
+/** Keeps the process alive while sleeping. Rejects with the signal's reason when aborted. */
 export function sleep(ms: number, clock: Clock, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {

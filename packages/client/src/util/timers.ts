@@ -1,6 +1,6 @@
 /*
- * The timers of this computer as they were when the package was loaded. A test that fakes timers later means those of the code that it
- * tests, and could not move the broker's time along with them.
+ * Captures the real timers at load time. Fake timers in an application's tests must not affect the client, because they
+ * cannot advance the broker's clock.
  */
 export const setTimeout: typeof globalThis.setTimeout = globalThis.setTimeout;
 export const clearTimeout: typeof globalThis.clearTimeout = globalThis.clearTimeout;
@@ -8,7 +8,7 @@ export const setImmediate: typeof globalThis.setImmediate = globalThis.setImmedi
 export const clearImmediate: typeof globalThis.clearImmediate = globalThis.clearImmediate;
 export const queueMicrotask: typeof globalThis.queueMicrotask = globalThis.queueMicrotask;
 export const nextTick: typeof process.nextTick = process.nextTick.bind(process);
-/** Milliseconds since 1970. */
+/** Milliseconds since the epoch. */
 export const now: () => number = Date.now;
-/** Milliseconds since some fixed moment, never going back. */
+/** Monotonic milliseconds. */
 export const monotonicNow: () => number = performance.now.bind(performance);

@@ -1,12 +1,12 @@
 import type { Logger } from "./logger.ts";
 import { queueMicrotask } from "./timers.ts";
 
-/** A listener of one event. What it throws or rejects with is logged and changes nothing else. */
+/** An event listener. Exceptions and rejections are logged and otherwise ignored. */
 export type Listener<T> = (event: T) => unknown;
 
 /**
- * Events by name with the type of each. Listeners run in a microtask of their own, after the change that caused the
- * event is complete, in the order in which they were added.
+ * A typed event emitter. Listeners run in registration order, each in its own microtask, so they never see a partial
+ * state change.
  */
 export class TypedEmitter<Events extends object> {
   readonly #logger: Logger;
@@ -24,24 +24,22 @@ export class TypedEmitter<Events extends object> {
     return () => this.off(name, listener);
   }
 
-  /** Removes a listener. */
   off<K extends keyof Events>(name: K, listener: Listener<Events[K]>): void {
     this.#listeners.get(name)?.delete(listener);
   }
 
-  /** Whether anybody listens: lets a caller skip making an event that nobody sees. */
+  /** Lets callers skip building an event that has no listeners. */
   hasListeners(name: keyof Events): boolean {
     return (this.#listeners.get(name)?.size ?? 0) > 0;
   }
 
-  /** Tells everybody who listens now. */
+  /** Schedules a call to each current listener. */
   emit<K extends keyof Events>(name: K, event: Events[K]): void {
     const listeners = this.#listeners.get(name);
     if (listeners === undefined) return;
     for (const listener of listeners) queueMicrotask(() => this.#call(name, listener as Listener<Events[K]>, event));
   }
 
-  /** Removes all listeners. */
   clear(): void {
     this.#listeners.clear();
   }

@@ -1,6 +1,6 @@
 /**
- * Begins something and waits for it until the signal is aborted; rejects with the signal's reason then. What was begun goes on
- * by itself, and its later rejection is swallowed. Nothing is begun when the signal is aborted already.
+ * Races `begin()` against the signal, rejecting with its reason on abort. The work is not cancelled, and a later
+ * rejection is ignored. `begin` is not called if the signal is already aborted.
  */
 export function untilAborted<T>(signal: AbortSignal | undefined, begin: () => Promise<T>): Promise<T> {
   if (signal === undefined) return begin();

@@ -1,20 +1,16 @@
 import type { Clock } from "./clock.ts";
 
-/** How long and how patiently to wait. */
 export interface WaitOptions {
-  /** Gives up when aborted, rejecting with the signal's reason. */
+  /** Rejects the wait with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Gives up after so many milliseconds; for ever without it. */
+  /** No timeout by default. */
   readonly timeoutMs?: number | undefined;
-  /** What to reject with after the timeout. */
+  /** Creates the timeout error. */
   readonly onTimeout: () => Error;
   readonly clock: Clock;
 }
 
-/**
- * Waits for a promise, but no longer than the options allow. The promise goes on by itself when the wait is given up;
- * its later rejection is swallowed.
- */
+/** Waits for a promise with an optional timeout and signal. Neither cancels it, and a later rejection is ignored. */
 export function waitFor<T>(promise: Promise<T>, options: WaitOptions): Promise<T> {
   const { signal, timeoutMs, clock } = options;
   if (signal === undefined && timeoutMs === undefined) return promise;

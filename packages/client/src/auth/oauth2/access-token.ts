@@ -1,24 +1,24 @@
 import type { Clock } from "../../util/clock.ts";
 
-/** A token, and how long it is of use. Moments are on the monotonic clock. */
+/** Times are on the monotonic clock. */
 export interface AccessToken {
   readonly text: string;
-  /** From when on a new one is asked for; undefined when nobody said how long the token lives. */
+  /** Undefined if the token's lifetime is unknown. */
   readonly renewAtMs: number | undefined;
   readonly expiresAtMs: number | undefined;
 }
 
-// As in Java: a tenth of its life is left for getting the next one.
+// Like the Java client, refresh after 90% of the lifetime.
 const USED_PART = 0.9;
 
 /**
- * Reads a token endpoint's answer. Without `expires_in` the token's own claim `exp` is taken, where it is a JSON web token.
+ * Parses a token response. Without `expires_in`, falls back to the `exp` claim if the token is a JWT.
  *
- * @throws TypeError that shows nothing of the answer
+ * @throws TypeError, which never quotes the response
  */
 export function readAccessToken(answer: Readonly<Record<string, unknown>>, clock: Clock): AccessToken {
   const { access_token: text, expires_in: expiresIn } = answer;
-  if (typeof text !== "string" || !/^\S+$/.test(text)) throw new TypeError("the answer has no access_token");
+  if (typeof text !== "string" || !/^\S+$/.test(text)) throw new TypeError("the token response has no access_token");
   const lifeMs = toLifeMs(expiresIn) ?? lifeOfWebTokenMs(text, clock.now());
   if (lifeMs === undefined) return { text, renewAtMs: undefined, expiresAtMs: undefined };
   const now = clock.monotonicNow();
@@ -26,7 +26,7 @@ export function readAccessToken(answer: Readonly<Record<string, unknown>>, clock
 }
 
 function toLifeMs(expiresIn: unknown): number | undefined {
-  // Some servers write the number as a text.
+  // Some servers send the number as a string.
   const seconds = typeof expiresIn === "string" && expiresIn !== "" ? Number(expiresIn) : expiresIn;
   return typeof seconds === "number" && seconds > 0 ? seconds * 1000 : undefined;
 }
@@ -37,7 +37,7 @@ function lifeOfWebTokenMs(token: string, nowMs: number): number | undefined {
     const exp = typeof claims === "object" && claims !== null && "exp" in claims ? claims.exp : undefined;
     return typeof exp === "number" ? Math.max(0, exp * 1000 - nowMs) : undefined;
   } catch {
-    // Tokens may be of any form.
+    // The token need not be a JWT.
     return undefined;
   }
 }

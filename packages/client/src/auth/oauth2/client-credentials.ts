@@ -1,17 +1,15 @@
 import { readSecretFile } from "../../util/secret-file.ts";
 
-/** Who asks for a token. */
 export interface ClientCredentials {
   readonly clientId: string;
   readonly clientSecret: string;
-  /** Address of the issuer, where the key file names it. */
   readonly issuerUrl?: string | undefined;
 }
 
 /**
- * Reads a key file as the Java client has it: JSON with `client_id`, `client_secret` and perhaps `issuer_url`.
+ * Reads a key file in the Java client's format: JSON with `client_id`, `client_secret` and optionally `issuer_url`.
  *
- * @param source path, `file:` URL, or `data:application/json;base64,...`
+ * @param source a path, a `file:` URL or `data:application/json;base64,...`
  */
 export async function readKeyFile(source: string | URL): Promise<ClientCredentials> {
   const keys = parse(await contentOf(source));
@@ -37,7 +35,7 @@ function parse(content: string): Readonly<Record<string, unknown>> {
     const keys: unknown = JSON.parse(content);
     if (typeof keys === "object" && keys !== null) return keys as Readonly<Record<string, unknown>>;
   } catch {
-    // The error of the parser would show a part of the secret.
+    // The parser's error would quote part of the secret.
   }
-  throw new TypeError("the key file must hold a JSON object");
+  throw new TypeError("the key file must contain a JSON object");
 }

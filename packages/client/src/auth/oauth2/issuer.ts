@@ -4,7 +4,6 @@ import type { Clock } from "../../util/clock.ts";
 import { type AccessToken, readAccessToken } from "./access-token.ts";
 import type { ClientCredentials } from "./client-credentials.ts";
 
-/** How an issuer is spoken to. */
 export interface IssuerOptions {
   readonly audience: string | undefined;
   readonly scope: string | undefined;
@@ -20,17 +19,17 @@ const MAX_BODY_BYTES = 1024 * 1024;
 const MAX_REDIRECTS = 5;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
 
-/** An issuer of tokens (RFC 6749, section 4.4). Its errors show nothing of what was sent, nor of a token. */
+/** Implements the client credentials grant (RFC 6749, section 4.4). Errors never include credentials or tokens. */
 export class Issuer {
   readonly #options: IssuerOptions;
-  /** Token endpoints by issuer, as long as they work. */
+  /** Discovered token endpoints by issuer, cached until a request fails. */
   readonly #endpoints: Map<string, URL> = new Map();
 
   constructor(options: IssuerOptions) {
     this.#options = options;
   }
 
-  /** Asks for a token, after having asked where to ask. */
+  /** Requests a token, discovering the endpoint first if needed. */
   async requestToken(issuerUrl: string, credentials: ClientCredentials, signal: AbortSignal): Promise<AccessToken> {
     const endpoint = this.#endpoints.get(issuerUrl) ?? (await this.#discover(issuerUrl, signal));
     const { audience, scope, clock } = this.#options;
@@ -47,13 +46,13 @@ export class Issuer {
       this.#endpoints.set(issuerUrl, endpoint);
       return token;
     } catch (error) {
-      // It may have moved.
+      // The endpoint may have moved.
       this.#endpoints.delete(issuerUrl);
       throw error;
     }
   }
 
-  /** The issuer's document names the token endpoint (RFC 8414, and OpenID Connect Discovery). */
+  /** Reads the token endpoint from the issuer's metadata (RFC 8414, OpenID Connect Discovery). */
   async #discover(issuerUrl: string, signal: AbortSignal): Promise<URL> {
     let url = new URL(`${issuerUrl.replace(/\/+$/, "")}/.well-known/openid-configuration`);
     let answer = await this.#send(url, signal);
@@ -63,18 +62,18 @@ export class Issuer {
     }
     const { token_endpoint: endpoint } = readJson(url, answer);
     if (typeof endpoint === "string") return follow(url, endpoint);
-    throw new TypeError(`${url.origin}${url.pathname} names no token_endpoint`);
+    throw new TypeError(`${url.origin}${url.pathname} has no token_endpoint`);
   }
 
   async #send(url: URL, signal: AbortSignal, body?: string): Promise<HttpAnswer> {
     const { clock, tls, connectTimeoutMs, readTimeoutMs } = this.#options;
     const late = new AbortController();
     const endAfter = (ms: number, what: string) =>
-      clock.setTimeout(() => late.abort(new Error(`no ${what} ${url.origin} within ${ms} ms`)), ms);
-    let timer = endAfter(connectTimeoutMs, "connection with");
+      clock.setTimeout(() => late.abort(new Error(`timed out after ${ms} ms waiting for ${what} ${url.origin}`)), ms);
+    let timer = endAfter(connectTimeoutMs, "a connection to");
     const onConnected = (): void => {
       clock.clearTimeout(timer);
-      timer = endAfter(readTimeoutMs, "answer from");
+      timer = endAfter(readTimeoutMs, "a response from");
     };
     const headers = {
       accept: "application/json",
@@ -85,9 +84,9 @@ export class Issuer {
       return await exchange({ url, headers, body, tls, maxBodyBytes: MAX_BODY_BYTES, signal: either, onConnected });
     } catch (error) {
       either.throwIfAborted();
-      // Not the error itself: that of Node's parser holds the answer.
+      // No `cause`: Node's parse errors contain the raw response.
       const { message, code } = error as NodeJS.ErrnoException;
-      throw new Error(`no answer from ${url.origin}: ${message || code}`);
+      throw new Error(`request to ${url.origin} failed: ${message || code}`);
     } finally {
       clock.clearTimeout(timer);
     }
@@ -96,9 +95,11 @@ export class Issuer {
 
 function follow(from: URL, location: string | undefined): URL {
   const to = URL.canParse(location ?? "", from.href) ? new URL(location ?? "", from) : undefined;
-  // Credentials must not leave the protection that the user asked for.
+  // A downgrade from HTTPS would expose the credentials.
   if (to !== undefined && (to.protocol === from.protocol || to.protocol === "https:")) return to;
-  throw new TypeError(`${from.origin} leads to ${to === undefined ? "what is no URL" : to.origin}`);
+  throw new TypeError(
+    `${from.origin} points to ${to === undefined ? "an invalid URL" : `the insecure origin ${to.origin}`}`,
+  );
 }
 
 function readJson({ origin }: URL, { status, body }: HttpAnswer, secret?: string): Json {
@@ -107,7 +108,9 @@ function readJson({ origin }: URL, { status, body }: HttpAnswer, secret?: string
   const { error, error_description: description } = json ?? {};
   const said = [error, description].filter((text) => typeof text === "string").join(": ");
   const shown = (secret ? said.replaceAll(secret, "***") : said).slice(0, 200);
-  throw new Error(`${origin} answered HTTP ${status} ${shown || (json === undefined ? "and no JSON" : "")}`.trim());
+  throw new Error(
+    `${origin} returned HTTP ${status} ${shown || (json === undefined ? "without a JSON body" : "")}`.trim(),
+  );
 }
 
 function parse(body: string): Json | undefined {

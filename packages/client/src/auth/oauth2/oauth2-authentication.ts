@@ -8,42 +8,44 @@ import { type ClientCredentials, readKeyFile } from "./client-credentials.ts";
 import { Issuer } from "./issuer.ts";
 import { SharedToken } from "./shared-token.ts";
 
-/** Options of {@link OAuth2Authentication}, by the names of the Java client's parameters. Durations are milliseconds. */
+/** Options for {@link OAuth2Authentication}, named as in the Java client. Durations are in milliseconds. */
 export interface OAuth2AuthenticationOptions {
-  /** The only flow there is, and the default. */
+  /** The default and only supported flow. */
   readonly type?: "client_credentials" | undefined;
-  /** Address of the issuer, which tells where tokens are given. Default the `issuer_url` of the key file. */
+  /** The issuer URL, used to discover the token endpoint. Defaults to the key file's `issuer_url`. */
   readonly issuerUrl?: string | undefined;
   /**
-   * The Java client's key file, with `client_id` and `client_secret`: its path, a `file:` URL, or the content as a
-   * `data:application/json;base64,` URL. Read for each token.
+   * A key file in the Java client's format, with `client_id` and `client_secret`: a path, a `file:` URL or a
+   * `data:application/json;base64,` URL. Reloaded for each token request.
    */
   readonly privateKey?: string | URL | undefined;
-  /** In place of a key file. */
+  /** The client id, as an alternative to a key file. */
   readonly clientId?: string | undefined;
-  /** Secret of the client, with `clientId`. */
+  /** The client secret. Required with `clientId`. */
   readonly clientSecret?: string | undefined;
-  /** Audience of the token: mostly the identifier of the Pulsar cluster. Default none. */
+  /** The token audience, usually the Pulsar cluster's identifier. None by default. */
   readonly audience?: string | undefined;
-  /** Scopes of the token, separated by spaces. Default none. */
+  /** Space-separated scopes. None by default. */
   readonly scope?: string | undefined;
   /**
-   * TLS settings for the issuer, e.g. `ca` of a private authority. It is always verified, since it gets the secret. Default
-   * Node's certificates.
+   * TLS settings for the issuer, e.g. a private `ca`. Trusts Node's CAs by default. Verification cannot be disabled
+   * because the issuer receives the client secret.
    */
   readonly tls?: Omit<TlsOptions, "hostnameVerification" | "allowInsecureConnection"> | undefined;
-  /** For a connection with the issuer. Default 10 000, at least 1. The client's connectionTimeoutMs bounds all together. */
+  /**
+   * Timeout for connecting to the issuer. Default 10,000, minimum 1. The client's `connectionTimeoutMs` limits the
+   * total time.
+   */
   readonly connectTimeoutMs?: number | undefined;
-  /** For an answer of the issuer. Default 30 000, at least 1. */
+  /** Timeout for the issuer's response. Default 30,000, minimum 1. */
   readonly readTimeoutMs?: number | undefined;
 }
 
 const LONGEST_MS = 2 ** 31 - 1;
 
 /**
- * Authentication with tokens that an OAuth 2.0 issuer gives for the client's credentials. All connections of all clients
- * that share the object share the token. It is renewed before it ends, when a broker asks for a fresh one, and when a
- * broker refuses it.
+ * Authenticates with the OAuth 2.0 client credentials flow. All connections and clients that use an instance share one
+ * token. It is refreshed before it expires, and when a broker rejects it or requests a new one.
  */
 export class OAuth2Authentication implements Authentication {
   readonly methodName = "token";
@@ -53,21 +55,21 @@ export class OAuth2Authentication implements Authentication {
   readonly #token: SharedToken;
 
   /**
-   * @param environment a clock of another kind, for tests
-   * @throws InvalidConfigurationError that lists every option that cannot be used
+   * @param environment overrides the clock in tests
+   * @throws InvalidConfigurationError listing every invalid option
    */
   constructor(options: OAuth2AuthenticationOptions, environment: { readonly clock?: Clock } = {}) {
     const clock = environment.clock ?? systemClock;
     const reader = new OptionReader("OAuth2Authentication options", options);
     reader.oneOf("type", ["client_credentials"], "client_credentials");
-    this.#issuerUrl = reader.value("issuerUrl", undefined, isWebAddress, "an http:// or https:// address");
+    this.#issuerUrl = reader.value("issuerUrl", undefined, isWebAddress, "an http:// or https:// URL");
     this.#getCredentials = readCredentials(reader);
     if (!reader.has("issuerUrl") && !reader.has("privateKey")) {
-      reader.problem("issuerUrl", undefined, "given, unless privateKey is");
+      reader.problem("issuerUrl", undefined, "set unless privateKey is set");
     }
     const tls = readTlsOptions(reader.nested("tls"));
     if (tls.allowInsecureConnection === true || tls.hostnameVerification === false) {
-      reader.problem("tls", {}, "such that the issuer is verified, since it gets the client's secret");
+      reader.problem("tls", {}, "configured to verify the issuer, which receives the client secret");
     }
     const timeout = (name: string, byDefault: number): number =>
       reader.integer(name, { default: byDefault, min: 1, max: LONGEST_MS });
@@ -98,7 +100,7 @@ export class OAuth2Authentication implements Authentication {
   async #request(signal: AbortSignal): Promise<AccessToken> {
     const credentials = await this.#getCredentials();
     const issuerUrl = this.#issuerUrl ?? credentials.issuerUrl;
-    if (!isWebAddress(issuerUrl)) throw new TypeError("neither issuerUrl nor the key file names the issuer");
+    if (!isWebAddress(issuerUrl)) throw new TypeError("no issuer URL: set issuerUrl, or issuer_url in the key file");
     return await this.#issuer.requestToken(issuerUrl, credentials, signal);
   }
 }
@@ -108,13 +110,13 @@ function readCredentials(reader: OptionReader): () => Promise<ClientCredentials>
   const [clientId, clientSecret] = [reader.text("clientId"), reader.text("clientSecret")];
   if (privateKey !== undefined) {
     if (clientId !== undefined || clientSecret !== undefined) {
-      reader.problem("privateKey", "", "left out, or clientId and clientSecret are");
+      reader.problem("privateKey", "", "omitted when clientId or clientSecret is set");
     }
     return () => readKeyFile(privateKey);
   }
   if (!reader.has("privateKey")) {
-    if (!reader.has("clientId")) reader.problem("clientId", undefined, "given with clientSecret, unless privateKey is");
-    if (!reader.has("clientSecret")) reader.problem("clientSecret", undefined, "given, unless privateKey is");
+    if (!reader.has("clientId")) reader.problem("clientId", undefined, "set unless privateKey is set");
+    if (!reader.has("clientSecret")) reader.problem("clientSecret", undefined, "set unless privateKey is set");
   }
   return async () => ({ clientId: clientId ?? "", clientSecret: clientSecret ?? "" });
 }

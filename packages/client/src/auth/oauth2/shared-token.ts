@@ -3,7 +3,7 @@ import { untilAborted } from "../../util/until-aborted.ts";
 import type { AuthenticationRequest } from "../authentication.ts";
 import type { AccessToken } from "./access-token.ts";
 
-/** A request for a token that is under way, with the number of those who wait for it. */
+/** An in-flight token request and the number of callers waiting for it. */
 interface TokenRequest {
   readonly answer: Promise<AccessToken>;
   readonly abort: AbortController;
@@ -11,25 +11,25 @@ interface TokenRequest {
 }
 
 /**
- * The present token of all connections. A new one is asked for when the present one has little time left, when a connection
- * asks again (the broker has told it that the token is over, whatever the issuer said), and when a broker refuses it; by one
- * request at a time, which is given up when nobody waits for it any more.
+ * Caches one token for all connections. It is refreshed near expiry, when a broker rejects it, and when a connection
+ * asks a second time, which means that the broker considers it expired. Concurrent callers share one request, which is
+ * aborted when the last of them leaves.
  */
 export class SharedToken {
   readonly #fetch: (signal: AbortSignal) => Promise<AccessToken>;
   readonly #clock: Clock;
-  /** What each connection was given last. */
+  /** The last token each connection received. */
   readonly #given: WeakMap<object, AccessToken> = new WeakMap();
   #current: AccessToken | undefined;
   #request: TokenRequest | undefined;
 
-  /** @param fetch asks the issuer; must end when aborted */
+  /** @param fetch requests a token; must settle when aborted */
   constructor(fetch: (signal: AbortSignal) => Promise<AccessToken>, clock: Clock) {
     this.#fetch = fetch;
     this.#clock = clock;
   }
 
-  /** The token for a connection. Rejects as `fetch` does, or with the signal's reason. */
+  /** Rejects with the error from `fetch` or the signal's reason. */
   async get({ connection, signal }: AuthenticationRequest): Promise<string> {
     const current = this.#given.get(connection) === this.#current ? undefined : this.#current;
     const token =
@@ -38,7 +38,6 @@ export class SharedToken {
     return token.text;
   }
 
-  /** Event: the broker did not accept what was given for a connection. */
   onRefused({ connection }: AuthenticationRequest): void {
     if (this.#given.get(connection) === this.#current) this.#current = undefined;
   }
@@ -47,7 +46,7 @@ export class SharedToken {
     try {
       return await this.#ask(signal);
     } catch (error) {
-      // The issuer may be back before the last tenth of the present token's life is over.
+      // Keep using the token while it is valid. The issuer may recover before it expires.
       if (signal.aborted || current === undefined || this.#isAfter(current.expiresAtMs)) throw error;
       return current;
     }

@@ -6,15 +6,13 @@ import { type GenericRecord, genericRecord } from "./generic-record.ts";
 
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
 
-/** Whatever a topic has, decoded by the schema that each message was written with. */
+/** Decodes each message with its writer's schema. */
 export const autoConsume: Schema<GenericRecord> = {
   info: primitiveInfo("AUTO_CONSUME", "AutoConsume"),
   encode: () => {
-    throw new TypeError(
-      "autoConsume is for reading only: to publish bytes in the topic's schema, use autoProduceBytes",
-    );
+    throw new TypeError("autoConsume cannot encode: use autoProduceBytes to publish bytes with the topic's schema");
   },
-  // Reached on topics without schema.
+  // Used for topics without a schema.
   decode: (data) => genericRecord(BYTES, [], data),
   forWriter: async (writer) => {
     const { fields, decoder } = await decoderOfInfo(writer);

@@ -2,7 +2,7 @@ import { bytes } from "../primitive/text-schemas.ts";
 import type { Schema } from "../schema.ts";
 import { decoderOfInfo } from "./decoder-of-info.ts";
 
-/** Payloads that were encoded elsewhere, published under the schema that the topic has, if they fit it. */
+/** Validates pre-encoded payloads against the topic's schema and publishes them with it. */
 export const autoProduceBytes: Schema<Uint8Array> = {
   ...bytes,
   forTopic: async (current) => {
@@ -12,7 +12,7 @@ export const autoProduceBytes: Schema<Uint8Array> = {
       info: current,
       encode: (payload) => {
         bytes.encode(payload);
-        // Of a pair whose key is that of the message, the payload is the value.
+        // With SEPARATED key/value encoding, the payload holds only the value.
         if (decoder.join === undefined) decoder.decode(payload);
         else decoder.join({ key: null, value: payload });
         return payload;

@@ -10,10 +10,10 @@ import { bytes, string, textOf } from "../primitive/text-schemas.ts";
 import { date, instant, localDate, localDateTime, localTime, time, timestamp } from "../primitive/time-schemas.ts";
 import { dynamicDecoder } from "../protobuf/dynamic-message.ts";
 
-/** How values of a type are decoded that only the topic knows. */
+/** A decoder built from a schema fetched at run time. */
 export interface FoundDecoder {
   readonly decoder: SchemaDecoder<unknown>;
-  /** Names of the fields of a record; none for anything else. */
+  /** A record's field names. Empty for other types. */
   readonly fields: readonly string[];
 }
 
@@ -36,7 +36,7 @@ const SIMPLE: { readonly [T in SchemaType]?: SchemaDecoder<unknown> } = {
   LOCAL_DATE_TIME: localDateTime,
 };
 
-/** Types whose values take a definition to be read. */
+/** Types that need a definition to decode. */
 const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<FoundDecoder> } = {
   AVRO: async (info) => ({ decoder: await avroDecoder(info), fields: fieldsOf(definitionOf(info)) }),
   JSON: async (info) => ({
@@ -51,7 +51,7 @@ const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<Foun
   },
 };
 
-/** The decoder of a schema that was found at the broker. Rejects for a damaged definition, and for types without one. */
+/** Builds a decoder for a registered schema. Rejects if the definition is invalid or insufficient. */
 export async function decoderOfInfo(info: SchemaInfo): Promise<FoundDecoder> {
   const { type } = info;
   const decoder = SIMPLE[type];
@@ -59,7 +59,7 @@ export async function decoderOfInfo(info: SchemaInfo): Promise<FoundDecoder> {
   const found = await DEFINED[type]?.(info);
   if (found !== undefined) return found;
   // Java's PROTOBUF registers the fields of a message, but not their numbers.
-  throw new NotSupportedError(`values of type ${type} cannot be decoded by their registered definition`);
+  throw new NotSupportedError(`cannot decode ${type} values from their registered definition`);
 }
 
 function fieldsOf(definition: AvroDefinition): readonly string[] {

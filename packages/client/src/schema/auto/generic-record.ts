@@ -1,17 +1,16 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 
-/** A value whose type was not known before it came. */
+/** A value whose schema is only known at run time. */
 export interface GenericRecord {
-  /** What it was written with; of type `NONE` where it was written with nothing but bytes. */
+  /** The writer's schema. Its type is `NONE` for raw bytes. */
   readonly schema: SchemaInfo;
   /**
-   * The value as the schema of that type gives it: an object for records, a `KeyValue` for pairs, a number, a text, a
-   * Date, ..., or a Buffer.
+   * The decoded value: an object for a record, a `KeyValue` for a pair, otherwise a number, string, Date, Buffer, etc.
    */
   readonly value: unknown;
-  /** Names of the fields of a record, in the order of its definition; none for anything else. */
+  /** A record's field names in definition order. Empty for other types. */
   readonly fields: readonly string[];
-  /** The value of a field of a record; undefined where there is none of that name. */
+  /** Returns a record field's value, or undefined for an unknown field. */
   get(field: string): unknown;
 }
 

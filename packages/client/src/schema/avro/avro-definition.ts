@@ -1,4 +1,4 @@
-/** A schema in Avro's JSON form: the name of a type, a union as a list, or an object with `type`. */
+/** An Avro schema in JSON form: a type name, an array for a union, or an object with `type`. */
 export type AvroDefinition = string | readonly AvroDefinition[] | AvroTypeDefinition;
 
 /** A type with attributes, e.g. a record with `name` and `fields`. */
@@ -7,7 +7,7 @@ export interface AvroTypeDefinition {
   readonly [attribute: string]: unknown;
 }
 
-/** What the scalar types of Avro, by name or logical type, are in JavaScript. */
+/** JavaScript types for Avro's scalar and logical types. */
 interface BinaryScalars {
   readonly null: null;
   readonly boolean: boolean;
@@ -27,7 +27,7 @@ interface BinaryScalars {
   readonly decimal: string;
 }
 
-/** The same in JSON, where whole numbers are numbers as long as they keep all digits. */
+/** JavaScript types for JSON-encoded scalars. A long is a number unless it would lose precision. */
 interface JsonScalars {
   readonly null: null;
   readonly boolean: boolean;
@@ -41,12 +41,12 @@ interface JsonScalars {
 }
 
 /**
- * The type of the values of an Avro definition. `unknown` for what refers to a type by its name, and for unions of more
- * than null and one other type: name the type yourself there, e.g. `Schema.avro<Order>(definition)`.
+ * Infers the value type of an Avro definition. Named references and unions other than nullable types are `unknown`. In
+ * that case pass the type explicitly, e.g. `Schema.avro<Order>(definition)`.
  */
 export type AvroValue<D> = ValueOf<D, BinaryScalars>;
 
-/** The type of the JSON that an Avro definition describes; `unknown` as in {@link AvroValue}. */
+/** Infers the JSON value type of an Avro definition, with the same limits as {@link AvroValue}. */
 export type AvroJsonValue<D> = ValueOf<D, JsonScalars>;
 
 type ValueOf<D, S> = D extends keyof S
@@ -69,7 +69,7 @@ type ValueOf<D, S> = D extends keyof S
                   : ValueOf<T, S>
                 : unknown;
 
-/** Null and one other type; everything else may need a wrapper that tells which type is meant. */
+/** Only nullable types are inferred. Other unions may be wrapped to identify the branch. */
 type UnionValue<D extends readonly unknown[], S> = D extends readonly ["null", infer T]
   ? ValueOf<T, S> | null
   : D extends readonly [infer T, "null"]
@@ -81,7 +81,7 @@ type UnionValue<D extends readonly unknown[], S> = D extends readonly ["null", i
 type NameOf<F> = F extends { readonly name: infer N extends string } ? N : never;
 type FieldValue<F, N, S> = F extends { readonly name: N; readonly type: infer T } ? ValueOf<T, S> : never;
 
-/** In JSON a field may be left out where null is a value of it: so does the Java client. */
+/** Nullable fields are optional in JSON because the Java client omits nulls. */
 type RecordValue<F, S> = S extends BinaryScalars
   ? { [N in NameOf<F>]: FieldValue<F, N, S> }
   : { [N in NameOf<Required_<F, S>>]: FieldValue<F, N, S> } & { [N in NameOf<Optional_<F, S>>]?: FieldValue<F, N, S> };

@@ -3,17 +3,17 @@ import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
 
-/** Java adds these to every definition; that their names begin with two underscores says that they are its own. */
+/** Internal properties that the Java client adds to every definition. */
 const JAVA_PROPERTIES: SchemaInfo["properties"] = Object.freeze({
   __alwaysAllowNull: "true",
   __jsr310ConversionEnabled: "false",
 });
 
 /**
- * What the broker is told of a schema with an Avro definition, as the Java client tells it.
+ * Builds the same SchemaInfo as the Java client for an Avro definition.
  *
- * @param definition as an object, or as text, which is then kept as it is
- * @throws InvalidConfigurationError for text that is no JSON
+ * @param definition an object, or a JSON string that is kept verbatim
+ * @throws InvalidConfigurationError for invalid JSON
  */
 export function avroInfo(type: "AVRO" | "JSON" | "PROTOBUF", definition: AvroDefinition): SchemaInfo {
   const text = typeof definition === "string" ? definition : JSON.stringify(definition);
@@ -21,7 +21,7 @@ export function avroInfo(type: "AVRO" | "JSON" | "PROTOBUF", definition: AvroDef
   return { name: "", type, schemaData: Buffer.from(text, "utf8"), properties: JAVA_PROPERTIES };
 }
 
-/** The definition in a schema. @throws InvalidConfigurationError when it is no JSON */
+/** @throws InvalidConfigurationError if the definition is not valid JSON */
 export function definitionOf({ schemaData }: Pick<SchemaInfo, "schemaData">): AvroDefinition {
   return parseDefinition(textOf(schemaData));
 }
@@ -33,7 +33,7 @@ function parseDefinition(text: string): AvroDefinition {
     const expected =
       error instanceof RangeError
         ? `a smaller schema (${error.message})`
-        : "an Avro schema, as an object or as its JSON text";
+        : "an Avro schema, as an object or a JSON string";
     const given = text.length > 100 ? `${text.slice(0, 100)}...` : text;
     throw new InvalidConfigurationError("schema", [{ option: "definition", given, expected }]);
   }

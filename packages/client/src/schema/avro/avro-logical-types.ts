@@ -7,10 +7,10 @@ import { type DecimalFormat, decimalToText, textToDecimal } from "./decimal.ts";
 
 type LogicalTypeClass = new (schema: never, options?: unknown) => InstanceType<AvroLibrary["types"]["LogicalType"]>;
 
-/** How a logical type is turned into its underlying type and back. */
+/** Converts between a logical type and its underlying type. */
 interface Conversion<V, U> {
   readonly toValue: (underlying: U) => V;
-  /** @throws Error for a value that it does not stand for */
+  /** @throws Error if the type cannot represent the value */
   readonly fromValue: (value: V) => U;
   /** Size of the part of a value that does not come from the payload. */
   readonly paddingBytes?: number;
@@ -30,7 +30,7 @@ const timeMicros: Conversion<string, bigint> = {
 const timestampMillis: Conversion<Date, bigint> = {
   toValue: (ms) => {
     const value = new Date(Number(ms));
-    if (Number.isNaN(value.getTime())) throw new RangeError(`${ms} ms since 1970 are beyond what a Date can hold`);
+    if (Number.isNaN(value.getTime())) throw new RangeError(`timestamp ${ms} is out of range for a Date`);
     return value;
   },
   fromValue: (value) => {
@@ -52,10 +52,10 @@ const localTimestamp = (nanosPerUnit: bigint, unit: string): Conversion<string, 
 
 function exactly(nanos: bigint, nanosPerUnit: bigint, unit: string): bigint {
   if (nanos % nanosPerUnit === 0n) return nanos / nanosPerUnit;
-  throw new RangeError(`the type holds whole ${unit} only`);
+  throw new RangeError(`the type only supports whole ${unit}`);
 }
 
-/** The logical types by name. Those that are missing (`uuid`, `timestamp-micros`, ...) show as their underlying type. */
+/** Logical types not listed here, such as `uuid` and `timestamp-micros`, decode as their underlying type. */
 export function createLogicalTypes(avro: AvroLibrary): { readonly [name: string]: never } {
   const { LogicalType } = avro.types;
   const logical = <V, U>(name: string, conversionOf: (schema: unknown) => Conversion<V, U>): LogicalTypeClass =>
@@ -78,12 +78,12 @@ export function createLogicalTypes(avro: AvroLibrary): { readonly [name: string]
         return this.#conversion.fromValue(value);
       }
 
-      /** How what another type read becomes a value of this one. */
+      /** Returns a converter from the writer's type, if it is compatible. */
       protected override _resolve(writer: Type): ((read: never) => V) | undefined {
         if (avro.Type.isType(writer, `logical:${name}`)) return (read) => read;
         const own = this.underlyingType.typeName;
         if (writer.typeName === own) return (read) => this._fromValue(read);
-        // A whole number that was written in 32 bits.
+        // Avro promotes int to long.
         const isWidened = own === "abstract:long" && writer.typeName === "int";
         return isWidened ? (read) => this._fromValue(BigInt(read) as U) : undefined;
       }

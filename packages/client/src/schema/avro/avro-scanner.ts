@@ -26,7 +26,7 @@ export function createAvroScanner(writer: Type): (data: Uint8Array) => void {
   return (data) => new Scanner(data).scan(values);
 }
 
-/** True if a value has few parts whatever the payload says, so that it needs no scan. */
+/** Whether the decoded size is small for any payload, which makes scanning unnecessary. */
 function isSmall(root: Layout): boolean {
   const layouts = [root];
   let heapBytes = 0;
@@ -101,7 +101,7 @@ class Scanner {
   scan(values: readonly Layout[]): void {
     for (let i = 0; i < values.length; i++) {
       let value = values[i] as Layout;
-      // In place, so that a recursive type takes no more stack here than in avsc.
+      // Loops instead of recursing, so that a recursive type uses no more stack here than in avsc.
       while (value.kind === "union") {
         this.#heapBytes += value.heapBytes;
         value = value.parts[this.#long()] ?? this.#fail("invalid union index");

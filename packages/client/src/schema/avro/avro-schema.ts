@@ -9,15 +9,15 @@ import { loadAvro, requireAvro } from "./avro-library.ts";
 import { createAvroScanner } from "./avro-scanner.ts";
 import { acceptNamesOf, createAvroType } from "./avro-type.ts";
 
-/** A schema whose library has to be loaded before its first use. Producers, consumers and readers do that themselves. */
+/** A schema that must be loaded before use. Producers, consumers and readers load it automatically. */
 export interface LoadableSchema<T> extends Schema<T> {
   load(): Promise<unknown>;
 }
 
 /**
- * Records in Avro's binary form.
+ * Creates a schema for Avro's binary encoding.
  *
- * @throws InvalidConfigurationError for a text that is no JSON
+ * @throws InvalidConfigurationError for invalid JSON
  */
 export function avroSchema<T>(definition: AvroDefinition): LoadableSchema<T> {
   const info = avroInfo("AVRO", definition);
@@ -36,14 +36,14 @@ export function avroSchema<T>(definition: AvroDefinition): LoadableSchema<T> {
     },
     load: async () => {
       await loadAvro();
-      // What is wrong with the definition shows before the first message.
+      // Reports an invalid definition before the first message.
       type();
     },
     forWriter: async (writer) => avroDecoder<T>(writer, info),
   };
 }
 
-/** Decodes what was written with one definition as values of another, by default of the same. */
+/** Creates a decoder that resolves the writer's schema to the reader's. */
 export async function avroDecoder<T>(writer: SchemaInfo, reader: SchemaInfo = writer): Promise<SchemaDecoder<T>> {
   const avro = await loadAvro();
   const written = createAvroType(avro, definitionOf(writer), "writer");

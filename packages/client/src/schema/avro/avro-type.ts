@@ -9,7 +9,7 @@ type LongMethods = Parameters<AvroLibrary["types"]["LongType"]["__with"]>[0];
 const MAX_DECLARATIONS = 30_000;
 const MAX_NAME_LENGTH = 1000;
 
-/** 64 bits as a bigint. */
+/** Represents longs as bigints. */
 const LONG: LongMethods = {
   fromBuffer: (buffer: Buffer) => buffer.readBigInt64LE(),
   toBuffer: (value: bigint) => {
@@ -24,10 +24,10 @@ const LONG: LongMethods = {
 };
 
 /**
- * Compiles a definition. A writer's schema loses its defaults and aliases: decoding never uses them, and nested
+ * Compiles a definition. Defaults and aliases are stripped from a writer's schema: decoding never uses them, and nested
  * defaults can expand exponentially.
  *
- * @throws Error saying what is wrong with it
+ * @throws Error if the definition is invalid
  */
 export function createAvroType(
   avro: AvroLibrary,
@@ -49,7 +49,7 @@ export function createAvroType(
     ),
     logicalTypes,
     omitRecordMethods: true,
-    // The registry counts for plain names only. A logical type asks a second time, for what is underneath.
+    // The registry only applies to plain names. For a logical type, the hook runs again for the underlying type.
     typeHook: (schema) => {
       if (!isLong(schema)) return undefined;
       const { logicalType } = schema;
@@ -90,7 +90,7 @@ function checkLimit(count: number, limit: number, what: string): void {
   if (count > limit) throw new RangeError(`the Avro definition has more than ${limit} ${what}`);
 }
 
-/** The parts of a type that may hold others; which there are depends on its kind. */
+/** The avsc properties that hold names and nested types. Each kind of type has a subset. */
 interface Parts {
   readonly name?: string | undefined;
   readonly aliases?: string[] | undefined;
@@ -101,8 +101,8 @@ interface Parts {
 }
 
 /**
- * Lets a type read what was written under other names: Java and the broker match records by their fields, wherever they
- * stand, and two languages seldom agree on namespaces.
+ * Adds the writer's type names to the reader as aliases. Java and the broker match records by their fields at any
+ * depth, and namespaces often differ between languages.
  */
 export function acceptNamesOf(writer: Type, reader: Type, seen: Set<Type> = new Set()): void {
   const from: Parts = writer;
@@ -110,7 +110,7 @@ export function acceptNamesOf(writer: Type, reader: Type, seen: Set<Type> = new 
   if (from.types !== undefined || to.types !== undefined) {
     for (const part of from.types ?? [writer]) {
       const match = (to.types ?? [reader]).filter(({ typeName }) => typeName === part.typeName);
-      // Of several of a kind, only names can tell which is meant.
+      // Several branches of the same kind can only be distinguished by name.
       if (match.length === 1 && match[0] !== undefined) acceptNamesOf(part, match[0], seen);
     }
     return;

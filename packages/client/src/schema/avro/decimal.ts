@@ -5,15 +5,15 @@ const MAX_BYTES = 65_536;
 
 /** The attributes of Avro's type `decimal`. */
 export interface DecimalFormat {
-  /** Digits in all. */
+  /** Total number of digits. */
   readonly precision: number;
-  /** Digits behind the point; 0 where absent. */
+  /** Digits after the decimal point. Default 0. */
   readonly scale?: number | undefined;
-  /** Bytes, for a decimal that is `fixed`. */
+  /** Size in bytes of a `fixed` decimal. */
   readonly size?: number | undefined;
 }
 
-/** A decimal as text with all its digits, e.g. `-12.50`. @param bytes two's complement, big-endian */
+/** Formats a decimal at full scale, e.g. `-12.50`. @param bytes two's complement, big-endian */
 export function decimalToText(bytes: Buffer, { scale = 0 }: DecimalFormat): string {
   if (!Buffer.isBuffer(bytes) || bytes.length > MAX_BYTES)
     throw new RangeError(`expected a decimal of at most ${MAX_BYTES} bytes`);
@@ -23,13 +23,13 @@ export function decimalToText(bytes: Buffer, { scale = 0 }: DecimalFormat): stri
   return unscaled < 0n ? `-${text}` : text;
 }
 
-/** The other way. @throws RangeError for what is no decimal, or has more digits than the format holds */
+/** @throws RangeError if the string is not a decimal or exceeds the precision or scale */
 export function textToDecimal(text: string, { precision, scale = 0, size }: DecimalFormat): Buffer {
   const match = typeof text === "string" ? /^(-?)(\d+)(?:\.(\d*))?$/.exec(text) : null;
   const [, sign = "", whole = "", fraction = ""] = match ?? [];
   const digits = `${whole}${fraction.padEnd(scale, "0")}`.replace(/^0+(?=\d)/, "");
   if (match === null || fraction.length > scale || digits.length > precision) {
-    throw new RangeError(`expected a decimal of ${precision} digits, ${scale} behind the point, got ${shown(text)}`);
+    throw new RangeError(`expected a decimal with precision ${precision} and scale ${scale}, got ${shown(text)}`);
   }
   const unscaled = BigInt(`${sign}${digits}`);
   let length = size ?? 1;

@@ -6,10 +6,9 @@ const AVRO_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const DEFINITION = /^#\/(?:\$defs|definitions)\/(.+)$/;
 
 /**
- * The Avro definition of what a JSON Schema describes. Limits that Avro has no words for (lengths, ranges, patterns, the
- * values of an enumeration) are left out; a kind of value that it cannot tell is refused.
+ * Converts a JSON Schema to an Avro definition. Drops constraints on lengths, ranges, patterns and enum values.
  *
- * @throws TypeError that names the place in the JSON Schema
+ * @throws TypeError with the location of any type that Avro cannot represent
  */
 export function avroOfJsonSchema(schema: JsonSchema): AvroDefinition {
   return new Translation(schema).root();
@@ -17,7 +16,7 @@ export function avroOfJsonSchema(schema: JsonSchema): AvroDefinition {
 
 class Translation {
   readonly #root: JsonSchema;
-  /** Names of records, by the reference that leads to them. */
+  /** Record names by JSON reference. */
   readonly #named: Map<string, string> = new Map();
   readonly #names: Set<string> = new Set();
 
@@ -31,7 +30,7 @@ class Translation {
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {
-    if (typeof schema !== "object" || schema === null) throw refusal(at, "any value");
+    if (typeof schema !== "object" || schema === null) throw refusal(at, "an untyped value");
     const { $ref: reference, anyOf, oneOf, type, const: constant, enum: values } = schema as JsonSchema;
     if (typeof reference === "string") return this.#refer(reference, at);
     const choices = anyOf ?? oneOf;
@@ -61,7 +60,7 @@ class Translation {
       case "object":
         return this.#object(schema, name, at);
       default:
-        throw refusal(at, "any value");
+        throw refusal(at, "an untyped value");
     }
   }
 
@@ -74,10 +73,10 @@ class Translation {
     this.#named.set(at, name);
     const isRequired = new Set(Array.isArray(required) ? required : []);
     const fields = Object.entries(properties).map(([key, property]) => {
-      if (!AVRO_NAME.test(key)) throw refusal(`${at}/properties/${key}`, "a name of other characters than Avro allows");
+      if (!AVRO_NAME.test(key)) throw refusal(`${at}/properties/${key}`, "the property name");
       const type = this.#translate(property, `${name}_${key}`, `${at}/properties/${key}`);
       if (isRequired.has(key)) return { name: key, type };
-      // Null first, so that it can be the default of a field that is left out.
+      // Null must be the first branch to be the field's default.
       const kinds = (Array.isArray(type) ? (type as readonly AvroDefinition[]) : [type]).filter(
         (kind) => kind !== "null",
       );
@@ -86,7 +85,7 @@ class Translation {
     return { type: "record", name, fields };
   }
 
-  /** What is referred to, defined where it comes first and named from then on: it may contain itself. */
+  /** Defines a referenced type on first use and refers to it by name afterwards, which allows recursion. */
   #refer(reference: string, at: string): AvroDefinition {
     const known = this.#named.get(reference);
     if (known !== undefined) return known;
@@ -106,7 +105,7 @@ class Translation {
 
 function union(kinds: readonly AvroDefinition[]): AvroDefinition {
   const flat = kinds.flatMap((kind) => (Array.isArray(kind) ? (kind as readonly AvroDefinition[]) : [kind]));
-  // Several texts, or several literals, are one type to Avro.
+  // Several string types or literals can map to the same Avro type.
   const distinct = [...new Map(flat.map((kind) => [JSON.stringify(kind), kind])).values()];
   const [only] = distinct;
   return distinct.length === 1 && only !== undefined ? only : distinct;
@@ -117,9 +116,9 @@ function literal(value: unknown, at: string): AvroDefinition {
   if (typeof value === "string") return "string";
   if (typeof value === "boolean") return "boolean";
   if (typeof value === "number") return Number.isSafeInteger(value) ? "long" : "double";
-  throw refusal(at, "a literal that is neither text nor number");
+  throw refusal(at, "an object or array literal");
 }
 
 function refusal(at: string, what: string): TypeError {
-  return new TypeError(`Avro cannot tell ${what}, which the JSON Schema allows at ${at}`);
+  return new TypeError(`Avro cannot represent ${what} at ${at} in the JSON Schema`);
 }

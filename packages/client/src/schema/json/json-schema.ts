@@ -9,16 +9,16 @@ import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
 import { formatJson, parseJson } from "./json-text.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
 
-/** What a JSON schema is made of: a definition, a validator or both. */
+/** Options for a JSON schema. Provide a definition, a validator or both. */
 export interface JsonSchemaOptions {
   /**
-   * The Avro definition that is registered for the topic, as an object or its JSON text. Default: what the validator says
-   * of itself, where it can. `false` registers nothing: the broker takes the payloads for raw bytes.
+   * The Avro definition to register, as an object or JSON string. By default it is derived from the validator, if
+   * possible. With `false`, no schema is registered and the broker treats payloads as raw bytes.
    */
   readonly definition?: AvroDefinition | false | undefined;
   /**
-   * Checks values when they are sent and when they are read, and gives them their type: a schema of Zod, Valibot, ArkType
-   * or of whatever implements https://standardschema.dev. It has to answer at once.
+   * Validates values on send and receive, and provides their type. Accepts any synchronous https://standardschema.dev
+   * implementation, such as Zod, Valibot or ArkType.
    */
   readonly validator?: StandardValidator | undefined;
   /** Whether integers beyond 2^53 - 1 decode as bigints. Default true; false rounds them, as `JSON.parse` does. */
@@ -26,9 +26,9 @@ export interface JsonSchemaOptions {
 }
 
 /**
- * Values as JSON.
+ * Creates a JSON schema.
  *
- * @throws InvalidConfigurationError when there is no definition and the validator cannot give one
+ * @throws InvalidConfigurationError if there is no definition and none can be derived from the validator
  */
 export function jsonSchema<T>({ definition, validator, bigints = true }: JsonSchemaOptions): Schema<T> {
   const registered = definition ?? definitionOf(validator);
@@ -50,14 +50,14 @@ export function jsonSchema<T>({ definition, validator, bigints = true }: JsonSch
 function definitionOf(validator: StandardValidator | undefined): AvroDefinition {
   const refuse = (given: string): InvalidConfigurationError =>
     new InvalidConfigurationError("JSON schema", [
-      { option: "definition", given, expected: "an Avro definition, or false to register none" },
+      { option: "definition", given, expected: "an Avro definition, or false to skip registration" },
     ]);
   if (validator === undefined) throw refuse("nothing");
   const { jsonSchema: description, vendor } = validator["~standard"];
-  if (description === undefined) throw refuse(`a ${vendor} validator that does not describe itself`);
+  if (description === undefined) throw refuse(`a ${vendor} validator without JSON Schema support`);
   try {
     return avroOfJsonSchema(description.output({ target: "draft-2020-12" }));
   } catch (error) {
-    throw refuse(`a ${vendor} validator, of which Avro has no definition: ${(error as Error).message}`);
+    throw refuse(`a ${vendor} validator that cannot be converted to Avro: ${(error as Error).message}`);
   }
 }

@@ -1,15 +1,14 @@
-// JSON in which whole numbers of any size keep all their digits: Java's long is common in it, and JavaScript's number
-// rounds it beyond 2^53 without a word.
+// JSON with lossless integers. Java longs are common in payloads, and JSON.parse silently rounds them above 2^53.
 import { randomBytes } from "node:crypto";
 import { checkDecodedSize, endOfJsonString, HEAP_BYTES, parseBoundedJson } from "@pulsewire/protocol";
 
-/** Digits that may be a number too long for JavaScript; they may as well stand in a text. */
+/** A quick check for unsafe integers. It may also match inside a string. */
 const MAYBE_LONG = /(?<![\d.])\d{16}/;
 /** The start of a string, or an integer of at least 16 digits. */
 const QUOTE_OR_LONG = /"|(?<![\d.eE+-])-?[1-9]\d{15}\d*(?![\d.eE]|\s*:)/g;
 /** Converting to a bigint takes more than linear time. */
 const MAX_DIGITS = 150_000;
-/** Begins texts that stand for a number. Nobody else can know it. */
+/** An unguessable prefix for strings that stand in for bigints. */
 const MARK = `pulsewire-${randomBytes(12).toString("hex")}:`;
 const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, "g");
 
@@ -53,7 +52,7 @@ function restoreLongs(value: unknown): unknown {
   return root.value;
 }
 
-/** A value as JSON, bigints as whole numbers. @throws TypeError for what JSON has no form for */
+/** Serialises a value, writing bigints as integers. @throws TypeError if it is not serialisable */
 export function formatJson(value: unknown): string {
   let text: string | undefined;
   try {
@@ -63,6 +62,6 @@ export function formatJson(value: unknown): string {
     if (text?.includes(MARK) !== true) throw error;
     text = text.replace(MARKED, "$1");
   }
-  if (text === undefined) throw new TypeError(`JSON has no form for ${typeof value}`);
+  if (text === undefined) throw new TypeError(`cannot serialise ${typeof value} as JSON`);
   return text;
 }

@@ -1,14 +1,13 @@
-// The interfaces of https://standardschema.dev, which Zod, Valibot, ArkType and others implement, as far as they are used
-// here.
+// The subset of https://standardschema.dev used here. Zod, Valibot, ArkType and others implement it.
 
-/** A definition of a type that can also check values at run time. */
+/** A Standard Schema validator. */
 export interface StandardValidator<Input = unknown, Output = Input> {
   readonly "~standard": {
     readonly version: 1;
     readonly vendor: string;
     readonly validate: (value: unknown) => ValidationResult<Output> | Promise<ValidationResult<Output>>;
     readonly types?: { readonly input: Input; readonly output: Output } | undefined;
-    /** Present where the definition can describe itself. */
+    /** Present if the validator can export a JSON Schema. */
     readonly jsonSchema?:
       | { readonly output: (options: { readonly target: string }) => Readonly<Record<string, unknown>> }
       | undefined;
@@ -24,24 +23,23 @@ interface ValidationIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
-/** The type that a validator gives. */
+/** A validator's output type. */
 export type OutputOf<V extends StandardValidator> = NonNullable<V["~standard"]["types"]>["output"];
 
-/** The type that a validator takes. */
+/** A validator's input type. */
 export type InputOf<V extends StandardValidator> = NonNullable<V["~standard"]["types"]>["input"];
 
 /**
- * Checks a value.
+ * Validates a value and returns the validator's output, e.g. with defaults applied.
  *
- * @returns what the validator makes of it, e.g. with default values filled in
- * @throws TypeError with every issue; also for an asynchronous validator, since `message.value` cannot wait
+ * @throws TypeError listing every issue, or if the validator is asynchronous (`message.value` is a getter)
  */
 export function validate<Output>(validator: StandardValidator<unknown, Output>, value: unknown): Output {
   const { vendor, validate: check } = validator["~standard"];
   const result = check(value);
   if (result instanceof Promise) {
     result.catch(() => {});
-    throw new TypeError(`the ${vendor} validator is asynchronous: schemas need one that answers at once`);
+    throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one`);
   }
   if (result.issues === undefined) return result.value;
   throw new TypeError(result.issues.map(textOf).join("; "));

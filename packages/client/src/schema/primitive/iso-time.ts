@@ -1,4 +1,4 @@
-// Days and times of day without a time zone: as numbers on the wire, as ISO 8601 texts for the application.
+// Converts local dates and times between their numeric wire form and ISO 8601 strings.
 import { shown } from "./primitive-schema.ts";
 
 const MS_PER_DAY = 86_400_000;
@@ -7,32 +7,32 @@ const NANOS_PER_DAY = 86_400n * NANOS_PER_SECOND;
 const TIME = /^([01]\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)?$/;
 
 /**
- * The day so many days after 1970-01-01, e.g. `2024-02-29`; years beyond 9999 with sign and six digits.
+ * Formats an epoch day, e.g. `2024-02-29`. Years after 9999 get a sign and six digits.
  *
- * @throws RangeError for a day that a Date cannot hold
+ * @throws RangeError if the day is out of range for a Date
  */
 export function dayToText(epochDay: number): string {
   const date = new Date(epochDay * MS_PER_DAY);
-  if (Number.isNaN(date.getTime())) throw new RangeError(`day ${epochDay} since 1970 is beyond JavaScript's calendar`);
+  if (Number.isNaN(date.getTime())) throw new RangeError(`epoch day ${epochDay} is out of range for a Date`);
   return date.toISOString().slice(0, -"T00:00:00.000Z".length);
 }
 
-/** Days from 1970-01-01 to a day in the form of {@link dayToText}. @throws RangeError for anything else */
+/** The inverse of {@link dayToText}. @throws RangeError for an invalid date */
 export function textToDay(text: string): number {
   const ms = typeof text === "string" ? Date.parse(`${text}T00:00:00.000Z`) : Number.NaN;
-  // Some days that do not exist, like the 30th of February, are taken for the next.
+  // Date.parse rolls invalid dates such as February 30 into the next month.
   if (!Number.isNaN(ms) && dayToText(ms / MS_PER_DAY) === text) return ms / MS_PER_DAY;
-  throw new RangeError(`expected a day like 2024-02-29, got ${shown(text)}`);
+  throw new RangeError(`expected a date like 2024-02-29, got ${shown(text)}`);
 }
 
 /**
- * A time of day, e.g. `10:15:30` or `10:15:30.123456789`: without fraction, or with three, six or nine digits of it.
+ * Formats a time of day with 0, 3, 6 or 9 fractional digits, e.g. `10:15:30` or `10:15:30.123456789`.
  *
- * @param nanos since midnight
- * @throws RangeError for what is no time of day
+ * @param nanos nanoseconds since midnight
+ * @throws RangeError if out of range
  */
 export function timeToText(nanos: bigint): string {
-  if (nanos < 0n || nanos >= NANOS_PER_DAY) throw new RangeError(`${nanos} ns since midnight are no time of day`);
+  if (nanos < 0n || nanos >= NANOS_PER_DAY) throw new RangeError(`${nanos} ns is out of range for a time of day`);
   const seconds = Number(nanos / NANOS_PER_SECOND);
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   const time = parts.map((part) => String(part).padStart(2, "0")).join(":");
@@ -42,7 +42,7 @@ export function timeToText(nanos: bigint): string {
   return fraction === "" ? time : `${time}.${fraction}`;
 }
 
-/** Nanoseconds from midnight to a time of day; seconds and fraction may be missing. @throws RangeError for anything else */
+/** Parses `HH:mm[:ss[.fraction]]` into nanoseconds since midnight. @throws RangeError for an invalid time */
 export function textToTime(text: string): bigint {
   const match = typeof text === "string" ? TIME.exec(text) : null;
   if (match === null) throw new RangeError(`expected a time like 10:15:30.123, got ${shown(text)}`);
@@ -51,9 +51,9 @@ export function textToTime(text: string): bigint {
   return BigInt(whole) * NANOS_PER_SECOND + BigInt(fraction.padEnd(9, "0"));
 }
 
-/** The two parts of a text like `2024-02-29T10:15:30`. @throws RangeError for anything else */
+/** Splits a string like `2024-02-29T10:15:30`. @throws RangeError if it has no `T` */
 export function splitDateTime(text: string): { readonly day: string; readonly time: string } {
   const at = typeof text === "string" ? text.indexOf("T") : -1;
-  if (at < 0) throw new RangeError(`expected a day and time like 2024-02-29T10:15:30, got ${shown(text)}`);
+  if (at < 0) throw new RangeError(`expected a date and time like 2024-02-29T10:15:30, got ${shown(text)}`);
   return { day: text.slice(0, at), time: text.slice(at + 1) };
 }

@@ -75,7 +75,7 @@ export const float: Schema<number> = fixedSchema({
   write: (buffer, value) => {
     requireNumber(value);
     if (Number.isFinite(value) && !Number.isFinite(Math.fround(value))) {
-      throw new RangeError(`${value} is beyond what 32 bits can hold`);
+      throw new RangeError(`${value} is out of range for a 32-bit float`);
     }
     buffer.writeFloatBE(value);
   },

@@ -4,22 +4,22 @@ import type { Schema } from "../schema.ts";
 const NOTHING = new Uint8Array();
 const NO_PROPERTIES: SchemaInfo["properties"] = Object.freeze({});
 
-/** What the broker is told of a type without definition, under the name that the Java client gives it. */
+/** Builds the SchemaInfo for a primitive type. `name` must match the Java client's. */
 export function primitiveInfo(type: SchemaType, name: string): SchemaInfo {
   return { name, type, schemaData: NOTHING, properties: NO_PROPERTIES };
 }
 
-/** How a value of a fixed number of bytes is checked, written and read. */
+/** A codec for fixed-size values. */
 export interface FixedForm<T> {
   readonly type: SchemaType;
   readonly name: string;
   readonly bytes: number;
-  /** @throws TypeError, RangeError for what the form cannot hold */
+  /** @throws TypeError or RangeError if the value cannot be represented */
   readonly write: (buffer: Buffer, value: T) => void;
   readonly read: (view: DataView) => T;
 }
 
-/** A schema of values that all take the same number of bytes, big-endian. */
+/** Creates a schema for fixed-size, big-endian values. */
 export function fixedSchema<T>({ type, name, bytes, write, read }: FixedForm<T>): Schema<T> {
   return {
     info: primitiveInfo(type, name),
@@ -29,13 +29,13 @@ export function fixedSchema<T>({ type, name, bytes, write, read }: FixedForm<T>)
       return buffer;
     },
     decode: (data) => {
-      if (data.length !== bytes) throw new RangeError(`${name} takes ${bytes} bytes, got ${data.length}`);
+      if (data.length !== bytes) throw new RangeError(`${name} requires ${bytes} bytes, got ${data.length}`);
       return read(new DataView(data.buffer, data.byteOffset, bytes));
     },
   };
 }
 
-/** How a value shows in an error message. */
+/** Formats a value for an error message. */
 export function shown(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value.length > 50 ? `${value.slice(0, 50)}...` : value);
   if (typeof value === "bigint") return `${value}n`;

@@ -20,7 +20,6 @@ export const string: Schema<string> = {
   decode: textOf,
 };
 
-/** Bytes of UTF-8 as text. */
 export function textOf(data: Uint8Array): string {
   checkDecodedSize("the string", 2 * data.length);
   return Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString("utf8");

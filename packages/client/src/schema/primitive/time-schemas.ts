@@ -4,11 +4,11 @@ import { dayToText, splitDateTime, textToDay, textToTime, timeToText } from "./i
 import { fixedSchema, shown } from "./primitive-schema.ts";
 
 const NANOS_PER_SECOND = 1_000_000_000n;
-// What java.time.Instant can hold.
+// The range of java.time.Instant.
 const MIN_INSTANT_SECONDS = -31557014167219200n;
 const MAX_INSTANT_SECONDS = 31556889864403199n;
 
-/** Java's three classes for a point in time of milliseconds, which differ in name only. */
+/** Java's Date, Time and Timestamp schemas all encode epoch milliseconds. */
 function dateSchema(type: SchemaType, name: string): Schema<Date> {
   return fixedSchema({
     type,
@@ -22,7 +22,7 @@ function dateSchema(type: SchemaType, name: string): Schema<Date> {
     read: (view) => {
       const ms = view.getBigInt64(0);
       const date = new Date(Number(ms));
-      if (Number.isNaN(date.getTime())) throw new RangeError(`${ms} ms since 1970 are beyond what a Date can hold`);
+      if (Number.isNaN(date.getTime())) throw new RangeError(`timestamp ${ms} is out of range for a Date`);
       return date;
     },
   });
@@ -38,12 +38,12 @@ export const instant: Schema<bigint> = fixedSchema({
   bytes: 12,
   write: (buffer, value) => {
     if (typeof value !== "bigint") {
-      throw new TypeError(`expected a bigint, nanoseconds since 1970, got ${shown(value)}`);
+      throw new TypeError(`expected a bigint of nanoseconds since the epoch, got ${shown(value)}`);
     }
     const nanos = ((value % NANOS_PER_SECOND) + NANOS_PER_SECOND) % NANOS_PER_SECOND;
     const seconds = (value - nanos) / NANOS_PER_SECOND;
     if (seconds < MIN_INSTANT_SECONDS || seconds > MAX_INSTANT_SECONDS) {
-      throw new RangeError(`${value} ns since 1970 are beyond what an Instant can hold`);
+      throw new RangeError(`${value} ns is out of range for an Instant`);
     }
     buffer.writeBigInt64BE(seconds);
     buffer.writeInt32BE(Number(nanos), 8);

@@ -3,7 +3,7 @@ import { checkDescriptorSet } from "./descriptor-limits.ts";
 import { nativeDefinitionOf } from "./file-descriptor-set.ts";
 import { createProtobufScanner } from "./protobuf-scanner.ts";
 
-/** Fields under their names in the definition, 64 bits as bigint, enums by name, and default values where nothing is set. */
+/** Decodes 64-bit integers as bigints and enums as names, and fills in defaults. */
 const AS_DEFINED = { longs: BigInt, enums: String, defaults: true, bytes: Buffer };
 
 /** Decodes messages with the descriptors registered for a topic. Rejects if they are invalid or over a limit. */

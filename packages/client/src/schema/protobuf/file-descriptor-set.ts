@@ -3,26 +3,26 @@ import { InvalidConfigurationError } from "../../errors.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { ProtobufNativeOptions } from "./protobuf-schema.ts";
 
-/** The length-delimited fields of a message, which are all that names are found in. */
+/** Only length-delimited fields, since no other kind can contain a name. */
 type Fields = readonly { readonly number: number; readonly bytes: Uint8Array }[];
 
-// Numbers of google/protobuf/descriptor.proto.
+// Field numbers from google/protobuf/descriptor.proto.
 const FILE = 1;
 const NAME = 1;
 const FILE_PACKAGE = 2;
 const FILE_MESSAGES = 4;
 const MESSAGE_NESTED = 3;
 
-/** The definition that a topic has of a Protobuf message. */
+/** A parsed PROTOBUF_NATIVE schema definition. */
 export interface NativeDefinition {
   readonly fileDescriptorSet: Uint8Array;
   readonly messageType: string;
 }
 
 /**
- * What Java declares for a Protobuf message: JSON with the set in base64, the message, and the file that it is in.
+ * Builds the Java client's definition: JSON with the base64 descriptor set, the message name and its file name.
  *
- * @throws InvalidConfigurationError when the set does not have the message
+ * @throws InvalidConfigurationError if the set does not contain the message
  */
 export function nativeInfo({ fileDescriptorSet, messageType }: ProtobufNativeOptions): SchemaInfo {
   const definition = {
@@ -38,12 +38,12 @@ export function nativeInfo({ fileDescriptorSet, messageType }: ProtobufNativeOpt
   };
 }
 
-/** The other way. @throws SyntaxError, TypeError for a definition that is damaged */
+/** The inverse of {@link nativeInfo}. @throws SyntaxError or TypeError for a malformed definition */
 export function nativeDefinitionOf({ schemaData }: SchemaInfo): NativeDefinition {
   const definition = parseDefinitionJson(textOf(schemaData)) as { readonly [name: string]: unknown };
   const { fileDescriptorSet, rootMessageTypeName: messageType } = definition;
   if (typeof fileDescriptorSet !== "string" || typeof messageType !== "string") {
-    throw new TypeError("the Protobuf definition lacks its descriptors or the name of its message");
+    throw new TypeError("the Protobuf definition must have fileDescriptorSet and rootMessageTypeName");
   }
   return { fileDescriptorSet: Buffer.from(fileDescriptorSet, "base64"), messageType };
 }
@@ -59,7 +59,7 @@ function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
       if (messages.includes(messageType)) return nameIn(fields, NAME);
     }
   } catch {
-    throw refuse("fileDescriptorSet", `${fileDescriptorSet.length} bytes of something else`, "a FileDescriptorSet");
+    throw refuse("fileDescriptorSet", `${fileDescriptorSet.length} malformed bytes`, "a FileDescriptorSet");
   }
   throw refuse("messageType", JSON.stringify(messageType), "the full name of a message in the fileDescriptorSet");
 }
@@ -81,7 +81,7 @@ function nameIn(fields: Fields, number: number): string {
   return name === undefined ? "" : textOf(name);
 }
 
-/** @throws RangeError for bytes that are no message */
+/** @throws RangeError for a malformed message */
 function fieldsOf(message: Uint8Array): Fields {
   const fields: { number: number; bytes: Uint8Array }[] = [];
   let at = 0;
@@ -92,7 +92,7 @@ function fieldsOf(message: Uint8Array): Fields {
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
-    throw new RangeError("a number does not end");
+    throw new RangeError("unterminated varint");
   };
   while (at < message.length) {
     const tag = varint();
@@ -113,9 +113,9 @@ function fieldsOf(message: Uint8Array): Fields {
         break;
       }
       default:
-        throw new RangeError("a field of no known form");
+        throw new RangeError("unknown wire type");
     }
   }
-  if (at !== message.length) throw new RangeError("the last field is cut off");
+  if (at !== message.length) throw new RangeError("truncated field");
   return fields;
 }

@@ -4,38 +4,39 @@ import type { Schema } from "../schema.ts";
 import { nativeInfo } from "./file-descriptor-set.ts";
 
 /**
- * Generated code for one message: a static class of protobufjs or an object of ts-proto as it is; for protobuf-es
+ * A generated codec for one message type. Pass a protobufjs static class or a ts-proto object directly. For
+ * protobuf-es, use
  * `{ encode: (order) => toBinary(OrderSchema, order), decode: (data) => fromBinary(OrderSchema, data) }`.
  */
 export interface ProtobufCodec<T> {
-  /** Bytes, or a writer that gives them at its end. */
+  /** Returns the bytes, or a writer whose `finish()` returns them. */
   encode(message: T): Uint8Array | { finish(): Uint8Array };
   decode(data: Uint8Array): T;
 }
 
-/** What the broker is told of a Protobuf message in the form of Java's `Schema.PROTOBUF`. */
+/** Options for `Schema.protobuf`, the equivalent of Java's `Schema.PROTOBUF`. */
 export interface ProtobufOptions {
-  /** An Avro definition of the message: the broker judges by it whether versions are compatible. */
+  /** An Avro definition of the message, which the broker uses for compatibility checks. */
   readonly definition: AvroDefinition;
 }
 
-/** What the broker is told of a Protobuf message in the form of Java's `Schema.PROTOBUF_NATIVE`. */
+/** Options for `Schema.protobufNative`, the equivalent of Java's `Schema.PROTOBUF_NATIVE`. */
 export interface ProtobufNativeOptions {
   /**
-   * Its file and all that this imports, as a FileDescriptorSet: what `protoc --include_imports --descriptor_set_out` and
-   * `buf build` write.
+   * A FileDescriptorSet with the message's file and all its imports, as written by `buf build` or
+   * `protoc --include_imports --descriptor_set_out`.
    */
   readonly fileDescriptorSet: Uint8Array;
   /** Full name of the message, e.g. `shop.Order`. */
   readonly messageType: string;
 }
 
-/** Protobuf payloads whose definition is registered in Avro's words. */
+/** Creates a Protobuf schema registered with an Avro definition. */
 export function protobufSchema<T>(codec: ProtobufCodec<T>, { definition }: ProtobufOptions): Schema<T> {
   return { info: avroInfo("PROTOBUF", definition), ...plain(codec) };
 }
 
-/** Protobuf payloads whose definition is registered as a FileDescriptorSet. */
+/** Creates a Protobuf schema registered with a FileDescriptorSet. */
 export function protobufNativeSchema<T>(codec: ProtobufCodec<T>, options: ProtobufNativeOptions): Schema<T> {
   return { info: nativeInfo(options), ...plain(codec) };
 }
