@@ -6,13 +6,13 @@ import type { ServiceUrlClient, ServiceUrlProvider } from "../src/service-url/se
 import { FakeBroker, type FakePeer } from "./connection/fake-broker.ts";
 import { ManualClock, reactions } from "./util/manual-clock.ts";
 
-/** A client of a broker that says yes to everything. */
+/** A client connected to a fake broker that accepts every request. */
 class ClientFixture {
   readonly broker = new FakeBroker();
   readonly clock = new ManualClock();
   readonly client: PulsarClient;
   partitions = 0;
-  /** Command types that are left without an answer. */
+  /** Command types that get no response. */
   readonly silent: Set<string> = new Set();
 
   constructor(options: ClientOptions = { serviceUrl: "pulsar://entry:6650" }) {
@@ -41,7 +41,7 @@ class ClientFixture {
     }
   }
 
-  /** The commands of the producer's and consumer's connection. */
+  /** Returns the command types sent on the latest connection. */
   sent(): string[] {
     return (this.broker.peers.at(-1)?.received ?? []).map(({ type }) => type);
   }
@@ -54,14 +54,14 @@ async function nextReady(of: { readonly state: string }, clock: ManualClock): Pr
 
 const TOPIC = "persistent://public/default/t";
 
-it("connects to nothing before it is asked to", async () => {
+it("connects lazily", async () => {
   const { client, broker } = new ClientFixture();
   await reactions();
   expect(broker.dialled).toEqual([]);
   await client.close();
 });
 
-it("makes producers, consumers and readers on one connection to the broker of their topic", async () => {
+it("shares one broker connection between producers, consumers and readers", async () => {
   const { client, broker } = new ClientFixture();
   const producer = await client.createProducer({ topic: "t" });
   const consumer = await client.subscribe({ topic: "t", subscription: "s" });
@@ -72,7 +72,7 @@ it("makes producers, consumers and readers on one connection to the broker of th
   await client.close();
 });
 
-it("gives ids that no other producer or consumer of the client has", async () => {
+it("assigns unique producer and consumer ids", async () => {
   const { client, broker } = new ClientFixture();
   await Promise.all([1, 2, 3].map(() => client.createProducer({ topic: "t" })));
   await Promise.all(["a", "b"].map((subscription) => client.subscribe({ topic: "t", subscription })));
@@ -81,7 +81,7 @@ it("gives ids that no other producer or consumer of the client has", async () =>
   await client.close();
 });
 
-it("takes many calls at a time without a warning of a leak", async () => {
+it("handles many concurrent calls without a listener leak warning", async () => {
   const { client } = new ClientFixture();
   const warnings: Error[] = [];
   const onWarning = (warning: Error): void => void warnings.push(warning);
@@ -96,8 +96,8 @@ it("takes many calls at a time without a warning of a leak", async () => {
   await client.close();
 });
 
-describe("misuse", () => {
-  it("of options, topics and partitioned topics rejects with a typed error", async () => {
+describe("invalid input", () => {
+  it("rejects invalid options, topic names and start ids with typed errors", async () => {
     const fixture = new ClientFixture();
     const { client } = fixture;
     await expect(client.createProducer({ topic: "" })).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
@@ -112,7 +112,7 @@ describe("misuse", () => {
   });
 });
 
-it("makes a producer of every partition, and closes them all", async () => {
+it("creates and closes a producer for every partition", async () => {
   const fixture = new ClientFixture();
   fixture.partitions = 3;
   const producer = await fixture.client.createProducer({ topic: "t" });
@@ -122,7 +122,7 @@ it("makes a producer of every partition, and closes them all", async () => {
   expect(fixture.sent().filter((type) => type === "CLOSE_PRODUCER")).toHaveLength(3);
 });
 
-it("names the topics that hold a topic's messages", async () => {
+it("lists a topic's partitions", async () => {
   const fixture = new ClientFixture();
   expect(await fixture.client.getPartitionsForTopic("t")).toEqual([TOPIC]);
   fixture.partitions = 2;
@@ -131,7 +131,7 @@ it("names the topics that hold a topic's messages", async () => {
   await fixture.client.close();
 });
 
-it("tells of connections", async () => {
+it("emits connection events", async () => {
   const { client, broker } = new ClientFixture();
   const events: string[] = [];
   client.on("connected", ({ remote }) => events.push(`connected ${remote}`));
@@ -145,7 +145,7 @@ it("tells of connections", async () => {
 });
 
 describe("close", () => {
-  it("closes what was made at the broker, then the connections, and leaves no timer", async () => {
+  it("closes producers, consumers and connections, and clears all timers", async () => {
     const fixture = new ClientFixture();
     const { client, broker, clock } = fixture;
     const producer = await client.createProducer({ topic: "t" });
@@ -157,8 +157,7 @@ describe("close", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  // B02
-  it("may be called again and by several at a time", async () => {
+  it("supports repeated and concurrent calls", async () => {
     const { client } = new ClientFixture();
     await client.createProducer({ topic: "t" });
     await Promise.all([client.close(), client.close(), client[Symbol.asyncDispose]()]);
@@ -166,7 +165,7 @@ describe("close", () => {
     expect(client.state).toBe("closed");
   });
 
-  it("gives up what is being made, undoes it at the broker, and waits for that", async () => {
+  it("cancels a pending createProducer and waits for the broker to close it", async () => {
     const fixture = new ClientFixture();
     const { client, clock } = fixture;
     fixture.silent.add("PRODUCER");
@@ -191,7 +190,7 @@ describe("close", () => {
     await expect(client.getPartitionsForTopic("t")).rejects.toMatchObject(closed);
   });
 
-  it("forgets what was closed before", async () => {
+  it("skips resources that are already closed", async () => {
     const fixture = new ClientFixture();
     const producer = await fixture.client.createProducer({ topic: "t" });
     await producer.close();
@@ -200,7 +199,7 @@ describe("close", () => {
   });
 });
 
-it("gives a call up when its signal aborts, and leaves nothing at the broker", async () => {
+it("cancels a call on abort and cleans up at the broker", async () => {
   const fixture = new ClientFixture();
   fixture.silent.add("SUBSCRIBE");
   const abort = new AbortController();
@@ -216,8 +215,8 @@ it("gives a call up when its signal aborts, and leaves nothing at the broker", a
   await fixture.client.close();
 });
 
-describe("another service URL", () => {
-  it("leads everything there, over new connections", async () => {
+describe("switching the service URL", () => {
+  it("reconnects producers and consumers to the new URL", async () => {
     const { client, broker, clock } = new ClientFixture();
     const producer = await client.createProducer({ topic: "t" });
     const consumer = await client.subscribe({ topic: "t", subscription: "s" });
@@ -234,7 +233,7 @@ describe("another service URL", () => {
     await client.close();
   });
 
-  it("is refused when it is none, or the client is closed", async () => {
+  it("throws for an invalid URL or a closed client", async () => {
     const { client } = new ClientFixture();
     expect(() => client.updateServiceUrl("nowhere")).toThrow(expect.objectContaining({ code: "INVALID_SERVICE_URL" }));
     await client.close();
@@ -243,7 +242,7 @@ describe("another service URL", () => {
     );
   });
 
-  it("comes from a provider, which is closed with the client", async () => {
+  it("follows a provider and closes it with the client", async () => {
     const calls: string[] = [];
     let given: ServiceUrlClient | undefined;
     const provider: ServiceUrlProvider = {
@@ -267,7 +266,7 @@ describe("another service URL", () => {
     expect(broker.dialled).toHaveLength(4);
   });
 
-  it.each([true, false])("tells a provider of the close, which it cannot hold up (drain: %j)", async (drain) => {
+  it.each([true, false])("closes even if the provider hangs (drain: %j)", async (drain) => {
     let closed = 0;
     const serviceUrlProvider: ServiceUrlProvider = {
       current: { serviceUrl: "pulsar://first:6650" },
@@ -285,18 +284,18 @@ describe("another service URL", () => {
   });
 });
 
-describe("a close in a hurry", () => {
+describe("a forced close", () => {
   const sending = async (): Promise<{ fixture: ClientFixture; send: Promise<unknown>; states: () => string[] }> => {
     const fixture = new ClientFixture();
     const producer = await fixture.client.createProducer({ topic: "t", batchingEnabled: false });
     const consumer = await fixture.client.subscribe({ topic: "t", subscription: "s" });
-    // The broker gives no receipts and answers no close.
+    // The broker sends no receipts and ignores close requests.
     for (const type of ["CLOSE_PRODUCER", "CLOSE_CONSUMER"]) fixture.silent.add(type);
     const send = producer.send({ value: Buffer.from("x") }).catch((error: unknown) => error);
     return { fixture, send, states: () => [producer.state, consumer.state, fixture.client.state] };
   };
 
-  it("drains no longer than it may", async () => {
+  it("stops draining at the timeout", async () => {
     const { fixture, send, states } = await sending();
     const { client, clock } = fixture;
     const closing = client.close({ timeoutMs: 500 });
@@ -320,7 +319,7 @@ describe("a close in a hurry", () => {
     expect(await send).toMatchObject({ code: "ALREADY_CLOSED" });
   });
 
-  it("drops everything at once when told to, also when it has begun to drain", async () => {
+  it("drops everything with drain: false, even during a drain", async () => {
     for (const drainsFirst of [false, true]) {
       const { fixture, send, states } = await sending();
       if (drainsFirst) {
@@ -334,7 +333,7 @@ describe("a close in a hurry", () => {
     }
   });
 
-  it("gives up what is being made", async () => {
+  it("cancels a pending createProducer", async () => {
     const { client, silent } = new ClientFixture();
     silent.add("PRODUCER");
     const making = client.createProducer({ topic: "t" }).catch((error: unknown) => error);
@@ -356,7 +355,7 @@ describe("a close in a hurry", () => {
     expect(client.state).toBe("closed");
   });
 
-  it("refuses options that it does not have", async () => {
+  it("rejects invalid and unknown options", async () => {
     const { client } = new ClientFixture();
     const error = client.close({ timeoutMs: -1, now: true } as unknown as Record<string, never>);
     await expect(error).rejects.toMatchObject({ problems: [{ option: "timeoutMs" }, { option: "now" }] });

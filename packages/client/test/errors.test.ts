@@ -4,9 +4,9 @@ import * as errors from "../src/errors.ts";
 import { fromServerError } from "../src/server-errors.ts";
 
 const { PulsarError } = errors;
-const classes = Object.entries(errors).filter(([name]) => name !== "PulsarError");
+const classes = Object.entries(errors).filter(([name, value]) => typeof value === "function" && name !== "PulsarError");
 
-it("gives each class a name and a code of its own", () => {
+it("gives each class a unique name and code", () => {
   const made = classes.map(([name, Class]) => {
     const error = new (Class as new (message: string, rest?: unknown) => errors.PulsarError)("x", []);
     expect(error.name).toBe(name);
@@ -16,7 +16,7 @@ it("gives each class a name and a code of its own", () => {
   expect(new Set(made).size).toBe(made.length);
 });
 
-it("recognises errors of another loaded copy, and nothing else", () => {
+it("recognises errors from another copy of the package, but not other values", () => {
   const foreign = Object.create({ [Symbol.for("pulsewire.PulsarError")]: true });
   expect(PulsarError.isPulsarError(foreign)).toBe(true);
   expect([new Error("x"), null, undefined, "TIMEOUT", {}].some((value) => PulsarError.isPulsarError(value))).toBe(
@@ -25,14 +25,14 @@ it("recognises errors of another loaded copy, and nothing else", () => {
 });
 
 describe("fromServerError", () => {
-  it.each(Object.entries(ServerError))("gives a typed error for %s", (name, code) => {
+  it.each(Object.entries(ServerError))("returns a typed error for %s", (name, code) => {
     const cause = new Error("below");
     const error = fromServerError(code, "why", { topic: "t", consumerName: "c", cause });
     expect(error).toMatchObject({ message: "why", serverError: name, topic: "t", consumerName: "c", cause });
     expect(error.code === "UNKNOWN_SERVER_ERROR").toBe(name === "UnknownError");
   });
 
-  it("says the name of the error when the broker says nothing", () => {
+  it("falls back to the error name when the message is empty", () => {
     expect(fromServerError(ServerError.ServiceNotReady, "").message).toBe("ServiceNotReady");
     expect(fromServerError(1234, undefined)).toMatchObject({ code: "UNKNOWN_SERVER_ERROR", retryable: true });
   });
@@ -40,10 +40,10 @@ describe("fromServerError", () => {
 
 it("lists every bad option in the message", () => {
   const error = new errors.InvalidConfigurationError("client options", [
-    { option: "a", given: "1", expected: "an integer from 2" },
-    { option: "b.c", given: "null", expected: "a text" },
+    { option: "a", given: "1", expected: "an integer of at least 2" },
+    { option: "b.c", given: "null", expected: "a string" },
   ]);
   expect(error.message).toBe(
-    "invalid client options: a must be an integer from 2, got 1; b.c must be a text, got null",
+    "invalid client options: a must be an integer of at least 2, got 1; b.c must be a string, got null",
   );
 });

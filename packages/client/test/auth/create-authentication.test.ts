@@ -10,30 +10,30 @@ const impl = "org.apache.pulsar.client.impl.auth";
 const dataOf = async (authentication: Authentication): Promise<string> =>
   Buffer.from(await authentication.getAuthData(request)).toString();
 
-describe("the parameters of other clients", () => {
+describe("createAuthentication", () => {
   it.each([
     [`${impl}.AuthenticationToken`, "token:abc.def", "token", "abc.def"],
     [`${impl}.AuthenticationToken`, "abc.def", "token", "abc.def"],
     ["token", '{"token":"abc.def"}', "token", "abc.def"],
     [`${impl}.AuthenticationBasic`, '{"userId":"otto","password":"a:b,c"}', "basic", "otto:a:b,c"],
     [`${impl}.AuthenticationTls`, "tlsCertFile:/c.pem,tlsKeyFile:/k.pem", "tls", ""],
-  ])("of %s as %s", async (plugin, params, methodName, data) => {
+  ])("parses %s with %s", async (plugin, params, methodName, data) => {
     const authentication = createAuthentication(plugin, params);
     expect(authentication.methodName).toBe(methodName);
     expect(await dataOf(authentication)).toBe(data);
   });
 
-  it("of a token may name a file", async () => {
+  it("reads a token from a file URL", async () => {
     const authentication = createAuthentication("token", pemFile("README.md").href);
-    await expect(dataOf(authentication)).rejects.toThrow("without white space in it");
+    await expect(dataOf(authentication)).rejects.toThrow("without whitespace");
   });
 
-  it("of a certificate name its files", async () => {
+  it("parses certificate and key paths", async () => {
     const authentication = createAuthentication("tls", '{"tlsCertFile":"/c:1.pem","tlsKeyFile":"/k.pem"}');
     expect(await authentication.getTlsIdentity?.()).toMatchObject({ cert: "/c:1.pem", key: "/k.pem" });
   });
 
-  it("of OAuth 2.0 are those of the Java client", async () => {
+  it("accepts the Java client's OAuth 2.0 parameters", async () => {
     const issuer = await FakeIssuer.listen("https");
     try {
       const keys = Buffer.from(JSON.stringify({ client_id: "java", client_secret: "x" })).toString("base64");
@@ -57,16 +57,20 @@ describe("the parameters of other clients", () => {
 });
 
 it.each([
-  ["org.apache.pulsar.client.impl.auth.AuthenticationSasl", "{}", /authPlugin must be that of a token/],
-  ["basic", '{"password":"hunter2"', /authParams must be valid JSON, got a text of 21 characters/],
-  ["basic", '{"password":"hunter2"}', /userId must be a text without a colon/],
-  ["basic", "otto:hunter2", /userId must be a text without a colon, got undefined/],
-  ["basic", "hunter2-", /userId must be a text without a colon, got undefined/],
-  ["basic", '{"userId":"otto:hunter2","password":"x"}', /userId must be a text without a colon, got a text of 12/],
-  ["token:hunter2", "token", /authPlugin must be that of a token, TLS, Basic or OAuth2, got a text of 13 characters/],
-  ["oauth2", '{"clientPass":"hunter2","key":"hunter2"}', /issuerUrl must be given/],
+  ["org.apache.pulsar.client.impl.auth.AuthenticationSasl", "{}", /authPlugin must be a token/],
+  ["basic", '{"password":"hunter2"', /authParams must be valid JSON, got a string of 21 characters/],
+  ["basic", '{"password":"hunter2"}', /userId must be a non-empty string without a colon/],
+  ["basic", "otto:hunter2", /userId must be a non-empty string without a colon, got undefined/],
+  ["basic", "hunter2-", /userId must be a non-empty string without a colon, got undefined/],
+  [
+    "basic",
+    '{"userId":"otto:hunter2","password":"x"}',
+    /userId must be a non-empty string without a colon, got a string of 12/,
+  ],
+  ["token:hunter2", "token", /authPlugin must be a token, TLS, Basic or OAuth2 plugin, got a string of 13 characters/],
+  ["oauth2", '{"clientPass":"hunter2","key":"hunter2"}', /issuerUrl must be set/],
   ["oauth2", '{"connectTimeout":"10 s"}', /connectTimeout must be a duration such as PT10S, got "10 s"/],
-])("refuses %s with %s, without showing secrets", (plugin, params, message) => {
+])("rejects %s with %s without leaking secrets", (plugin, params, message) => {
   expect(() => createAuthentication(plugin, params)).toThrow(message);
   expect(() => createAuthentication(plugin, params)).not.toThrow(/hunter2/);
 });

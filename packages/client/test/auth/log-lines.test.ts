@@ -7,7 +7,7 @@ import type { Logger } from "../../src/util/logger.ts";
 import { FakeBroker } from "../connection/fake-broker.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 
-it("no line of the log has the credentials, whatever goes wrong with them", async () => {
+it("never logs credentials when authentication fails", async () => {
   const token = "eyJhbGciOiJub25lIn0.top-secret";
   const lines: string[] = [];
   const log = (...line: readonly unknown[]): void => void lines.push(inspect(line, { depth: 10 }));

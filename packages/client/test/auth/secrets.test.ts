@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { afterEach, expect, it } from "vitest";
+import { afterAll, afterEach, expect, it } from "vitest";
 import type { Authentication } from "../../src/auth/authentication.ts";
 import { BasicAuthentication } from "../../src/auth/basic-authentication.ts";
 import { OAuth2Authentication } from "../../src/auth/oauth2/oauth2-authentication.ts";
@@ -14,17 +14,19 @@ import { CA, pem } from "../tls/tls-peer.ts";
 
 const secret = "s3cr3t";
 const key = pem("client.key");
-// What each line of the key but the first and the last holds.
+// Matches the secret, its base64 form and the start of the key's body.
 const shown = new RegExp(`${secret}|${Buffer.from(secret).toString("base64")}|${key.split("\n")[1]?.slice(0, 20)}`);
 
 const clients: PulsarClient[] = [];
 const peers: RawPeer[] = [];
+const issuer = await RawPeer.listen((socket) => void socket.destroy());
+afterAll(() => issuer.close());
 afterEach(async () => {
   for (const client of clients.splice(0)) await client.close();
   for (const peer of peers.splice(0)) await peer.close();
 });
 
-/** Everything that anybody might print of a value. */
+/** Prints a value in every common format. */
 function print(value: unknown): string {
   const everything = { depth: Number.POSITIVE_INFINITY, showHidden: true, getters: true } as const;
   return [inspect(value, everything), JSON.stringify(value), String(value)].join("\n");
@@ -33,14 +35,14 @@ function print(value: unknown): string {
 it.each<[string, Authentication, ClientOptions["tls"]]>([
   ["a token", new TokenAuthentication(secret), undefined],
   ["a password", new BasicAuthentication({ userId: "otto", password: secret }), undefined],
-  ["the secret of an OAuth 2.0 client", oauth2(), undefined],
+  ["an OAuth 2.0 client secret", oauth2(), undefined],
   [
-    "the private key of the credentials",
+    "the TlsAuthentication private key",
     new TlsAuthentication({ cert: pem("client.pem"), key, passphrase: secret }),
     {},
   ],
-  ["the private key of the options", new TokenAuthentication(secret), { cert: CA, key, passphrase: secret }],
-])("nothing that is printed shows %s", async (_what, authentication, tls) => {
+  ["the private key in the TLS options", new TokenAuthentication(secret), { cert: CA, key, passphrase: secret }],
+])("never prints %s", async (_what, authentication, tls) => {
   // A peer that hangs up, so that there are errors and log lines.
   const peer = await RawPeer.listen((socket) => void socket.once("data", () => socket.destroy()));
   peers.push(peer);
@@ -63,11 +65,11 @@ it.each<[string, Authentication, ClientOptions["tls"]]>([
 });
 
 it.each<[string, object]>([
-  ["a key under another name", { serviceUrl: "pulsar+ssl://x", tls: { certificateKey: key } }],
+  ["a key in an unknown option", { serviceUrl: "pulsar+ssl://x", tls: { certificateKey: key } }],
   ["a key in place of an object", { serviceUrl: "pulsar+ssl://x", tls: key }],
   ["a password in the service URL", { serviceUrl: `pulsar://otto:${secret}@localhost` }],
   ["a token in place of an Authentication", { serviceUrl: "pulsar://x", authentication: secret }],
-])("an error of configuration does not show %s", (_what, options) => {
+])("configuration errors do not leak %s", (_what, options) => {
   try {
     new PulsarClient(options as ClientOptions);
     expect.unreachable();
@@ -77,7 +79,7 @@ it.each<[string, object]>([
   }
 });
 
-it("the answer of a controller shows its credentials to nobody", async () => {
+it("does not log credentials from a failover controller's response", async () => {
   const body = `{"serviceUrl":"pulsar://localhost","authParamsString":token:${secret}}`;
   const peer = await RawPeer.listen((socket) => {
     socket.once("data", () => socket.end(`HTTP/1.1 200 OK\r\ncontent-length: ${body.length}\r\n\r\n${body}`));
@@ -85,7 +87,7 @@ it("the answer of a controller shows its credentials to nobody", async () => {
   peers.push(peer);
   const warned = new Promise<string>((resolve) => {
     const log = (message: string, fields?: object): void => {
-      if (message.startsWith("the controller")) resolve(print(fields));
+      if (message.startsWith("failed to get a service URL from the controller")) resolve(print(fields));
     };
     const serviceUrlProvider = new ControlledClusterFailover({
       defaultService: { serviceUrl: "pulsar://localhost", authentication: new TokenAuthentication(secret) },
@@ -94,11 +96,15 @@ it("the answer of a controller shows its credentials to nobody", async () => {
     });
     clients.push(new PulsarClient({ serviceUrlProvider, logger: { debug: log, info: log, warn: log, error: log } }));
   });
-  expect(await warned).toContain("the answer must be JSON");
+  expect(await warned).toContain("the response must be JSON");
   expect(await warned).not.toMatch(shown);
 });
 
 function oauth2(): Authentication {
-  // Nobody listens there, so that there is an error to look at.
-  return new OAuth2Authentication({ issuerUrl: "http://127.0.0.1:1", clientId: "orders", clientSecret: secret });
+  // The issuer hangs up, which produces an error to inspect.
+  return new OAuth2Authentication({
+    issuerUrl: `http://127.0.0.1:${issuer.port}`,
+    clientId: "orders",
+    clientSecret: secret,
+  });
 }

@@ -9,13 +9,13 @@ const request = { host: "broker", challenge: undefined, connection: {}, signal: 
 const text = async (source: TokenSource): Promise<string> =>
   Buffer.from(await new TokenAuthentication(source).getAuthData(request)).toString();
 
-it("gives the token, or what the function gives each time it is asked", async () => {
+it("accepts a string or a function", async () => {
   expect(await text("abc")).toBe("abc");
   expect(await text(() => "now")).toBe("now");
   expect(await text(async ({ host }) => `for-${host}`)).toBe("for-broker");
 });
 
-it("reads the file each time it is asked", async () => {
+it("rereads the file for each request", async () => {
   const folder = await mkdtemp(join(tmpdir(), "pulsewire-token-"));
   try {
     const file = join(folder, "token");
@@ -29,21 +29,21 @@ it("reads the file each time it is asked", async () => {
   }
 });
 
-it("tells of a file that is not there", async () => {
+it("reports a missing file", async () => {
   await expect(text({ file: "/no/such/token" })).rejects.toThrow("/no/such/token cannot be read: ENOENT");
 });
 
-it.each(["", " ", "two words", undefined, 5])("refuses %j for a token", async (token) => {
+it.each(["", " ", "two words", undefined, 5])("rejects %j as a token", async (token) => {
   await expect(text(() => token as string)).rejects.toThrow(TypeError);
 });
 
-it.each([undefined, null, 5, {}, { file: undefined }])("refuses %j for the source of tokens at once", (source) => {
+it.each([undefined, null, 5, {}, { file: undefined }])("rejects %j as a token source in the constructor", (source) => {
   expect(() => new TokenAuthentication(source as TokenSource)).toThrow(
-    /^invalid TokenAuthentication: token must be a text, a function, or an object with the file, got /,
+    /^invalid TokenAuthentication: token must be a string, a function or \{ file \}, got /,
   );
 });
 
-it("is empty for no authentication", async () => {
+it("sends empty auth data without authentication", async () => {
   expect(noAuthentication.methodName).toBe("none");
   expect(await noAuthentication.getAuthData(request)).toEqual(new Uint8Array());
 });

@@ -4,7 +4,7 @@ import type { ConsumerHandler, ProducerHandler } from "../../src/connection/conn
 import { reactions } from "../util/manual-clock.ts";
 import { ConnectionFixture } from "./connection-fixture.ts";
 
-/** Records what it is told. */
+/** Records each callback in `events`. */
 function producerHandler(events: unknown[]): ProducerHandler {
   return {
     onSendReceipt: (receipt) => events.push(["receipt", receipt.sequenceId]),
@@ -28,7 +28,7 @@ function consumerHandler(events: unknown[]): ConsumerHandler {
 }
 
 describe("requests", () => {
-  it("are answered by id, in whatever order the answers come", async () => {
+  it("match out-of-order responses by id", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const first = connection.request("PARTITIONED_METADATA", { topic: "a" });
     const second = connection.request("PARTITIONED_METADATA", { topic: "b" });
@@ -40,7 +40,7 @@ describe("requests", () => {
     expect([(await first).partitions, (await second).partitions]).toEqual([1, 2]);
   });
 
-  it("reject with the typed error of an ERROR, and say what it is about", async () => {
+  it("reject on ERROR with a typed error and its context", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const body = { topic: "t", producerId: 0 };
     const request = connection.request("PRODUCER", body, { topic: "t", producerName: "p" });
@@ -56,7 +56,7 @@ describe("requests", () => {
     });
   });
 
-  it("reject with the typed error inside an answer", async () => {
+  it("reject with the error embedded in a response", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const request = connection.request("GET_SCHEMA", { topic: "t" });
     await reactions();
@@ -65,7 +65,7 @@ describe("requests", () => {
     await expect(request).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND", message: "gone" });
   });
 
-  it("keep a ServerError that this release does not know", async () => {
+  it("preserve an unrecognised ServerError", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" });
     await reactions();
@@ -76,7 +76,7 @@ describe("requests", () => {
     });
   });
 
-  it("time out, and ignore the answer that comes too late", async () => {
+  it("time out and ignore a late response", async () => {
     const { connection, broker, clock } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" }, { timeoutMs: 500 });
     request.catch(() => {});
@@ -86,7 +86,7 @@ describe("requests", () => {
     expect(connection.isOpen).toBe(true);
   });
 
-  it("end with the signal's reason", async () => {
+  it("reject with the signal's reason on abort", async () => {
     const { connection, broker, clock } = await ConnectionFixture.open();
     const timers = clock.pendingTimers;
     const abort = new AbortController();
@@ -100,22 +100,29 @@ describe("requests", () => {
     expect(broker.peer.commands("LOOKUP")).toHaveLength(1);
   });
 
-  it("reject when the connection is lost, and afterwards", async () => {
+  it("reject on and after a disconnect", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" }, { topic: "t" });
     request.catch(() => {});
     broker.peer.close(new Error("read ECONNRESET"));
-    await expect(request).rejects.toMatchObject({ code: "NOT_CONNECTED", message: /ECONNRESET/, topic: "t" });
+    await expect(request).rejects.toMatchObject({
+      code: "NOT_CONNECTED",
+      message: expect.stringMatching(/ECONNRESET/),
+      topic: "t",
+    });
     await expect(connection.request("LOOKUP", { topic: "t" })).rejects.toMatchObject({ code: "NOT_CONNECTED" });
   });
 
-  it("close the connection when the answer is of another kind", async () => {
+  it("close the connection on a mismatched response type", async () => {
     const { connection, broker, ends } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" });
     request.catch(() => {});
     await reactions();
     broker.peer.send("SUCCESS", { requestId: broker.peer.last("LOOKUP").requestId });
-    expect(ends[0]).toMatchObject({ code: "CONNECT", message: /answered LOOKUP with SUCCESS/ });
+    expect(ends[0]).toMatchObject({
+      code: "CONNECT",
+      message: expect.stringMatching(/responded to LOOKUP with SUCCESS/),
+    });
     await expect(request).rejects.toMatchObject({ code: "NOT_CONNECTED" });
   });
 
@@ -133,7 +140,7 @@ describe("requests", () => {
     expect(queued).toBe(1);
   });
 
-  it("give bytes that outlive the chunk they came in", async () => {
+  it("return bytes that outlive the read buffer", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const request = connection.request("PRODUCER", { topic: "t", producerId: 0 });
     await reactions();
@@ -147,7 +154,7 @@ describe("requests", () => {
 });
 
 describe("dispatch", () => {
-  it("hands a producer what is for its id", async () => {
+  it("routes frames to a producer by id", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const events: unknown[] = [];
     connection.attachProducer(7, producerHandler(events));
@@ -165,7 +172,7 @@ describe("dispatch", () => {
     ]);
   });
 
-  it("hands a consumer what is for its id, with a payload that may be kept", async () => {
+  it("routes events to a consumer by id", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const events: unknown[] = [];
     connection.attachConsumer(2, consumerHandler(events));
@@ -176,7 +183,7 @@ describe("dispatch", () => {
     expect(events).toEqual([["active", true], ["end of topic"], ["closed by broker", undefined]]);
   });
 
-  it("goes on after a handler that throws", async () => {
+  it("continues after a handler throws", async () => {
     const { connection, broker, logged } = await ConnectionFixture.open();
     const events: unknown[] = [];
     const handler = producerHandler(events);
@@ -193,7 +200,7 @@ describe("dispatch", () => {
     expect(connection.isOpen).toBe(true);
   });
 
-  it("hands updates of a topic list to the watcher that they name, until it is detached", async () => {
+  it("routes topic list updates to a watcher until it is detached", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const events: unknown[] = [];
     connection.attachTopicListWatcher(3, {
@@ -208,7 +215,7 @@ describe("dispatch", () => {
     expect(events).toEqual([[["a"], ["b"]]]);
   });
 
-  it("tells every handler of the end once, also when one of them throws", async () => {
+  it("notifies every handler once on close, even if one throws", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const events: unknown[] = [];
     connection.attachProducer(1, {
@@ -244,10 +251,10 @@ describe("dispatch", () => {
         Buffer.from("x"),
       ),
     ],
-  ])("closes the connection for a %s from the broker", async (_type, frame) => {
+  ])("closes the connection on an unexpected %s", async (_type, frame) => {
     const { broker, ends } = await ConnectionFixture.open();
     broker.peer.sendBytes(frame);
-    expect(ends[0]).toMatchObject({ code: "CONNECT", message: /broke the protocol/ });
+    expect(ends[0]).toMatchObject({ code: "CONNECT", message: expect.stringMatching(/protocol error/) });
     expect(broker.peer.isDestroyed).toBe(true);
   });
 });
@@ -266,7 +273,7 @@ describe("writing", () => {
     expect(broker.peer.flushes).toBeLessThanOrEqual(before + 2);
   });
 
-  it("drops frames after the end", async () => {
+  it("drops frames after close", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     connection.close();
     expect(connection.write(encodeCommand("PING", {}))).toBe(true);
@@ -276,21 +283,21 @@ describe("writing", () => {
 });
 
 describe("keep-alive", () => {
-  it("answers PING at once", async () => {
+  it("responds to PING immediately", async () => {
     const { broker } = await ConnectionFixture.open();
     broker.peer.send("PING", {});
     await reactions();
     expect(broker.peer.commands("PONG")).toHaveLength(1);
   });
 
-  it("pings a silent peer and gives it up an interval later", async () => {
+  it("pings a silent peer and disconnects one interval later", async () => {
     const { broker, clock, ends } = await ConnectionFixture.open();
     await clock.advance(30_000);
     expect(broker.peer.commands("PING")).toHaveLength(1);
     await clock.advance(29_999);
     expect(ends).toEqual([]);
     await clock.advance(1);
-    expect(ends[0]).toMatchObject({ code: "NOT_CONNECTED", message: /silent/ });
+    expect(ends[0]).toMatchObject({ code: "NOT_CONNECTED", message: expect.stringMatching(/waiting for a PONG/) });
   });
 
   it("closes a half-open connection on which only PINGs arrive", async () => {
@@ -313,7 +320,7 @@ describe("keep-alive", () => {
 });
 
 describe("PING", () => {
-  it("is not answered while more than 1 MiB waits for a peer that does not read", async () => {
+  it("gets no PONG while the write queue is full", async () => {
     const { broker } = await ConnectionFixture.open();
     broker.peer.queuedBytes = 1024 * 1024;
     for (let count = 0; count < 1000; count++) broker.peer.send("PING", {});
@@ -327,7 +334,7 @@ describe("PING", () => {
 });
 
 describe("closing", () => {
-  it("leaves no timer, whatever was pending", async () => {
+  it("clears the timers of pending requests", async () => {
     const { connection, clock, broker, ends } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" });
     request.catch(() => {});
@@ -339,7 +346,7 @@ describe("closing", () => {
     expect(ends).toHaveLength(1);
   });
 
-  it("ends an attempt that is under way", async () => {
+  it("cancels a handshake in progress", async () => {
     const fixture = new ConnectionFixture();
     fixture.broker.connected = undefined;
     const opened = fixture.connection.open();
@@ -351,7 +358,7 @@ describe("closing", () => {
   });
 });
 
-describe("a broker that rejects too many requests", () => {
+describe("TooManyRequests responses", () => {
   const reject = async ({ connection, broker }: ConnectionFixture, error: number): Promise<void> => {
     const answer = connection.request("LOOKUP", { topic: "t" });
     await reactions();
@@ -360,7 +367,7 @@ describe("a broker that rejects too many requests", () => {
     await expect(answer).rejects.toMatchObject({ message: expect.stringContaining("busy") });
   };
 
-  it("is left for a new connection at the limit, after the last request has its own error", async () => {
+  it("close the connection at the limit, after rejecting the last request", async () => {
     const fixture = await ConnectionFixture.open();
     await reject(fixture, ServerError.TooManyRequests);
     await reject(fixture, ServerError.TooManyRequests);
@@ -370,7 +377,7 @@ describe("a broker that rejects too many requests", () => {
     expect(fixture.ends).toMatchObject([{ code: "NOT_CONNECTED", cause: { code: "TOO_MANY_REQUESTS" } }]);
   });
 
-  it("is kept when they are more than a minute apart, or have another reason", async () => {
+  it("are counted per minute, excluding other errors", async () => {
     const fixture = await ConnectionFixture.open();
     for (let round = 0; round < 6; round++) {
       await reject(fixture, ServerError.TooManyRequests);

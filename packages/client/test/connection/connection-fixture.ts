@@ -17,7 +17,7 @@ interface FixtureOptions {
   readonly description?: string;
 }
 
-/** A connection to a broker that is played by the test. */
+/** A connection to a fake broker. */
 export class ConnectionFixture {
   readonly clock = new ManualClock();
   readonly broker = new FakeBroker();
@@ -42,7 +42,6 @@ export class ConnectionFixture {
     });
   }
 
-  /** An open connection. */
   static async open(options: FixtureOptions = {}): Promise<ConnectionFixture> {
     const fixture = new ConnectionFixture(options);
     await fixture.connection.open();

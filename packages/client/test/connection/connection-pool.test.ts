@@ -42,7 +42,7 @@ function fixture(
 }
 
 describe("a connection", () => {
-  it("is shared by all who ask for the same broker, also while it is being made", async () => {
+  it("is shared per broker, even while connecting", async () => {
     const { broker, pool } = fixture();
     const [first, second] = await Promise.all([pool.get(address("a")), pool.get(address("a"))]);
     expect(first).toBe(second);
@@ -50,7 +50,7 @@ describe("a connection", () => {
     expect(broker.dialled).toEqual(["a:6650"]);
   });
 
-  it("is its own for each broker, and for each way to it", async () => {
+  it("is separate for each broker and proxy", async () => {
     const { broker, pool } = fixture();
     const connections = [
       await pool.get(address("a")),
@@ -61,8 +61,8 @@ describe("a connection", () => {
     expect(broker.dialled).toEqual(["a:6650", "b:6650", "proxy:6650"]);
   });
 
-  // In turn would not do: a producer is made in three steps, so of three connections all would share the third.
-  it("is one of as many as are allowed to a broker, chosen by chance", async () => {
+  // Creating a producer takes three steps, so round-robin over three connections would put all producers on the third.
+  it("is picked at random, up to connectionsPerBroker", async () => {
     const { broker, pool } = fixture(2, [0.9, 0, 0.5, 0.4, 0, 0.99]);
     const connections = await Promise.all(Array.from({ length: 6 }, () => pool.get(address("a"))));
     expect(new Set(connections).size).toBe(2);
@@ -71,7 +71,7 @@ describe("a connection", () => {
     expect(numbers).toEqual([0, 1, 0, 1, 1, 0]);
   });
 
-  it("is made anew after it was lost", async () => {
+  it("is reopened after a disconnect", async () => {
     const { broker, pool, events } = fixture();
     const first = await pool.get(address("a"));
     broker.peer.close();
@@ -81,7 +81,7 @@ describe("a connection", () => {
   });
 });
 
-it("does not remember a failed attempt", async () => {
+it("does not cache a failed attempt", async () => {
   const { broker, pool, events } = fixture();
   broker.refusing.add("a:6650");
   await expect(pool.get(address("a"))).rejects.toMatchObject({ code: "CONNECT" });
@@ -90,7 +90,7 @@ it("does not remember a failed attempt", async () => {
   expect(events).toEqual(["opened a:6650"]);
 });
 
-it("lets one of several give up without ending the attempt of the others", async () => {
+it("keeps connecting for other callers when one aborts", async () => {
   const { broker, pool } = fixture();
   broker.connected = undefined;
   const abort = new AbortController();
@@ -104,7 +104,7 @@ it("lets one of several give up without ending the attempt of the others", async
   expect((await patient).isOpen).toBe(true);
 });
 
-it("closes what is open and what is on its way, and gives nothing afterwards", async () => {
+it("closes open and opening connections, and rejects later calls", async () => {
   const { broker, pool, clock } = fixture();
   const open = await pool.get(address("a"));
   broker.connected = undefined;
@@ -121,7 +121,7 @@ it("closes what is open and what is on its way, and gives nothing afterwards", a
 });
 
 describe("an idle connection", () => {
-  it("is closed when nobody has used it for the time allowed, and made anew when it is wanted", async () => {
+  it("is closed after the idle timeout and reopened on demand", async () => {
     const { broker, pool, clock, events } = fixture(1, [], 1000);
     const first = await pool.get(address("a"));
     await clock.advance(900);
@@ -135,7 +135,7 @@ describe("an idle connection", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it("stays while a producer is attached or an answer is waited for", async () => {
+  it("stays open while a producer is attached or a request is pending", async () => {
     const { pool, clock } = fixture(1, [], 1000);
     const connection = await pool.get(address("a"));
     const handler = { onConnectionClosed: () => {} } as unknown as Parameters<typeof connection.attachProducer>[1];
@@ -150,7 +150,7 @@ describe("an idle connection", () => {
     expect(connection.isOpen).toBe(false);
   });
 
-  it("stays while it is asked for again and again", async () => {
+  it("stays open while it is requested regularly", async () => {
     const { pool, clock } = fixture(1, [], 1000);
     const connection = await pool.get(address("a"));
     for (let round = 0; round < 10; round++) {
@@ -160,7 +160,7 @@ describe("an idle connection", () => {
   });
 });
 
-it("dials an address that does not answer ten times at once and then twice a second, whoever wants it", async () => {
+it("limits dials to an unreachable address to a burst of ten, then two per second", async () => {
   const { broker, pool, clock } = fixture();
   broker.refusing.add("a:6650");
   const until = clock.monotonicNow() + 10_000;
@@ -168,7 +168,7 @@ it("dials an address that does not answer ten times at once and then twice a sec
   const ask = async (): Promise<void> => {
     while (clock.monotonicNow() < until) {
       await pool.get(address("a")).catch(() => void failures++);
-      // A millisecond between attempts: far more than any back-off would make.
+      // Retries far more often than any backoff would.
       await new Promise<void>((resolve) => void clock.setTimeout(resolve, 1));
     }
   };

@@ -9,14 +9,14 @@ import {
 import type { HostPort } from "../../src/connection/broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "../../src/connection/dialer.ts";
 
-/** One connection of a {@link FakeBroker}: what the client wrote, and a way to answer. */
+/** The broker side of one {@link FakeBroker} connection. */
 export class FakePeer {
   readonly address: HostPort;
   readonly received: Command[] = [];
-  /** Number of times that a group of frames was sent together. */
+  /** Number of coalesced writes. */
   flushes = 0;
   isDestroyed = false;
-  /** Bytes that wait because the broker does not read. */
+  /** Set this to simulate a broker that does not read. */
   queuedBytes = 0;
   readonly events: TransportEvents;
   readonly #decoder = new FrameDecoder();
@@ -53,7 +53,7 @@ export class FakePeer {
   /** The newest command of one type. */
   last<T extends CommandType>(type: T): CommandBodies[T] {
     const body = this.commands(type).at(-1);
-    if (body === undefined) throw new Error(`no ${type} came`);
+    if (body === undefined) throw new Error(`no ${type} was received`);
     return body;
   }
 
@@ -93,16 +93,16 @@ export class FakePeer {
   }
 }
 
-/** Peers without sockets: answers CONNECT by itself unless told otherwise, everything else as the test says. */
+/** A scriptable broker without sockets. Accepts CONNECT by default. */
 export class FakeBroker {
   readonly peers: FakePeer[] = [];
-  /** Addresses dialled, also those that failed. */
+  /** Addresses dialled, including failed attempts. */
   readonly dialled: string[] = [];
   /** Addresses (`host:port`) that refuse a connection. */
   readonly refusing: Set<string> = new Set();
-  /** What a refused connection fails with instead of a plain ECONNREFUSED. */
+  /** Overrides the ECONNREFUSED error. */
   refusal: Error | undefined;
-  /** What CONNECT is answered with; undefined for silence. */
+  /** The response to CONNECT, or undefined to send none. */
   connected: CommandBodies["CONNECTED"] | undefined = { serverVersion: "Pulsar Server", protocolVersion: 21 };
   /** Called for each command after the handshake. */
   onCommand: (peer: FakePeer, command: Command) => void = () => {};
@@ -119,7 +119,7 @@ export class FakeBroker {
   /** The newest connection. */
   get peer(): FakePeer {
     const peer = this.peers.at(-1);
-    if (peer === undefined) throw new Error("nobody has connected");
+    if (peer === undefined) throw new Error("no client has connected");
     return peer;
   }
 

@@ -7,17 +7,17 @@ import { CLIENT_VERSION } from "../../src/connection/client-version.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { ConnectionFixture } from "./connection-fixture.ts";
 
-it("names the version of the package", () => {
+it("reports the package version", () => {
   expect(CLIENT_VERSION).toBe(`Pulsewire-v${packageJson.version}`);
 });
 
 describe("CONNECT", () => {
-  it("says the client's description behind its version", async () => {
+  it("appends the description to the client version", async () => {
     const { broker } = await ConnectionFixture.open({ description: "orders" });
     expect(broker.peer.last("CONNECT").clientVersion).toBe(`${CLIENT_VERSION}-orders`);
   });
 
-  it("offers protocol version 21 and what Java offers", async () => {
+  it("offers protocol version 21 and the Java client's features", async () => {
     const { broker } = await ConnectionFixture.open();
     expect(broker.peer.received[0]?.type).toBe("CONNECT");
     expect(broker.peer.last("CONNECT")).toMatchObject({
@@ -54,7 +54,7 @@ describe("CONNECT", () => {
 });
 
 describe("CONNECTED", () => {
-  it("gives the versions, limits and features of the broker", async () => {
+  it("provides the broker's version, limits and features", async () => {
     const fixture = new ConnectionFixture();
     fixture.broker.connected = {
       serverVersion: "Pulsar Server4.0.7",
@@ -68,12 +68,12 @@ describe("CONNECTED", () => {
     expect(fixture.connection.features.supportsTopicWatchers).toBe(true);
   });
 
-  it("means 5 MiB when it names no maximum message size", async () => {
+  it("defaults the maximum message size to 5 MiB", async () => {
     const { connection } = await ConnectionFixture.open();
     expect(connection.maxMessageSizeBytes).toBe(5_242_880);
   });
 
-  it("sets the frame limit that later frames are held against", async () => {
+  it("sets the size limit for later frames", async () => {
     const fixture = new ConnectionFixture();
     fixture.broker.connected = { serverVersion: "small", maxMessageSize: 1000 };
     await fixture.connection.open();
@@ -96,12 +96,12 @@ describe("CONNECTED", () => {
   });
 });
 
-describe("a refused handshake", () => {
+describe("a failed handshake", () => {
   it.each([
     ["AuthenticationError", "AUTHENTICATION"],
     ["ServiceNotReady", "SERVICE_NOT_READY"],
     ["AuthorizationError", "AUTHORIZATION"],
-  ] as const)("rejects with the type of the broker's %s", async (name, code) => {
+  ] as const)("rejects with a typed error for %s", async (name, code) => {
     const fixture = new ConnectionFixture();
     fixture.broker.connected = undefined;
     const opened = fixture.connection.open();
@@ -112,7 +112,7 @@ describe("a refused handshake", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("tells the credentials that they were refused", async () => {
+  it("calls the Authentication's onRefused", async () => {
     const refused: AuthenticationRequest[] = [];
     const authentication: Authentication = {
       methodName: "token",
@@ -131,17 +131,23 @@ describe("a refused handshake", () => {
   it("rejects with AuthenticationError when there are no credentials", async () => {
     const authentication = new TokenAuthentication(() => Promise.reject(new Error("the vault is shut")));
     const { connection, broker } = new ConnectionFixture({ authentication });
-    await expect(connection.open()).rejects.toMatchObject({ code: "AUTHENTICATION", message: /the vault is shut/ });
+    await expect(connection.open()).rejects.toMatchObject({
+      code: "AUTHENTICATION",
+      message: expect.stringMatching(/the vault is shut/),
+    });
     expect(broker.peer.received).toEqual([]);
   });
 
-  it("rejects with AuthenticationError when the credentials are no bytes", async () => {
+  it("rejects with AuthenticationError when the auth data is not bytes", async () => {
     const authentication = { methodName: "custom", getAuthData: () => "text" as unknown as Uint8Array };
     const { connection } = new ConnectionFixture({ authentication });
-    await expect(connection.open()).rejects.toMatchObject({ code: "AUTHENTICATION", message: /custom.*Uint8Array/ });
+    await expect(connection.open()).rejects.toMatchObject({
+      code: "AUTHENTICATION",
+      message: expect.stringMatching(/custom.*Uint8Array/),
+    });
   });
 
-  it("rejects with TimeoutError when the credentials never come", async () => {
+  it("rejects with TimeoutError when the token supplier hangs", async () => {
     const authentication = new TokenAuthentication(() => new Promise(() => {}));
     const { connection, clock } = new ConnectionFixture({ authentication });
     const opened = connection.open();
@@ -149,7 +155,7 @@ describe("a refused handshake", () => {
     await clock.advance(10_000);
     await expect(opened).rejects.toMatchObject({
       code: "TIMEOUT",
-      message: "no credentials of method token for broker:6650 within 10000 ms",
+      message: "timed out after 10000 ms waiting for token credentials for broker:6650",
     });
   });
 
@@ -162,7 +168,7 @@ describe("a refused handshake", () => {
     await expect(opened).rejects.toMatchObject({ code: "CONNECT" });
   });
 
-  it("says why the broker ended it, e.g. over a certificate that it wants", async () => {
+  it("reports why the broker closed the connection", async () => {
     const { connection, broker } = new ConnectionFixture();
     broker.connected = undefined;
     const opened = connection.open();
@@ -175,9 +181,8 @@ describe("a refused handshake", () => {
     });
   });
 
-  // B74
   it.each(["ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", "ERR_TLS_CERT_ALTNAME_INVALID", "SELF_SIGNED_CERT_IN_CHAIN"])(
-    "rejects with TlsError, which no retry heals, for %s",
+    "rejects with a non-retryable TlsError for %s",
     async (tlsCode) => {
       const { connection, broker } = new ConnectionFixture();
       broker.connected = undefined;
@@ -189,10 +194,10 @@ describe("a refused handshake", () => {
     },
   );
 
-  it("names every reason when a host has several addresses and none answers", async () => {
+  it("lists every failure when a host has several addresses", async () => {
     const fixture = new ConnectionFixture();
     fixture.broker.refusing.add("broker:6650");
-    // What Node gives for a name with several addresses: an empty message.
+    // Node's AggregateError has an empty message.
     const reasons = ["connect ECONNREFUSED ::1:6650", "connect ETIMEDOUT 10.0.0.1:6650"];
     fixture.broker.refusal = new AggregateError(reasons.map((reason) => new Error(reason)));
     await expect(fixture.connection.open()).rejects.toMatchObject({
@@ -201,10 +206,13 @@ describe("a refused handshake", () => {
     });
   });
 
-  it("rejects with ConnectError, and its cause, when nothing listens there", async () => {
+  it("rejects with ConnectError when the connection is refused", async () => {
     const fixture = new ConnectionFixture();
     fixture.broker.refusing.add("broker:6650");
-    await expect(fixture.connection.open()).rejects.toMatchObject({ code: "CONNECT", message: /ECONNREFUSED/ });
+    await expect(fixture.connection.open()).rejects.toMatchObject({
+      code: "CONNECT",
+      message: expect.stringMatching(/ECONNREFUSED/),
+    });
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 });
@@ -218,7 +226,7 @@ describe("AUTH_CHALLENGE", () => {
     });
   };
 
-  it("before CONNECTED is answered until the broker is content", async () => {
+  it("is answered repeatedly until CONNECTED", async () => {
     const fixture = new ConnectionFixture({ authentication: tokens() });
     fixture.broker.connected = undefined;
     const opened = fixture.connection.open();
@@ -235,8 +243,7 @@ describe("AUTH_CHALLENGE", () => {
     expect(answers.map((data) => Buffer.from(data ?? []).toString())).toEqual(["first-2", "second-3"]);
   });
 
-  // B73
-  it("later is answered with a fresh credential on the same connection", async () => {
+  it("refreshes credentials on the same connection", async () => {
     const { broker, connection } = await ConnectionFixture.open({ authentication: tokens() });
     const challenge = { authMethodName: "token", authData: Buffer.from("PulsarAuthRefresh") };
     broker.peer.send("AUTH_CHALLENGE", { challenge });
@@ -247,8 +254,7 @@ describe("AUTH_CHALLENGE", () => {
     expect(connection.isOpen).toBe(true);
   });
 
-  // B73, B41
-  it("later is answered once the supplier recovers, however often it fails before", async () => {
+  it("retries a failing token supplier until it recovers", async () => {
     let calls = 0;
     const authentication = new TokenAuthentication(() => {
       calls += 1;
@@ -265,8 +271,7 @@ describe("AUTH_CHALLENGE", () => {
     expect(connection.isOpen).toBe(true);
   });
 
-  // B73, B41
-  it("later is answered though the supplier hangs at first", async () => {
+  it("retries a token supplier that hangs", async () => {
     let calls = 0;
     const authentication = new TokenAuthentication(() => (++calls === 2 ? new Promise(() => {}) : `token-${calls}`));
     const { broker, clock, connection } = await ConnectionFixture.open({ authentication });
@@ -279,7 +284,7 @@ describe("AUTH_CHALLENGE", () => {
     expect(connection.isOpen).toBe(true);
   });
 
-  it("may be one step of many, which belong to one connection, and begin anew for a renewal", async () => {
+  it("supports a multi-step exchange per connection and restarts it on refresh", async () => {
     const steps = new WeakMap<object, number>();
     const authentication: Authentication = {
       methodName: "sasl",
@@ -308,7 +313,7 @@ describe("AUTH_CHALLENGE", () => {
     expect(await challenge("salt")).toBe("step 2 after salt");
   });
 
-  it("whose answer is refused closes the connection with AuthenticationError", async () => {
+  it("closes the connection with AuthenticationError if the response is rejected", async () => {
     const fixture = await ConnectionFixture.open();
     const request = fixture.connection.request("LOOKUP", { topic: "t" });
     request.catch(() => {});

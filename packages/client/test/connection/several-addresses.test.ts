@@ -1,6 +1,7 @@
 import type { TcpSocketConnectOpts } from "node:net";
 import { afterEach, expect, it, vi } from "vitest";
 import { createSocketDialer } from "../../src/connection/socket-dialer.ts";
+import { RawPeer } from "../fault/raw-peer.ts";
 
 const given = vi.hoisted((): TcpSocketConnectOpts[] => []);
 vi.mock("node:net", async (original) => {
@@ -16,10 +17,12 @@ afterEach(() => {
   given.length = 0;
 });
 
-it("gives each address of a name more time than a far broker needs, not Node's quarter of a second", async () => {
+it("allows each resolved address 2000 ms instead of Node's 250 ms", async () => {
+  const peer = await RawPeer.listen(() => {});
+  await peer.close();
   const events = { onData: () => {}, onDrain: () => {}, onClose: () => {} };
   const abort = new AbortController();
-  const dialled = createSocketDialer(undefined)({ host: "127.0.0.1", port: 1 }, events, abort.signal);
+  const dialled = createSocketDialer(undefined)({ host: "127.0.0.1", port: peer.port }, events, abort.signal);
   await expect(dialled).rejects.toMatchObject({ code: "ECONNREFUSED" });
   expect(given[0]?.autoSelectFamilyAttemptTimeout).toBe(2000);
 });

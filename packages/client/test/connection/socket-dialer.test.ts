@@ -15,14 +15,14 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0)) await cleanup();
 });
 
-/** A TLS server that greets whoever gets through. */
+/** Starts a TLS server that greets each client after the handshake. */
 async function listenTls(name: string, options: ServerOptions = {}): Promise<number> {
   const peer = await TlsPeer.listen(name, options);
   cleanups.push(() => peer.close());
   return peer.port;
 }
 
-/** Collects what a transport tells. */
+/** Records transport events. */
 class Events implements TransportEvents {
   readonly text = new Deferred<string>();
   readonly drained = new Deferred<void>();
@@ -55,15 +55,14 @@ async function dial(
   return { transport, events };
 }
 
-// B74
 describe("TLS", () => {
-  it("accepts a certificate of a trusted authority that names the host", async () => {
+  it("accepts a trusted certificate that matches the host", async () => {
     const port = await listenTls("localhost");
     const { events } = await dial(port, { ca: CA });
     expect(await events.text.promise).toBe("hello stranger");
   });
 
-  it("accepts a certificate that names the address", async () => {
+  it("accepts a certificate that matches the IP address", async () => {
     const port = await listenTls("localhost");
     const { events } = await dial(port, { ca: [Buffer.from(CA)] }, "127.0.0.1");
     expect(await events.text.promise).toBe("hello stranger");
@@ -74,21 +73,21 @@ describe("TLS", () => {
     ["name-only", "127.0.0.1", false],
     ["address-only", "127.0.0.1", true],
     ["address-only", "localhost", false],
-  ] as const)("of a certificate with %s, %s is accepted: %s", async (name, host, isAccepted) => {
+  ] as const)("checks the %s certificate against %s (accepted: %s)", async (name, host, isAccepted) => {
     const port = await listenTls(name);
     const dialling = dial(port, { ca: CA }, host).then(({ events }) => events.text.promise);
     if (isAccepted) expect(await dialling).toBe("hello stranger");
     else await expect(dialling).rejects.toMatchObject({ code: "ERR_TLS_CERT_ALTNAME_INVALID" });
   });
 
-  it("refuses a certificate that names another host, unless told otherwise", async () => {
+  it("rejects a host mismatch unless hostnameVerification is off", async () => {
     const port = await listenTls("elsewhere");
     await expect(dial(port, { ca: CA })).rejects.toMatchObject({ code: "ERR_TLS_CERT_ALTNAME_INVALID" });
     const { events } = await dial(port, { ca: CA, hostnameVerification: false });
     expect(await events.text.promise).toBe("hello stranger");
   });
 
-  it("checks the name it is given instead of the host", async () => {
+  it("verifies servername instead of the host", async () => {
     const port = await listenTls("elsewhere");
     const { events } = await dial(port, { ca: CA, servername: "elsewhere.example" });
     expect(await events.text.promise).toBe("hello stranger");
@@ -98,7 +97,7 @@ describe("TLS", () => {
     await dial(other, { ca: CA, servername: "127.0.0.1" });
   });
 
-  it("refuses an authority it does not know, also without the check of the host, unless told otherwise", async () => {
+  it("rejects an unknown CA unless allowInsecureConnection is set", async () => {
     const port = await listenTls("localhost");
     await expect(dial(port, {})).rejects.toThrow();
     await expect(dial(port, { hostnameVerification: false })).rejects.toThrow();
@@ -106,13 +105,13 @@ describe("TLS", () => {
     expect(await events.text.promise).toBe("hello stranger");
   });
 
-  it("shows its own certificate where one is asked for", async () => {
+  it("presents a client certificate on request", async () => {
     const port = await listenTls("localhost", { requestCert: true, ca: CA });
     const { events } = await dial(port, { ca: CA, cert: pem("client.pem"), key: pem("client.key") });
     expect(await events.text.promise).toBe("hello client");
   });
 
-  it("rejects when the peer speaks no TLS", async () => {
+  it("rejects when the peer does not speak TLS", async () => {
     const peer = await RawPeer.listen((socket) => void socket.end("no TLS here"));
     cleanups.push(() => peer.close());
     await expect(dial(peer.port, { ca: CA }, "127.0.0.1")).rejects.toThrow();
@@ -120,7 +119,7 @@ describe("TLS", () => {
 });
 
 describe("TCP", () => {
-  it("sends small writes without delay and tells of the peer's end", async () => {
+  it("sends small writes immediately and reports the peer closing", async () => {
     const peer = await RawPeer.listen((socket) => void socket.on("data", (data) => socket.end(data)));
     cleanups.push(() => peer.close());
     const { transport, events } = await dial(peer.port, undefined, "127.0.0.1");
@@ -129,7 +128,7 @@ describe("TCP", () => {
     expect(await events.closed.promise).toBeUndefined();
   });
 
-  it("tells when what was queued has gone", async () => {
+  it("calls onDrain once queued data is flushed", async () => {
     const peer = await RawPeer.listen((socket) => void socket.resume());
     cleanups.push(() => peer.close());
     const { transport, events } = await dial(peer.port, undefined, "127.0.0.1");
@@ -139,7 +138,7 @@ describe("TCP", () => {
     expect(transport.queuedBytes).toBe(0);
   });
 
-  it("gives up when aborted while dialling, and leaves no socket", async () => {
+  it("rejects when aborted before or during the dial", async () => {
     const peer = await RawPeer.listen(() => {});
     cleanups.push(() => peer.close());
     const abort = new AbortController();

@@ -25,7 +25,7 @@ class StubTransport implements Transport {
   destroy(): void {}
 }
 
-it("corks once a tick, and uncorks after the promise reactions of that tick", async () => {
+it("corks once per tick and uncorks after its promise reactions", async () => {
   const transport = new StubTransport();
   const queue = new WriteQueue(transport);
   queue.write(Buffer.alloc(1));
@@ -37,7 +37,7 @@ it("corks once a tick, and uncorks after the promise reactions of that tick", as
 });
 
 describe("back-pressure", () => {
-  it("asks for a pause at 1 MiB and calls back when the transport has drained", async () => {
+  it("pauses at 1 MiB and calls back on drain", async () => {
     const transport = new StubTransport();
     const queue = new WriteQueue(transport);
     expect(queue.write(Buffer.alloc(MIB - 1))).toBe(true);
@@ -54,7 +54,7 @@ describe("back-pressure", () => {
     expect(calls).toEqual(["first", "second"]);
   });
 
-  it("calls back soon, but not at once, when nothing is in the way", async () => {
+  it("calls back asynchronously when already drained", async () => {
     const queue = new WriteQueue(new StubTransport());
     let calls = 0;
     queue.onceDrained(() => void calls++);
@@ -64,7 +64,7 @@ describe("back-pressure", () => {
   });
 });
 
-it("hands over what was written in this tick when it is closed, and drops everything after", async () => {
+it("flushes the current tick's writes on close and drops later ones", async () => {
   const transport = new StubTransport();
   const queue = new WriteQueue(transport);
   queue.write(Buffer.alloc(1));

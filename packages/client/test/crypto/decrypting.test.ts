@@ -35,7 +35,7 @@ beforeAll(async () => {
   await compressionRegistry.load("ZLIB");
 });
 
-/** A consumer, what it delivers as texts, and what it could not read. */
+/** Subscribes and records unreadableMessage events. */
 async function subscribe(options: Partial<TopicConsumerOptions<string>>): Promise<{
   readonly broker: FakeConsumerBroker;
   readonly consumer: PartitionConsumer<string>;
@@ -48,7 +48,7 @@ async function subscribe(options: Partial<TopicConsumerOptions<string>>): Promis
   return { broker, consumer, events };
 }
 
-/** An entry whose payload does not go with its keys, under a checksum that holds. */
+/** Builds an entry with a valid checksum whose payload does not match its keys. */
 function tampered(entry: number, dataKey: WrappedDataKey): Entry {
   const wrong = { ...dataKey, secret: forBob.secret };
   return single(entry, "tampered", { dataKey: wrong });
@@ -68,7 +68,7 @@ describe("a consumer with a private key", () => {
     }
   });
 
-  it("reads messages, batches and chunks, compressed or not, whichever recipient it is", async () => {
+  it("decrypts messages, compressed batches and chunks for any recipient position", async () => {
     const { broker, consumer } = await subscribe({ cryptoKeyReader: aliceOnly });
     const parts = ["ab", "cd", "e"];
     broker.connection.deliver(
@@ -89,7 +89,7 @@ describe("a consumer with a private key", () => {
     expect([...(nth(messages, 2).encryptionContext?.keys.keys() ?? [])]).toEqual(["bob", "alice"]);
   });
 
-  it("asks for it once for each data key, with what the producer said of it", async () => {
+  it("calls the key reader once per data key, passing the key metadata", async () => {
     const asked: unknown[] = [];
     const cryptoKeyReader: CryptoKeyReader = {
       getPublicKey: () => undefined,
@@ -115,7 +115,7 @@ describe("a consumer with a private key", () => {
     ]);
   });
 
-  it("keeps the order while a slow key reader is asked, and other partitions go on", async () => {
+  it("preserves order while the key reader is slow, without blocking other partitions", async () => {
     const held = new Deferred<EncryptionKeyInfo>();
     const cryptoKeyReader = { getPublicKey: () => undefined, getPrivateKey: () => held.promise };
     const slow = await subscribe({ cryptoKeyReader });
@@ -130,13 +130,13 @@ describe("a consumer with a private key", () => {
     expect(values(await takeAll(slow.consumer))).toEqual(["a", "b", "c", "d", "e"]);
   });
 
-  it("gives up a key reader that does not answer, and lets go of it when it is closed", async () => {
+  it("times out a hung key reader and stops waiting on close", async () => {
     const cryptoKeyReader = { getPublicKey: () => undefined, getPrivateKey: () => new Promise<never>(() => {}) };
     const { broker, consumer, events } = await subscribe({ cryptoKeyReader });
     broker.connection.deliver(single(0, "a", { dataKey: forAlice }), single(1, "b"));
     await broker.clock.advance(30_000);
     expect(values(await takeAll(consumer))).toEqual(["b"]);
-    expect(events[0]?.error.message).toMatch(/"alice": the key reader gave no answer within 30000 ms/);
+    expect(events[0]?.error.message).toMatch(/"alice": timed out after 30000 ms waiting for the key reader/);
     broker.connection.deliver(single(2, "c", { dataKey: forAlice }));
     await reactions();
     await consumer.close();
@@ -147,24 +147,29 @@ describe("a consumer with a private key", () => {
 
 describe("a message that cannot be decrypted", () => {
   const keyless: readonly (readonly [string, CryptoKeyReader | undefined, () => Entry, RegExp])[] = [
-    ["without a key reader", undefined, () => single(0, "x", { dataKey: forAlice }), /there is no cryptoKeyReader/],
     [
-      "for others",
+      "without a key reader",
+      undefined,
+      () => single(0, "x", { dataKey: forAlice }),
+      /no cryptoKeyReader is configured/,
+    ],
+    [
+      "for other recipients",
       aliceOnly,
       () => batch(0, ["x", "y"], { dataKey: forBob }),
       /no private key for "bob": the key reader/,
     ],
     [
-      "with the key of another",
+      "with the wrong private key",
       readerOf({ alice: bob.privateKey }),
       () => single(0, "x", { dataKey: forAlice }),
       /"alice"/,
     ],
-    ["that was tampered with", aliceOnly, () => tampered(0, forAlice), /has been changed/],
+    ["with a tampered payload", aliceOnly, () => tampered(0, forAlice), /has been changed/],
   ];
 
   it.each(keyless)(
-    "%s stays on the subscription with FAIL, and comes after the ack timeout",
+    "%s stays unacknowledged with FAIL and is redelivered after the ack timeout",
     async (_, cryptoKeyReader, entry, why) => {
       const { broker, consumer, events } = await subscribe({
         cryptoKeyReader,
@@ -202,7 +207,7 @@ describe("a message that cannot be decrypted", () => {
     expect(broker.connection.acks.map(({ validationError }) => validationError)).toEqual([4]);
   });
 
-  it.each(keyless)("%s is handed out as it is with CONSUME", async (_, cryptoKeyReader, entry) => {
+  it.each(keyless)("%s is delivered still encrypted with CONSUME", async (_, cryptoKeyReader, entry) => {
     const { broker, consumer, events } = await subscribe({ cryptoKeyReader, cryptoFailureAction: "CONSUME" });
     const given = entry();
     broker.connection.deliver(given, single(1, "next"));
@@ -221,7 +226,7 @@ describe("a message that cannot be decrypted", () => {
     expect(broker.connection.acked).toEqual(["1:0"]);
   });
 
-  it("since the consumer is closed meanwhile stays on the subscription, also with DISCARD", async () => {
+  it("stays unacknowledged if the consumer closes first, even with DISCARD", async () => {
     const cryptoKeyReader = { getPublicKey: () => undefined, getPrivateKey: () => new Promise<never>(() => {}) };
     const { broker, consumer, events } = await subscribe({ cryptoKeyReader, cryptoFailureAction: "DISCARD" });
     const { connection } = broker;
@@ -237,7 +242,7 @@ describe("a message that cannot be decrypted", () => {
     expect([connection.acked, events]).toEqual([[], []]);
   });
 
-  it("has all it takes to decrypt it in its context, a batch as one message", async () => {
+  it("is delivered as one message per batch, with the context needed to decrypt it", async () => {
     const { broker, consumer } = await subscribe({ cryptoFailureAction: "CONSUME", receiverQueueSize: 10 });
     broker.connection.deliver(
       batch(0, ["a", "b", "c"], { dataKey: forBoth, compression: "ZLIB", metadata: { partitionKey: "k" } }),
@@ -252,13 +257,13 @@ describe("a message that cannot be decrypted", () => {
     const compressed = decrypt(entry as unknown as Parameters<typeof decrypt>[0], "alice", alice);
     const container = compressionRegistry.get("ZLIB")?.decompress(compressed, context.uncompressedMessageSize);
     expect(textsOf(container ?? Buffer.alloc(0), 3)).toEqual(["a", "b", "c"]);
-    // Five permits are taken by two messages, and all of them come back.
+    // The two messages use five permits, and all five are returned.
     broker.connection.deliver(batch(1, ["d", "e"], { dataKey: forBoth }));
     await consumer.receive();
     expect([broker.connection.flows, broker.connection.permits]).toEqual([[10, 5], 10]);
   });
 
-  it("for this consumer as of now is looked at again when it comes again", async () => {
+  it("retries the key reader on redelivery", async () => {
     let known: EncryptionKeyInfo | undefined;
     let asked = 0;
     const cryptoKeyReader: CryptoKeyReader = {
@@ -272,7 +277,7 @@ describe("a message that cannot be decrypted", () => {
     const entries = Array.from({ length: 20 }, (_, entry) => single(entry, `m${entry}`, { dataKey: forAlice }));
     broker.connection.deliver(...entries);
     await reactions();
-    // What waited for the answer shares it.
+    // The queued entries share one failed key request.
     expect([events.length, asked, consumer.queuedMessages]).toEqual([20, 1, 0]);
     known = { key: alice.privateKey };
     consumer.redeliverUnacknowledgedMessages();

@@ -24,7 +24,7 @@ function only(connection: FakeConnection): WrittenSend {
 }
 
 describe("a producer with encryption keys", () => {
-  it("encrypts a message for each of them, and leaves its key and properties readable", async () => {
+  it("encrypts for each recipient and leaves the key and properties in plaintext", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...FOR_BOTH, batchingEnabled: false });
     void send(producer, { value: "secret", key: "k", properties: { a: "1" } });
@@ -40,7 +40,7 @@ describe("a producer with encryption keys", () => {
     expect(broker.connection.producerRequests[0]?.encrypted).toBe(true);
   });
 
-  it("encrypts a batch as a whole, after its compression", async () => {
+  it("encrypts a whole batch after compression", async () => {
     const values = ["a".repeat(500), "b", "c"];
     const plain = only(await batchOf({}, values));
     expect(textsOf(decrypt(plain, "bob", bob), 3)).toEqual(values);
@@ -51,13 +51,13 @@ describe("a producer with encryption keys", () => {
     expect(textsOf(container, 3)).toEqual(values);
   });
 
-  it("encrypts a lone message of a batch as a plain message", async () => {
+  it("encrypts a batch of one as an unbatched message", async () => {
     const entry = only(await batchOf({}, ["one"]));
     expect(entry.metadata.numMessagesInBatch).toBeUndefined();
     expect(Buffer.from(decrypt(entry, "alice", alice)).toString()).toBe("one");
   });
 
-  it("cuts a compressed message first, then encrypts each chunk with a vector of its own, within the broker's limit", async () => {
+  it("chunks a compressed message, then encrypts each chunk with its own IV within the size limit", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 1500;
@@ -81,13 +81,13 @@ describe("a producer with encryption keys", () => {
       const entryBytes = frame.length - 8 - Buffer.from(frame).readUInt32BE(4);
       expect(entryBytes).toBeLessThanOrEqual(1500 - 128);
     }
-    // All but the last are as large as the limit lets them be.
+    // Every chunk except the last fills the limit.
     expect((chunks[0]?.frame.length ?? 0) + 30).toBeGreaterThan(1500 - 128);
     broker.connection.receiptAll();
     await expect(sent).resolves.toBeDefined();
   });
 
-  it("counts the encrypted size against the broker's limit, and makes batches that fit", async () => {
+  it("includes encryption overhead when sizing batches and messages", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.maxMessageSizeBytes = 20_000;
@@ -109,7 +109,7 @@ describe("a producer with encryption keys", () => {
     expect(await outcomes([send(producer, { value: "x".repeat(20_000 - 128 - 80) })])).toEqual(["MESSAGE_TOO_BIG"]);
   });
 
-  it("sends the same bytes again after a reconnect", async () => {
+  it("resends identical bytes after a reconnect", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...FOR_BOTH, batchingEnabled: false });
     for (const value of ["a", "b", "c"]) void send(producer, { value });
@@ -120,7 +120,7 @@ describe("a producer with encryption keys", () => {
     expect(frames.every((frame, index) => Buffer.compare(frame, before[index] as Uint8Array) === 0)).toBe(true);
   });
 
-  it("never uses a vector twice", async () => {
+  it("never reuses an IV", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ ...FOR_BOTH, batchingEnabled: false });
     for (let count = 0; count < 500; count++) void send(producer, { value: "same" });
@@ -128,7 +128,7 @@ describe("a producer with encryption keys", () => {
     expect(new Set(vectors.map((vector) => vector.toString("hex"))).size).toBe(500);
   });
 
-  it("hands on what the key reader says of a public key", async () => {
+  it("sends the public key's metadata", async () => {
     const asked: unknown[] = [];
     const cryptoKeyReader: CryptoKeyReader = {
       getPublicKey: async (name, metadata) => {
@@ -154,13 +154,13 @@ describe("a producer with encryption keys", () => {
 
 describe("a producer whose public keys cannot be read", () => {
   const cases: readonly (readonly [string, CryptoKeyReader["getPublicKey"], RegExp])[] = [
-    ["are not there", () => undefined, /"alice": the key reader has no such key; "bob"/],
-    ["are no keys", () => ({ key: "PEM" }), /"alice": public key cannot be read as PEM/],
-    ["are something else", () => ({ text: "x" }) as never, /something else than a key/],
-    ["meet a reader that throws", () => failing(), /"bob": no keys today/],
-    ["meet a reader that rejects", async () => failing(), /"alice": no keys today/],
+    ["returns nothing", () => undefined, /"alice": the key reader has no such key; "bob"/],
+    ["returns invalid PEM", () => ({ key: "PEM" }), /"alice": public key cannot be read as PEM/],
+    ["returns the wrong type", () => ({ text: "x" }) as never, /must return a PEM key/],
+    ["throws", () => failing(), /"bob": no keys today/],
+    ["rejects", async () => failing(), /"alice": no keys today/],
   ];
-  it.each(cases)("is refused with their names when they %s", async (_, getPublicKey, message) => {
+  it.each(cases)("fails with the key names when the reader %s", async (_, getPublicKey, message) => {
     const broker = new FakeBroker();
     const cryptoKeyReader = { getPublicKey, getPrivateKey: () => undefined };
     for (const cryptoFailureAction of ["FAIL", "SEND"] as const) {
@@ -171,7 +171,7 @@ describe("a producer whose public keys cannot be read", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("is refused when the reader takes longer than the operation timeout", async () => {
+  it("fails when the reader exceeds the operation timeout", async () => {
     const broker = new FakeBroker();
     const cryptoKeyReader = { getPublicKey: () => new Promise<never>(() => {}), getPrivateKey: () => undefined };
     const creating = broker.create({ ...FOR_BOTH, cryptoKeyReader });
@@ -184,7 +184,7 @@ describe("a producer whose public keys cannot be read", () => {
     expect(broker.clock.pendingTimers).toBe(0);
   });
 
-  it("leaves no timer when the broker refuses it, and none after its close", async () => {
+  it("clears its timers after a failed creation and on close", async () => {
     const broker = new FakeBroker();
     broker.prepare = (connection) => {
       connection.producerAnswer = "never";

@@ -12,8 +12,8 @@ import { createWrappedDataKey } from "../../src/crypto/wrapped-data-key.ts";
 import { resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { systemClock } from "../../src/util/clock.ts";
 
-describe("keys in memory", () => {
-  it("are found by their names, and the default for all others", () => {
+describe("MemoryCryptoKeyReader", () => {
+  it("finds keys by name and falls back to the default", () => {
     const reader = new MemoryCryptoKeyReader({
       publicKeys: { a: "public a" },
       privateKeys: { a: Buffer.from("private a") },
@@ -26,17 +26,17 @@ describe("keys in memory", () => {
     expect(reader.getPrivateKey("b")).toEqual({ key: "private default" });
   });
 
-  it("that are none are refused all at once, without being shown", () => {
+  it("reports all invalid keys without leaking them", () => {
     const wrong = { publicKeys: { a: 1 }, defaultPrivateKey: "", privateKey: "-----BEGIN" };
     const create = (): unknown => new MemoryCryptoKeyReader(wrong as never);
     expect(create).toThrow(expect.objectContaining({ code: "INVALID_CONFIGURATION" }));
-    expect(create).toThrow(/publicKeys .*defaultPrivateKey .*privateKey /);
+    expect(create).toThrow(/publicKeys .*defaultPrivateKey .*unknown option "privateKey"/);
     expect(create).not.toThrow(/BEGIN/);
   });
 });
 
-describe("keys in files", () => {
-  it("are read each time anew, by path or URL", async () => {
+describe("FileCryptoKeyReader", () => {
+  it("rereads the path or URL on every call", async () => {
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-keys-"));
     try {
       const path = join(folder, "a.pem");
@@ -57,7 +57,7 @@ describe("keys in files", () => {
 describe("a key", () => {
   const rsa = generateKeyPairSync("rsa", { modulusLength: 2048 });
   const curve = generateKeyPairSync("ec", { namedCurve: "secp384r1" });
-  // The curve's name by itself, as openssl writes it before a private key.
+  // OpenSSL writes this curve name block before a private key.
   const parameters = "-----BEGIN EC PARAMETERS-----\nBgUrgQQAIg==\n-----END EC PARAMETERS-----\n";
   const pem = "pem";
 
@@ -73,12 +73,12 @@ describe("a key", () => {
       rsa.privateKey.export({ type: "pkcs1", format: pem }),
     ],
     [
-      "SPKI and PKCS#8, of a curve",
+      "EC SPKI and PKCS#8",
       curve.publicKey.export({ type: "spki", format: pem }),
       curve.privateKey.export({ type: "pkcs8", format: pem }),
     ],
     [
-      "SEC1 after the curve's parameters",
+      "SEC1 after EC parameters",
       parameters + curve.publicKey.export({ type: "spki", format: pem }),
       parameters + curve.privateKey.export({ type: "sec1", format: pem }),
     ],
@@ -93,23 +93,23 @@ describe("a key", () => {
   });
 });
 
-describe("the options of encryption", () => {
+describe("encryption options", () => {
   const cryptoKeyReader = new MemoryCryptoKeyReader({});
 
   it.each([
-    [{ encryptionKeys: ["a"] }, /cryptoKeyReader must be given with encryptionKeys/],
-    [{ cryptoKeyReader }, /encryptionKeys must be given with a cryptoKeyReader/],
-    [{ encryptionKeys: "a", cryptoKeyReader }, /encryptionKeys must be a list of names/],
+    [{ encryptionKeys: ["a"] }, /cryptoKeyReader must be set together with encryptionKeys/],
+    [{ cryptoKeyReader }, /encryptionKeys must be set together with cryptoKeyReader/],
+    [{ encryptionKeys: "a", cryptoKeyReader }, /encryptionKeys must be an array of key names/],
     [{ encryptionKeys: ["a"], cryptoKeyReader: {} }, /cryptoKeyReader must be an object with getPublicKey/],
     [
       { encryptionKeys: ["a"], cryptoKeyReader, cryptoFailureAction: "CONSUME" },
       /cryptoFailureAction must be "FAIL" or "SEND"/,
     ],
-  ])("of a producer are refused when they do not go together: %#", (options, message) => {
+  ])("are validated for a producer: %#", (options, message) => {
     expect(() => resolveProducerOptions({ topic: "t", ...options } as never)).toThrow(message);
   });
 
-  it("of a consumer are refused likewise", () => {
+  it("are validated for a consumer", () => {
     const resolve = (options: object): unknown =>
       resolveConsumerOptions({ topic: "t", subscription: "s", ...options }, Math.random);
     expect(() => resolve({ cryptoKeyReader: "a", cryptoFailureAction: "SEND" })).toThrow(

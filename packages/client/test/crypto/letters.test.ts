@@ -19,23 +19,23 @@ function entryOf(frame: Uint8Array): ReturnType<typeof decodeEntry> {
 }
 
 describe("a copy of an encrypted message", () => {
-  it("is encrypted for the recipients of the message, with a vector of its own", async () => {
+  it("is encrypted for the original recipients with a new IV", async () => {
     const dataKeys = new DataKeys(new MemoryCryptoKeyReader({ privateKeys: { alice: alice.privateKey } }));
     const dataKey = await createWrappedDataKey(["alice", "bob"], publicKeys, patience, "t");
     const original = seal(dataKey, METADATA, Buffer.from("secret"));
     const encryption = new LetterEncryption(dataKeys);
     const encode = (): Uint8Array => encryption.encodeFrame(SEND, METADATA, Buffer.from("secret"), encryption.original);
-    // Nothing has opened the data key yet.
+    // The data key is not cached yet.
     expect(() => encryption.encryptLike(original, encode)).toThrow(refusal);
     await dataKeys.load(dataKey.encryptionKeys, patience);
     const copy = entryOf(encryption.encryptLike(original, encode));
     expect(Buffer.from(decrypt(copy, "bob", bob)).toString()).toBe("secret");
     expect(copy.metadata.encryptionParam).not.toEqual(original.metadata.encryptionParam);
-    // Nobody knows what it is a copy of.
+    // There is no original outside encryptLike().
     expect(encode).toThrow(refusal);
   });
 
-  it("stays as it is when it could not be decrypted", async () => {
+  it("is unchanged if the original could not be decrypted", async () => {
     const dataKey = await createWrappedDataKey(["bob"], publicKeys, patience, "t");
     const { metadata, payload } = seal(
       dataKey,

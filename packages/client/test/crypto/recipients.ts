@@ -19,7 +19,7 @@ const PEM = {
   privateKeyEncoding: { type: "pkcs8", format: "pem" },
 };
 
-/** Two recipients, made once for all tests of a file. Curve keys, since they are made at once. */
+/** Generated once per test file. EC keys are fast to generate. */
 export const alice: KeyPair = createKeyPair();
 export const bob: KeyPair = createKeyPair();
 
@@ -27,12 +27,12 @@ export function createKeyPair(): KeyPair {
   return generateKeyPairSync("ec", { namedCurve: "P-256", ...PEM } as never) as unknown as KeyPair;
 }
 
-/** Knows both public keys, and no private one. */
+/** Has both public keys and no private keys. */
 export const publicKeys: MemoryCryptoKeyReader = new MemoryCryptoKeyReader({
   publicKeys: { alice: alice.publicKey, bob: bob.publicKey },
 });
 
-/** Decrypts an entry as a recipient does; throws where the entry is not for that one. */
+/** Decrypts an entry. Throws if it was not encrypted for this recipient. */
 export function decrypt(
   { metadata, payload }: { readonly metadata: MessageMetadata; readonly payload: Uint8Array },
   name: string,
@@ -44,7 +44,7 @@ export function decrypt(
   return decryptPayload(dataKey, metadata.encryptionParam ?? new Uint8Array(0), payload);
 }
 
-/** The texts in a batch container. */
+/** Decodes a batch's payloads as strings. */
 export function textsOf(container: Uint8Array, count: number): string[] {
   const reader = new BatchReader(Buffer.from(container), count);
   const texts: string[] = [];

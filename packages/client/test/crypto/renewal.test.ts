@@ -8,7 +8,7 @@ import { alice, bob, decrypt } from "./recipients.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** A key reader that fails, or waits, when a test says so. */
+/** A key reader that can be made to fail or block. */
 class Keys implements CryptoKeyReader {
   asked = 0;
   failure: Error | undefined;
@@ -25,7 +25,7 @@ class Keys implements CryptoKeyReader {
   getPrivateKey(): undefined {}
 }
 
-/** Sends a message and tells which data key it was encrypted with; undefined for none. */
+/** Sends a message and returns its wrapped data key, or undefined if it was not encrypted. */
 function dataKeyOf(broker: FakeBroker, producer: Producer<string>): string | undefined {
   void send(producer, { value: "x" });
   const wrapped = broker.connection.sends().at(-1)?.metadata.encryptionKeys?.[0]?.value;
@@ -45,8 +45,8 @@ async function start(cryptoFailureAction: "FAIL" | "SEND" = "FAIL") {
   return { broker, keys, producer };
 }
 
-describe("the data key of a producer", () => {
-  it("serves many messages, and is renewed every four hours", async () => {
+describe("a producer's data key", () => {
+  it("is reused, and renewed every four hours", async () => {
     const { broker, keys, producer } = await start();
     const first = dataKeyOf(broker, producer);
     await broker.clock.advance(4 * HOUR_MS - 1);
@@ -59,7 +59,7 @@ describe("the data key of a producer", () => {
     expect(keys.asked).toBe(3);
   });
 
-  it("serves on while a slow key reader is asked: nothing waits, and the order holds", async () => {
+  it("stays in use during a slow renewal, without delaying or reordering sends", async () => {
     const { broker, keys, producer } = await start();
     const first = dataKeyOf(broker, producer);
     keys.held = new Deferred();
@@ -76,7 +76,7 @@ describe("the data key of a producer", () => {
   it.each([
     ["FAIL", "CRYPTO"],
     ["SEND", "pending"],
-  ] as const)("that cannot be renewed serves four hours more, then messages meet %s", async (action, ending) => {
+  ] as const)("lasts four more hours if renewal fails, then %s applies", async (action, ending) => {
     const { broker, keys, producer } = await start(action);
     const first = dataKeyOf(broker, producer);
     keys.failure = new Error("the vault is shut");
@@ -94,7 +94,7 @@ describe("the data key of a producer", () => {
     expect(next).not.toBe(first);
   });
 
-  it("is renewed when the recipients change, for the new ones only", async () => {
+  it("is replaced when the recipients change", async () => {
     const { broker, keys, producer } = await start();
     const first = dataKeyOf(broker, producer);
     await producer.setEncryptionKeys(["bob", "alice"]);
@@ -110,7 +110,7 @@ describe("the data key of a producer", () => {
     expect(keys.asked).toBe(1 + 2 + 1 + 1);
   });
 
-  it("stays as it is when the new recipients cannot be had", async () => {
+  it("is kept when setEncryptionKeys fails", async () => {
     const { broker, producer } = await start();
     const first = dataKeyOf(broker, producer);
     await expect(producer.setEncryptionKeys(["alice", "carol"])).rejects.toMatchObject({

@@ -19,7 +19,7 @@ afterEach(() => {
   for (const action of undo.splice(0)) action();
 });
 
-/** What is published on a channel from now on. */
+/** Records everything published on a channel. */
 function listen<T>(name: string, onMessage: (message: T) => void = () => {}): T[] {
   const published: T[] = [];
   const listener = (message: unknown): void => {
@@ -32,7 +32,7 @@ function listen<T>(name: string, onMessage: (message: T) => void = () => {}): T[
 }
 
 describe("pulsewire:send", () => {
-  it("tells of the start, where the message may be changed, and of the outcome", async () => {
+  it("publishes start and end, and lets subscribers replace the message", async () => {
     const starts = listen<SendDiagnostics>("pulsewire:send:start", (send) => {
       send.message = { ...send.message, properties: { traceparent: "00-1" } };
     });
@@ -48,7 +48,7 @@ describe("pulsewire:send", () => {
     expect(Buffer.from(broker.connection.frames[0] ?? []).includes("traceparent")).toBe(true);
   });
 
-  it("tells of a failure", async () => {
+  it("publishes a failure", async () => {
     const ends = listen<SendDiagnostics>("pulsewire:send:end");
     const producer = await new FakeProducerBroker().create();
     await producer.close();
@@ -58,7 +58,7 @@ describe("pulsewire:send", () => {
 });
 
 describe("pulsewire:message", () => {
-  it("tells what is received, acknowledged, and not acknowledged", async () => {
+  it("publishes receives, acknowledgements and negative acknowledgements", async () => {
     const received = listen("pulsewire:message:received");
     const acknowledged = listen("pulsewire:message:acknowledged");
     const refused = listen("pulsewire:message:negatively-acknowledged");
@@ -86,7 +86,7 @@ describe("pulsewire:message", () => {
   });
 });
 
-it("tells of connections on pulsewire:connection", async () => {
+it("publishes connections on pulsewire:connection", async () => {
   const opened = listen("pulsewire:connection:opened");
   const closed = listen<{ readonly error: Error }>("pulsewire:connection:closed");
   const broker = new FakeBroker();
@@ -108,7 +108,7 @@ it("tells of connections on pulsewire:connection", async () => {
   clusters.close();
 });
 
-it("tells of lookups on pulsewire:lookup", async () => {
+it("publishes lookups on pulsewire:lookup", async () => {
   const starts = listen("pulsewire:lookup:start");
   const ends = listen("pulsewire:lookup:end");
   const fixture = new LookupFixture();

@@ -21,7 +21,7 @@ async function connect(
   return client;
 }
 
-/** One request of each kind, with as little in it as the protocol allows. */
+/** A minimal request of each type. */
 const requests: { readonly [T in RequestType]: Omit<CommandBodies[T], "requestId"> } = {
   PRODUCER: { topic: "t", producerId: 1 },
   SUBSCRIBE: { topic: "t", subscription: "s", subType: 0, consumerId: 1 },
@@ -51,7 +51,7 @@ describe.each(types)("%s", (type) => {
   const ask = (client: RawClient, timeoutMs?: number): Promise<unknown> =>
     client.connection.request(type, requests[type] as never, { timeoutMs });
 
-  it("rejects with the typed error when the broker answers ERROR", async () => {
+  it("rejects with a typed error on ERROR", async () => {
     const client = await connect((socket) => {
       afterHandshake(socket, ({ body }) => {
         const { requestId = -2 } = body as { requestId?: number };
@@ -63,7 +63,7 @@ describe.each(types)("%s", (type) => {
     client.connection.close();
   });
 
-  it("times out when the broker answers another request instead", async () => {
+  it("times out when the response has another request id", async () => {
     const client = await connect((socket) => {
       afterHandshake(socket, () => socket.write(encodeCommand("SUCCESS", { requestId: 123_456 })));
     });
@@ -72,7 +72,7 @@ describe.each(types)("%s", (type) => {
     client.connection.close();
   });
 
-  it("rejects when the broker closes instead of answering", async () => {
+  it("rejects when the broker closes without responding", async () => {
     const client = await connect((socket) => afterHandshake(socket, () => socket.end()));
     await expect(ask(client)).rejects.toMatchObject({ code: "NOT_CONNECTED" });
     expect((await client.ended).code).toBe("NOT_CONNECTED");
@@ -81,11 +81,11 @@ describe.each(types)("%s", (type) => {
 
 describe("a broken stream", () => {
   it.each([
-    ["half a frame and the end", (socket: Socket) => void socket.end(Buffer.from([0, 0, 0, 50, 0, 0]))],
+    ["EOF in the middle of a frame", (socket: Socket) => void socket.end(Buffer.from([0, 0, 0, 50, 0, 0]))],
     ["a reset", (socket: Socket) => void socket.resetAndDestroy()],
     ["garbage", (socket: Socket) => void socket.write(Buffer.from("no such thing as a frame"))],
     ["an oversized frame", (socket: Socket) => void socket.write(Buffer.from([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 2]))],
-  ])("ends the connection and all requests: %s", async (_what, misbehave) => {
+  ])("closes the connection and rejects all requests: %s", async (_what, misbehave) => {
     const client = await connect((socket) => afterHandshake(socket, () => misbehave(socket)));
     const pending = [1, 2, 3].map(() => client.connection.request("LOOKUP", { topic: "t" }));
     for (const { status, reason } of (await Promise.allSettled(pending)) as PromiseRejectedResult[]) {
@@ -96,7 +96,7 @@ describe("a broken stream", () => {
     expect(client.errors).toEqual([]);
   });
 
-  it("of random bytes ends the connection, or is waited out as an unfinished frame, but never crashes", async () => {
+  it("rejects requests without crashing on random bytes", async () => {
     for (let round = 0; round < 50; round++) {
       const bytes = randomBytes(1 + round * 40);
       const client = await connect((socket) => afterHandshake(socket, () => void socket.end(bytes)));
@@ -107,17 +107,20 @@ describe("a broken stream", () => {
   });
 });
 
-describe("life", () => {
-  it("is asked for, and a peer that stays silent is given up", async () => {
+describe("keep-alive", () => {
+  it("pings a silent peer, then disconnects", async () => {
     const seen: string[] = [];
     const client = await connect((socket) => afterHandshake(socket, ({ type }) => seen.push(type)), {
       keepAliveIntervalMs: 30,
     });
-    expect(await client.ended).toMatchObject({ code: "NOT_CONNECTED", message: /silent/ });
+    expect(await client.ended).toMatchObject({
+      code: "NOT_CONNECTED",
+      message: expect.stringMatching(/waiting for a PONG/),
+    });
     expect(seen).toEqual(["PING"]);
   });
 
-  it("is enough when PONG is late but something else comes in time", async () => {
+  it("accepts other traffic in place of a PONG", async () => {
     let pings = 0;
     let third: () => void = () => {};
     const thirdPing = new Promise<void>((resolve) => {
@@ -127,7 +130,7 @@ describe("life", () => {
       (socket) => {
         afterHandshake(socket, () => {
           pings += 1;
-          // Never a PONG, only a receipt for nobody.
+          // Sends a receipt for an unknown producer instead of a PONG.
           socket.write(encodeCommand("SEND_RECEIPT", { producerId: 99, sequenceId: pings }));
           if (pings === 3) third();
         });

@@ -14,10 +14,13 @@ async function listen(onSocket: (socket: Socket) => void): Promise<RawPeer> {
   return peer;
 }
 
-it("times out with a peer that accepts and says nothing", async () => {
+it("times out when the peer accepts but stays silent", async () => {
   const peer = await listen(() => {});
   const { connection, ended } = new RawClient(peer.port, { connectionTimeoutMs: 50 });
-  await expect(connection.open()).rejects.toMatchObject({ code: "TIMEOUT", message: /handshake/ });
+  await expect(connection.open()).rejects.toMatchObject({
+    code: "TIMEOUT",
+    message: expect.stringMatching(/handshake/),
+  });
   expect((await ended).code).toBe("TIMEOUT");
 });
 
@@ -29,7 +32,7 @@ it("times out with a peer that sends half of CONNECTED", async () => {
   await expect(connection.open()).rejects.toMatchObject({ code: "TIMEOUT" });
 });
 
-it("connects although CONNECTED comes byte by byte", async () => {
+it("connects when CONNECTED arrives byte by byte", async () => {
   const peer = await listen((socket) => {
     socket.setNoDelay(true);
     const sendFrom = (offset: number): void => {
@@ -44,9 +47,9 @@ it("connects although CONNECTED comes byte by byte", async () => {
 });
 
 it.each([
-  ["at once", (socket: Socket) => void socket.end()],
-  ["by a reset", (socket: Socket) => void socket.resetAndDestroy()],
-  ["after CONNECT came", (socket: Socket) => onCommands(socket, () => socket.end())],
+  ["immediately", (socket: Socket) => void socket.end()],
+  ["with a reset", (socket: Socket) => void socket.resetAndDestroy()],
+  ["after CONNECT", (socket: Socket) => onCommands(socket, () => socket.end())],
   [
     "after half of CONNECTED",
     (socket: Socket) => onCommands(socket, () => socket.end(CONNECTED.subarray(0, CONNECTED.length / 2))),
@@ -63,22 +66,25 @@ it.each([
 });
 
 it.each([
-  ["an HTTP server", Buffer.from("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n")],
+  ["an HTTP response", Buffer.from("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n")],
   ["zeros", Buffer.alloc(64)],
-  ["a frame of two gigabytes", Buffer.from([0x80, 0, 0, 0, 0, 0, 0, 1])],
+  ["a 2 GiB frame header", Buffer.from([0x80, 0, 0, 0, 0, 0, 0, 1])],
   ["a command larger than its frame", Buffer.from([0, 0, 0, 8, 0, 0, 0, 9, 1, 2, 3, 4])],
-  ["a command that is no protobuf", Buffer.from([0, 0, 0, 8, 0, 0, 0, 4, 0xff, 0xff, 0xff, 0xff])],
+  ["invalid protobuf", Buffer.from([0, 0, 0, 8, 0, 0, 0, 4, 0xff, 0xff, 0xff, 0xff])],
   ["an unknown command", Buffer.from([0, 0, 0, 7, 0, 0, 0, 3, 0x08, 0xc8, 0x01])],
-])("rejects with ConnectError and its cause when the peer turns out to be %s", async (_what, bytes) => {
+])("rejects with ConnectError and a cause when the peer sends %s", async (_what, bytes) => {
   const peer = await listen((socket) => onCommands(socket, () => socket.write(bytes)));
   const { connection, errors } = new RawClient(peer.port);
   await expect(connection.open()).rejects.toMatchObject({ code: "CONNECT", cause: { name: "ProtocolError" } });
   expect(errors).toEqual([]);
 });
 
-it("rejects with ConnectError when nobody listens", async () => {
+it("rejects with ConnectError when the port is closed", async () => {
   const peer = await RawPeer.listen(() => {});
   await peer.close();
   const { connection } = new RawClient(peer.port);
-  await expect(connection.open()).rejects.toMatchObject({ code: "CONNECT", message: /ECONNREFUSED/ });
+  await expect(connection.open()).rejects.toMatchObject({
+    code: "CONNECT",
+    message: expect.stringMatching(/ECONNREFUSED/),
+  });
 });

@@ -8,7 +8,7 @@ import { systemClock } from "../../src/util/clock.ts";
 import { Deferred } from "../../src/util/deferred.ts";
 import { type Logger, silentLogger } from "../../src/util/logger.ts";
 
-/** A bare server whose peer misbehaves as a test says. */
+/** A raw TCP server for simulating misbehaving peers. */
 export class RawPeer {
   readonly port: number;
   readonly sockets: Socket[] = [];
@@ -19,7 +19,7 @@ export class RawPeer {
     this.port = (server.address() as AddressInfo).port;
   }
 
-  /** @param onSocket is given each connection before a byte was read */
+  /** @param onSocket called for each connection before any data is read */
   static async listen(onSocket: (socket: Socket) => void): Promise<RawPeer> {
     const sockets: Socket[] = [];
     const server = createServer((socket) => {
@@ -39,7 +39,7 @@ export class RawPeer {
   }
 }
 
-/** Calls for each command that a client sends on a socket. */
+/** Calls back with each command received on the socket. */
 export function onCommands(socket: Socket, onCommand: (command: Command) => void): void {
   const decoder = new FrameDecoder();
   socket.on("data", (chunk) => {
@@ -49,7 +49,7 @@ export function onCommands(socket: Socket, onCommand: (command: Command) => void
   });
 }
 
-/** Answers CONNECT and hands everything else on. */
+/** Accepts CONNECT and passes on all other commands. */
 export function afterHandshake(socket: Socket, onCommand: (command: Command) => void): void {
   onCommands(socket, (command) => {
     if (command.type === "CONNECT") socket.write(CONNECTED);
@@ -57,19 +57,18 @@ export function afterHandshake(socket: Socket, onCommand: (command: Command) => 
   });
 }
 
-/** The frame of a plain CONNECTED. */
 export const CONNECTED: Uint8Array = encodeCommand("CONNECTED", {
   serverVersion: "raw",
   protocolVersion: 21,
   featureFlags: { supportsTopicWatchers: true },
 });
 
-/** A connection to the peer over real sockets, with short times. */
+/** A connection over a real socket, with configurable timeouts. */
 export class RawClient {
   readonly connection: BinaryConnection;
   /** The error that the connection ended with. */
   readonly ended: Promise<PulsarError>;
-  /** Error lines of the log: a defect of ours shows here. */
+  /** Logged errors, which indicate a client bug. */
   readonly errors: string[] = [];
 
   constructor(port: number, options: { connectionTimeoutMs?: number; keepAliveIntervalMs?: number } = {}) {

@@ -12,7 +12,7 @@ import { ManualClock } from "../util/manual-clock.ts";
 
 const name = (topic: string): string => `persistent://public/default/${topic}`;
 
-/** A service whose answers the test decides. */
+/** A scriptable service. */
 class HealthFixture {
   readonly clock = new ManualClock();
   readonly connection = new FakeConsumerConnection();
@@ -39,7 +39,7 @@ class HealthFixture {
   }
 }
 
-it("says that all is well, with the broker of each topic in use", async () => {
+it("reports healthy and lists the broker of each topic in use", async () => {
   const fixture = new HealthFixture();
   fixture.closables = [
     { topic: name("t"), name: "p", subscription: undefined, state: "ready" },
@@ -57,13 +57,13 @@ it("says that all is well, with the broker of each topic in use", async () => {
   expect(fixture.clock.pendingTimers).toBe(0);
 });
 
-it("is not healthy when something has lost its broker, though that can be reached", async () => {
+it("reports unhealthy while a producer is reconnecting, even if its broker is reachable", async () => {
   const fixture = new HealthFixture();
   fixture.closables = [{ topic: name("t"), name: "p", subscription: undefined, state: "reconnecting" }];
   expect(await fixture.check()).toMatchObject({ isHealthy: false, topics: [{ isHealthy: true }] });
 });
 
-it("looks at each partition of the topics that are asked for, and tells which cannot be reached", async () => {
+it("checks every partition of the requested topics and reports unreachable ones", async () => {
   const fixture = new HealthFixture();
   fixture.partitions = async (topic) => {
     if (topic === name("none")) throw new TopicNotFoundError("no such topic");
@@ -82,7 +82,7 @@ it("looks at each partition of the topics that are asked for, and tells which ca
   ]);
 });
 
-it("takes no answer in time for an illness, an open socket that leads nowhere included", async () => {
+it("reports unhealthy when a connected broker does not respond in time", async () => {
   const fixture = new HealthFixture();
   fixture.connection.answers.set("LOOKUP", () => new Promise(() => {}));
   const checking = fixture.check({ topics: ["t"], timeoutMs: 700 });
@@ -94,7 +94,7 @@ it("takes no answer in time for an illness, an open socket that leads nowhere in
   });
 });
 
-it("takes a refusal by the broker for life", async () => {
+it("treats an authorisation error as a healthy response", async () => {
   const fixture = new HealthFixture();
   const refusal = new AuthorizationError("not yours", { serverError: "AuthorizationError" });
   fixture.lookup = () => Promise.reject(refusal);
@@ -105,7 +105,7 @@ it("takes a refusal by the broker for life", async () => {
   expect([service.isHealthy, PulsarError.isPulsarError(service.error)]).toEqual([false, true]);
 });
 
-it("rejects when it is given up, and for options that cannot be used", async () => {
+it("rejects on abort and for invalid options", async () => {
   const fixture = new HealthFixture();
   fixture.lookup = () => new Promise(() => {});
   const abort = new AbortController();

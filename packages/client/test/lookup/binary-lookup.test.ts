@@ -6,7 +6,7 @@ import { LookupFixture } from "./lookup-fixture.ts";
 const TOPIC = "persistent://public/default/t";
 const { Connect, Redirect, Failed } = LookupType;
 
-describe("an answer", () => {
+describe("a lookup response", () => {
   it("names the broker to connect to", async () => {
     const fixture = new LookupFixture();
     fixture.onLookup = () => ({ response: Connect, brokerServiceUrl: "pulsar://b1:6655" });
@@ -16,7 +16,7 @@ describe("an answer", () => {
     expect(fixture.clock.pendingTimers).toBe(1);
   });
 
-  it("that says so means that broker by way of the service URL", async () => {
+  it("can route the connection through the service URL", async () => {
     const fixture = new LookupFixture();
     const proxied = { proxyThroughServiceUrl: true, brokerServiceUrl: "pulsar://inner:6650" };
     fixture.onLookup = () => ({ response: Connect, ...proxied });
@@ -26,27 +26,30 @@ describe("an answer", () => {
     });
   });
 
-  it("is taken by its TLS address when the service URL is a TLS one", async () => {
+  it("supplies the TLS address for a TLS service URL", async () => {
     const fixture = new LookupFixture({ usesTls: true });
     const brokerServiceUrlTls = "pulsar+ssl://b1:6651";
     fixture.onLookup = () => ({ response: Connect, brokerServiceUrl: "pulsar://b1:6650", brokerServiceUrlTls });
     expect((await fixture.lookup.lookup(TOPIC)).logical).toEqual({ host: "b1", port: 6651 });
     fixture.onLookup = () => ({ response: Connect, brokerServiceUrl: "pulsar://b1:6650" });
-    await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP", message: /TLS/ });
+    await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({
+      code: "LOOKUP",
+      message: expect.stringMatching(/TLS/),
+    });
   });
 
   it.each([
-    ["without an outcome", { brokerServiceUrl: "pulsar://b1:6650" }],
+    ["without a response type", { brokerServiceUrl: "pulsar://b1:6650" }],
     ["that failed without an error", { response: Failed }],
     ["without an address", { response: Connect }],
-    ["with an address that is no URL", { response: Connect, brokerServiceUrl: "b1" }],
-  ])("%s is a LookupError", async (_what, answer) => {
+    ["with an invalid URL", { response: Connect, brokerServiceUrl: "b1" }],
+  ])("%s rejects with LookupError", async (_what, answer) => {
     const fixture = new LookupFixture();
     fixture.onLookup = () => answer;
     await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP", topic: TOPIC });
   });
 
-  it("with an error is that error", async () => {
+  it("with an error rejects with that error", async () => {
     const fixture = new LookupFixture();
     fixture.onLookup = () => ({ response: Failed, error: ServerError.AuthorizationError, message: "not yours" });
     const expected = { code: "AUTHORIZATION", message: "not yours", topic: TOPIC };
@@ -54,7 +57,7 @@ describe("an answer", () => {
   });
 });
 
-it("asks for the advertised listener", async () => {
+it("sends the advertised listener name", async () => {
   const fixture = new LookupFixture({ listenerName: "outside" });
   let asked: string | undefined;
   fixture.onLookup = (_host, { advertisedListenerName }) => {
@@ -65,7 +68,6 @@ it("asks for the advertised listener", async () => {
   expect(asked).toBe("outside");
 });
 
-// B17
 describe("redirects", () => {
   it("are followed, and authoritative is echoed", async () => {
     const fixture = new LookupFixture();
@@ -84,7 +86,7 @@ describe("redirects", () => {
     ]);
   });
 
-  it("that do not end are a LookupError after twenty", async () => {
+  it("reject with LookupError after twenty hops", async () => {
     const fixture = new LookupFixture();
     let asked = 0;
     fixture.onLookup = (host) => {
@@ -92,15 +94,18 @@ describe("redirects", () => {
       const next = host === "b1" ? "b2" : "b1";
       return { response: Redirect, brokerServiceUrl: `pulsar://${next}:6650`, authoritative: true };
     };
-    await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP", message: /20 redirects/ });
+    await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({
+      code: "LOOKUP",
+      message: expect.stringMatching(/20 redirects/),
+    });
     expect(asked).toBe(21);
     expect(fixture.broker.dialled).toEqual(["entry:6650", "b1:6650", "b2:6650"]);
   });
 });
 
-// B18
-describe("trouble", () => {
-  it("with one host of the service URL moves on to the next at once", async () => {
+// A failing or overloaded host must not fail the lookup while another can serve it.
+describe("host failures", () => {
+  it("tries the next host immediately when one is unreachable", async () => {
     const fixture = new LookupFixture({ hosts: ["a", "b", "c"] });
     fixture.broker.refusing.add("a:6650").add("b:6650");
     fixture.onLookup = () => ({ response: Connect, brokerServiceUrl: "pulsar://b1:6650" });
@@ -109,7 +114,7 @@ describe("trouble", () => {
     expect(fixture.broker.dialled).toEqual(["a:6650", "b:6650", "c:6650"]);
   });
 
-  it("with all of them rejects after each was tried once", async () => {
+  it("rejects after trying each host once", async () => {
     const fixture = new LookupFixture({ hosts: ["a", "b"] });
     fixture.broker.refusing.add("a:6650").add("b:6650");
     await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({ code: "CONNECT" });
@@ -117,8 +122,7 @@ describe("trouble", () => {
     expect(fixture.inFlight.used).toBe(0);
   });
 
-  // B74
-  it("with the certificate of a host moves on to the next, too", async () => {
+  it("tries the next host after a TLS error", async () => {
     const fixture = new LookupFixture({ hosts: ["a", "b"] });
     fixture.broker.refusing.add("a:6650");
     fixture.broker.refusal = Object.assign(new Error("not in the list"), { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
@@ -127,7 +131,7 @@ describe("trouble", () => {
     expect(fixture.broker.dialled).toEqual(["a:6650", "b:6650"]);
   });
 
-  it("of too many requests is waited out, on the next host", async () => {
+  it("backs off and tries the next host on TooManyRequests", async () => {
     const fixture = new LookupFixture({ hosts: ["a", "b"] });
     const asked: string[] = [];
     fixture.onLookup = (host) => {
@@ -144,13 +148,13 @@ describe("trouble", () => {
     expect(asked).toEqual(["a", "b", "a", "b"]);
   });
 
-  it("of a topic that is not ready is its caller's to wait for", async () => {
+  it("leaves ServiceNotReady for the caller to retry", async () => {
     const fixture = new LookupFixture();
     fixture.onLookup = () => ({ serverError: ServerError.ServiceNotReady });
     await expect(fixture.lookup.lookup(TOPIC)).rejects.toMatchObject({ code: "SERVICE_NOT_READY" });
   });
 
-  it("of silence ends at the lookup timeout", async () => {
+  it("times out without a response", async () => {
     const fixture = new LookupFixture();
     const found = fixture.lookup.lookup(TOPIC);
     found.catch(() => {});
@@ -164,7 +168,7 @@ describe("trouble", () => {
   });
 });
 
-it("keeps no more lookups in flight than allowed, and serves the others in their turn", async () => {
+it("limits concurrent lookups and queues the rest", async () => {
   const fixture = new LookupFixture({ concurrent: 2 });
   let inFlight = 0;
   let most = 0;
@@ -179,7 +183,7 @@ it("keeps no more lookups in flight than allowed, and serves the others in their
   expect(fixture.inFlight.used).toBe(0);
 });
 
-it("rejects a lookup when too many are in line", async () => {
+it("rejects a lookup when the queue is full", async () => {
   const fixture = new LookupFixture({ concurrent: 1, maxWaiting: 2 });
   const abort = new AbortController();
   const options = { signal: abort.signal };
@@ -192,7 +196,7 @@ it("rejects a lookup when too many are in line", async () => {
   expect((await fixture.lookup.lookup(TOPIC)).logical.host).toBe("b1");
 });
 
-it("tells the broker the lookup properties", async () => {
+it("sends the lookup properties", async () => {
   const fixture = new LookupFixture({ properties: { zone: "a", rack: "1" } });
   const seen: unknown[] = [];
   fixture.onLookup = (_host, body) => {
@@ -207,7 +211,7 @@ it("tells the broker the lookup properties", async () => {
   expect(seen).toEqual([properties]);
 });
 
-it("gives up a lookup in line or in flight when its signal aborts", async () => {
+it("cancels queued and in-flight lookups on abort", async () => {
   const fixture = new LookupFixture({ concurrent: 1 });
   const abort = new AbortController();
   const flying = fixture.lookup.lookup(TOPIC, { signal: abort.signal });
@@ -222,14 +226,14 @@ it("gives up a lookup in line or in flight when its signal aborts", async () => 
 });
 
 describe("partitions", () => {
-  it("are counted, 0 for none", async () => {
+  it("returns the count, or 0 if not partitioned", async () => {
     const fixture = new LookupFixture();
     expect(await fixture.lookup.partitions(TOPIC)).toBe(0);
     fixture.onPartitions = () => ({ response: 0, partitions: 4 });
     expect(await fixture.lookup.partitions(TOPIC)).toBe(4);
   });
 
-  it("of a topic that may not be looked at are the broker's error", async () => {
+  it("rejects with the broker's error", async () => {
     const fixture = new LookupFixture();
     fixture.onPartitions = () => ({ response: 1, error: ServerError.TopicNotFound, message: "Namespace not found" });
     await expect(fixture.lookup.partitions(TOPIC)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
@@ -237,7 +241,7 @@ describe("partitions", () => {
     await expect(fixture.lookup.partitions(TOPIC)).rejects.toMatchObject({ code: "LOOKUP" });
   });
 
-  it("are asked for without creating the topic only where the broker understands that", async () => {
+  it("disables auto-creation only if the broker supports that", async () => {
     const fixture = new LookupFixture();
     const mayCreate: boolean[] = [];
     fixture.onPartitions = ({ metadataAutoCreationEnabled }) => {
@@ -256,8 +260,8 @@ describe("partitions", () => {
   });
 });
 
-describe("topics of a namespace", () => {
-  it("are asked for with the mode, the pattern and the hash of what is known", async () => {
+describe("topicsOfNamespace", () => {
+  it("sends the mode, pattern and hash", async () => {
     const fixture = new LookupFixture();
     const asked: unknown[] = [];
     fixture.onTopics = ({ namespace, mode, topicsPattern, topicsHash }) => {
@@ -273,7 +277,7 @@ describe("topics of a namespace", () => {
     ]);
   });
 
-  it("are undefined when the broker has the same list, and a list when it says nothing of changes", async () => {
+  it("returns undefined only if the broker reports no change", async () => {
     const fixture = new LookupFixture();
     fixture.onTopics = () => ({ changed: false });
     expect(await fixture.lookup.topicsOfNamespace("a/b", { mode: "PERSISTENT" })).toBeUndefined();

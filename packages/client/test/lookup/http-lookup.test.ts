@@ -50,7 +50,7 @@ interface Given {
   readonly listenerName?: string;
   readonly lookupTimeoutMs?: number;
   readonly maxLookupRedirects?: number;
-  /** Of the https server, with which the host is `localhost`. */
+  /** Switches to HTTPS with the host `localhost`. */
   readonly tls?: TlsOptions;
 }
 
@@ -90,7 +90,7 @@ function redirect(location: string): void {
 }
 
 describe("a lookup", () => {
-  it("asks the web service by an encoded path and connects to the broker it names", async () => {
+  it("URL-encodes the topic and returns the broker's address", async () => {
     const address = await lookupWith({ listenerName: "inside" }).lookup(TOPIC);
     expect(address.logical).toMatchObject({ host: "b1", port: 6650 });
     expect(address.physical).toBe(address.logical);
@@ -110,7 +110,6 @@ describe("a lookup", () => {
     expect((await lookupWith().lookup(TOPIC)).logical.host).toBe("b1");
   });
 
-  // B17
   it("gives up after too many redirects", async () => {
     redirect("/elsewhere");
     const error = await lookupWith()
@@ -120,20 +119,20 @@ describe("a lookup", () => {
     expect(requests).toHaveLength(21);
   });
 
-  it("refuses a redirect to what is no URL or no web service", async () => {
+  it("rejects a redirect to an invalid or non-HTTP URL", async () => {
     redirect("http://[");
     await expect(lookupWith().lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP" });
-    redirect("ftp://127.0.0.1/");
+    redirect(`ftp://127.0.0.1:${port()}/`);
     await expect(lookupWith().lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP" });
   });
 
-  it("uses one connection again and again", async () => {
+  it("reuses its connection", async () => {
     const lookup = lookupWith();
     for (let round = 0; round < 5; round++) await lookup.lookup(TOPIC);
     expect(new Set(requests.map(({ socket }) => socket.remotePort)).size).toBe(1);
   });
 
-  it("asks the next host when one is not there", async () => {
+  it("tries the next host when one is unreachable", async () => {
     const away = createServer();
     await new Promise<void>((resolve) => void away.listen(0, "127.0.0.1", resolve));
     const gone = (away.address() as AddressInfo).port;
@@ -142,14 +141,14 @@ describe("a lookup", () => {
     await expect(lookupWith({ ports: [gone] }).lookup(TOPIC)).rejects.toMatchObject({ code: "CONNECT" });
   });
 
-  it("tells who may not from who is not known, though brokers say 401 to both", async () => {
+  it("distinguishes authorisation from authentication failures in HTTP 401", async () => {
     fail(401, "Unauthorized to validateTopicOperation for operation [LOOKUP] on topic [a]");
     await expect(lookupWith().lookup(TOPIC)).rejects.toMatchObject({ code: "AUTHORIZATION" });
     fail(401, "Authentication required");
     await expect(lookupWith().lookup(TOPIC)).rejects.toMatchObject({ code: "AUTHENTICATION" });
   });
 
-  it("times out when no answer comes, and stops when aborted", async () => {
+  it("times out without a response and stops on abort", async () => {
     answer = () => {};
     await expect(lookupWith({ lookupTimeoutMs: 50 }).lookup(TOPIC)).rejects.toMatchObject({ code: "TIMEOUT" });
     const abort = new AbortController();
@@ -171,7 +170,7 @@ describe("a lookup", () => {
   });
 
   it.each(["no json", "[]", "null", "{}", `{"brokerUrl":5}`, `{"brokerUrl":"nowhere"}`])(
-    "rejects the answer %s",
+    "rejects the response %s",
     async (body) => {
       answer = (_request, response) => void response.end(body);
       await expect(lookupWith().lookup(TOPIC)).rejects.toMatchObject({ code: "LOOKUP" });
@@ -180,7 +179,7 @@ describe("a lookup", () => {
 });
 
 describe("partitions", () => {
-  it("are asked for with what the broker may create", async () => {
+  it("sends the auto-creation flag", async () => {
     answer = (_request, response) => void response.end(`{"partitions":3}`);
     const lookup = lookupWith();
     expect(await lookup.partitions("persistent://public/default/t")).toBe(3);
@@ -191,26 +190,26 @@ describe("partitions", () => {
     ]);
   });
 
-  it.each(["{}", `{"partitions":-1}`, `{"partitions":"3"}`])("reject the answer %s", async (body) => {
+  it.each(["{}", `{"partitions":-1}`, `{"partitions":"3"}`])("rejects the response %s", async (body) => {
     answer = (_request, response) => void response.end(body);
     await expect(lookupWith().partitions(TOPIC)).rejects.toMatchObject({ code: "LOOKUP" });
   });
 });
 
-describe("topics of a namespace", () => {
-  it("are listed by their mode", async () => {
+describe("topicsOfNamespace", () => {
+  it("lists topics by mode", async () => {
     const topics = ["persistent://public/default/a", "persistent://public/default/b-partition-0"];
     answer = (_request, response) => void response.end(JSON.stringify(topics));
     expect(await lookupWith().topicsOfNamespace("public/default", { mode: "PERSISTENT" })).toEqual(topics);
     expect(requests[0]?.url).toBe("/admin/v2/namespaces/public/default/topics?mode=PERSISTENT");
   });
 
-  it("are none in a namespace that does not exist", async () => {
+  it("returns an empty list for a missing namespace", async () => {
     fail(404, "Namespace not found");
     expect(await lookupWith().topicsOfNamespace("public/none", { mode: "ALL" })).toEqual([]);
   });
 
-  it("reject an answer of another form", async () => {
+  it("rejects a malformed response", async () => {
     answer = (_request, response) => void response.end("[1]");
     const listing = lookupWith().topicsOfNamespace("public/default", { mode: "ALL" });
     await expect(listing).rejects.toMatchObject({ code: "LOOKUP" });
@@ -243,19 +242,19 @@ describe("over https", () => {
   const lookupOverTls = (tls: TlsOptions): HttpLookup =>
     lookupWith({ tls, ports: [(tlsServer.address() as AddressInfo).port], token: "secret" });
 
-  it("checks the certificate, shows its own, and takes the broker's TLS address", async () => {
+  it("uses mutual TLS and returns the broker's TLS address", async () => {
     const tls = { ca: pem("ca.pem"), cert: pem("client.pem"), key: pem("client.key") };
     const { logical } = await lookupOverTls(tls).lookup(TOPIC);
     expect(logical).toMatchObject({ host: "b1", port: 6651 });
     expect(requests.map(({ socket }) => (socket as TLSSocket).authorized)).toEqual([true]);
   });
 
-  it("sends nothing to whom it does not trust", async () => {
+  it("sends nothing to an untrusted server", async () => {
     await expect(lookupOverTls({}).lookup(TOPIC)).rejects.toMatchObject({ code: "TLS" });
     expect(requests).toEqual([]);
   });
 
-  it("follows no redirect that would show the credentials unprotected", async () => {
+  it("does not follow a redirect to HTTP", async () => {
     answer = (_request, response) => void response.writeHead(307, { location: `http://127.0.0.1:${port()}/` }).end();
     const lookup = lookupOverTls({ ca: pem("ca.pem") }).lookup(TOPIC);
     await expect(lookup).rejects.toMatchObject({ code: "LOOKUP" });

@@ -11,7 +11,7 @@ function connectorOf(fixture: LookupFixture): LookupConnector {
   return new LookupConnector({ lookup, pool, hosts, usesTls: false });
 }
 
-it("connects to the broker that the lookup names", async () => {
+it("connects to the broker returned by the lookup", async () => {
   const fixture = new LookupFixture();
   fixture.onLookup = () => ({ response: LookupType.Connect, brokerServiceUrl: "pulsar://b1:6650" });
   const connection = await connectorOf(fixture).connect(TOPIC, { signal: new AbortController().signal });
@@ -26,7 +26,7 @@ it("follows a hint without a lookup", async () => {
   expect(fixture.broker.dialled).toEqual(["b2:6650"]);
 });
 
-it("follows a hint by way of the proxy that the last lookup asked for", async () => {
+it("follows a hint through the proxy if the last lookup was proxied", async () => {
   const fixture = new LookupFixture();
   const proxied = { proxyThroughServiceUrl: true, brokerServiceUrl: "pulsar://b1:6650" };
   fixture.onLookup = () => ({ response: LookupType.Connect, ...proxied });
@@ -38,7 +38,7 @@ it("follows a hint by way of the proxy that the last lookup asked for", async ()
   expect(fixture.broker.peer.last("CONNECT").proxyToBrokerUrl).toBe("b2:6650");
 });
 
-it("looks up when a hint has no address for it", async () => {
+it("falls back to a lookup when the hint has no usable address", async () => {
   const fixture = new LookupFixture();
   fixture.onLookup = () => ({ response: LookupType.Connect, brokerServiceUrl: "pulsar://b1:6650" });
   const hint = { brokerServiceUrlTls: "pulsar+ssl://b2:6651" };
@@ -46,7 +46,7 @@ it("looks up when a hint has no address for it", async () => {
   expect(connection.remote).toBe("b1:6650");
 });
 
-it("starts with a random host and moves on once for several failures of the same", () => {
+it("starts at a random host and advances once for repeated failures of the same host", () => {
   const list = ["a", "b", "c"].map((host) => ({ host, port: 1 }));
   const hosts = new ServiceHosts(list, () => 0.5);
   const first = hosts.current;

@@ -9,10 +9,10 @@ import { silentLogger } from "../../src/util/logger.ts";
 import { FakeBroker, type FakePeer } from "../connection/fake-broker.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
-/** How a fake broker answers one LOOKUP; undefined for silence. */
+/** The response to a LOOKUP, or undefined to send none. */
 export type LookupAnswer = Partial<CommandBodies["LOOKUP_RESPONSE"]> | { readonly serverError: number } | undefined;
 
-/** A lookup over brokers that are played by the test. */
+/** A binary lookup against fake brokers. */
 export class LookupFixture {
   readonly clock = new ManualClock();
   readonly broker = new FakeBroker();
@@ -20,18 +20,14 @@ export class LookupFixture {
   readonly pool: ConnectionPool;
   readonly inFlight: Limiter;
   readonly lookup: BinaryLookup;
-  /** Decides the answer to each LOOKUP. */
   onLookup: (host: string, body: CommandBodies["LOOKUP"]) => LookupAnswer = () => undefined;
-  /** Decides the answer to each PARTITIONED_METADATA. */
   onPartitions: (
     body: CommandBodies["PARTITIONED_METADATA"],
   ) => Partial<CommandBodies["PARTITIONED_METADATA_RESPONSE"]> = () => ({ response: 0, partitions: 0 });
-  /** Decides the answer to each GET_TOPICS_OF_NAMESPACE. */
   onTopics: (
     body: CommandBodies["GET_TOPICS_OF_NAMESPACE"],
   ) => Partial<CommandBodies["GET_TOPICS_OF_NAMESPACE_RESPONSE"]> = () => ({});
 
-  /** Decides the answer to each GET_SCHEMA. */
   onSchema: (body: CommandBodies["GET_SCHEMA"]) => Partial<CommandBodies["GET_SCHEMA_RESPONSE"]> = () => ({});
 
   constructor(

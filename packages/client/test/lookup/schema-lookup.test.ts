@@ -7,7 +7,7 @@ const TOPIC = "persistent://public/default/t";
 const INT32 = { name: "public/default/t", type: 8, schemaData: new Uint8Array() };
 const FIRST = schemaVersionToBytes(0n);
 
-it("asks for a version once, whichever partition wants it, and for the newest each time", async () => {
+it("caches a version across partitions, but never caches the latest", async () => {
   const fixture = new LookupFixture();
   const asked: (string | undefined)[] = [];
   fixture.onSchema = ({ schemaVersion }) => {
@@ -25,7 +25,7 @@ it("asks for a version once, whichever partition wants it, and for the newest ea
   expect(asked).toEqual(["0000000000000000", undefined, undefined]);
 });
 
-it("finds nothing where there is none, and asks again", async () => {
+it("returns undefined for a missing schema and does not cache that", async () => {
   const fixture = new LookupFixture();
   let asked = 0;
   fixture.onSchema = () => {
@@ -39,7 +39,7 @@ it("finds nothing where there is none, and asks again", async () => {
   await expect(fixture.lookup.schema(TOPIC)).rejects.toMatchObject({ code: "AUTHORIZATION" });
 });
 
-it("reads what the admin REST interface shows", () => {
+it("parses admin REST API responses", () => {
   const avro = { type: "AVRO", data: "{}", properties: { a: "b" }, version: 2 };
   expect(topicSchemaOfJson(avro, TOPIC)).toEqual({
     info: { name: TOPIC, type: "AVRO", schemaData: Buffer.from("{}"), properties: { a: "b" } },

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { ServiceConnector } from "../../src/lookup/service-connector.ts";
 import { LookupFixture } from "./lookup-fixture.ts";
 
-it("connects to the present host of the service URL, and makes way for the next when it does not answer", async () => {
+it("connects to the current service host and rotates on failure", async () => {
   const fixture = new LookupFixture({ hosts: ["a", "b"] });
   const { signal } = new AbortController();
   const refused = new Error("refused");

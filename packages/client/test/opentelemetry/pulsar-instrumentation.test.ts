@@ -23,7 +23,7 @@ afterAll(() => {
   telemetry.instrumentation.disable();
 });
 
-/** The span of a name that a test knows to be there. */
+/** Returns the named span or throws. */
 function spanOf(spans: ReadonlyMap<string, ReadableSpan>, name: string): ReadableSpan {
   const span = spans.get(name);
   if (span === undefined) throw new Error(`no span ${name} among ${[...spans.keys()].join(", ")}`);
@@ -31,7 +31,7 @@ function spanOf(spans: ReadonlyMap<string, ReadableSpan>, name: string): Readabl
 }
 
 describe("a send", () => {
-  it("has a span in the active trace, whose context goes with the message", async () => {
+  it("creates a span in the active trace and propagates its context", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const messageId = await trace.getTracer("test").startActiveSpan("request", async (request) => {
@@ -57,7 +57,7 @@ describe("a send", () => {
     expect(frame.includes("mine")).toBe(true);
   });
 
-  it("of what is no message, or has no properties where it says so, rejects and harms nobody", async () => {
+  it("rejects an invalid message or invalid properties without crashing", async () => {
     const producer = await new FakeBroker().create();
     for (const message of [undefined, null, "a", { value: "a", properties: null }]) {
       expect(await outcome(producer.send(message as never))).toBe("INVALID_MESSAGE");
@@ -65,7 +65,7 @@ describe("a send", () => {
     await reactions();
   });
 
-  it("leaves the context alone that the message brings, and links to it", async () => {
+  it("keeps a message's existing context and links to it", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sent = producer.send({ value: "a", properties: { traceparent } });
@@ -77,7 +77,7 @@ describe("a send", () => {
     expect(Buffer.from(broker.connection.frames[0] ?? []).includes(traceparent)).toBe(true);
   });
 
-  it("takes its failure down, and counts", async () => {
+  it("records failures and metrics", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingEnabled: false });
     const sent = producer.send({ value: "a" });
@@ -108,7 +108,7 @@ describe("a send", () => {
 });
 
 describe("a receive", () => {
-  it("has a span that links to where the message was made, when one came", async () => {
+  it("creates a span linked to the sender only when a message arrives", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const late = consumer.receive({ timeoutMs: 5 });
@@ -131,7 +131,7 @@ describe("a receive", () => {
     expect(metrics.get("messaging.client.operation.duration")).toMatchObject([{ value: { count: 1 } }]);
   });
 
-  it("of a batch has one span, with a link to each message", async () => {
+  it("creates one span per batch, linked to each message", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe({ batchReceivePolicy: { maxNumMessages: 3 } });
     broker.connection.deliver(single(0, "a", traced), single(1, "b", traced), single(2, "c"));
@@ -143,7 +143,7 @@ describe("a receive", () => {
     expect(receive.links.map(({ attributes }) => attributes?.["messaging.message.id"])).toEqual(ids);
   });
 
-  it("by a loop has a span, by a reader none, but both are counted", async () => {
+  it("creates spans for iterators but not readers, and counts both", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a", traced));
@@ -163,11 +163,11 @@ describe("a receive", () => {
   });
 });
 
-describe("working on a message", () => {
-  /** What a listener finds: the trace that is active, also after a wait. */
+describe("processing a message", () => {
+  /** Delivers a traced message to the listener and returns the process span. */
   async function listened(listener: MessageListener<string>): Promise<ReadableSpan> {
     const broker = new FakeConsumerBroker();
-    // What the consumer is made in has nothing to do with its messages.
+    // The span that is active during subscribe() must not become the messages' parent.
     await trace.getTracer("test").startActiveSpan("startup", async (startup) => {
       await broker.subscribe({ messageListener: listener });
       startup.end();
@@ -177,7 +177,7 @@ describe("working on a message", () => {
     return spanOf(telemetry.takeSpans(), `process ${TOPIC}`);
   }
 
-  it("by a listener has a span in the trace of the send, active during the call", async () => {
+  it("runs a listener in an active span in the sender's trace", async () => {
     const active: unknown[] = [];
     const span = await listened(async () => {
       active.push(trace.getActiveSpan()?.spanContext());
@@ -202,13 +202,13 @@ describe("working on a message", () => {
       },
     ],
     ["rejects", () => Promise.reject(new RangeError("no"))],
-  ] as const)("by a listener that %s has it taken down", async (_, listener) => {
+  ] as const)("records the error when a listener %s", async (_, listener) => {
     const span = await listened(listener);
     expect(span.status).toEqual({ code: SpanStatusCode.ERROR, message: "no" });
     expect(span.attributes["error.type"]).toBe("RangeError");
   });
 
-  it("that was received has one by request, which a message without a trace leaves where it is", async () => {
+  it("continues the message's trace in process(), falling back to the active trace", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     broker.connection.deliver(single(0, "a", traced), single(1, "b"));
@@ -227,7 +227,7 @@ describe("working on a message", () => {
   });
 });
 
-it("ends when it is disabled, and costs no property any more", async () => {
+it("adds no spans or properties once disabled", async () => {
   telemetry.instrumentation.disable();
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });

@@ -19,7 +19,7 @@ export interface MetricPoint {
   readonly value: unknown;
 }
 
-/** The instrumentation in an SDK that keeps what it gets. There is one for each test file: the SDK is global. */
+/** The instrumentation with in-memory exporters. Use one per test file, because the SDK is global. */
 export class TelemetryFixture {
   readonly instrumentation: PulsarInstrumentation = new PulsarInstrumentation();
   readonly #spans = new InMemorySpanExporter();

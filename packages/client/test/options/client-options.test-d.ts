@@ -15,11 +15,11 @@ export const options: readonly ClientOptions[] = [
   { serviceUrl },
   { serviceUrlProvider: provider, statsIntervalMs: 1000 },
   { serviceUrl, backoff: { policy: (attempt) => attempt * 10, maxReconnects: 5 } },
-  // @ts-expect-error one of the two is needed
+  // @ts-expect-error serviceUrl or serviceUrlProvider is required
   {},
-  // @ts-expect-error one of the two, not both
+  // @ts-expect-error the two are mutually exclusive
   { serviceUrl, serviceUrlProvider: provider },
-  // @ts-expect-error a policy gives milliseconds
+  // @ts-expect-error a policy returns a number
   { serviceUrl, backoff: { policy: () => "10" } },
 ];
 

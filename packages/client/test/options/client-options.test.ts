@@ -26,7 +26,7 @@ it("has Java's defaults, and verifies host names", () => {
   expect(options.target.tls).toMatchObject({ hostnameVerification: true, allowInsecureConnection: false });
 });
 
-it("takes all hosts of a service URL", () => {
+it("parses all hosts of a service URL", () => {
   const { hosts, usesTls } = resolveClientOptions({ serviceUrl: "pulsar+ssl://a,b:7000" }).target;
   expect(hosts).toMatchObject([
     { host: "a", port: 6651 },
@@ -35,13 +35,13 @@ it("takes all hosts of a service URL", () => {
   expect(usesTls).toBe(true);
 });
 
-it("lets lookups take as long as operations unless told otherwise", () => {
+it("defaults the lookup timeout to the operation timeout", () => {
   const given = { serviceUrl: "pulsar://localhost", operationTimeoutMs: 5000 };
   expect(resolveClientOptions(given).lookupTimeoutMs).toBe(5000);
   expect(resolveClientOptions({ ...given, lookupTimeoutMs: 1000 }).lookupTimeoutMs).toBe(1000);
 });
 
-it("shows nothing of what looks like a secret", () => {
+it("redacts values that look like secrets", () => {
   const given = { serviceUrl: "pulsar://localhost", authentication: "a-token", password: "hunter2", listenerName: 1 };
   try {
     resolveClientOptions(given as unknown as ClientOptions);
@@ -49,8 +49,8 @@ it("shows nothing of what looks like a secret", () => {
   } catch (error) {
     const { message } = error as Error;
     expect(message).not.toMatch(/a-token|hunter2/);
-    expect(message).toContain("authentication must be an Authentication, got a text of 7 characters");
-    expect(message).toContain("password must be left out, there is no such option, got a text of 7 characters");
+    expect(message).toContain("authentication must be an Authentication, got a string of 7 characters");
+    expect(message).toContain('unknown option "password"');
     expect(message).toContain("got 1");
   }
 });
@@ -93,7 +93,7 @@ it.each([
   ],
   [{ serviceUrl: "pulsar://localhost", operationTimeoutMs: 2 ** 31 }, ["operationTimeoutMs"]],
   [{ serviceUrl: "pulsar://localhost", operationTimeoutSeconds: 30 }, ["operationTimeoutSeconds"]],
-])("refuses %j", (given, expected) => {
+])("rejects %j", (given, expected) => {
   try {
     resolveClientOptions(given as unknown as ClientOptions);
     expect.unreachable();
@@ -104,8 +104,7 @@ it.each([
   }
 });
 
-// B78
-it("takes a frozen object and leaves the caller's options as they are", () => {
+it("does not mutate the caller's options", () => {
   const given = Object.freeze({ serviceUrl: "pulsar://localhost", backoff: Object.freeze({ initialMs: 5 }) });
   expect(resolveClientOptions(given).backoff).toEqual({
     initialMs: 5,

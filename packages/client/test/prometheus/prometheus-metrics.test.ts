@@ -30,7 +30,7 @@ const sent = (totalMsgsSent: number, more: Partial<ProducerStatistics> = {}): Pr
   ...more,
 });
 
-/** A client that says it has these. */
+/** A client with preset statistics. */
 class FakeClient {
   readonly emitter: TypedEmitter<ClientEvents> = new TypedEmitter<ClientEvents>(silentLogger);
   events: StatisticsEvent[] = [];
@@ -45,7 +45,7 @@ class FakeClient {
   }
 }
 
-/** The samples of a metric, as they stand in the text. */
+/** Returns a metric's sample lines. */
 function samples(metrics: PrometheusMetrics, name: string): string[] {
   return metrics
     .text()
@@ -53,8 +53,8 @@ function samples(metrics: PrometheusMetrics, name: string): string[] {
     .filter((line) => line.startsWith(name));
 }
 
-describe("the text", () => {
-  it("escapes what has to be, and leaves out what is empty", () => {
+describe("the text format", () => {
+  it("escapes special characters and omits empty labels", () => {
     const samplesOfEach = [
       { labels: { topic: 'a"b\\c\nd', subscription: "" }, value: 1.5 },
       { labels: {}, value: Number.POSITIVE_INFINITY },
@@ -64,7 +64,7 @@ describe("the text", () => {
     );
   });
 
-  it("has these names, and no others", () => {
+  it("exposes exactly these metric names", () => {
     const names = new PrometheusMetrics().text().matchAll(/^# TYPE (.*)$/gm);
     expect([...names].map(([, name]) => name)).toEqual([
       "pulsar_client_producer_messages_sent_total counter",
@@ -91,7 +91,7 @@ describe("the text", () => {
 describe("counters", () => {
   const MESSAGES = "pulsar_client_consumer_messages_received_total";
 
-  it("add up all of a topic and subscription, and never go back when one is closed or a partition left", async () => {
+  it("sum by topic and subscription, and do not decrease when a consumer closes", async () => {
     const client = new FakeClient();
     const metrics = new PrometheusMetrics(client);
     const [first, second] = [{}, {}];
@@ -107,7 +107,7 @@ describe("counters", () => {
     expect(samples(metrics, MESSAGES)).toEqual([`${MESSAGES}{topic="${TOPIC}",subscription="s"} 9`]);
   });
 
-  it("put the partitions of a topic together, and go on when one of them begins anew", () => {
+  it("sum a topic's partitions and survive a partition reset", () => {
     const client = new FakeClient();
     const metrics = new PrometheusMetrics(client);
     const consumer = {};
@@ -124,7 +124,7 @@ describe("counters", () => {
     expect(samples(metrics, MESSAGES)).toEqual([`${MESSAGES}{topic="${TOPIC}",subscription="s"} 13`]);
   });
 
-  it("tell of connections", async () => {
+  it("count connections", async () => {
     const client = new FakeClient();
     const metrics = new PrometheusMetrics(client);
     client.emitter.emit("connected", { connectionId: 1, remote: "r" });
@@ -139,7 +139,7 @@ describe("counters", () => {
 });
 
 describe("gauges", () => {
-  it("tell of what is there now, of all clients", () => {
+  it("report current values across all clients", () => {
     const [one, other] = [new FakeClient(), new FakeClient()];
     const metrics = new PrometheusMetrics(one, other);
     const latency = { p50: 1, p75: 2, p95: 3, p99: 4, p999: 5, max: 10 };

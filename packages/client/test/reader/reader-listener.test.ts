@@ -5,7 +5,7 @@ import { FakeConsumerBroker, outcome } from "../consumer/consumer-fixture.ts";
 import { batch, single, texts } from "../consumer/entries.ts";
 import { reactions } from "../util/manual-clock.ts";
 
-it("gets every message in its order, in place of readNext, and failures are told by an event", async () => {
+it("delivers messages in order, disables readNext and emits listenerError", async () => {
   const broker = new FakeConsumerBroker();
   const seen: [string | null, Reader<string>][] = [];
   const reader = await broker.read({
@@ -22,13 +22,13 @@ it("gets every message in its order, in place of readNext, and failures are told
   expect(errors).toEqual(["broken"]);
   expect(await outcome(reader.readNext())).toBe("NOT_ALLOWED");
   await broker.clock.advance(120_000);
-  // What a reader has read does not come again.
+  // A reader never requests redelivery.
   expect(broker.connection.redeliveries).toEqual([]);
   expect(broker.connection.acked).toEqual(["<=1:0"]);
   await reader.close();
 });
 
-it("is called from the start on only, also where that is found by a seek", async () => {
+it("is not called before the initial seek completes", async () => {
   const broker = new FakeConsumerBroker();
   const seen: (string | null)[] = [];
   broker.prepare = (connection) => {

@@ -7,7 +7,7 @@ import { FakeConsumerBroker, nth, outcome } from "../consumer/consumer-fixture.t
 import { batch, chunk, damaged, single, texts } from "../consumer/entries.ts";
 import { reactions } from "../util/manual-clock.ts";
 
-/** Lets the broker say which message is the last one. */
+/** Sets the broker's last message id. */
 function setLast(
   broker: FakeConsumerBroker,
   last: Partial<CommandGetLastMessageIdResponse["lastMessageId"]>,
@@ -37,7 +37,7 @@ const ID = MessageId.of({ ledgerId: 1, entryId: 1 });
 const IN_BATCH = MessageId.of({ ledgerId: 1, entryId: 1, batchIndex: 1, batchSize: 3 });
 
 describe("the reader's SUBSCRIBE", () => {
-  it("is exclusive and not durable, with a name of its own", async () => {
+  it("is exclusive and non-durable, with a generated or configured name", async () => {
     const broker = new FakeConsumerBroker();
     await broker.read({ readerName: "me" });
     expect(broker.connection.subscribes[0]).toMatchObject({
@@ -62,13 +62,13 @@ describe("the reader's SUBSCRIBE", () => {
       MessageId.of({ ledgerId: 1, entryId: 5, firstChunkMessageId: { ledgerId: 1, entryId: 3 } }),
       { ledgerId: 1, entryId: 3 },
     ],
-  ] as const)("begins at %s", async (startMessageId, expected) => {
+  ] as const)("starts at %s", async (startMessageId, expected) => {
     const broker = new FakeConsumerBroker();
     await broker.read({ startMessageId });
     expect(broker.connection.subscribes[0]?.startMessageId).toEqual(expected);
   });
 
-  it("names the rollback in whole seconds, the first time only once something was read", async () => {
+  it("sends the rollback in whole seconds, and omits it once a message has been read", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read({ startMessageId: undefined, startMessageFromRollbackDurationMs: 1500 });
     expect(broker.connection.subscribes[0]?.startMessageRollbackDurationSec).toBe(2);
@@ -82,7 +82,7 @@ describe("the reader's SUBSCRIBE", () => {
     });
   });
 
-  it("needs a start, and one only; every problem is listed", async () => {
+  it("requires exactly one start option and lists every problem", async () => {
     const broker = new FakeConsumerBroker();
     await expect(broker.read({ startMessageId: undefined })).rejects.toMatchObject({ code: "INVALID_CONFIGURATION" });
     const both = broker.read({ startMessageFromRollbackDurationMs: 5, receiverQueueSize: 0 });
@@ -92,16 +92,16 @@ describe("the reader's SUBSCRIBE", () => {
   });
 });
 
-describe("what a reader reads", () => {
+describe("a reader", () => {
   it.each([
     [ID, false, ["c0", "c1"]],
     [ID, true, ["b0", "b1", "b2", "c0", "c1"]],
     [IN_BATCH, false, ["b2", "c0", "c1"]],
     [IN_BATCH, true, ["b1", "b2", "c0", "c1"]],
-  ])("begins at %s, inclusive %s", async (startMessageId, startMessageIdInclusive, expected) => {
+  ])("starts at %s, inclusive %s", async (startMessageId, startMessageIdInclusive, expected) => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read({ startMessageId, startMessageIdInclusive, receiverQueueSize: 8 });
-    // A broker may begin an entry too early when the start is inside a batch.
+    // A broker may start one entry early when the start is inside a batch.
     broker.connection.deliver(batch(0, texts("a", 2)), batch(1, texts("b", 3)), batch(2, texts("c", 2)));
     const values: (string | null)[] = [];
     for (const _ of expected) values.push((await reader.readNext()).value);
@@ -111,17 +111,17 @@ describe("what a reader reads", () => {
     await reader.close();
   });
 
-  it("is acknowledged cumulatively, grouped", async () => {
+  it("acknowledges cumulatively in groups", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     broker.connection.deliver(single(0, "a"), batch(1, texts("b", 4)));
     for (let count = 0; count < 3; count++) await reader.readNext();
     await broker.clock.advance(100);
-    // 12: indexes 2 and 3 of 4 are left.
+    // 12 is 0b1100: indexes 2 and 3 are unacknowledged.
     expect(broker.connection.acked).toEqual(["<=1:1[12]"]);
   });
 
-  it("is iterated until the close", async () => {
+  it("iterates until closed", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const seen: (string | null)[] = [];
@@ -140,7 +140,7 @@ describe("what a reader reads", () => {
 });
 
 describe("a reader after a reconnect", () => {
-  it("goes on behind the last message it handed out, inside a batch too", async () => {
+  it("resumes after the last delivered message, even inside a batch", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read({ receiverQueueSize: 10 });
     broker.connection.deliver(batch(0, texts("a", 4)));
@@ -155,7 +155,7 @@ describe("a reader after a reconnect", () => {
     expect((await reader.readNext()).value).toBe("b");
   });
 
-  it("goes on with what was fetched but not read, from latest too", async () => {
+  it("resumes at the first unread prefetched message when started at latest", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read({ startMessageId: "latest" });
     broker.connection.deliver(single(7, "a"), single(8, "b"));
@@ -166,7 +166,7 @@ describe("a reader after a reconnect", () => {
     expect((await reader.readNext()).value).toBe("a");
   });
 
-  it("goes on where the end of the topic was when nothing has arrived from latest", async () => {
+  it("resumes at the original end of the topic if nothing arrived since latest", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 7 }, 7);
     const reader = await broker.read({ startMessageId: "latest" });
@@ -177,7 +177,7 @@ describe("a reader after a reconnect", () => {
     expect((await reader.readNext()).value).toBe("meanwhile");
   });
 
-  it("goes on where some time ago was when nothing has arrived", async () => {
+  it("resumes at the original rollback position if nothing arrived", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 7 }, 3);
     await broker.read({ startMessageId: undefined, startMessageFromRollbackDurationMs: 60_000 });
@@ -189,7 +189,7 @@ describe("a reader after a reconnect", () => {
     });
   });
 
-  it("keeps its start when nothing has arrived", async () => {
+  it("keeps its start position if nothing arrived", async () => {
     const broker = new FakeConsumerBroker();
     await broker.read({ startMessageId: ID });
     broker.connection.close();
@@ -197,8 +197,7 @@ describe("a reader after a reconnect", () => {
     expect(connection.subscribes[0]?.startMessageId).toEqual({ ledgerId: 1, entryId: 1 });
   });
 
-  // B65
-  it("goes back to the first chunk of an incomplete message, and reads nothing twice", async () => {
+  it("rewinds to the first chunk of an incomplete message without duplicates", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const parts = ["x", "y"];
@@ -213,7 +212,7 @@ describe("a reader after a reconnect", () => {
     expect((await reader.readNext()).value).toBe("xy");
   });
 
-  it("goes back to the first chunk of the message that comes next, also with a younger one incomplete", async () => {
+  it("rewinds to the next message's first chunk when a newer message is incomplete", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const parts = ["x", "y"];
@@ -226,7 +225,7 @@ describe("a reader after a reconnect", () => {
     expect((await reader.readNext()).value).toBe("xy");
   });
 
-  it("goes back to the first chunk of any message that waits behind the next one", async () => {
+  it("rewinds to the earliest first chunk among queued messages", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const parts = ["x", "y"];
@@ -242,7 +241,7 @@ describe("a reader after a reconnect", () => {
 });
 
 describe("a reader that seeks", () => {
-  it("acknowledges nothing of the old place afterwards, however a message and the move come together", async () => {
+  it("does not acknowledge the old position when a message races the seek", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     const { connection } = broker;
@@ -250,7 +249,7 @@ describe("a reader that seeks", () => {
     const read = reader.readNext();
     void reader.seek(MessageId.earliest);
     await reactions();
-    // In one piece of the stream, so that nothing of the reader runs in between.
+    // Delivered synchronously, so no reader code runs in between.
     connection.deliver(single(9, "old"));
     connection.closeConsumer();
     expect((await read).value).toBe("old");
@@ -261,7 +260,7 @@ describe("a reader that seeks", () => {
     expect(broker.connection.acked).toEqual(["<=1:0"]);
   });
 
-  it("to a time and loses its connection filters from there on, up to the first message of that time", async () => {
+  it("skips up to the first message at the target time after a reconnect", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     await reader.seek({ timestamp: 1000 });
@@ -275,7 +274,7 @@ describe("a reader that seeks", () => {
     expect((await reader.readNext()).value).toBe("slow");
   });
 
-  it("is given up at its beginning when the caller does so", async () => {
+  it("cancels the initial seek on abort", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 4 });
     broker.prepare = ((prepare) => (connection: FakeConsumerBroker["connection"]) => {
@@ -293,7 +292,6 @@ describe("a reader that seeks", () => {
   });
 });
 
-// B63
 describe("hasMessageAvailable", () => {
   const topics = {
     empty: { entries: [], last: {} },
@@ -317,7 +315,7 @@ describe("hasMessageAvailable", () => {
     ["tombstone last", ["a", null]],
     ["compacted batch", ["a"]],
     ["damaged last", ["a"]],
-  ] as const)("ends a loop from earliest over a topic: %s", async (name, expected) => {
+  ] as const)("ends a read loop started at earliest: %s", async (name, expected) => {
     const broker = new FakeConsumerBroker();
     const { entries, last } = topics[name];
     setLast(broker, last);
@@ -327,7 +325,7 @@ describe("hasMessageAvailable", () => {
     expect(await readAll(reader)).toEqual(expected);
   });
 
-  it("asks the broker when nothing is queued, and not when something is", async () => {
+  it("queries the broker only when the queue is empty", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 5 });
     const reader = await broker.read();
@@ -336,7 +334,7 @@ describe("hasMessageAvailable", () => {
     expect(broker.connection.log).not.toContain("GET_LAST_MESSAGE_ID");
     await reader.readNext();
     for (let round = 0; round < 3; round++) expect(await reader.hasMessageAvailable()).toBe(true);
-    // The last message known is still ahead.
+    // The cached last message id is still ahead of the reader.
     expect(broker.connection.log.filter((type) => type === "GET_LAST_MESSAGE_ID")).toHaveLength(1);
   });
 
@@ -362,14 +360,14 @@ describe("hasMessageAvailable", () => {
     ["nothing new", 3, false],
     ["something new", 4, true],
     ["an empty topic", -1, false],
-  ])("from latest compares with the position of the cursor: %s", async (_, entryId, expected) => {
+  ])("compares with the cursor when started at latest: %s", async (_, entryId, expected) => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId }, 3);
     const reader = await broker.read({ startMessageId: "latest" });
     expect(await reader.hasMessageAvailable()).toBe(expected);
   });
 
-  it("from latest inclusive reads the last message, which the reader has sought at the start", async () => {
+  it("finds the last message when started at latest inclusive", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 4, batchIndex: 2, batchSize: 3 }, 4);
     const reader = await broker.read({ startMessageId: "latest", startMessageIdInclusive: true });
@@ -382,7 +380,7 @@ describe("hasMessageAvailable", () => {
     expect(await readAll(reader)).toEqual(["a2"]);
   });
 
-  it("from latest inclusive on an empty topic waits for the first message", async () => {
+  it("is false on an empty topic with latest inclusive until a message arrives", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, {});
     const reader = await broker.read({ startMessageId: "latest", startMessageIdInclusive: true });
@@ -391,7 +389,7 @@ describe("hasMessageAvailable", () => {
     expect(await reader.hasMessageAvailable()).toBe(true);
   });
 
-  it("after a seek to a time compares with the position of the cursor", async () => {
+  it("compares with the cursor after a timestamp seek", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 3 }, 3);
     const reader = await broker.read();
@@ -402,7 +400,7 @@ describe("hasMessageAvailable", () => {
     expect(await reader.hasMessageAvailable()).toBe(true);
   });
 
-  it("after a seek back is true again", async () => {
+  it("is true again after seeking backwards", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 0 });
     const reader = await broker.read();
@@ -414,7 +412,7 @@ describe("hasMessageAvailable", () => {
     expect(await readAll(reader)).toEqual(["a"]);
   });
 
-  it("is false after a reconnect that begins before the last message read, with an incomplete chunked one", async () => {
+  it("is false after a reconnect rewinds to an incomplete chunked message", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 2 });
     const reader = await broker.read();
@@ -437,8 +435,8 @@ describe("hasMessageAvailable", () => {
   });
 });
 
-describe("a reader whose broker lets go of it while it asks for the last message", () => {
-  it("asks the broker that it is attached to next", async () => {
+describe("getLastMessageId", () => {
+  it("retries after the broker closes the reader mid-request", async () => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 3 });
     const reader = await broker.read();
@@ -453,7 +451,7 @@ describe("a reader whose broker lets go of it while it asks for the last message
     expect((await last).entryId).toBe(3n);
   });
 
-  it("rejects with the error of a broker that still has it", async () => {
+  it("rejects with the broker's error while still attached", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();
     broker.connection.answers.set("GET_LAST_MESSAGE_ID", () => Promise.reject(new BrokerMetadataError("no")));

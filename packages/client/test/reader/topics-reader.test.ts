@@ -25,7 +25,7 @@ class ReaderFixture extends TopicsFixture {
     );
   }
 
-  /** Lets the broker say which entry is the last of a topic or partition, and which one is before the cursor. */
+  /** Sets the last entry and mark-delete position of a topic or partition. */
   setLast(topic: string, entryId: number, markDelete = -1): void {
     const { prepare } = this;
     const set = (name: string, connection: ReturnType<TopicsFixture["of"]>): void => {
@@ -50,8 +50,8 @@ class ReaderFixture extends TopicsFixture {
 const LATEST = { ledgerId: 9223372036854775807n, entryId: 9223372036854775807n };
 const EARLIEST = { ledgerId: -1, entryId: -1 };
 
-describe("a reader of several partitions or topics", () => {
-  it("reads each of them on a subscription that ends with it", async () => {
+describe("a multi-topic or partitioned reader", () => {
+  it("uses a non-durable subscription on each topic and partition", async () => {
     const fixture = new ReaderFixture();
     const reader = await fixture.read({ topics: ["a", "p"], readerName: "me" });
     expect(fixture.attached).toEqual(["a", "p-partition-0", "p-partition-1"]);
@@ -73,14 +73,14 @@ describe("a reader of several partitions or topics", () => {
     ["latest" as const, LATEST, LATEST],
     [MessageId.earliest, EARLIEST, EARLIEST],
     [(topic: string) => (topic.endsWith("0") ? new MessageId(1, 7, 0) : "latest"), { ledgerId: 1, entryId: 7 }, LATEST],
-  ])("begins everywhere at %s", async (startMessageId, first, second) => {
+  ])("starts every partition at %s", async (startMessageId, first, second) => {
     const fixture = new ReaderFixture();
     await fixture.read({ topic: "p", startMessageId } as Partial<ReaderOptions<string>>);
     expect(fixture.startOf("p-partition-0")).toEqual(first);
     expect(fixture.startOf("p-partition-1")).toEqual(second);
   });
 
-  it("refuses an id that is of one partition only, and a function that gives none", async () => {
+  it("rejects a specific message id and an invalid start function", async () => {
     const fixture = new ReaderFixture();
     const id = new MessageId(1, 7, 0);
     expect(await outcome(fixture.read({ topic: "p", startMessageId: id }))).toBe("INVALID_CONFIGURATION");
@@ -95,7 +95,7 @@ describe("a reader of several partitions or topics", () => {
     expect(fixture.all).toEqual([]);
   });
 
-  it("begins at a time with a seek of each partition", async () => {
+  it("seeks each partition to the start timestamp", async () => {
     const fixture = new ReaderFixture();
     await fixture.read({ topic: "p", startMessageId: undefined, startTimestamp: 1234 });
     for (const { connection } of fixture.all) {
@@ -105,7 +105,7 @@ describe("a reader of several partitions or topics", () => {
     }
   });
 
-  it("begins with the last message of each partition that has one, when that is inclusive", async () => {
+  it("starts at the last message of each non-empty partition with latest inclusive", async () => {
     const fixture = new ReaderFixture();
     fixture.setLast("p-partition-0", 4);
     fixture.setLast("p-partition-1", -1);
@@ -114,7 +114,7 @@ describe("a reader of several partitions or topics", () => {
     expect(seeks).toEqual([1, 0]);
   });
 
-  it("has a message available when any partition has", async () => {
+  it("reports a message available if any partition has one", async () => {
     const fixture = new ReaderFixture();
     for (const topic of ["p-partition-0", "p-partition-1"]) fixture.setLast(topic, -1);
     const reader = await fixture.read({ topic: "p" });
@@ -129,8 +129,7 @@ describe("a reader of several partitions or topics", () => {
     expect(await outcome(reader.hasMessageAvailable())).toBe("ALREADY_CLOSED");
   });
 
-  // B70
-  it("has one although another partition has no connection, and waits for that one otherwise", async () => {
+  it("waits for a disconnected partition only if no other has a message available", async () => {
     const fixture = new ReaderFixture();
     fixture.setLast("p-partition-1", 0);
     const reader = await fixture.read({ topic: "p" });
@@ -151,7 +150,7 @@ describe("a reader of several partitions or topics", () => {
     await reader.close();
   });
 
-  it("tells the last message of each partition", async () => {
+  it("returns the last message id of each partition", async () => {
     const fixture = new ReaderFixture();
     fixture.setLast("p-partition-0", 4);
     fixture.setLast("p-partition-1", -1);
@@ -163,7 +162,7 @@ describe("a reader of several partitions or topics", () => {
     expect(await outcome(reader.getLastMessageId())).toBe("NOT_SUPPORTED");
   });
 
-  it("reads a partition that was added later from its beginning", async () => {
+  it("reads a new partition from the start", async () => {
     const fixture = new ReaderFixture();
     const reader = await fixture.read({ topic: "p", startMessageId: "latest", autoUpdatePartitionsIntervalMs: 1000 });
     fixture.partitions.set(full("p"), 3);
@@ -189,7 +188,7 @@ describe("a reader of several partitions or topics", () => {
     expect(ends).toEqual([full("p-partition-0"), full("p-partition-1")]);
   });
 
-  it("needs a start, only one, and only one kind of topics", () => {
+  it("requires exactly one start option and either topic or topics", () => {
     const problems = (options: object): string[] => {
       try {
         resolveReaderOptions({ startMessageId: "earliest", ...options } as ReaderOptions, () => 0);

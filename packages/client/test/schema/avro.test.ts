@@ -3,7 +3,7 @@ import type { AvroDefinition } from "../../src/schema/avro/avro-definition.ts";
 import { avroInfo } from "../../src/schema/avro/avro-info.ts";
 import { Schema } from "../../src/schema/schema.ts";
 
-// As the Java client registers the class Cap.User { String name; int age; }, and writes { "Ann", 31 }.
+// The Java client's definition of Cap.User { String name; int age; } and its encoding of { "Ann", 31 }.
 const USER =
   '{"type":"record","name":"User","namespace":"Cap","fields":[{"name":"age","type":"int"},{"name":"name","type":["null","string"],"default":null}]}';
 const ANN = "3e0206416e6e";
@@ -30,7 +30,7 @@ const record = (name: string, ...fields: readonly (readonly [name: string, type:
   });
 
 describe("an Avro schema", () => {
-  it("writes, reads and declares as the Java client does", async () => {
+  it("encodes, decodes and registers like the Java client", async () => {
     const schema = await loaded<{ age: number; name: string | null }>(USER);
     expect(Buffer.from(schema.encode({ age: 31, name: "Ann" })).toString("hex")).toBe(ANN);
     expect({ ...schema.decode(Buffer.from(ANN, "hex")) }).toEqual({ age: 31, name: "Ann" });
@@ -42,12 +42,12 @@ describe("an Avro schema", () => {
     expect(Buffer.from(schema.info?.schemaData ?? []).toString()).toBe(USER);
   });
 
-  it("is refused when its definition is no JSON, or no Avro", async () => {
+  it("rejects a definition that is not valid JSON or Avro", async () => {
     expect(() => Schema.avro("{")).toThrow("definition must be an Avro schema");
     await expect(Schema.avro({ type: "recrod" }).load()).rejects.toThrow("recrod");
   });
 
-  it("keeps all 64 bits of a long, and refuses numbers for it", async () => {
+  it("preserves all 64 bits of a long and requires a bigint", async () => {
     const schema = await loaded<{ id: bigint; other: bigint | null }>(
       record("Ids", ["id", "long"], ["other", ["null", "long"], { default: null }]),
     );
@@ -60,7 +60,7 @@ describe("an Avro schema", () => {
     );
   });
 
-  it("has a form in JavaScript for each logical type, and loses nothing by it", async () => {
+  it("round-trips every logical type", async () => {
     const logical = (type: string, logicalType: string, more: object = {}): object => ({ type, logicalType, ...more });
     const schema = await loaded<object>(
       record(
@@ -93,21 +93,21 @@ describe("an Avro schema", () => {
     expect(() => schema.encode({ ...value, price: "1234.5" })).toThrow("price must be");
   });
 
-  it("says what to do when it is used before it is loaded", async () => {
+  it("explains how to load it when used too early", async () => {
     vi.resetModules();
     const { requireAvro } = await import("../../src/schema/avro/avro-library.ts");
     expect(() => requireAvro()).toThrow("await its load()");
   });
 });
 
-describe("what was written with another version of an Avro schema", () => {
-  it("gets default values for new fields and loses old ones", async () => {
+describe("Avro schema evolution", () => {
+  it("applies defaults for new fields and drops removed ones", async () => {
     const first = record("Order", ["id", "int"], ["note", "string"]);
     const second = record("Order", ["id", "long"], ["priority", "int", { default: 3 }]);
     expect({ ...((await evolve(first, { id: 7, note: "x" }, second)) as object) }).toEqual({ id: 7n, priority: 3 });
   });
 
-  it("is read whatever its records are called, wherever they stand", async () => {
+  it("ignores differing record names at any depth", async () => {
     const inner = (name: string): object => ({ type: "record", name, fields: [{ name: "x", type: "int" }] });
     const writer = record(
       "Cap$Outer",
@@ -119,7 +119,7 @@ describe("what was written with another version of an Avro schema", () => {
     expect(JSON.parse(JSON.stringify(await evolve(writer, value, reader)))).toEqual(value);
   });
 
-  it("is refused when a field has no value and no default", async () => {
+  it("rejects a new field without a default", async () => {
     await expect(evolve(record("A", ["x", "int"]), { x: 1 }, record("A", ["y", "int"]))).rejects.toThrow("y");
   });
 });

@@ -16,7 +16,7 @@ const USER = {
 } as const;
 
 describe("a JSON schema", () => {
-  it("writes text, and registers its Avro definition", () => {
+  it("round-trips JSON and registers its Avro definition", () => {
     const schema = Schema.json({ definition: USER });
     expect(text(schema.encode({ name: "Json", age: 7 }))).toBe('{"name":"Json","age":7}');
     expect(schema.decode(Buffer.from('{"name":"Json","age":7}'))).toEqual({ name: "Json", age: 7 });
@@ -24,14 +24,14 @@ describe("a JSON schema", () => {
     expect(registered(schema as Schema<never>)).toEqual(USER);
   });
 
-  it("registers nothing when it is told so, and is refused when it is told nothing", () => {
+  it("requires a definition, or false to skip registration", () => {
     expect(Schema.json<number[]>({ definition: false }).info).toBeUndefined();
     expect(() => Schema.json({})).toThrow(
-      "definition must be an Avro definition, or false to register none, got nothing",
+      "definition must be an Avro definition, or false to skip registration, got nothing",
     );
   });
 
-  it("keeps whole numbers beyond 2^53, and digits that are none", () => {
+  it("preserves integers above 2^53 without altering floats or strings", () => {
     const schema = Schema.json<unknown>({ definition: false });
     const value = {
       id: 9_007_199_254_740_993n,
@@ -48,7 +48,7 @@ describe("a JSON schema", () => {
   });
 
   it.each(["0.30000000000000004", "-2.2204460492503131e-16", "1e-10000000000000000"])(
-    "reads %s beside long numbers and texts of digits",
+    "parses %s next to large integers and digit strings",
     (fraction) => {
       const schema = Schema.json<unknown>({ definition: false });
       const json = `{"at":1700000000000000,"card":"4111111111111111","id":9007199254740993,"fraction":${fraction}}`;
@@ -57,16 +57,16 @@ describe("a JSON schema", () => {
     },
   );
 
-  it("refuses a damaged text at once, however many quotation marks are in it", () => {
+  it("rejects an unterminated string with many quotes in linear time", () => {
     const schema = Schema.json<unknown>({ definition: false });
-    // Looked at again from each of them, it would take hours.
+    // Rescanning from each quote would take hours.
     const json = `[9007199254740993,"${'\\"'.repeat(500_000)}`;
     expect(() => schema.decode(Buffer.from(json))).toThrow(SyntaxError);
   });
 
-  it("refuses what JSON has no form for", () => {
+  it("rejects unserialisable values and invalid JSON", () => {
     const schema = Schema.json<unknown>({ definition: false });
-    expect(() => schema.encode(() => 1)).toThrow("JSON has no form for function");
+    expect(() => schema.encode(() => 1)).toThrow("cannot serialise function as JSON");
     const circle: unknown[] = [];
     circle.push(circle);
     expect(() => schema.encode(circle)).toThrow("circular");
@@ -77,7 +77,7 @@ describe("a JSON schema", () => {
 describe("a JSON schema with a validator", () => {
   const Order = z.object({ id: z.int(), note: z.string().optional(), state: z.enum(["new", "paid"]).default("new") });
 
-  it("checks values on both ways and fills in what is missing", () => {
+  it("validates on encode and decode, and applies defaults", () => {
     const schema = Schema.json({ validator: Order });
     expect(text(schema.encode({ id: 1, state: "paid" }))).toBe('{"id":1,"state":"paid"}');
     expect(schema.decode(Buffer.from('{"id":1}'))).toEqual({ id: 1, state: "new" });
@@ -85,7 +85,7 @@ describe("a JSON schema with a validator", () => {
     expect(() => schema.decode(Buffer.from('{"id":"1"}'))).toThrow("id: ");
   });
 
-  it("registers what the validator says of itself, in Avro's words", () => {
+  it("derives the Avro definition from the validator", () => {
     const Address = z.object({ street: z.string(), zip: z.string().nullable() });
     const Person = z.object({
       name: z.string().min(1),
@@ -119,16 +119,18 @@ describe("a JSON schema with a validator", () => {
     });
   });
 
-  it("wants a definition where the validator has none, or one that Avro cannot tell", () => {
+  it("requires a definition if none can be derived", () => {
     const User = v.object({ name: v.string() });
-    expect(() => Schema.json({ validator: User })).toThrow("got a valibot validator that does not describe itself");
-    expect(() => Schema.json({ validator: z.object({ any: z.any() }) })).toThrow("allows at #/properties/any");
+    expect(() => Schema.json({ validator: User })).toThrow("got a valibot validator without JSON Schema support");
+    expect(() => Schema.json({ validator: z.object({ any: z.any() }) })).toThrow(
+      "cannot represent an untyped value at #/properties/any",
+    );
     const schema = Schema.json({ validator: User, definition: USER });
     expect(schema.decode(Buffer.from('{"name":"a","age":1}'))).toEqual({ name: "a" });
     expect(registered(schema as Schema<never>)).toEqual(USER);
   });
 
-  it("refuses validators that do not answer at once", () => {
+  it("rejects asynchronous validators", () => {
     const Later = z.object({ id: z.int() }).refine(async () => true);
     const schema = Schema.json({ validator: Later, definition: false });
     expect(() => schema.encode({ id: 1 })).toThrow("the zod validator is asynchronous");

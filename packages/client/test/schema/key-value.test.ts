@@ -22,7 +22,7 @@ const vector = (number: string): Vector => {
   return found;
 };
 
-it("puts both halves into the payload as the Java client does", () => {
+it("encodes INLINE pairs like the Java client", () => {
   const schema = Schema.keyValue(Schema.string, Schema.int32);
   const declared = vector("007").decoded.command.producer?.schema?.properties ?? [];
   expect(schema.info && schemaInfoToWire(schema.info).properties).toEqual(expect.arrayContaining([...declared]));
@@ -37,7 +37,7 @@ it("puts both halves into the payload as the Java client does", () => {
   expect("split" in schema).toBe(false);
 });
 
-it("makes the key that of the message as the Java client does", () => {
+it("encodes SEPARATED pairs like the Java client", () => {
   const schema = Schema.keyValue(Schema.string, Schema.int32, "SEPARATED");
   const { payload_hex = "", decoded } = vector("021");
   const parts = {
@@ -49,18 +49,18 @@ it("makes the key that of the message as the Java client does", () => {
   expect(schema.info?.properties["kv.encoding.type"]).toBe("SEPARATED");
 });
 
-it("declares bytes under the name that the Java client knows", () => {
+it("registers raw bytes under the Java client's name", () => {
   const { info } = Schema.keyValue(Schema.bytes, Schema.string);
   expect(info?.properties).toMatchObject({ "key.schema.type": "BYTES", "key.schema.name": "Bytes" });
 });
 
-it("reads each half by what it was written with, in the form that it was written in", async () => {
+it("decodes with the writer's schemas and encoding type", async () => {
   const record = (...fields: readonly object[]): { type: "record" } =>
     ({ type: "record", name: "A", fields: [{ name: "x", type: "int" }, ...fields] }) as { type: "record" };
   const first = Schema.keyValue(Schema.avro<object>(record()), Schema.string, "SEPARATED");
   const second = Schema.keyValue(Schema.avro<object>(record({ name: "y", type: "int", default: 2 })), Schema.string);
   await Promise.all([first.load?.(), second.load?.()]);
-  if (first.info === undefined) throw new Error("a pair is declared");
+  if (first.info === undefined) throw new Error("missing schema info");
   const decoder = await second.forWriter?.(first.info);
   const parts = first.split?.({ key: { x: 1 }, value: "v" }) ?? { key: null, value: null };
   expect({ ...decoder?.join?.(parts)?.key }).toEqual({ x: 1, y: 2 });

@@ -16,7 +16,7 @@ interface Vector {
 const file = new URL("../../../protocol/test/vectors/data/java-schema-primitives.json", import.meta.url);
 const vectors = JSON.parse(readFileSync(file, "utf8")) as readonly Vector[];
 
-/** What the Java client declared and then sent, by the name of the type on the wire. */
+/** Returns the Java client's recorded schema name and payload for a wire type. */
 function javaOf(type: string): { readonly name: string; readonly payload: string } {
   const at = vectors.findIndex(({ decoded: { command } }) => command.producer?.schema.type === type);
   const send = vectors.slice(at).find(({ decoded }) => decoded.command.type === "SEND");
@@ -44,11 +44,11 @@ const values: readonly [type: string, schema: Schema<never>, value: unknown][] =
   ["LocalDateTime", Schema.localDateTime as Schema<never>, "2024-02-29T13:14:15.000000016"],
 ];
 
-it.each(values)("writes, reads and declares %s as the Java client does", (type, schema, value) => {
+it.each(values)("encodes, decodes and registers %s like the Java client", (type, schema, value) => {
   const java = javaOf(type);
   const data = schema.encode(value as never);
   expect(Buffer.from(data).toString("hex")).toBe(java.payload);
-  // As a payload comes: a view into something larger.
+  // Real payloads are views into a larger buffer.
   const larger = Buffer.concat([Buffer.from("--"), data, Buffer.from("--")]);
   expect(schema.decode(larger.subarray(2, 2 + data.length))).toEqual(value);
   expect(schema.info).toMatchObject({ name: java.name, schemaData: new Uint8Array(), properties: {} });
@@ -73,7 +73,7 @@ const ends: readonly [name: string, schema: Schema<never>, values: readonly unkn
   ["bytes", Schema.bytes as Schema<never>, [Buffer.from("x"), Buffer.alloc(0)]],
 ];
 
-it.each(ends)("keeps the ends of %s", (_, schema, all) => {
+it.each(ends)("round-trips the boundary values of %s", (_, schema, all) => {
   for (const value of all) expect(schema.decode(schema.encode(value as never))).toEqual(value);
 });
 
@@ -94,19 +94,21 @@ const refused: readonly [name: string, schema: Schema<never>, values: readonly u
   ["bytes", Schema.bytes as Schema<never>, ["text"]],
 ];
 
-it.each(refused)("refuses what %s cannot hold", (_, schema, all) => {
-  for (const value of all) expect(() => schema.encode(value as never), String(value)).toThrow(/expected|beyond/);
+it.each(refused)("rejects invalid %s values", (_, schema, all) => {
+  for (const value of all) expect(() => schema.encode(value as never), String(value)).toThrow(/expected|out of range/);
 });
 
-it("refuses payloads of another size, and moments that a Date cannot hold", () => {
-  expect(() => Schema.int32.decode(Buffer.alloc(3))).toThrow("INT32 takes 4 bytes, got 3");
+it("rejects wrong payload sizes and out-of-range dates", () => {
+  expect(() => Schema.int32.decode(Buffer.alloc(3))).toThrow("INT32 requires 4 bytes, got 3");
   expect(() => Schema.boolean.decode(Buffer.alloc(0))).toThrow(RangeError);
-  expect(() => Schema.date.decode(Schema.int64.encode(8_640_000_000_000_001n))).toThrow("beyond what a Date can hold");
-  expect(() => Schema.localDate.decode(Schema.int64.encode(10n ** 12n))).toThrow("beyond JavaScript's calendar");
-  expect(() => Schema.localTime.decode(Schema.int64.encode(-1n))).toThrow("no time of day");
+  expect(() => Schema.date.decode(Schema.int64.encode(8_640_000_000_000_001n))).toThrow("is out of range for a Date");
+  expect(() => Schema.localDate.decode(Schema.int64.encode(10n ** 12n))).toThrow(
+    "epoch day 1000000000000 is out of range",
+  );
+  expect(() => Schema.localTime.decode(Schema.int64.encode(-1n))).toThrow("out of range for a time of day");
 });
 
-it("passes bytes through and declares nothing", () => {
+it("passes bytes through without registering a schema", () => {
   const bytes = Buffer.from("x");
   expect(Schema.bytes.encode(bytes)).toBe(bytes);
   expect(Schema.bytes.decode(bytes)).toBe(bytes);

@@ -19,14 +19,14 @@ const type = root.lookupType("shop.Order");
 const fileDescriptorSet = descriptors.FileDescriptorSet.encode(root.toDescriptor("proto3")).finish();
 const order = { id: "9007199254740993", lines: [{ itemName: "tea", code: Buffer.from([0, 255]) }], state: 1 };
 
-/** What the code that protobufjs and ts-proto generate has in common. */
+/** The shape shared by protobufjs and ts-proto generated code. */
 const Order = {
   encode: (message: object): protobuf.Writer => type.encode(type.fromObject(message)),
   decode: (data: Uint8Array): object => type.toObject(type.decode(data), { longs: String }),
 };
 
 describe("a Protobuf schema", () => {
-  it("takes generated code that ends with a writer, or gives bytes", () => {
+  it("accepts codecs that return a writer or bytes", () => {
     const definition = { type: "record", name: "Order", fields: [] };
     const byWriter = Schema.protobuf(Order, { definition });
     const byBytes = Schema.protobuf({ ...Order, encode: (message) => Order.encode(message).finish() }, { definition });
@@ -36,7 +36,7 @@ describe("a Protobuf schema", () => {
     expect(JSON.parse(Buffer.from(byWriter.info?.schemaData ?? []).toString())).toEqual(definition);
   });
 
-  it("declares its descriptors as the Java client does", () => {
+  it("registers its descriptors like the Java client", () => {
     const { info } = Schema.protobufNative(Order, { fileDescriptorSet, messageType: "shop.Order.Line" });
     expect(info).toMatchObject({ name: "", type: "PROTOBUF_NATIVE", properties: {} });
     expect(JSON.parse(Buffer.from(info?.schemaData ?? []).toString())).toEqual({
@@ -46,7 +46,7 @@ describe("a Protobuf schema", () => {
     });
   });
 
-  it("is refused without its message, or with other bytes", () => {
+  it("rejects an unknown message type or malformed descriptors", () => {
     const declare = (messageType: string, bytes: Uint8Array): unknown =>
       Schema.protobufNative(Order, { fileDescriptorSet: bytes, messageType });
     expect(() => declare("Order", fileDescriptorSet)).toThrow(
@@ -57,9 +57,9 @@ describe("a Protobuf schema", () => {
     }
   });
 
-  it("is read by its descriptors alone", async () => {
+  it("decodes from the descriptors alone", async () => {
     const schema = Schema.protobufNative(Order, { fileDescriptorSet, messageType: "shop.Order" });
-    if (schema.info === undefined) throw new Error("it is declared");
+    if (schema.info === undefined) throw new Error("missing schema info");
     const { decoder, fields } = await decoderOfInfo(schema.info);
     expect(fields).toEqual(["id", "lines", "state"]);
     expect(decoder.decode(schema.encode(order))).toEqual({

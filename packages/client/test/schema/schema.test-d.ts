@@ -57,9 +57,9 @@ const jsonUser = Schema.json({
 export const users: readonly ValueOf<typeof jsonUser>[] = [
   { id: 1 },
   { id: 1n, name: null },
-  // @ts-expect-error a text
+  // @ts-expect-error name must be a string
   { id: 1, name: 5 },
-  // @ts-expect-error not to be left out
+  // @ts-expect-error id is required
   { name: "a" },
 ];
 
@@ -68,7 +68,7 @@ same<ValueOf<typeof order>, { id: number; state: "new" | "paid" }>(true);
 same<ValueOf<ReturnType<typeof userOf>>, { name: string }>(true);
 const userOf = () => Schema.json({ validator: v.object({ name: v.string() }), definition: false });
 
-// @ts-expect-error what it gives, a number, it would not take again
+// @ts-expect-error the validator does not accept its own output
 Schema.json({ validator: z.string().transform((text) => text.length), definition: false });
 
 interface Named {
@@ -101,7 +101,7 @@ export async function typesGoFromSendToValue(): Promise<void> {
   const texts = await client.createProducer({ topic: "t", schema: Schema.string });
   await texts.send({ value: "text" });
   await texts.send({ value: 5n, schema: Schema.int64 });
-  // @ts-expect-error a number is no text
+  // @ts-expect-error the value must be a string
   await texts.send({ value: 5n });
   // @ts-expect-error the schema is for another type
   await texts.send({ value: "text", schema: Schema.int64 });

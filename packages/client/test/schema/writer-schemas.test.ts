@@ -10,7 +10,7 @@ const versionOf = (version: number): { metadata: { schemaVersion: Uint8Array } }
   metadata: { schemaVersion: schemaVersionToBytes(BigInt(version)) },
 });
 
-/** Values tell what they were read by. */
+/** Prefixes each value with the name of the schema that decoded it. */
 const schema: Schema<string> = {
   info: undefined,
   encode: (value) => Buffer.from(value),
@@ -19,7 +19,7 @@ const schema: Schema<string> = {
 };
 
 let broker: FakeConsumerBroker;
-/** Questions about versions, each with the way to answer it. */
+/** Schema lookups for the test to settle. */
 let asked: { version: number; answer: (found: TopicSchema | undefined) => void; fail: (error: Error) => void }[];
 
 beforeEach(() => {
@@ -34,7 +34,7 @@ const found = (name: string): TopicSchema => ({
   version: undefined,
 });
 
-it("holds messages until what they were written with is there, asking once for each version", async () => {
+it("holds messages until their writer schema loads, fetching each version once", async () => {
   const consumer = await broker.subscribe({ schema, receiverQueueSize: 4 });
   broker.connection.deliver(single(0, "a"), single(1, "b", versionOf(1)), batch(2, ["c", "d"], versionOf(1)));
   expect(values(await takeAll(consumer))).toEqual(["own a"]);
@@ -47,25 +47,25 @@ it("holds messages until what they were written with is there, asking once for e
   await reactions();
   expect(values(await takeAll(consumer))).toEqual(["second f"]);
   expect(asked.map(({ version }) => version)).toEqual([1, 2]);
-  // Nothing that was held has cost a permit.
+  // Held messages do not leak permits.
   expect(broker.connection.permits).toBe(4);
 });
 
-it("hands messages out whose schema is gone: only their value throws", async () => {
+it("delivers messages whose schema was deleted and throws on value access", async () => {
   const consumer = await broker.subscribe({ schema, receiverQueueSize: 2 });
   broker.connection.deliver(single(0, "a", versionOf(1)), single(1, "b", versionOf(1)));
   nth(asked, 0).answer(undefined);
   await reactions();
   const messages = await takeAll(consumer);
   expect(messages.map(({ data }) => data.toString())).toEqual(["a", "b"]);
-  expect(() => messages[0]?.value).toThrow("does not have version 1 of the topic's schema any more");
+  expect(() => messages[0]?.value).toThrow("no longer has version 1 of the topic's schema");
   expect(() => messages[0]?.value).toThrowError(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
   broker.connection.deliver(single(2, "c", versionOf(1)));
   expect(await takeAll(consumer)).toHaveLength(1);
   expect(asked).toHaveLength(1);
 });
 
-it("asks again while it may help, then lets the messages go and finds the schema behind them", async () => {
+it("retries until the timeout, then delivers and loads the schema in the background", async () => {
   const consumer = await broker.subscribe({ schema });
   broker.connection.deliver(single(0, "a", versionOf(1)));
   const error = new ServiceNotReadyError("not now");
@@ -86,7 +86,7 @@ it("asks again while it may help, then lets the messages go and finds the schema
   expect(first?.value).toBe("late a");
 });
 
-it("forgets versions with the connection, and drops what it held", async () => {
+it("drops cached versions and held messages on reconnect", async () => {
   const consumer = await broker.subscribe({ schema, receiverQueueSize: 3 });
   broker.connection.deliver(single(0, "a", versionOf(1)));
   broker.connection.close();
@@ -101,7 +101,7 @@ it("forgets versions with the connection, and drops what it held", async () => {
   expect(broker.connection.permits).toBe(3);
 });
 
-it("tells null, an empty payload and an empty text apart", async () => {
+it("distinguishes null from an empty payload", async () => {
   const consumer = await broker.subscribe({ schema });
   broker.connection.deliver(single(0, "", { metadata: { nullValue: true } }), single(1, ""));
   const [tombstone, empty] = await takeAll(consumer);

@@ -15,7 +15,7 @@ const OPTIONS: AutoClusterFailoverOptions = {
   checkIntervalMs: 1000,
 };
 
-/** A failover whose clusters are up or down as the test says. */
+/** A failover with simulated cluster outages. */
 class Fixture {
   readonly clock = new ManualClock();
   readonly down = new Set<string>();
@@ -36,13 +36,13 @@ function nameOf(serviceUrl: string): string {
   return serviceUrl.slice("pulsar://".length);
 }
 
-it("stays with the primary while it is there", async () => {
+it("stays on the primary while it is up", async () => {
   const { clock, failover, switches } = new Fixture();
   await clock.advance(100_000);
   expect([failover.current, switches]).toEqual([OPTIONS.primary, []]);
 });
 
-it("goes to the first secondary that is there when the primary has been away for the delay", async () => {
+it("switches to the first reachable secondary after the failover delay", async () => {
   const { clock, down, failover, switches } = new Fixture();
   down.add("primary").add("second");
   await clock.advance(5999);
@@ -52,7 +52,7 @@ it("goes to the first secondary that is there when the primary has been away for
   expect(failover.current).toBe(OPTIONS.secondary[1]);
 });
 
-it("goes with the first check that finds a change when there is no delay", async () => {
+it("switches on the first check when the delays are 0", async () => {
   const { clock, down, switches } = new Fixture({ failoverDelayMs: 0, switchBackDelayMs: 0 });
   down.add("primary");
   await clock.advance(1000);
@@ -62,7 +62,7 @@ it("goes with the first check that finds a change when there is no delay", async
   expect(switches).toEqual(["second", "primary"]);
 });
 
-it("forgets an outage that is shorter than the delay", async () => {
+it("ignores an outage shorter than the delay", async () => {
   const { clock, down, switches } = new Fixture();
   for (let round = 0; round < 5; round++) {
     down.add("primary");
@@ -73,7 +73,7 @@ it("forgets an outage that is shorter than the delay", async () => {
   expect(switches).toEqual([]);
 });
 
-it("goes back when the primary has been there for the delay without a break", async () => {
+it("switches back once the primary stays up for the whole delay", async () => {
   const { clock, down, switches } = new Fixture();
   down.add("primary");
   await clock.advance(6000);
@@ -88,7 +88,7 @@ it("goes back when the primary has been there for the delay without a break", as
   expect(switches).toEqual(["second", "primary"]);
 });
 
-it("goes on from a secondary that is lost too", async () => {
+it("fails over again when the secondary goes down", async () => {
   const { clock, down, switches } = new Fixture();
   down.add("primary");
   await clock.advance(6000);
@@ -97,7 +97,7 @@ it("goes on from a secondary that is lost too", async () => {
   expect(switches).toEqual(["second", "third"]);
 });
 
-it("waits for any of the clusters when all are away", async () => {
+it("waits for any cluster to recover when all are down", async () => {
   const { clock, down, switches } = new Fixture();
   for (const name of ["primary", "second", "third"]) down.add(name);
   await clock.advance(60_000);
@@ -107,7 +107,7 @@ it("waits for any of the clusters when all are away", async () => {
   expect(switches).toEqual(["third"]);
 });
 
-it("leaves nothing behind when it is closed", async () => {
+it("stops checking after close", async () => {
   const { clock, down, failover, switches } = new Fixture();
   down.add("primary");
   await clock.advance(5000);
@@ -122,7 +122,7 @@ it.each([
   [{ failoverDelayMs: -1 }, ["failoverDelayMs"]],
   [{ failoverDelayMs: undefined, switchBackDelayMs: undefined }, ["failoverDelayMs", "switchBackDelayMs"]],
   [{ checkIntervalMs: 1.5 }, ["checkIntervalMs"]],
-])("refuses %j", (given, names) => {
+])("rejects %j", (given, names) => {
   try {
     new AutoClusterFailover({ ...OPTIONS, ...(given as Partial<AutoClusterFailoverOptions>) });
     expect.unreachable();
@@ -131,7 +131,7 @@ it.each([
   }
 });
 
-it("probes by a socket: one host that accepts is enough", async () => {
+it("considers a service up if any host accepts a connection", async () => {
   const server = createServer();
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;

@@ -11,7 +11,7 @@ import { ManualClock } from "../util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
 
-/** A switch between clusters that say, each, that they serve the topic themselves. */
+/** Fake clusters that each claim to own the topic. */
 class Fixture {
   readonly broker = new FakeBroker();
   readonly closed: string[] = [];
@@ -50,7 +50,7 @@ class Fixture {
   }
 }
 
-it("looks a topic up in the cluster that it has moved to, over connections of its own", async () => {
+it("looks up a migrated topic in its new cluster over separate connections", async () => {
   const fixture = new Fixture();
   const green = { brokerServiceUrl: "pulsar://green:6650" };
   expect([await fixture.connect(), await fixture.connect(green)]).toEqual(["blue-broker:6650", "green-broker:6650"]);
@@ -58,13 +58,13 @@ it("looks a topic up in the cluster that it has moved to, over connections of it
   expect(fixture.broker.dialled).toEqual(["blue:6650", "blue-broker:6650", "green:6650", "green-broker:6650"]);
 });
 
-it("stays where it is when the address of the other cluster is of no use", async () => {
+it("ignores a migration URL of the wrong scheme and rejects an invalid one", async () => {
   const fixture = new Fixture();
   expect(await fixture.connect({ brokerServiceUrlTls: "pulsar+ssl://green:6651" })).toBe("blue-broker:6650");
   await expect(fixture.connect({ brokerServiceUrl: "nowhere" })).rejects.toMatchObject({ code: "LOOKUP" });
 });
 
-it("closes everything at a switch, and forgets where topics had moved from the cluster before", async () => {
+it("closes all connections and forgets earlier migrations on a switch", async () => {
   const fixture = new Fixture();
   const green = { brokerServiceUrl: "pulsar://green:6650" };
   await fixture.connect();
@@ -73,11 +73,11 @@ it("closes everything at a switch, and forgets where topics had moved from the c
   expect(fixture.closed).toHaveLength(4);
   expect(fixture.closed.every((line) => line.endsWith("NOT_CONNECTED"))).toBe(true);
   expect(await fixture.connect(green)).toBe("red-broker:6650");
-  // What the new cluster says counts again.
+  // Migrations reported by the new cluster are followed.
   expect(await fixture.connect({ ...green })).toBe("green-broker:6650");
 });
 
-it("gives no connection after its close", async () => {
+it("rejects connections after close", async () => {
   const fixture = new Fixture();
   await fixture.connect();
   fixture.clusters.close();

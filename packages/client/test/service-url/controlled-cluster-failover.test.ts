@@ -54,7 +54,7 @@ function start(options: Partial<ControlledClusterFailoverOptions> = {}): {
   return { services, warnings, next };
 }
 
-it("goes where the controller says, once for each change", async () => {
+it("switches once for each change in the controller's response", async () => {
   answer.body = JSON.stringify({ serviceUrl: "pulsar://blue" });
   const { services, next } = start({ urlProviderHeaders: { authorization: "Bearer x" } });
   await next(4);
@@ -65,7 +65,7 @@ it("goes where the controller says, once for each change", async () => {
   expect(headers[0]?.authorization).toBe("Bearer x");
 });
 
-it("takes a token as the Java client does", async () => {
+it("reads a token in the Java client's format", async () => {
   const authPluginClassName = "org.apache.pulsar.client.impl.auth.AuthenticationToken";
   answer.body = JSON.stringify({ serviceUrl: "pulsar://blue", authPluginClassName, authParamsString: "token:abc" });
   const { services, next } = start();
@@ -80,7 +80,7 @@ it("takes a token as the Java client does", async () => {
   expect(Buffer.from(data ?? []).toString()).toBe("abc");
 });
 
-it("reads another form of answer by a function", async () => {
+it("parses a custom response format with readAnswer", async () => {
   answer.body = JSON.stringify(["pulsar://blue"]);
   const { services, next } = start({ readAnswer: (list) => ({ serviceUrl: (list as string[])[0] ?? "" }) });
   await next(2);
@@ -94,7 +94,7 @@ it.each([
   [200, `{"serviceUrl":5}`],
   [200, `{"serviceUrl":"pulsar://a","authPluginClassName":"x.AuthenticationSasl","authParamsString":"?"}`],
   [500, `{"serviceUrl":"pulsar://blue"}`],
-])("stays where it is at the answer %i %s, and asks again", async (status, body) => {
+])("keeps its cluster and polls again after the response %i %s", async (status, body) => {
   answer = { status, body };
   const { services, warnings, next } = start();
   await next(3);
@@ -110,7 +110,7 @@ it.each([
   [{ urlProvider: "ftp://x" }, ["urlProvider"]],
   [{ defaultService: { serviceUrl: "x" } }, ["defaultService"]],
   [{ checkIntervalMs: 0, readAnswer: 1 }, ["checkIntervalMs", "readAnswer"]],
-])("refuses %j", (given, names) => {
+])("rejects %j", (given, names) => {
   const options = { defaultService: { serviceUrl: "pulsar://a" }, urlProvider: "http://a", ...given };
   try {
     new ControlledClusterFailover(options as unknown as ControlledClusterFailoverOptions);

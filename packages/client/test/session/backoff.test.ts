@@ -19,14 +19,14 @@ it("starts over after a reset", () => {
   expect(backoff.next()).toBe(7);
 });
 
-it("is cut to a limit and doubles from there", () => {
+it("caps a delay and doubles from the cap", () => {
   const backoff = new Backoff(DEFAULT_BACKOFF, () => 0);
   const delays = Array.from({ length: 8 }, () => backoff.next(2000));
   expect(delays).toEqual([100, 200, 400, 800, 1600, 2000, 2000, 2000]);
   expect([backoff.next(), backoff.next()]).toEqual([4000, 8000]);
 });
 
-it("waits as a policy says, within its bounds, and the initial delay for what is none", () => {
+it("caps a custom policy's delays and replaces invalid ones with initialMs", () => {
   const answers = [5, 0.5, Number.POSITIVE_INFINITY, Number.NaN, -1, "x" as unknown as number];
   const asked: number[] = [];
   const policy = (attempt: number): number => {

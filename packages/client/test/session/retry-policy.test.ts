@@ -37,16 +37,16 @@ it.each([
   ...FINAL.map((name) => ({ name, first: true, later: true })),
   ...FINAL_AT_FIRST.map((name) => ({ name, first: true, later: false })),
   ...RETRIED.map((name) => ({ name, first: false, later: false })),
-])("$name ends a first attempt: $first, a later one: $later", ({ name, first, later }) => {
+])("$name is final on the first attach: $first, on a reconnect: $later", ({ name, first, later }) => {
   const error = fromServerError(ServerError[name], "");
   expect([isFinal(error, true), isFinal(error, false)]).toEqual([first, later]);
 });
 
-it("takes a refused certificate for final at first, and for one that is being renewed later", () => {
+it("retries a TLS error only on a reconnect", () => {
   const error = new TlsError("the certificate has expired");
   expect([isFinal(error, true), isFinal(error, false)]).toEqual([true, false]);
 });
 
-it("takes what is no PulsarError for a defect", () => {
+it("treats errors other than PulsarError as final", () => {
   expect(isFinal(new TypeError("x"), false)).toBe(true);
 });

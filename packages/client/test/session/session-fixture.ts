@@ -8,7 +8,7 @@ import { Deferred } from "../../src/util/deferred.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 
-/** As much of a connection as a session looks at. */
+/** The part of a connection that a session uses. */
 export class StubConnection {
   isOpen = true;
   readonly name: string;
@@ -36,17 +36,17 @@ export interface AttachCall {
   readonly result: Deferred<void>;
 }
 
-/** A session whose every step is in the hands of a test. */
+/** A session whose connects and attaches are settled by the test. */
 export class SessionFixture implements Attachment, TopicConnector {
   readonly clock = new ManualClock();
   readonly connects: ConnectCall[] = [];
   readonly attaches: AttachCall[] = [];
   readonly detached: Connection[] = [];
-  /** Everything the attachment was told, in order. */
+  /** Attachment callbacks, in order. */
   readonly events: string[] = [];
   readonly states: SessionStateName[] = [];
   readonly session: Session;
-  /** What detach() waits for. */
+  /** The promise that detach() returns. */
   detaching: Promise<void> = Promise.resolve();
 
   constructor(options: { readonly operationTimeoutMs?: number; readonly maxReconnects?: number } = {}) {
@@ -73,7 +73,7 @@ export class SessionFixture implements Attachment, TopicConnector {
   attach(connection: Connection, attempt: AttachAttempt): Promise<void> {
     const call = { connection, attempt, result: new Deferred<void>() };
     this.attaches.push(call);
-    // As a request does: an aborted one rejects at once.
+    // Like a real request, reject immediately on abort.
     attempt.signal.addEventListener("abort", () => call.result.reject(attempt.signal.reason));
     return call.result.promise;
   }
@@ -99,7 +99,7 @@ export class SessionFixture implements Attachment, TopicConnector {
     this.states.push(state);
   }
 
-  /** Lets the newest connect() succeed. */
+  /** Resolves the latest connect(). */
   async giveConnection(name = "c"): Promise<StubConnection> {
     const connection = new StubConnection(name);
     last(this.connects).result.resolve(connection.asConnection);
@@ -107,7 +107,7 @@ export class SessionFixture implements Attachment, TopicConnector {
     return connection;
   }
 
-  /** Lets the newest connect() and attach() succeed. */
+  /** Resolves the latest connect() and attach(). */
   async becomeReady(name = "c"): Promise<StubConnection> {
     const connection = await this.giveConnection(name);
     last(this.attaches).result.resolve();
@@ -122,7 +122,7 @@ export class SessionFixture implements Attachment, TopicConnector {
     return this.becomeReady(name);
   }
 
-  /** Opens, gets ready and loses the connection: the session waits for its first reconnect. */
+  /** Leaves the session waiting for its first reconnect. */
   async openAndLose(): Promise<StubConnection> {
     const connection = await this.openReady();
     this.lose(connection);
@@ -135,7 +135,7 @@ export class SessionFixture implements Attachment, TopicConnector {
   }
 }
 
-/** The newest of a list that must have one. */
+/** Returns the last element or throws. */
 export function last<T>(list: readonly T[]): T {
   const value = list.at(-1);
   if (value === undefined) throw new Error("nothing was called yet");

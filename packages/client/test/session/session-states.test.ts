@@ -5,7 +5,7 @@ import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { last, SessionFixture, StubConnection } from "./session-fixture.ts";
 
-/** Brings a new session into a state; `current` is the connection that it has or had. */
+/** Each function drives a new session into a state and returns its current or last connection. */
 const states: Record<string, (fixture: SessionFixture) => Promise<StubConnection>> = {
   "connecting, looking for a connection": async (fixture) => {
     fixture.session.open().catch(() => {});
@@ -56,12 +56,12 @@ const events: Record<string, (fixture: SessionFixture, current: StubConnection) 
     session.closedByBroker(current.asConnection, undefined),
   "the broker closes it on an old connection": ({ session }) =>
     session.closedByBroker(new StubConnection("old").asConnection, undefined),
-  "its owner asks for a reconnect": ({ session }) => session.reconnect(new NotConnectedError("asked")),
-  "its owner lets it fail": ({ session }) => session.fail(new TopicTerminatedError("terminated")),
-  "its owner closes it": ({ session }) => void session.close(),
-  "it is opened once more": ({ session }) => void session.open().catch(() => {}),
-  "the newest attach succeeds, perhaps late": ({ attaches }) => attaches.at(-1)?.result.resolve(),
-  "the newest connect succeeds, perhaps late": ({ connects }) =>
+  "reconnect() is called": ({ session }) => session.reconnect(new NotConnectedError("asked")),
+  "fail() is called": ({ session }) => session.fail(new TopicTerminatedError("terminated")),
+  "close() is called": ({ session }) => void session.close(),
+  "open() is called again": ({ session }) => void session.open().catch(() => {}),
+  "the latest attach succeeds, possibly late": ({ attaches }) => attaches.at(-1)?.result.resolve(),
+  "the latest connect succeeds, possibly late": ({ connects }) =>
     last(connects).result.resolve(new StubConnection("new").asConnection),
 };
 
@@ -95,7 +95,7 @@ describe.each(Object.entries(states))("%s", (stateName, enter) => {
     await reactions();
     expect(fixture.session.state).toBe(expected ?? before);
     if (expected === undefined) expect(fixture.attaches).toHaveLength(attachesBefore);
-    // Whatever happened, closing brings it to an end that holds no timer and starts nothing.
+    // From any state, close() must clear all timers and stop connecting.
     if (before === "closing") return;
     fixture.detaching = Promise.resolve();
     await fixture.session.close();

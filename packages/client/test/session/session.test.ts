@@ -15,7 +15,7 @@ import { reactions } from "../util/manual-clock.ts";
 import { last, SessionFixture } from "./session-fixture.ts";
 
 describe("opening", () => {
-  it("is ready once the attachment has attached, and tells it before open() resolves", async () => {
+  it("becomes ready after attaching and calls onReady before open() resolves", async () => {
     const fixture = new SessionFixture();
     const opened = fixture.session.open().then(() => fixture.events.push("opened"));
     await reactions();
@@ -27,7 +27,7 @@ describe("opening", () => {
     expect(fixture.events).toEqual(["ready", "opened"]);
   });
 
-  it("rejects at once with a final error", async () => {
+  it("rejects immediately on a non-retryable error", async () => {
     const fixture = new SessionFixture();
     const opened = fixture.session.open();
     opened.catch(() => {});
@@ -40,7 +40,7 @@ describe("opening", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("retries what may pass with delays that double from 100 ms", async () => {
+  it("retries transient errors with exponential backoff from 100 ms", async () => {
     const fixture = new SessionFixture();
     fixture.session.open().catch(() => {});
     await reactions();
@@ -69,7 +69,7 @@ describe("opening", () => {
     expect(last(fixture.connects).signal.aborted).toBe(true);
   });
 
-  it("times out when nothing answers at all", async () => {
+  it("times out without any response", async () => {
     const fixture = new SessionFixture({ operationTimeoutMs: 1000 });
     const opened = fixture.session.open();
     opened.catch(() => {});
@@ -77,7 +77,7 @@ describe("opening", () => {
     await expect(opened).rejects.toMatchObject({ code: "TIMEOUT" });
   });
 
-  it("tries near the end of the time allowed however long the delays have grown", async () => {
+  it("shortens the backoff to retry close to the deadline", async () => {
     const fixture = new SessionFixture({ operationTimeoutMs: 30_000 });
     const opened = fixture.session.open();
     opened.catch(() => {});
@@ -93,7 +93,7 @@ describe("opening", () => {
     expect(lastTryAt).toBeGreaterThan(29_000);
   });
 
-  it("lifts the deadline while the broker queues the producer", async () => {
+  it("cancels the timeout while the broker queues the producer", async () => {
     const fixture = new SessionFixture({ operationTimeoutMs: 1000 });
     const opened = fixture.session.open();
     await reactions();
@@ -106,7 +106,7 @@ describe("opening", () => {
     expect(fixture.session.state).toBe("ready");
   });
 
-  it("ends with the signal's reason when aborted, and undoes the attempt", async () => {
+  it("rejects with the signal's reason and detaches on abort", async () => {
     const fixture = new SessionFixture();
     const abort = new AbortController();
     const opened = fixture.session.open(abort.signal);
@@ -121,7 +121,7 @@ describe("opening", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("does not connect for a signal that is aborted already", async () => {
+  it("does not attach if the signal is already aborted", async () => {
     const fixture = new SessionFixture();
     const opened = fixture.session.open(AbortSignal.abort(new Error("before")));
     await expect(opened).rejects.toThrow("before");
@@ -130,7 +130,7 @@ describe("opening", () => {
     expect(fixture.session.state).toBe("closed");
   });
 
-  it("treats what is no PulsarError as final", async () => {
+  it("treats errors other than PulsarError as final", async () => {
     const fixture = new SessionFixture();
     const opened = fixture.session.open();
     opened.catch(() => {});
@@ -142,7 +142,7 @@ describe("opening", () => {
 });
 
 describe("reconnecting", () => {
-  it("attaches again after a loss, with the next epoch", async () => {
+  it("reattaches with the next epoch after a disconnect", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     expect(fixture.session.state).toBe("reconnecting");
@@ -158,7 +158,7 @@ describe("reconnecting", () => {
     expect(fixture.states).toEqual(["ready", "reconnecting", "ready"]);
   });
 
-  it("goes on for ever with errors that may pass", async () => {
+  it("retries transient errors indefinitely", async () => {
     const fixture = new SessionFixture({ operationTimeoutMs: 1000 });
     await fixture.openAndLose();
     for (let round = 0; round < 30; round++) {
@@ -170,8 +170,7 @@ describe("reconnecting", () => {
     expect(fixture.connects.length).toBeGreaterThan(30);
   });
 
-  // B15: the broker may still hold the session's own predecessor.
-  it("fails with the last error after as many attempts as it may make", async () => {
+  it("fails with the last error after maxReconnects attempts", async () => {
     const fixture = new SessionFixture({ maxReconnects: 3 });
     await fixture.openAndLose();
     for (let attempt = 1; attempt <= 3; attempt++) {
@@ -186,8 +185,7 @@ describe("reconnecting", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  // B10
-  it("is attached within 5 s after a broker that was away for 40 s", async () => {
+  it("reattaches within 5 s of the end of a 40 s outage", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     const { clock } = fixture;
@@ -202,11 +200,11 @@ describe("reconnecting", () => {
     await fixture.becomeReady();
     expect(fixture.session.state).toBe("ready");
     expect(clock.monotonicNow() - backAt).toBeLessThan(5000);
-    // 100 ms doubling to 2 s: not a storm either.
+    // Backoff from 100 ms to 2 s still avoids a reconnect storm.
     expect(fixture.connects.length).toBeLessThan(30);
   });
 
-  it("waits up to a minute for a broker that is there and refuses", async () => {
+  it("backs off for up to a minute when a reachable broker rejects the attach", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     for (let attempt = 0; attempt < 10; attempt++) {
@@ -222,7 +220,7 @@ describe("reconnecting", () => {
     expect(fixture.connects).toHaveLength(length + 1);
   });
 
-  it("retries Busy once it has been attached, which is final on the first attempt", async () => {
+  it("retries Busy errors, since the broker may still hold the previous registration", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -236,7 +234,7 @@ describe("reconnecting", () => {
     expect(fixture.session.state).toBe("ready");
   });
 
-  it("retries credentials that are refused at a reconnect", async () => {
+  it("retries rejected credentials", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -246,9 +244,9 @@ describe("reconnecting", () => {
     expect(fixture.session.state).toBe("ready");
   });
 
-  // B19, B34: nothing is gained by repeating these.
+  // Retrying cannot fix these errors.
   it.each([new TopicNotFoundError("deleted"), new TopicTerminatedError("terminated")])(
-    "fails for good when a reconnect meets $code",
+    "fails permanently on $code",
     async (error) => {
       const fixture = new SessionFixture();
       await fixture.openAndLose();
@@ -264,7 +262,6 @@ describe("reconnecting", () => {
     },
   );
 
-  // B14: a rejected re-attach is not taken for success.
   it("is not ready between rejected attempts", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
@@ -280,7 +277,7 @@ describe("reconnecting", () => {
     expect(fixture.session.state).toBe("ready");
   });
 
-  it("tells the broker to drop an attempt that timed out before it tries again", async () => {
+  it("detaches a timed-out attempt before retrying", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -291,7 +288,7 @@ describe("reconnecting", () => {
     expect(fixture.attaches).toHaveLength(2);
   });
 
-  it("follows a hint at once, and only once", async () => {
+  it("follows a hint immediately, and only once", async () => {
     const fixture = new SessionFixture();
     const first = await fixture.openReady();
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
@@ -305,7 +302,7 @@ describe("reconnecting", () => {
     expect(last(fixture.connects).hint).toBeUndefined();
   });
 
-  it("waits longer and longer for brokers that send it to one another without serving it", async () => {
+  it("backs off in a redirect loop without traffic", async () => {
     const fixture = new SessionFixture();
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
     let connection = await fixture.openReady();
@@ -329,7 +326,7 @@ describe("reconnecting", () => {
     expect(fixture.connects).toHaveLength(calls + 1);
   });
 
-  it("waits for brokers that send it to one another while it attaches", async () => {
+  it("backs off in a redirect loop while attaching", async () => {
     const fixture = new SessionFixture();
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
     void fixture.session.open();
@@ -349,8 +346,8 @@ describe("reconnecting", () => {
     await fixture.session.close();
   });
 
-  // B13: one unload is one reconnect; a broker that accepts and closes again does not see a storm.
-  it("lengthens the delays while the broker closes what it has just accepted", async () => {
+  // Avoids a reconnect storm while a topic is unloading.
+  it("backs off when the broker repeatedly accepts and closes", async () => {
     const fixture = new SessionFixture();
     let connection = await fixture.openReady();
     for (const delayMs of [100, 200, 400]) {
@@ -368,7 +365,7 @@ describe("reconnecting", () => {
     expect(fixture.connects).toHaveLength(calls + 1);
   });
 
-  it("starts its delays over when the broker has served it in between", async () => {
+  it("resets the backoff after successful traffic", async () => {
     const fixture = new SessionFixture();
     let connection = await fixture.openReady();
     for (let round = 0; round < 5; round++) {
@@ -380,7 +377,7 @@ describe("reconnecting", () => {
     }
   });
 
-  it("attaches anew without delay when that is part of an operation", async () => {
+  it("skips the backoff for an expected reconnect", async () => {
     const fixture = new SessionFixture();
     await fixture.openReady();
     fixture.session.reconnect(new NotConnectedError("seek"), true);
@@ -389,7 +386,7 @@ describe("reconnecting", () => {
     expect(fixture.session.state).toBe("ready");
   });
 
-  it("does not take a connection for good that closed while attaching", async () => {
+  it("does not become ready on a connection that closed while attaching", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -401,12 +398,12 @@ describe("reconnecting", () => {
     expect(fixture.events).toEqual(["ready", "disconnected NOT_CONNECTED"]);
   });
 
-  it("starts over when the broker closes what it has just accepted in the same breath", async () => {
+  it("retries when the success and the close arrive together", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
     const connection = await fixture.giveConnection();
-    // The success and the CLOSE stand in one chunk: the close is heard before the reaction to the success runs.
+    // Both arrive in one chunk, so the close is handled before the attach promise continues.
     last(fixture.attaches).result.resolve();
     fixture.session.closedByBroker(connection.asConnection, undefined);
     await reactions();
@@ -419,7 +416,7 @@ describe("reconnecting", () => {
 });
 
 describe("closing", () => {
-  it("detaches and resolves when the broker has answered", async () => {
+  it("detaches and waits for the broker's response", async () => {
     const fixture = new SessionFixture();
     const connection = await fixture.openReady();
     const answer = new Deferred<void>();
@@ -437,7 +434,7 @@ describe("closing", () => {
     expect(fixture.session.state).toBe("closed");
   });
 
-  it("resolves although the broker cannot be told", async () => {
+  it("resolves even if detaching fails", async () => {
     const fixture = new SessionFixture();
     await fixture.openReady();
     fixture.detaching = Promise.reject(new TimeoutError("no answer"));
@@ -445,7 +442,7 @@ describe("closing", () => {
     expect(fixture.session.state).toBe("closed");
   });
 
-  it("uses the way to detach that it is given", async () => {
+  it("uses a custom detach function", async () => {
     const fixture = new SessionFixture();
     const connection = await fixture.openReady();
     const seen: unknown[] = [];
@@ -454,8 +451,7 @@ describe("closing", () => {
     expect(fixture.detached).toEqual([]);
   });
 
-  // B07
-  it("leaves nothing behind when it happens during back-off", async () => {
+  it("cancels the timer during backoff", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.session.close();
@@ -464,8 +460,7 @@ describe("closing", () => {
     expect(fixture.connects).toHaveLength(1);
   });
 
-  // B07
-  it("leaves nothing behind when it happens between lookup and attach", async () => {
+  it("does not attach when closed during the lookup", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -476,8 +471,7 @@ describe("closing", () => {
     expect(fixture.session.state).toBe("closed");
   });
 
-  // B07
-  it("undoes an attach that the broker may have carried out, before it resolves", async () => {
+  it("detaches an in-flight attach before resolving", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
@@ -486,7 +480,7 @@ describe("closing", () => {
     expect(fixture.detached).toEqual([connection.asConnection]);
   });
 
-  it("rejects an open() that is under way", async () => {
+  it("rejects a pending open()", async () => {
     const fixture = new SessionFixture();
     const opened = fixture.session.open();
     opened.catch(() => {});
@@ -495,7 +489,7 @@ describe("closing", () => {
     await expect(opened).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   });
 
-  it("gives every caller the same end", async () => {
+  it("detaches once for repeated calls", async () => {
     const fixture = new SessionFixture();
     await fixture.openReady();
     await Promise.all([fixture.session.close(), fixture.session.close()]);
@@ -505,7 +499,7 @@ describe("closing", () => {
 });
 
 describe("waiting for a connection", () => {
-  it("gives the connection at once when ready, else when there is one", async () => {
+  it("resolves immediately when ready, otherwise after reconnecting", async () => {
     const fixture = new SessionFixture();
     const first = await fixture.openReady();
     expect(await fixture.session.whenReady()).toBe(first.asConnection);
@@ -516,7 +510,7 @@ describe("waiting for a connection", () => {
     expect(await waiting).toBe(second.asConnection);
   });
 
-  it("ends with the session, the signal or the time allowed", async () => {
+  it("rejects on timeout, abort or close", async () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     const timed = fixture.session.whenReady({ timeoutMs: 50 });

@@ -4,7 +4,7 @@ import { FakeConsumerBroker, takeAll } from "../consumer/consumer-fixture.ts";
 import { batch, single } from "../consumer/entries.ts";
 import { full, TopicsFixture } from "../consumer/multi-topics/topics-fixture.ts";
 
-it("counts what the application takes, and the acknowledgements of it", async () => {
+it("counts received messages and acknowledgements", async () => {
   const broker = new FakeConsumerBroker();
   const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 100 });
   broker.connection.deliver(single(0, "a"), batch(1, ["bb", "ccc"]), single(2, "not taken"));
@@ -25,12 +25,12 @@ it("counts what the application takes, and the acknowledgements of it", async ()
   expect(consumer.statistics()).toMatchObject({ numMsgsReceived: 1, totalMsgsReceived: 4, totalAcksSent: 2 });
 });
 
-it("counts acknowledgements with receipts when the broker has answered, and apart when it refused", async () => {
+it("counts confirmed and rejected acknowledgements separately", async () => {
   const broker = new FakeConsumerBroker();
   const consumer = await broker.subscribe({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 0 });
   broker.connection.deliver(single(0, "a"), single(1, "b"));
   const [first, second] = await takeAll(consumer);
-  if (first === undefined || second === undefined) throw new Error("two messages were delivered");
+  if (first === undefined || second === undefined) throw new Error("expected two messages");
   await consumer.acknowledge(first);
   expect(consumer.statistics()).toMatchObject({ numAcksSent: 1, numAcksFailed: 0 });
   broker.connection.answers.set("ACK", () => Promise.reject(new NotAllowedError("refused")));
@@ -38,7 +38,7 @@ it("counts acknowledgements with receipts when the broker has answered, and apar
   expect(consumer.statistics()).toMatchObject({ numAcksSent: 1, numAcksFailed: 1, totalAcksFailed: 1 });
 });
 
-it("adds up what the partitions have done, with what only the whole knows", async () => {
+it("sums the partitions' statistics and the parent's own", async () => {
   const fixture = new TopicsFixture();
   fixture.partitions.set(full("t"), 2);
   const consumer = await fixture.subscribe({ topic: "t" });

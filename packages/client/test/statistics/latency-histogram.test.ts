@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { LatencyHistogram } from "../../src/statistics/latency-histogram.ts";
 
-/** A value with its position, for percentiles by sorting. */
+/** Returns the exact percentile of sorted samples. */
 function exact(sorted: readonly number[], part: number): number {
   return sorted[Math.ceil(sorted.length * part) - 1] ?? 0;
 }
 
-it("has nothing to tell before the first latency", () => {
+it("reports zeros before the first sample", () => {
   expect(new LatencyHistogram().percentiles()).toEqual({ p50: 0, p75: 0, p95: 0, p99: 0, p999: 0, max: 0 });
 });
 
@@ -32,13 +32,13 @@ it("is at most 7 % above the true percentiles, from a fraction of a millisecond 
   }
 });
 
-it("takes what is no latency a clock can show", () => {
+it("accepts zero, negative and huge latencies", () => {
   const histogram = new LatencyHistogram();
   for (const ms of [0, -1, 1e12]) histogram.record(ms, 1);
   expect(histogram.percentiles()).toMatchObject({ p50: 1 / 1024, max: 1e12 });
 });
 
-it("counts a batch as its messages, adds up and begins anew", () => {
+it("supports weighted samples, merging and resetting", () => {
   const [first, second] = [new LatencyHistogram(), new LatencyHistogram()];
   first.record(1, 99);
   second.record(100, 1);

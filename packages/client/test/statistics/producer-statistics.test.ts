@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { FakeBroker } from "../producer/producer-fixture.ts";
 
-it("counts messages, bytes, receipts and how long they took", async () => {
+it("records messages, bytes, receipts and latency", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingMaxPublishDelayMs: 10 });
   const sends = ["a", "bb", "ccc"].map((value) => producer.send({ value }));
@@ -28,7 +28,7 @@ it("counts messages, bytes, receipts and how long they took", async () => {
   expect(statistics.partitions.size).toBe(0);
 });
 
-it("counts what failed", async () => {
+it("counts failed sends", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ sendTimeoutMs: 50, batchingEnabled: false });
   const outcome = producer.send({ value: "a" }).catch((error: unknown) => error);

@@ -13,7 +13,7 @@ export function keyed(entry: number, key: string | undefined, value: string | nu
   return single(entry, value ?? "", { metadata: value === null ? { ...metadata, nullValue: true } : metadata });
 }
 
-/** A topic of which table views are made, on a clock that the test moves. */
+/** A fake topic for table views, on a manual clock. */
 export class TableFixture {
   readonly broker = new FakeConsumerBroker();
   readonly logged: string[] = [];
@@ -28,7 +28,7 @@ export class TableFixture {
     };
   }
 
-  /** Begins to make a view; resolves by itself where no time has to pass. */
+  /** Starts creating a view without advancing the clock. */
   create<T = string>(options: Partial<TableViewOptions<T>> = {}, signal?: AbortSignal): Promise<ReaderTableView<T>> {
     const resolved = resolveTableViewOptions({ topic: TOPIC, schema: Schema.string, ...options } as never, () => 0);
     const log = (message: string): void => void this.logged.push(message);
@@ -48,7 +48,7 @@ export class TableFixture {
     return await view;
   }
 
-  /** Hands entries to the view and lets it take them in. */
+  /** Delivers entries and waits for the view to apply them. */
   async deliver(...entries: readonly Entry[]): Promise<void> {
     await reactions();
     if (entries.length > 0) this.broker.connection.deliver(...entries);

@@ -7,7 +7,7 @@ import { batch, damaged, single } from "../consumer/entries.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { keyed, TableFixture } from "./table-view-fixture.ts";
 
-/** Text that begins with `!` does not fit. */
+/** Fails to decode strings that start with `!`. */
 const picky: Schema<string> = {
   ...Schema.string,
   decode: (data) => {
@@ -16,8 +16,8 @@ const picky: Schema<string> = {
   },
 };
 
-describe("what a table view has", () => {
-  it("is there at once for an empty topic, read from the beginning, compacted", async () => {
+describe("a table view", () => {
+  it("reads compacted from the earliest message and opens immediately on an empty topic", async () => {
     const fixture = new TableFixture();
     const view = await fixture.create();
     expect([...view]).toEqual([]);
@@ -28,7 +28,7 @@ describe("what a table view has", () => {
     });
   });
 
-  it("is the last value of each key, without those that were removed", async () => {
+  it("holds the latest value of each key and drops removed keys", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([
       keyed(0, "a", "a-1"),
@@ -61,7 +61,7 @@ describe("what a table view has", () => {
     expect(seen[0]).toEqual(["a-2", "a", true]);
   });
 
-  it("is complete as soon as the last message of the beginning is in, whatever comes behind it", async () => {
+  it("opens once the initial backlog is read, even if more messages follow", async () => {
     const fixture = new TableFixture();
     fixture.lastEntry = 1;
     const creating = fixture.create();
@@ -72,7 +72,7 @@ describe("what a table view has", () => {
     expect((await creating).get("a")).toBe("3");
   });
 
-  it("is complete when the broker has no more, though the last message is not handed out", async () => {
+  it("opens even if the last message is corrupt", async () => {
     const fixture = new TableFixture();
     const heard: UnreadableTableMessage[] = [];
     const view = await fixture.open([keyed(0, "a", "1"), damaged(keyed(1, "a", "2"))], {
@@ -82,7 +82,7 @@ describe("what a table view has", () => {
     expect(heard).toMatchObject([{ key: undefined, error: { code: "CHECKSUM" } }]);
   });
 
-  it("is complete though the last message is encrypted and there is no key to read it", async () => {
+  it("opens even if the last message cannot be decrypted", async () => {
     const fixture = new TableFixture();
     const heard: UnreadableTableMessage[] = [];
     const encryptionKeys = [{ key: "k", value: Buffer.alloc(8) }];
@@ -92,7 +92,7 @@ describe("what a table view has", () => {
     expect(heard).toMatchObject([{ error: { code: "CRYPTO" } }]);
   });
 
-  it("keeps the value of a key whose next one cannot be read, and says so from the first message on", async () => {
+  it("keeps the old value and reports an unreadable message, even during the initial read", async () => {
     const fixture = new TableFixture();
     const heard: UnreadableTableMessage[] = [];
     const entries = [keyed(0, "a", "1"), keyed(1, "a", "!"), keyed(2, "b", "2")];
@@ -117,7 +117,7 @@ describe("what a table view has", () => {
     expect(fixture.logged).toHaveLength(2);
   });
 
-  it("holds bytes of its own, not those of the batch they came in", async () => {
+  it("copies byte values out of their batch", async () => {
     const fixture = new TableFixture();
     fixture.lastEntry = 0;
     const creating = fixture.create<Uint8Array>({ schema: Schema.bytes });
@@ -128,8 +128,8 @@ describe("what a table view has", () => {
   });
 });
 
-describe("what a table view tells", () => {
-  it("is each change to who listens, first what is there if asked to", async () => {
+describe("change notifications", () => {
+  it("reach every listener, after the existing entries for forEachAndListen", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([keyed(0, "a", "1"), keyed(1, "b", "2")]);
     const changes: TableChange<string>[] = [];
@@ -153,7 +153,7 @@ describe("what a table view tells", () => {
     expect([changes.length, all.length]).toEqual([3, 6]);
   });
 
-  it("is the newest value of each key to who iterates slowly, and nothing of one that came and went", async () => {
+  it("collapse to the latest value for a slow iterator and omit short-lived keys", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([keyed(0, "a", "1"), keyed(1, "b", "1")]);
     const changes = view.changes();
@@ -170,7 +170,7 @@ describe("what a table view tells", () => {
     expect(await outcome(changes.next())).toBe("pending");
   });
 
-  it("ends with the view, with the signal and with the loop, and by the error that the reader failed with", async () => {
+  it("end on close, abort or return, and throw if the reader fails", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([]);
     const abort = new AbortController();
@@ -202,7 +202,7 @@ describe("what a table view tells", () => {
 });
 
 describe("refresh", () => {
-  it("resolves when all is in that was published before", async () => {
+  it("resolves once all earlier messages are applied", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([keyed(0, "a", "1")]);
     await view.refresh();
@@ -215,7 +215,7 @@ describe("refresh", () => {
     expect(view.get("a")).toBe("3");
   });
 
-  it("gives up when nothing comes, when it is aborted and when the view is closed", async () => {
+  it("stops waiting on timeout, abort or close", async () => {
     const fixture = new TableFixture();
     const view = await fixture.open([keyed(0, "a", "1")]);
     fixture.lastEntry = 1;
@@ -236,8 +236,8 @@ describe("refresh", () => {
   });
 });
 
-describe("making a table view", () => {
-  it("that is aborted while it reads leaves nothing behind", async () => {
+describe("createTableView", () => {
+  it("cleans up when aborted during the initial read", async () => {
     const fixture = new TableFixture();
     fixture.lastEntry = 5;
     const abort = new AbortController();
@@ -249,7 +249,7 @@ describe("making a table view", () => {
     expect(fixture.broker.clock.pendingTimers).toBe(0);
   });
 
-  it("lists every option that cannot be used", async () => {
+  it("lists every invalid option", async () => {
     const options = {
       receiverQueueSize: 0,
       readCompacted: false,

@@ -13,7 +13,7 @@ afterEach(async () => {
   for (const peer of peers.splice(0)) await peer.close();
 });
 
-/** What a connection to a broker ends with, by way of a proxy whose certificate has that name. */
+/** Connects through a proxy that presents the given certificate, and returns the error. */
 async function endBehindProxy(certificate: string, tls: TlsOptions, connectionTimeoutMs = 10_000): Promise<unknown> {
   const proxy = await TlsPeer.listen(certificate);
   peers.push(proxy);
@@ -33,18 +33,17 @@ async function endBehindProxy(certificate: string, tls: TlsOptions, connectionTi
   return await connection.open().catch((reason: unknown) => reason);
 }
 
-// B74
-it("is that of the proxy where there is one, and not of the broker behind it", async () => {
+it("verifies the proxy's host name instead of the broker's", async () => {
   expect(await endBehindProxy("elsewhere", { ca: CA })).toMatchObject({ code: "TLS" });
-  // Trusted, and heard: it greets, which no broker does.
+  // TLS succeeds, and the peer's greeting then causes a protocol error.
   expect(await endBehindProxy("localhost", { ca: CA })).toMatchObject({ code: "CONNECT" });
 });
 
-it("is not waited for longer than a connection may take when the certificates do not come", async () => {
+it("applies the connection timeout to loading certificates", async () => {
   expect(await endBehindProxy("localhost", { ca: () => new Promise(() => {}) }, 50)).toMatchObject({
     code: "TIMEOUT",
     message: expect.stringMatching(
-      /^no certificates for elsewhere\.example:6651 by way of localhost:\d+ within 50 ms$/,
+      /^timed out after 50 ms waiting for certificates for elsewhere\.example:6651 via localhost:\d+$/,
     ),
   });
 });

@@ -35,7 +35,7 @@ async function listen(options: ServerOptions = {}): Promise<number> {
   return peer.port;
 }
 
-/** Connects and gives the greeting. */
+/** Connects and returns the greeting. */
 async function greet(port: number, tls: TlsContext): Promise<string> {
   const socket = connect({ host: "localhost", port, ...(await tls.connectionOptions("localhost", never)) });
   try {
@@ -49,20 +49,19 @@ async function greet(port: number, tls: TlsContext): Promise<string> {
 }
 
 describe("certificates", () => {
-  // B78
   it.each<[string, TlsOptions["ca"]]>([
     ["text", CA],
     ["bytes", Buffer.from(CA)],
     ["the path of a file", fileURLToPath(pemFile("ca.pem"))],
     ["a file: URL", pemFile("ca.pem")],
     ["a function", () => CA],
-    ["an async function that gives a path", async () => fileURLToPath(pemFile("ca.pem"))],
+    ["an async function that returns a path", async () => fileURLToPath(pemFile("ca.pem"))],
     ["an array", [pem("client.pem"), () => Buffer.from(CA)]],
-  ])("may be given as %s", async (_form, ca) => {
+  ])("can be passed as %s", async (_form, ca) => {
     expect(await greet(await listen(), new TlsContext(Object.freeze({ ca })))).toBe("hello stranger");
   });
 
-  it("may have a key with a passphrase", async () => {
+  it("can use a key with a passphrase", async () => {
     const key = createPrivateKey(pem("client.key")).export({
       type: "pkcs8",
       format: "pem",
@@ -77,7 +76,7 @@ describe("certificates", () => {
     });
   });
 
-  it("that were replaced are used by the next connection", async () => {
+  it("are reloaded for the next connection", async () => {
     const [cert, key] = [join(folder, "tls.pem"), join(folder, "tls.key")];
     const install = async (name: string): Promise<void> => {
       await copyFile(pemFile(`${name}.pem`), cert);
@@ -91,17 +90,17 @@ describe("certificates", () => {
     expect(await greet(port, tls)).toBe("hello renewed");
   });
 
-  it("that do not belong together yet are passed over, with a warning", async () => {
+  it("fall back to the previous pair on a key mismatch, with a warning", async () => {
     let name = "client";
     const port = await listen();
     const tls = new TlsContext({ ca: CA, cert: () => pem(`${name}.pem`), key: () => pem("client.key") }, { logger });
     expect(await greet(port, tls)).toBe("hello client");
     name = "renewed";
     expect(await greet(port, tls)).toBe("hello client");
-    expect(warnings).toEqual([expect.stringMatching(/^the new certificates for TLS are of no use/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^failed to reload TLS certificates/)]);
   });
 
-  it("of the credentials go before those of the options", async () => {
+  it("from the Authentication override the TLS options", async () => {
     const identity = { cert: pem("client.pem"), key: pem("client.key") };
     const options = { ca: CA, cert: pem("renewed.pem"), key: pem("renewed.key") };
     const tls = new TlsContext(options, { getIdentity: async () => identity });
@@ -111,21 +110,25 @@ describe("certificates", () => {
   const key = pem("client.key");
   const keyWithoutFirstLine = key.split("\n").slice(1, 4).join("");
   it.each<[string, TlsOptions, RegExp]>([
-    ["a file that is not there", { ca: "/no/such/ca.pem" }, /ca: \/no\/such\/ca\.pem cannot be read: ENOENT/],
-    ["bytes that are no PEM", { ca: Buffer.from("hunter2") }, /ca: what was given is not in PEM form/],
+    ["a missing file", { ca: "/no/such/ca.pem" }, /ca: \/no\/such\/ca\.pem cannot be read: ENOENT/],
+    ["non-PEM bytes", { ca: Buffer.from("hunter2") }, /ca: the value is not in PEM format/],
     ["a key without its first line", { cert: CA, key: keyWithoutFirstLine }, /key: the file cannot be read/],
     ["a function that rejects", { ca: () => Promise.reject(new Error("the vault is shut")) }, /ca: the vault is shut/],
-    ["a function that gives rubbish", { ca: (() => 5) as unknown as () => string }, /ca: the function gave neither/],
-    ["a key of another certificate", { cert: pem("renewed.pem"), key }, /key values mismatch/],
-  ])("such as %s are told of, without their content", async (_what, options, message) => {
+    [
+      "a function that returns the wrong type",
+      { ca: (() => 5) as unknown as () => string },
+      /ca: the function must return/,
+    ],
+    ["a mismatched key", { cert: pem("renewed.pem"), key }, /key values mismatch/],
+  ])("fail without leaking their content for %s", async (_what, options, message) => {
     const error = await new TlsContext(options)
       .connectionOptions("localhost", never)
       .catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "AUTHENTICATION", message });
+    expect(error).toMatchObject({ code: "AUTHENTICATION", message: expect.stringMatching(message) });
     expect(inspect(error, { depth: Number.POSITIVE_INFINITY })).not.toMatch(/hunter2|BEGIN|MIGH|[A-Za-z0-9+/]{60}/);
   });
 
-  it("that never come are given up with the connection attempt", async () => {
+  it("stop loading when the connection attempt is aborted", async () => {
     const abort = new AbortController();
     const waiting = new TlsContext({ ca: () => new Promise(() => {}) }).connectionOptions("localhost", abort.signal);
     abort.abort(new Error("time is up"));
@@ -133,20 +136,20 @@ describe("certificates", () => {
   });
 });
 
-describe("what is agreed on", () => {
-  it("is at least TLS 1.2", async () => {
+describe("TLS negotiation", () => {
+  it("requires TLS 1.2 by default", async () => {
     const port = await listen({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" });
     await expect(greet(port, new TlsContext({ ca: CA }))).rejects.toThrow();
   });
 
-  it("is within the versions that the options name", async () => {
+  it("respects minVersion and maxVersion", async () => {
     const old = await listen({ maxVersion: "TLSv1.2" });
     await expect(greet(old, new TlsContext({ ca: CA, minVersion: "TLSv1.3" }))).rejects.toThrow();
     const modern = await listen({ minVersion: "TLSv1.3" });
     await expect(greet(modern, new TlsContext({ ca: CA, maxVersion: "TLSv1.2" }))).rejects.toThrow();
   });
 
-  it("is one of the ciphers that the options name", async () => {
+  it("respects the cipher list", async () => {
     const port = await listen({ maxVersion: "TLSv1.2", ciphers: "ECDHE-ECDSA-AES256-GCM-SHA384" });
     const with128 = new TlsContext({ ca: CA, ciphers: "ECDHE-ECDSA-AES128-GCM-SHA256" });
     await expect(greet(port, with128)).rejects.toThrow();
@@ -155,7 +158,7 @@ describe("what is agreed on", () => {
   });
 });
 
-it("warns of what makes it insecure", () => {
+it("warns about insecure options", () => {
   warnOfRisks({ ca: CA }, logger);
   expect(warnings).toEqual([]);
   warnOfRisks({ allowInsecureConnection: true }, logger);

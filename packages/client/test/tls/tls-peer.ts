@@ -2,17 +2,16 @@ import { readFileSync } from "node:fs";
 import type { AddressInfo, Socket } from "node:net";
 import { createServer, type Server, type TLSSocket, type TlsOptions } from "node:tls";
 
-/** One of the certificates and keys for tests, as text. */
+/** Reads a test certificate or key. */
 export const pem = (name: string): string =>
   readFileSync(new URL(`../connection/certificates/${name}`, import.meta.url), "utf8");
 
-/** Where one of them is. */
 export const pemFile = (name: string): URL => new URL(`../connection/certificates/${name}`, import.meta.url);
 
-/** The authority that signed all of them. */
+/** The CA that signed all test certificates. */
 export const CA: string = pem("ca.pem");
 
-/** A TLS server that greets whoever gets through by the name in its certificate. */
+/** A TLS server that greets each client by its certificate's common name. */
 export class TlsPeer {
   readonly port: number;
   readonly #server: Server;
@@ -24,7 +23,7 @@ export class TlsPeer {
     this.port = (server.address() as AddressInfo).port;
   }
 
-  /** @param name certificate of the server: `localhost`, `elsewhere`, ... */
+  /** @param name the server certificate, e.g. `localhost` or `elsewhere` */
   static async listen(name: string, options: TlsOptions = {}): Promise<TlsPeer> {
     const sockets = new Set<Socket>();
     const server = createServer({ cert: pem(`${name}.pem`), key: pem(`${name}.key`), ...options }, (socket) => {

@@ -18,7 +18,7 @@ beforeEach(() => {
   transaction = openTransaction(clock, coordinators, (one) => ended.push(one));
 });
 
-/** Notes what a participant hears. */
+/** Adds a participant and records its callbacks. */
 function listen(): string[] {
   const heard: string[] = [];
   transaction.join({}, () => ({
@@ -30,7 +30,7 @@ function listen(): string[] {
 }
 
 describe("commit", () => {
-  it("asks the coordinator when everything under way has its outcome", async () => {
+  it("waits for pending operations before contacting the coordinator", async () => {
     const heard = listen();
     const sent = new Deferred<void>();
     transaction.track(sent.promise);
@@ -43,7 +43,7 @@ describe("commit", () => {
     expect([heard, clock.pendingTimers]).toEqual([["flush"], 0]);
   });
 
-  it("aborts instead, and says why, when something has failed", async () => {
+  it("aborts and reports the cause if an operation failed", async () => {
     const heard = listen();
     const cause = new NotConnectedError("gone");
     transaction.track(Promise.reject(cause));
@@ -51,7 +51,7 @@ describe("commit", () => {
     expect([coordinators.calls, transaction.state, heard.at(-1)]).toEqual([["ABORT"], "ABORTED", "aborted"]);
   });
 
-  it("may be asked for again after a failure that says nothing", async () => {
+  it("can be retried after a transient failure", async () => {
     coordinators.answersItself = false;
     const first = transaction.commit();
     await reactions();
@@ -64,7 +64,7 @@ describe("commit", () => {
     expect([coordinators.calls, transaction.state]).toEqual([["COMMIT", "COMMIT"], "COMMITTED"]);
   });
 
-  it("has succeeded when the coordinator has forgotten the transaction since a request without an answer", async () => {
+  it("succeeds on TransactionNotFound after an unanswered commit request", async () => {
     coordinators.answersItself = false;
     coordinators.isUncertain = true;
     await clock.advance(30_000);
@@ -75,7 +75,7 @@ describe("commit", () => {
     expect(transaction.state).toBe("COMMITTED");
   });
 
-  it("has an unknown outcome when the transaction may have timed out as well", async () => {
+  it("reports an unknown outcome if the transaction may also have timed out", async () => {
     coordinators.answersItself = false;
     coordinators.isUncertain = true;
     const heard = listen();
@@ -83,8 +83,11 @@ describe("commit", () => {
     const committed = transaction.commit();
     await reactions();
     coordinators.answer("TransactionNotFound");
-    await expect(committed).rejects.toMatchObject({ code: "TRANSACTION_NOT_FOUND", message: /not known/ });
-    // Whatever is still to be delivered may come.
+    await expect(committed).rejects.toMatchObject({
+      code: "TRANSACTION_NOT_FOUND",
+      message: expect.stringMatching(/is unknown/),
+    });
+    // Participants treat it as aborted, which allows redelivery.
     expect([transaction.state, heard.at(-1)]).toEqual(["ERROR", "aborted"]);
   });
 
@@ -94,25 +97,31 @@ describe("commit", () => {
     expect([await outcome(transaction.commit()), transaction.state]).toEqual(["resolved", "COMMITTED"]);
   });
 
-  it.each(["TransactionNotFound", "InvalidTxnStatus"] as const)("fails after the timeout, by %s", async (answer) => {
-    coordinators.answersItself = false;
-    const heard = listen();
-    const committed = transaction.commit();
-    const failed = outcome(committed);
-    await reactions();
-    coordinators.answer(answer);
-    await reactions();
-    expect([coordinators.calls, heard.at(-1)]).toEqual([["COMMIT", "ABORT"], expect.stringMatching(/timed out/)]);
-    coordinators.answer("TransactionNotFound");
-    await failed;
-    const code = answer === "InvalidTxnStatus" ? "TRANSACTION_INVALID_STATUS" : "TRANSACTION_NOT_FOUND";
-    await expect(committed).rejects.toMatchObject({ code, message: /timed out after 60000 ms/ });
-    expect([transaction.state, heard.at(-1)]).toEqual(["TIME_OUT", "aborted"]);
-  });
+  it.each(["TransactionNotFound", "InvalidTxnStatus"] as const)(
+    "reports a timeout when the coordinator returns %s",
+    async (answer) => {
+      coordinators.answersItself = false;
+      const heard = listen();
+      const committed = transaction.commit();
+      const failed = outcome(committed);
+      await reactions();
+      coordinators.answer(answer);
+      await reactions();
+      expect([coordinators.calls, heard.at(-1)]).toEqual([["COMMIT", "ABORT"], expect.stringMatching(/timed out/)]);
+      coordinators.answer("TransactionNotFound");
+      await failed;
+      const code = answer === "InvalidTxnStatus" ? "TRANSACTION_INVALID_STATUS" : "TRANSACTION_NOT_FOUND";
+      await expect(committed).rejects.toMatchObject({
+        code,
+        message: expect.stringMatching(/timed out after 60000 ms/),
+      });
+      expect([transaction.state, heard.at(-1)]).toEqual(["TIME_OUT", "aborted"]);
+    },
+  );
 });
 
 describe("abort", () => {
-  it("takes back what has not gone out, then waits for the rest before it asks the coordinator", async () => {
+  it("drops unsent work and waits for the rest before contacting the coordinator", async () => {
     const heard = listen();
     const sent = new Deferred<void>();
     transaction.track(sent.promise);
@@ -145,7 +154,7 @@ describe("abort", () => {
     expect(calls).toEqual([true, false]);
   });
 
-  it("joins a coordinator that aborts at the same moment", async () => {
+  it("retries if the coordinator is already aborting", async () => {
     coordinators.answersItself = false;
     const aborted = transaction.abort();
     await reactions();
@@ -158,8 +167,8 @@ describe("abort", () => {
   });
 });
 
-describe("its time", () => {
-  it("ends it, and its end is asked for until the coordinator answers", async () => {
+describe("timeout", () => {
+  it("aborts the transaction, retrying until the coordinator responds", async () => {
     coordinators.answersItself = false;
     const heard = listen();
     await clock.advance(59_999);
@@ -176,7 +185,7 @@ describe("its time", () => {
     expect(await outcome(transaction.commit())).toBe("TRANSACTION_INVALID_STATUS");
   });
 
-  it("leaves nothing behind when the client is closed meanwhile", async () => {
+  it("stops retrying when the client closes", async () => {
     coordinators.answersItself = false;
     await clock.advance(60_000);
     transaction.release();
@@ -185,7 +194,7 @@ describe("its time", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it("is up when the coordinator says so", async () => {
+  it("is detected from the coordinator's TransactionNotFound", async () => {
     coordinators.answersItself = false;
     const enlisted = transaction.enlistTopic("t") ?? Promise.resolve();
     coordinators.answer("TransactionNotFound");
@@ -194,7 +203,7 @@ describe("its time", () => {
   });
 });
 
-it("tells the coordinator of each topic and subscription once, and again after a failure", async () => {
+it("registers each topic and subscription once, and again after a failure", async () => {
   coordinators.answersItself = false;
   const first = transaction.enlistTopic("t");
   expect(transaction.enlistTopic("t")).toBe(first);
@@ -208,7 +217,7 @@ it("tells the coordinator of each topic and subscription once, and again after a
   expect(coordinators.calls).toEqual(["topic t", "topic t", "subscription t s"]);
 });
 
-it("is aborted when it goes out of scope while open, and otherwise left to its end", async () => {
+it("aborts on dispose only if still open", async () => {
   await transaction[Symbol.asyncDispose]();
   await transaction[Symbol.asyncDispose]();
   expect([coordinators.calls, transaction.state]).toEqual([["ABORT"], "ABORTED"]);

@@ -7,13 +7,13 @@ import { FakeCoordinators, openTransaction } from "./transaction-fixture.ts";
 const coordinators = new FakeCoordinators();
 const open = () => openTransaction(new ManualClock(), coordinators);
 
-it("commits after the function and gives its value", async () => {
+it("commits and returns the callback's result", async () => {
   const transaction = open();
   expect(await runInTransaction(transaction, () => "value", silentLogger)).toBe("value");
   expect(transaction.state).toBe("COMMITTED");
 });
 
-it("leaves a transaction alone that the function has ended", async () => {
+it("does not end a transaction that the callback already ended", async () => {
   const [aborted, committed] = [open(), open()];
   await runInTransaction(aborted, (transaction) => transaction.abort(), silentLogger);
   const failure = new Error("after the commit");
@@ -26,7 +26,7 @@ it("leaves a transaction alone that the function has ended", async () => {
   expect(failure).not.toHaveProperty("abortError");
 });
 
-it("throws on what was thrown, with the error of an abort that fails too", async () => {
+it("rethrows the error and attaches an abort failure as abortError", async () => {
   const abortError = new Error("no coordinator");
   const warn = vi.fn();
   for (const thrown of [new Error("mine"), Object.freeze(new Error("frozen")), "a text", undefined]) {

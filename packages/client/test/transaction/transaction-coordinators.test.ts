@@ -13,7 +13,7 @@ const ids = { txnidMostBits: 1, txnidLeastBits: 5 };
 
 let clock: ManualClock;
 let log: string[];
-/** What the next requests are answered with, first to last; a success once it is empty. */
+/** Queued outcomes for the next requests. Requests succeed once it is empty. */
 let answers: (Error | "never")[];
 let partitions: number | Error;
 let protocolVersion: number;
@@ -66,7 +66,7 @@ beforeEach(() => {
 const open = () => coordinators.open(1000, new AbortController().signal);
 const error = (name: keyof typeof ServerError) => fromServerError(ServerError[name], name);
 
-it("goes to the coordinators in turn, and introduces itself to each once", async () => {
+it("uses coordinators round-robin and connects to each once", async () => {
   const opened = [await open(), await open(), await open()];
   expect(opened.map(({ txnidMostBits }) => txnidMostBits)).toEqual([0, 1, 0]);
   expect(log).toEqual([
@@ -81,7 +81,7 @@ it("goes to the coordinators in turn, and introduces itself to each once", async
   ]);
 });
 
-it("looks a coordinator up again that has moved, or whose connection is gone", async () => {
+it("repeats the lookup when a coordinator moves or disconnects", async () => {
   await coordinators.addTopic(ids, "t");
   for (const moved of [error("TransactionCoordinatorNotFound"), new NotConnectedError("lost")]) {
     log = [];
@@ -98,7 +98,7 @@ it("looks a coordinator up again that has moved, or whose connection is gone", a
   expect(log[0]).toBe("connect ASSIGN-partition-1");
 });
 
-it("waits for a coordinator that is being opened, and leaves one that cannot be for another", async () => {
+it("tries the next coordinator while one is unavailable", async () => {
   answers = [error("UnknownError"), error("ServiceNotReady")];
   const opened = open();
   await clock.advance(300);
@@ -106,7 +106,7 @@ it("waits for a coordinator that is being opened, and leaves one that cannot be 
   expect(log.filter((line) => line.startsWith("TC"))).toEqual([0, 1, 0].map((id) => `TC_CLIENT_CONNECT_REQUEST ${id}`));
 });
 
-it("tells of attempts to end a transaction that may have arrived, and gives up after the operation timeout", async () => {
+it("reports uncertain END_TXN attempts and gives up at the operation timeout", async () => {
   await coordinators.addTopic(ids, "t");
   let uncertain = 0;
   answers = Array.from({ length: 100 }, () => new NotConnectedError("lost"));
@@ -117,28 +117,34 @@ it("tells of attempts to end a transaction that may have arrived, and gives up a
   await clock.advance(30_000);
   await failed;
   expect(await outcome(ended)).toBe("NOT_CONNECTED");
-  // Each attempt finds the coordinator anew, at most 2 s after the last.
+  // Each attempt repeats the lookup, at most 2 s apart.
   expect(uncertain).toBeGreaterThan(10);
   answers = [error("TransactionNotFound")];
   expect(await outcome(coordinators.end(ids, "COMMIT", () => expect.fail()))).toBe("TRANSACTION_NOT_FOUND");
 });
 
-it("says so where the broker has transactions turned off", async () => {
+it("reports that the broker has transactions disabled", async () => {
   answers = [error("NotAllowedError")];
-  await expect(open()).rejects.toMatchObject({ code: "NOT_ALLOWED", message: /transactionCoordinatorEnabled/ });
+  await expect(open()).rejects.toMatchObject({
+    code: "NOT_ALLOWED",
+    message: expect.stringMatching(/transactionCoordinatorEnabled/),
+  });
   for (const found of [0, error("TopicNotFound")]) {
     partitions = found;
-    await expect(open()).rejects.toMatchObject({ code: "NOT_ALLOWED", message: /transactionCoordinatorEnabled/ });
+    await expect(open()).rejects.toMatchObject({
+      code: "NOT_ALLOWED",
+      message: expect.stringMatching(/transactionCoordinatorEnabled/),
+    });
   }
 });
 
-it("needs no introduction at brokers that know none", async () => {
+it("skips TC_CLIENT_CONNECT_REQUEST on older brokers", async () => {
   protocolVersion = 18;
   await open();
   expect(log.at(-2)).toBe("connect ASSIGN-partition-0");
 });
 
-it("gives everything up when it is closed, or the call is", async () => {
+it("rejects pending requests on abort or close", async () => {
   answers = ["never", "never"];
   const opened = open();
   const abort = new AbortController();

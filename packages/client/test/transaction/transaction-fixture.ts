@@ -5,11 +5,11 @@ import { Deferred } from "../../src/util/deferred.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import type { ManualClock } from "../util/manual-clock.ts";
 
-/** Coordinators that answer when the test says so; at once unless `answersItself` is false. */
+/** Fake coordinators. They respond immediately unless `answersItself` is false. */
 export class FakeCoordinators {
   readonly calls: string[] = [];
   answersItself = true;
-  /** Marks the next request to end a transaction as one that may have arrived before. */
+  /** Simulates an earlier END_TXN attempt with an unknown outcome. */
   isUncertain = false;
   #open: Deferred<void>[] = [];
 
@@ -26,7 +26,7 @@ export class FakeCoordinators {
     return this.#ask(action);
   }
 
-  /** Answers everything that is open. */
+  /** Settles all pending requests. */
   answer(error?: keyof typeof ServerError): void {
     const open = this.#open;
     this.#open = [];
@@ -45,7 +45,7 @@ export class FakeCoordinators {
   }
 }
 
-/** An open transaction of one minute. */
+/** Opens a transaction with a one-minute timeout. */
 export function openTransaction(
   clock: ManualClock,
   coordinators: FakeCoordinators,

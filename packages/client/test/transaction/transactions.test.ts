@@ -8,7 +8,7 @@ import { Transactions } from "../../src/transaction/transactions.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
-/** Transactions whose coordinator falls silent at the first commit; who is found after that has never heard of them. */
+/** The first commit loses its connection, and the retry gets TransactionNotFound. */
 function setUp(clock: ManualClock, onLost: () => void): Transactions {
   let isLost = false;
   const request = async (type: string): Promise<object> => {
@@ -43,7 +43,7 @@ it.each([true, false])(
     const transaction = await transactions.open({}, new AbortController().signal);
     const committed = expect(transaction.commit()).rejects.toMatchObject({
       code: "TRANSACTION_NOT_FOUND",
-      message: /not known whether .* another service URL/,
+      message: expect.stringMatching(/is unknown: the client switched service URL/),
     });
     await clock.advance(1000);
     await committed;
@@ -51,7 +51,7 @@ it.each([true, false])(
   },
 );
 
-it("takes the same cluster for one that has", async () => {
+it("treats the lost commit as successful when the URL is unchanged", async () => {
   const clock = new ManualClock();
   const transactions = setUp(clock, () => {});
   const transaction = await transactions.open({}, new AbortController().signal);

@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { Limiter } from "../../src/util/limiter.ts";
 import { reactions } from "./manual-clock.ts";
 
-it("admits up to its limit and serves those who wait in their order", async () => {
+it("grants up to the limit and serves waiters in order", async () => {
   const limiter = new Limiter(10);
   expect(limiter.tryAcquire(6)).toBe(true);
   expect(limiter.tryAcquire(6)).toBe(false);
   const served: string[] = [];
   void limiter.acquire(6).then(() => served.push("large"));
   void limiter.acquire(1).then(() => served.push("small"));
-  // The small demand would fit, but may not overtake.
+  // The small request would fit, but must not jump the queue.
   expect(limiter.tryAcquire(1)).toBe(false);
   await reactions();
   expect(served).toEqual([]);
@@ -19,7 +19,7 @@ it("admits up to its limit and serves those who wait in their order", async () =
   expect(limiter.used).toBe(7);
 });
 
-it("admits what is larger than the limit when nothing else is taken", () => {
+it("grants an oversized request when nothing else is held", () => {
   const limiter = new Limiter(10);
   expect(limiter.tryAcquire(50)).toBe(true);
   expect(limiter.tryAcquire(1)).toBe(false);
@@ -28,7 +28,7 @@ it("admits what is larger than the limit when nothing else is taken", () => {
   expect(limiter.tryAcquire(50)).toBe(false);
 });
 
-it("takes nothing for an aborted wait, and lets the next one in", async () => {
+it("removes an aborted waiter and serves the next one", async () => {
   const limiter = new Limiter(10);
   limiter.tryAcquire(5);
   const abort = new AbortController();
@@ -41,13 +41,13 @@ it("takes nothing for an aborted wait, and lets the next one in", async () => {
   await expect(limiter.acquire(1, abort.signal)).rejects.toThrow("enough");
 });
 
-it("has no bound when the limit is 0, but counts", () => {
+it("tracks usage without limiting it when the limit is 0", () => {
   const limiter = new Limiter(0);
   expect(limiter.tryAcquire(1e12)).toBe(true);
   expect(limiter.used).toBe(1e12);
 });
 
-it("refuses to take back more than was taken", () => {
+it("throws when releasing more than is held", () => {
   const limiter = new Limiter(10);
   limiter.tryAcquire(3);
   expect(() => limiter.release(4)).toThrow(RangeError);

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { type Logger, safeLogger, silentLogger } from "../../src/util/logger.ts";
 import { reactions } from "./manual-clock.ts";
 
-it("hands every line on, with its level, to the logger as its own method", () => {
+it("forwards every level and preserves the logger's this", () => {
   const lines: unknown[] = [];
   class Recorder implements Logger {
     readonly #lines = lines;
@@ -29,7 +29,7 @@ it("hands every line on, with its level, to the logger as its own method", () =>
   ]);
 });
 
-it("keeps to itself what a logger throws or rejects with", async () => {
+it("swallows logger exceptions and rejections", async () => {
   const unhandled: unknown[] = [];
   const onUnhandled = (error: unknown): void => void unhandled.push(error);
   process.on("unhandledRejection", onUnhandled);

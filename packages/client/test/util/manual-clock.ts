@@ -5,7 +5,7 @@ interface ManualTimer {
   readonly at: number;
 }
 
-/** A clock that stands still until a test moves it. Time of day and monotonic time advance together. */
+/** A clock that only moves on advance(). Wall-clock and monotonic time advance together. */
 export class ManualClock implements Clock {
   readonly #startedAt = 1_700_000_000_000;
   #elapsedMs = 1000;
@@ -34,7 +34,7 @@ export class ManualClock implements Clock {
     return this.#timers.size;
   }
 
-  /** Moves time on, fires what is due in order, and lets every promise that is settled by it run its reactions. */
+  /** Advances time, firing due timers in order and flushing microtasks after each. */
   async advance(ms: number): Promise<void> {
     const target = this.#elapsedMs + ms;
     await reactions();
@@ -50,7 +50,7 @@ export class ManualClock implements Clock {
   }
 }
 
-/** Resolves after all reactions of promises that are settled now, and of those that they settle. */
+/** Resolves once the microtask queue has drained. */
 export function reactions(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -5,15 +5,15 @@ import { AuthenticationError } from "../../src/errors.ts";
 import { resolveClientOptions } from "../../src/options/client-options.ts";
 import { adaptPino } from "../../src/util/pino-logger.ts";
 
-/** A real logger of pino, and the lines it writes. */
+/** Creates a real pino logger and captures its output. */
 function createLogger(level: string): { readonly logger: pino.Logger; readonly lines: Record<string, unknown>[] } {
   const lines: Record<string, unknown>[] = [];
   const write = (line: string): void => void lines.push(JSON.parse(line) as Record<string, unknown>);
   return { logger: pino({ level }, { write }), lines };
 }
 
-describe("a logger of pino", () => {
-  it("gets message, fields and error where it looks for them, at its own level", () => {
+describe("a pino logger", () => {
+  it("receives messages, fields and errors in pino's format and applies its level", () => {
     const { logger, lines } = createLogger("info");
     const client = resolveClientOptions({ serviceUrl: "pulsar://localhost", logger: logger.child({ part: "queue" }) });
     client.logger.debug("too detailed", { a: 1 });
@@ -27,11 +27,11 @@ describe("a logger of pino", () => {
     ]);
   });
 
-  it("is told apart from others, which get what they are given", () => {
+  it("is the only kind of logger that is adapted", () => {
     expect(adaptPino(console)).toBe(console);
   });
 
-  it("fits the option by its type", async () => {
+  it("is assignable to the logger option", async () => {
     const client = new PulsarClient({ serviceUrl: "pulsar://localhost", logger: createLogger("silent").logger });
     await client.close();
   });

@@ -11,7 +11,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.constant({ kind: "shift" } as const),
 );
 
-it("behaves as an array does", () => {
+it("behaves like an array", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), fc.nat(5), (steps, capacity) => {
       const queue = new RingQueue<number>(capacity);
@@ -50,7 +50,7 @@ it("removes from the front without moving the rest", () => {
   const queue = new RingQueue<number>();
   const count = 100_000;
   for (let value = 0; value < count; value++) queue.push(value);
-  // Moving the rest each time would take longer than a test may.
+  // A quadratic implementation would time out.
   for (let value = 0; value < count; value++) queue.remove(value);
   expect(queue.length).toBe(0);
 });

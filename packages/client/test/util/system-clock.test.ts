@@ -13,13 +13,13 @@ describe("the system clock", () => {
     [undefined, false],
     [false, false],
     [true, true],
-  ])("keeps the process alive with a timer only when told so: %s", (keepsProcess, expected) => {
+  ])("keeps the process alive only on request: %s", (keepsProcess, expected) => {
     const timer = systemClock.setTimeout(() => {}, 60_000, keepsProcess) as { readonly timeout: NodeJS.Timeout };
     expect(timer.timeout.hasRef()).toBe(expected);
     systemClock.clearTimeout(timer);
   });
 
-  it("calls when what has come meanwhile was read, however long the process was busy", async () => {
+  it("processes pending I/O before a timer after the event loop was blocked", async () => {
     const server = createServer().listen(0, "127.0.0.1");
     await once(server, "listening");
     const client = connect((server.address() as AddressInfo).port, "127.0.0.1");
@@ -44,12 +44,12 @@ describe("the system clock", () => {
     expect(events).toEqual(["data", "timer"]);
   });
 
-  it("forgets a timer, also between its time and its call", async () => {
+  it("cancels a timer that is due but has not called back yet", async () => {
     const called: string[] = [];
     const timer = systemClock.setTimeout(() => called.push("forgotten"), 1);
     await new Promise<void>((resolve) => {
       setTimeout(resolve, 1);
-      // Both are due then, and fire one right after the other.
+      // Makes both timers due, so they fire back to back.
       beBusy();
     });
     systemClock.clearTimeout(timer);
@@ -57,7 +57,7 @@ describe("the system clock", () => {
     expect(called).toEqual([]);
   });
 
-  it("goes on when a test fakes timers", async () => {
+  it("is unaffected by fake timers", async () => {
     vi.useFakeTimers();
     try {
       const [startedAt, startedAtMs] = [systemClock.now(), systemClock.monotonicNow()];
@@ -69,7 +69,7 @@ describe("the system clock", () => {
     }
   });
 
-  it("waits as long as it can for what is too long for a timer, instead of not at all", async () => {
+  it("clamps an oversized delay instead of firing immediately", async () => {
     vi.useFakeTimers();
     vi.resetModules();
     try {

@@ -7,7 +7,7 @@ interface Events {
   readonly change: number;
 }
 
-it("tells listeners later, in their order, and not those who left meanwhile", async () => {
+it("calls listeners asynchronously and in order, skipping removed ones", async () => {
   const emitter = new TypedEmitter<Events>(silentLogger);
   const heard: string[] = [];
   emitter.on("change", (value) => heard.push(`first ${value}`));
@@ -20,8 +20,7 @@ it("tells listeners later, in their order, and not those who left meanwhile", as
   expect(heard).toEqual(["first 1", "third 1"]);
 });
 
-// B41
-it("logs what a listener throws or rejects with, and tells the others", async () => {
+it("logs a listener's exception or rejection and still calls the others", async () => {
   const errors: unknown[] = [];
   const emitter = new TypedEmitter<Events>({
     ...silentLogger,
@@ -39,7 +38,7 @@ it("logs what a listener throws or rejects with, and tells the others", async ()
   expect(heard).toEqual([1]);
 });
 
-it("knows whether anybody listens", () => {
+it("reports whether an event has listeners", () => {
   const emitter = new TypedEmitter<Events>(silentLogger);
   expect(emitter.hasListeners("change")).toBe(false);
   const leave = emitter.on("change", () => {});

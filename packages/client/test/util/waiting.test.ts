@@ -7,7 +7,7 @@ import { ManualClock } from "./manual-clock.ts";
 const onTimeout = (): Error => new Error("too late");
 
 describe("waitFor", () => {
-  it("gives what the promise gives", async () => {
+  it("settles with the promise", async () => {
     const clock = new ManualClock();
     const { signal } = new AbortController();
     expect(await waitFor(Promise.resolve(1), { clock, signal, timeoutMs: 10, onTimeout })).toBe(1);
@@ -15,7 +15,7 @@ describe("waitFor", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it("ends at the timeout, and swallows a later rejection", async () => {
+  it("rejects on timeout and swallows a later rejection", async () => {
     const clock = new ManualClock();
     const late = new Deferred<void>();
     const wait = waitFor(late.promise, { clock, timeoutMs: 10, onTimeout });
@@ -25,7 +25,7 @@ describe("waitFor", () => {
     late.reject(new Error("later"));
   });
 
-  it("ends with the signal's reason, before or meanwhile", async () => {
+  it("rejects with the signal's reason when aborted before or during the wait", async () => {
     const clock = new ManualClock();
     const abort = new AbortController();
     const wait = waitFor(new Deferred<void>().promise, { clock, signal: abort.signal, timeoutMs: 10, onTimeout });
@@ -38,7 +38,7 @@ describe("waitFor", () => {
 });
 
 describe("sleep", () => {
-  it("lasts as long as asked", async () => {
+  it("resolves after the delay", async () => {
     const clock = new ManualClock();
     let isOver = false;
     void sleep(10, clock).then(() => {
@@ -50,7 +50,7 @@ describe("sleep", () => {
     expect(isOver).toBe(true);
   });
 
-  it("ends with the signal's reason", async () => {
+  it("rejects with the signal's reason", async () => {
     const clock = new ManualClock();
     const abort = new AbortController();
     const sleeping = sleep(10, clock, abort.signal);

@@ -3,17 +3,16 @@ import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { pem } from "../../tls/tls-peer.ts";
 
-/** An issuer of tokens that does as the test says. */
+/** A scriptable OAuth 2.0 issuer. */
 export class FakeIssuer {
-  /** Forms that came to the token endpoint. */
+  /** Forms posted to the token endpoint. */
   readonly forms: URLSearchParams[] = [];
-  /** Paths asked for, all of them. */
+  /** Every requested path. */
   readonly paths: string[] = [];
-  /** What the token endpoint answers; by default the tokens `token-1`, `token-2` and so on, each good for an hour. */
+  /** By default, issues `token-1`, `token-2` and so on, each valid for an hour. */
   onToken: (response: ServerResponse) => void = (response) => {
     response.end(JSON.stringify({ access_token: `token-${this.forms.length}`, expires_in: 3600 }));
   };
-  /** What the issuer says of itself. */
   onDiscovery: (response: ServerResponse) => void = (response) => {
     response.end(JSON.stringify({ token_endpoint: `${this.url}/oauth/token` }));
   };
@@ -40,7 +39,6 @@ export class FakeIssuer {
     return `${this.#scheme}://localhost:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Open connections. */
   get connections(): Promise<number> {
     return new Promise((resolve) => this.#server.getConnections((_error, count) => resolve(count)));
   }

@@ -58,7 +58,7 @@ const answer =
     void response.writeHead(status).end(typeof body === "string" ? body : JSON.stringify(body));
 
 describe("a token", () => {
-  it("is given for the client's credentials, where the issuer says", async () => {
+  it("is requested from the discovered endpoint with the client credentials", async () => {
     const authentication = create({ audience: "urn:pulsar", scope: "produce consume", type: "client_credentials" });
     expect(authentication.methodName).toBe("token");
     expect(await tokenOf(authentication)).toBe("token-1");
@@ -72,14 +72,14 @@ describe("a token", () => {
     expect(await authentication.getHttpHeaders(connecting())).toEqual({ Authorization: "Bearer token-1" });
   });
 
-  it("is shared by all connections, and asked for once", async () => {
+  it("is requested once and shared by all connections", async () => {
     const authentication = create();
     expect(await Promise.all([1, 2, 3].map(() => tokenOf(authentication)))).toEqual(["token-1", "token-1", "token-1"]);
     expect(await tokenOf(authentication)).toBe("token-1");
     expect(issuer.forms).toHaveLength(1);
   });
 
-  it("is renewed when a tenth of its life is left", async () => {
+  it("is refreshed after nine tenths of its lifetime", async () => {
     const authentication = create();
     await tokenOf(authentication);
     await clock.advance(3_239_000);
@@ -88,7 +88,7 @@ describe("a token", () => {
     expect(await tokenOf(authentication)).toBe("token-2");
   });
 
-  it("is used to its end while the issuer is away", async () => {
+  it("is used until it expires while the issuer is down", async () => {
     const authentication = create();
     await tokenOf(authentication);
     issuer.onToken = answer(500, "");
@@ -98,8 +98,7 @@ describe("a token", () => {
     await expect(tokenOf(authentication)).rejects.toThrow("HTTP 500");
   });
 
-  // B73
-  it("is renewed once for all connections that are asked for a fresh one, whatever the issuer said of its life", async () => {
+  it("is refreshed once for all challenged connections, even before it expires", async () => {
     const authentication = create();
     const connections = [connecting(), connecting(), connecting()];
     for (const request of connections) await tokenOf(authentication, request);
@@ -108,7 +107,7 @@ describe("a token", () => {
     expect(issuer.forms).toHaveLength(2);
   });
 
-  it("that a broker refuses is not shown again", async () => {
+  it("is not reused after a broker rejects it", async () => {
     const authentication = create();
     const request = connecting();
     await tokenOf(authentication, request);
@@ -119,15 +118,10 @@ describe("a token", () => {
   });
 
   it.each([
-    ["no expiry is good until a broker wants another", { access_token: "opaque" }, 10 ** 9, 1],
-    ["no expiry but that of a web token ends with it", { access_token: webToken(60) }, 54_000, 2],
-    ["an expiry written as text ends then", { access_token: "opaque", expires_in: "60" }, 54_000, 2],
-    [
-      "an expiry that is rubbish is good until a broker wants another",
-      { access_token: "x", expires_in: "soon" },
-      10 ** 9,
-      1,
-    ],
+    ["no expiry is reused indefinitely", { access_token: "opaque" }, 10 ** 9, 1],
+    ["only a JWT exp claim is refreshed on time", { access_token: webToken(60) }, 54_000, 2],
+    ["a string expires_in is refreshed on time", { access_token: "opaque", expires_in: "60" }, 54_000, 2],
+    ["an invalid expires_in is reused indefinitely", { access_token: "x", expires_in: "soon" }, 10 ** 9, 1],
   ] as const)("with %s", async (_what, body, laterMs, requests) => {
     issuer.onToken = answer(200, body);
     const authentication = create();
@@ -138,18 +132,18 @@ describe("a token", () => {
   });
 });
 
-describe("the key file of the Java client", () => {
+describe("a Java-format key file", () => {
   const content = (): string =>
     JSON.stringify({ type: "client_credentials", client_id: "java", client_secret: secret, issuer_url: issuer.url });
 
-  it("may be a data: URL, and name the issuer", async () => {
+  it("can be a data: URL and supply the issuer URL", async () => {
     const privateKey = `data:application/json;base64,${Buffer.from(content()).toString("base64")}`;
     const authentication = new OAuth2Authentication({ privateKey });
     expect(await tokenOf(authentication)).toBe("token-1");
     expect(issuer.forms[0]?.get("client_id")).toBe("java");
   });
 
-  it("may be a file, which is read for each token", async () => {
+  it("is reloaded for each token", async () => {
     const folder = await mkdtemp(join(tmpdir(), "pulsewire-oauth2-"));
     try {
       const path = join(folder, "key.json");
@@ -175,31 +169,30 @@ describe("the key file of the Java client", () => {
 
   it.each([
     ["/no/such/key.json", "/no/such/key.json cannot be read: ENOENT"],
-    [`data:application/json,{"client_secret":"${secret}`, "the key file must hold a JSON object"],
+    [`data:application/json,{"client_secret":"${secret}`, "the key file must contain a JSON object"],
     [`data:application/json,{"client_secret":"${secret}"}`, "the key file must have client_id and client_secret"],
     [`{"client_secret":"${secret}"}`, "the file cannot be read: ENOENT"],
-  ])("that is of no use is told of without its content: %s", async (privateKey, message) => {
+  ])("is not leaked in errors: %s", async (privateKey, message) => {
     const error = await tokenOf(create({ privateKey })).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ message });
     expect(inspect(error)).not.toContain(secret);
   });
 });
 
-// B78
-describe("an issuer behind a private authority", () => {
+describe("an issuer with a private CA", () => {
   it.each<[string, TlsOptions["ca"]]>([
     ["text", CA],
     ["bytes", Buffer.from(CA)],
     ["a path", fileURLToPath(pemFile("ca.pem"))],
-  ])("is trusted with its certificate as %s", async (_form, ca) => {
+  ])("is trusted when the CA is passed as %s", async (_form, ca) => {
     issuer = await listen("https");
     expect(await tokenOf(create({ tls: Object.freeze({ ca }) }))).toBe("token-1");
     await expect(tokenOf(create())).rejects.toThrow(/certificate/);
   });
 });
 
-describe("an issuer that", () => {
-  it("moves is found again", async () => {
+describe("issuer requests", () => {
+  it("follow discovery redirects", async () => {
     issuer.onDiscovery = (response) => {
       if (issuer.paths.length > 1) response.end(JSON.stringify({ token_endpoint: "/oauth/token" }));
       else response.writeHead(302, { location: "/new/.well-known/openid-configuration" }).end();
@@ -207,25 +200,27 @@ describe("an issuer that", () => {
     expect(await tokenOf(create())).toBe("token-1");
   });
 
-  it("leads from https to http is not followed", async () => {
+  it("do not downgrade from HTTPS to HTTP", async () => {
     issuer = await listen("https");
-    issuer.onDiscovery = answer(200, { token_endpoint: "http://localhost/token" });
-    await expect(tokenOf(create({ tls: { ca: CA } }))).rejects.toThrow(/leads to http:\/\/localhost/);
+    issuer.onDiscovery = answer(200, { token_endpoint: `${(await listen()).url}/token` });
+    await expect(tokenOf(create({ tls: { ca: CA } }))).rejects.toThrow(
+      /points to the insecure origin http:\/\/localhost/,
+    );
   });
 
   it.each<[string, (response: ServerResponse) => void, string]>([
     [
-      "refuses",
+      "rejects the client",
       answer(401, { error: "invalid_client", error_description: `not ${secret}` }),
       "HTTP 401 invalid_client: not ***",
     ],
-    ["fails", answer(500, "<h1>Oops</h1>"), "HTTP 500 and no JSON"],
-    ["answers with HTML", answer(200, `<html>${secret}</html>`), "HTTP 200 and no JSON"],
-    ["answers with something else", answer(200, { token: "x" }), "the answer has no access_token"],
-    ["answers with half a token", answer(200, { access_token: "two words" }), "the answer has no access_token"],
+    ["fails", answer(500, "<h1>Oops</h1>"), "HTTP 500 without a JSON body"],
+    ["returns HTML", answer(200, `<html>${secret}</html>`), "HTTP 200 without a JSON body"],
+    ["omits the token", answer(200, { token: "x" }), "the token response has no access_token"],
+    ["returns a malformed token", answer(200, { access_token: "two words" }), "the token response has no access_token"],
     ["hangs up", (response) => void response.destroy(), "socket hang up"],
-    ["speaks no HTTP", (response) => void response.socket?.end(`{"access_token":"${secret}"}`), "Parse Error"],
-  ])("%s is told of, without secrets", async (_what, onToken, message) => {
+    ["does not speak HTTP", (response) => void response.socket?.end(`{"access_token":"${secret}"}`), "Parse Error"],
+  ])("fail without leaking secrets when the issuer %s", async (_what, onToken, message) => {
     issuer.onToken = onToken;
     const error = await tokenOf(create()).catch((reason: unknown) => reason);
     expect((error as Error).message).toContain(message);
@@ -234,17 +229,17 @@ describe("an issuer that", () => {
     expect(await tokenOf(create())).toBe("recovered");
   });
 
-  it("does not answer is given up in time", async () => {
+  it("time out without a response", async () => {
     const asked = new Deferred<void>();
     issuer.onToken = () => asked.resolve();
     const token = tokenOf(create({ readTimeoutMs: 5000 }));
     token.catch(() => {});
     await asked.promise;
     await clock.advance(5000);
-    await expect(token).rejects.toThrow(`no answer from ${issuer.url} within 5000 ms`);
+    await expect(token).rejects.toThrow(`timed out after 5000 ms waiting for a response from ${issuer.url}`);
   });
 
-  it("is slow is not waited for when nobody wants the token any more", async () => {
+  it("are cancelled when the last caller aborts", async () => {
     const asked = new Deferred<void>();
     const closed = new Deferred<void>();
     issuer.onToken = (response) => {
@@ -266,7 +261,7 @@ describe("an issuer that", () => {
   });
 });
 
-it("lists every option that cannot be used, without showing secrets", () => {
+it("lists every invalid option without leaking secrets", () => {
   const given = { issuerUrl: "ftp://x", clientSecret: "", clientSecrets: secret, type: "password", readTimeoutMs: 0 };
   try {
     new OAuth2Authentication(given as unknown as OAuth2AuthenticationOptions);
@@ -283,12 +278,12 @@ it("lists every option that cannot be used, without showing secrets", () => {
     ]);
     expect(message).not.toContain(secret);
   }
-  expect(() => new OAuth2Authentication({ clientId: "x", clientSecret: "y" })).toThrow(/issuerUrl must be given/);
+  expect(() => new OAuth2Authentication({ clientId: "x", clientSecret: "y" })).toThrow(/issuerUrl must be set/);
   const insecure = { tls: { allowInsecureConnection: true } } as OAuth2AuthenticationOptions;
-  expect(() => create(insecure)).toThrow(/tls must be such that the issuer is verified/);
+  expect(() => create(insecure)).toThrow(/tls must be configured to verify the issuer/);
 });
 
-/** One that the manual clock sees end after so many seconds. */
+/** Builds a JWT that expires after `lifeSeconds` on the manual clock. */
 function webToken(lifeSeconds: number): string {
   const claims = { sub: "orders", exp: 1_700_000_001 + lifeSeconds };
   return `e30.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.x`;
