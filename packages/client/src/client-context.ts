@@ -7,7 +7,7 @@ import type { ProducerStatistics } from "./statistics/producer-statistics.ts";
 import type { Clock, Random } from "./util/clock.ts";
 import type { Limiter } from "./util/limiter.ts";
 import type { Logger } from "./util/logger.ts";
-import type { Pace } from "./util/pace.ts";
+import type { RateLimiter } from "./util/rate-limiter.ts";
 
 /** Services that a client shares with its producers, consumers and readers. */
 export interface ClientContext {
@@ -20,7 +20,7 @@ export interface ClientContext {
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
   /** Rate-limits reconnect attempts across the client. */
-  readonly attemptPace: Pace;
+  readonly attemptPace: RateLimiter;
   readonly operationTimeoutMs: number;
   /** Limits pending payload bytes across all producers. */
   readonly memoryLimiter: Limiter;

@@ -18,7 +18,7 @@ export interface ClientEnvironment {
 export interface RuntimeEvents {
   readonly onOpened: (connection: Connection) => void;
   readonly onClosed: (connection: Connection, error: Error) => void;
-  readonly onForgotten: (closable: Closable) => void;
+  readonly onResourceClosed: (closable: Closable) => void;
 }
 
 export interface ClientRuntime {
@@ -77,7 +77,7 @@ export function createClientRuntime(
     clusterEpoch: () => clusters.epoch,
     nextProducerId: () => producerId++,
     nextConsumerId: () => consumerId++,
-    onClosed: events.onForgotten,
+    onClosed: events.onResourceClosed,
   };
   return { context, clusters };
 }

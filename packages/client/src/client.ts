@@ -78,11 +78,11 @@ export class PulsarClient {
   readonly #runtime: ClientRuntime;
   readonly #emitter: TypedEmitter<ClientEvents>;
   readonly #closables: Set<Closable> = new Set();
-  readonly #making: Set<Promise<Closable>> = new Set();
+  readonly #creating: Set<Promise<Closable>> = new Set();
   /** Aborted on close to cancel the creation of new resources. */
   readonly #closing: AbortController = new AbortController();
   /** Aborted when `close()` must stop draining. */
-  readonly #hurry: AbortController = new AbortController();
+  readonly #forceClose: AbortController = new AbortController();
   readonly #reports: StatisticsReports;
   readonly #transactions: Transactions;
   #state: State = { kind: "open" };
@@ -101,7 +101,7 @@ export class PulsarClient {
       onOpened: ({ id: connectionId, remote }) => this.#emitter.emit("connected", { connectionId, remote }),
       onClosed: ({ id: connectionId, remote }, error) =>
         this.#emitter.emit("disconnected", { connectionId, remote, error }),
-      onForgotten: (closable) => this.#forget(closable),
+      onResourceClosed: (closable) => this.#untrack(closable),
     });
     this.#transactions = new Transactions(this.#runtime.context);
     const { defaults, logger, serviceUrlProvider, statsIntervalMs } = this.#options;
@@ -123,7 +123,7 @@ export class PulsarClient {
    * the call rejects.
    */
   createProducer<T = Uint8Array>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
-    return this.#make(call, async (context, signal) => {
+    return this.#create(call, async (context, signal) => {
       const resolved = resolveProducerOptions(options);
       const name = parseTopic(resolved.topic);
       const withFullName = { ...resolved, topic: name.toString() };
@@ -144,7 +144,7 @@ export class PulsarClient {
   ): Promise<MultiTopicsConsumer<T>>;
   subscribe<T = Uint8Array>(options: ConsumerOptions<T>, call?: CallOptions): Promise<Consumer<T>>;
   subscribe<T = Uint8Array>(options: ConsumerOptions<T>, call: CallOptions = {}): Promise<Consumer<T>> {
-    return this.#make(call, async (context, signal) =>
+    return this.#create(call, async (context, signal) =>
       createConsumer(resolveConsumerOptions(options, context.random), context, signal),
     );
   }
@@ -154,7 +154,7 @@ export class PulsarClient {
    * {@link createProducer}.
    */
   createReader<T = Uint8Array>(options: ReaderOptions<T>, call: CallOptions = {}): Promise<Reader<T>> {
-    return this.#make(call, async (context, signal) =>
+    return this.#create(call, async (context, signal) =>
       createReader(resolveReaderOptions(options, context.random), context, signal),
     );
   }
@@ -191,7 +191,7 @@ export class PulsarClient {
    * for the operation timeout.
    */
   createTableView<T = Uint8Array>(options: TableViewOptions<T>, call: CallOptions = {}): Promise<TableView<T>> {
-    return this.#make(call, async (context, signal) =>
+    return this.#create(call, async (context, signal) =>
       createTableView(resolveTableViewOptions(options, context.random), context, signal),
     );
   }
@@ -255,10 +255,10 @@ export class PulsarClient {
     } catch (error) {
       return Promise.reject(error as Error);
     }
-    if (!resolved.drain) this.#hurry.abort();
+    if (!resolved.drain) this.#forceClose.abort();
     if (this.#state.kind === "open") this.#state = { kind: "closing", done: this.#close() };
     const { done } = this.#state;
-    this.#hurryLater(resolved, done);
+    this.#scheduleForceClose(resolved, done);
     return done;
   }
 
@@ -268,15 +268,15 @@ export class PulsarClient {
   }
 
   /** Creates and tracks a resource. Closing the client cancels the creation. */
-  async #make<C extends Closable>(
+  async #create<C extends Closable>(
     call: CallOptions,
-    make: (context: ClientContext, signal: AbortSignal) => Promise<C>,
+    create: (context: ClientContext, signal: AbortSignal) => Promise<C>,
   ): Promise<C> {
     this.#requireOpen();
-    const making = make(this.#runtime.context, this.#signal(call));
-    this.#making.add(making);
+    const creating = create(this.#runtime.context, this.#signal(call));
+    this.#creating.add(creating);
     try {
-      const closable = await making;
+      const closable = await creating;
       this.#closables.add(closable);
       // If the client closed in the meantime, close() is waiting for this resource and will close it.
       this.#requireOpen();
@@ -284,11 +284,11 @@ export class PulsarClient {
     } catch (error) {
       throw await withConflictingVersion(error, this.#runtime.context.lookup);
     } finally {
-      this.#making.delete(making);
+      this.#creating.delete(creating);
     }
   }
 
-  #forget(closable: Closable): void {
+  #untrack(closable: Closable): void {
     const isKnown = this.#closables.delete(closable);
     if (isKnown && this.#emitter.hasListeners("finalStatistics")) {
       this.#emitter.emit("finalStatistics", statisticsOf(closable));
@@ -329,16 +329,16 @@ export class PulsarClient {
   async #close(): Promise<void> {
     this.#closing.abort(closedError());
     this.#reports.stop();
-    const { signal } = this.#hurry;
-    const hurry = (): void => this.#dropAll();
-    if (signal.aborted) hurry();
-    else signal.addEventListener("abort", hurry);
+    const { signal } = this.#forceClose;
+    const forceClose = (): void => this.#dropAll();
+    if (signal.aborted) forceClose();
+    else signal.addEventListener("abort", forceClose);
     const { clock, operationTimeoutMs: timeoutMs } = this.#runtime.context;
     const onTimeout = (): TimeoutError =>
       new TimeoutError(`timed out after ${timeoutMs} ms waiting for the service URL provider to close`);
     // A custom provider may hang. Close it even on a forced close, since nothing else stops its timers.
     await waitFor(this.#closeProvider(), { signal, clock, timeoutMs, onTimeout }).catch(() => {});
-    await Promise.allSettled(this.#making);
+    await Promise.allSettled(this.#creating);
     // The new resources are in #closables by now, because their creators awaited these promises first.
     const drain = !signal.aborted;
     await Promise.allSettled([...this.#closables].map((closable) => closable.close({ drain })));
@@ -355,16 +355,16 @@ export class PulsarClient {
     this.#runtime.clusters.close();
   }
 
-  #hurryLater({ timeoutMs, signal }: ResolvedCloseOptions, done: Promise<void>): void {
-    if (this.#hurry.signal.aborted) return;
+  #scheduleForceClose({ timeoutMs, signal }: ResolvedCloseOptions, done: Promise<void>): void {
+    if (this.#forceClose.signal.aborted) return;
     const { clock } = this.#runtime.context;
-    const hurry = (): void => this.#hurry.abort();
-    const timer = timeoutMs === undefined ? undefined : clock.setTimeout(hurry, timeoutMs, true);
-    if (signal?.aborted) hurry();
-    signal?.addEventListener("abort", hurry);
+    const forceClose = (): void => this.#forceClose.abort();
+    const timer = timeoutMs === undefined ? undefined : clock.setTimeout(forceClose, timeoutMs, true);
+    if (signal?.aborted) forceClose();
+    signal?.addEventListener("abort", forceClose);
     void done.then(() => {
       clock.clearTimeout(timer);
-      signal?.removeEventListener("abort", hurry);
+      signal?.removeEventListener("abort", forceClose);
     });
   }
 

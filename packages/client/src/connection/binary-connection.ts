@@ -238,7 +238,7 @@ export class BinaryConnection implements Connection {
     body: Omit<CommandBodies[T], "requestId">,
     options: RequestOptions = {},
   ): Promise<ResponseBody<T>> {
-    if (this.#state.kind !== "open") return Promise.reject(this.#endOfRequest(options));
+    if (this.#state.kind !== "open") return Promise.reject(this.#closedError(options));
     if (options.signal?.aborted) return Promise.reject(options.signal.reason as Error);
     const requestId = this.nextRequestId();
     const unsupported = whyUnsupported(this, type, body);
@@ -254,9 +254,9 @@ export class BinaryConnection implements Connection {
     } catch (error) {
       return Promise.reject(error as Error);
     }
-    const answer = this.#pending.add(requestId, type, options.timeoutMs ?? this.#options.requestTimeoutMs, options);
+    const response = this.#pending.add(requestId, type, options.timeoutMs ?? this.#options.requestTimeoutMs, options);
     this.#state.writes.write(frame);
-    return answer as Promise<ResponseBody<T>>;
+    return response as Promise<ResponseBody<T>>;
   }
 
   nextRequestId(): Int64 {
@@ -313,8 +313,8 @@ export class BinaryConnection implements Connection {
     }
     logger.debug("connection closed", { connection: this.id, remote: this.remote, error: error.message });
     this.#opened.reject(error);
-    this.#pending.failAll((options) => this.#endOfRequest(options));
-    this.#handlers.closeAll(this.#endOfRequest({}), (callback) => this.#guard(callback));
+    this.#pending.failAll((options) => this.#closedError(options));
+    this.#handlers.closeAll(this.#closedError({}), (callback) => this.#guard(callback));
     this.#guard(() => onClosed(this, error));
   }
 
@@ -341,7 +341,7 @@ export class BinaryConnection implements Connection {
     const state = this.#state;
     if (command.type === "PING") {
       // Queued data already proves liveness, and PONGs must not pile up for a peer that does not read.
-      if ("writes" in state && !state.writes.isBehind) state.writes.write(encodeCommand("PONG", {}));
+      if ("writes" in state && !state.writes.isFull) state.writes.write(encodeCommand("PONG", {}));
       return;
     }
     if (command.type === "PONG") return;
@@ -380,7 +380,7 @@ export class BinaryConnection implements Connection {
   }
 
   /** Builds the error for requests and handlers when the connection is not open. */
-  #endOfRequest(context: PulsarErrorContext): PulsarError {
+  #closedError(context: PulsarErrorContext): PulsarError {
     const cause = this.#state.kind === "closed" ? this.#state.error : undefined;
     if (cause?.code === "ALREADY_CLOSED") return new AlreadyClosedError(cause.message, { ...context, cause });
     const message = cause?.message ?? `the connection to ${this.remote} is not open`;

@@ -1,6 +1,6 @@
 import { encodeCommand } from "@pulsewire/protocol";
-import { askForAuthData, tellRefused } from "../auth/ask-for-credentials.ts";
 import type { Authentication, AuthenticationRequest } from "../auth/authentication.ts";
+import { notifyRejected, requestAuthData } from "../auth/request-credentials.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 
 // Brokers send this challenge to restart authentication, regardless of the method.
@@ -23,16 +23,16 @@ export class ConnectionCredentials {
     return this.#authentication.methodName;
   }
 
-  /** Returns the auth data for CONNECT or a challenge. Rejects like {@link askForAuthData}. */
+  /** Returns the auth data for CONNECT or a challenge. Rejects like {@link requestAuthData}. */
   get(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
-    const isBeginning = challenge === undefined || REFRESH.equals(challenge);
+    const isFirstStep = challenge === undefined || REFRESH.equals(challenge);
     this.#last = {
       host: this.#host,
-      challenge: isBeginning ? undefined : challenge,
+      challenge: isFirstStep ? undefined : challenge,
       connection: this.#connection,
       signal,
     };
-    return askForAuthData(this.#authentication, this.#last);
+    return requestAuthData(this.#authentication, this.#last);
   }
 
   /** Encodes the AUTH_RESPONSE for a challenge. Rejects like {@link get}. */
@@ -47,6 +47,6 @@ export class ConnectionCredentials {
 
   /** Call when the broker rejects the last credential. */
   onRefused(): void {
-    if (this.#last !== undefined) tellRefused(this.#authentication, this.#last);
+    if (this.#last !== undefined) notifyRejected(this.#authentication, this.#last);
   }
 }

@@ -2,7 +2,7 @@ import type { Authentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Clock, Random, Timer } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
-import { Pace } from "../util/pace.ts";
+import { RateLimiter } from "../util/rate-limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import { untilAborted } from "../util/until-aborted.ts";
 import { BinaryConnection } from "./binary-connection.ts";
@@ -52,7 +52,7 @@ const SWEEPS_PER_IDLE_TIME = 4;
 export class ConnectionPool {
   readonly #options: ConnectionPoolOptions;
   readonly #slots: Map<string, Slot> = new Map();
-  readonly #dials: Map<string, Pace> = new Map();
+  readonly #dials: Map<string, RateLimiter> = new Map();
   readonly #closing: AbortController = new AbortController();
   #nextId = 1;
   #sweepTimer: Timer | undefined;
@@ -72,8 +72,8 @@ export class ConnectionPool {
     this.#closing.signal.throwIfAborted();
     const { connectionsPerBroker, random } = this.#options;
     // Not round-robin: producer creation follows a fixed pattern, so some connections would only get lookups.
-    const place = Math.floor(random() * connectionsPerBroker);
-    const key = `${formatHostPort(address.logical)} ${formatHostPort(address.physical)} ${place}`;
+    const index = Math.floor(random() * connectionsPerBroker);
+    const key = `${formatHostPort(address.logical)} ${formatHostPort(address.physical)} ${index}`;
     const slot = this.#slots.get(key) ?? this.#dial(key, address);
     slot.idleSince = undefined;
     // The attempt has its own timeout.
@@ -118,9 +118,9 @@ export class ConnectionPool {
 
   async #open(connection: BinaryConnection, key: string): Promise<void> {
     const { clock } = this.#options;
-    const pace = this.#dials.get(key) ?? new Pace(clock, { burst: DIAL_BURST, intervalMs: DIAL_INTERVAL_MS });
-    this.#dials.set(key, pace);
-    const waitMs = pace.takeTurn();
+    const limiter = this.#dials.get(key) ?? new RateLimiter(clock, { burst: DIAL_BURST, intervalMs: DIAL_INTERVAL_MS });
+    this.#dials.set(key, limiter);
+    const waitMs = limiter.reserve();
     if (waitMs > 0) await sleep(waitMs, clock, this.#closing.signal);
     await connection.open();
   }

@@ -33,7 +33,7 @@ export class CredentialRefresh {
   onChallenge(challenge: Uint8Array | undefined): void {
     this.#options.clock.clearTimeout(this.#timer);
     this.#challenges += 1;
-    void this.#answer(challenge, this.#challenges);
+    void this.#respond(challenge, this.#challenges);
   }
 
   stop(): void {
@@ -41,7 +41,7 @@ export class CredentialRefresh {
     this.#options.clock.clearTimeout(this.#timer);
   }
 
-  async #answer(challenge: Uint8Array | undefined, number: number): Promise<void> {
+  async #respond(challenge: Uint8Array | undefined, number: number): Promise<void> {
     const { credentials, signal, timeoutMs, write, clock, logger } = this.#options;
     const abort = new AbortController();
     const deadline = clock.setTimeout(
@@ -54,7 +54,7 @@ export class CredentialRefresh {
     } catch (error) {
       if (number !== this.#challenges) return;
       logger.warn("failed to refresh credentials, retrying", { error });
-      this.#timer = clock.setTimeout(() => void this.#answer(challenge, number), RETRY_MS);
+      this.#timer = clock.setTimeout(() => void this.#respond(challenge, number), RETRY_MS);
     } finally {
       clock.clearTimeout(deadline);
     }

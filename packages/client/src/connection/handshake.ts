@@ -48,7 +48,7 @@ const CLIENT_FEATURES: FeatureFlags = {
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
-  #isOver = false;
+  #isDone = false;
 
   constructor(options: HandshakeOptions) {
     this.#options = options;
@@ -59,7 +59,7 @@ export class Handshake {
     const { credentials, address, description, signal, write } = this.#options;
     try {
       const authData = await this.#whileWaiting(credentials.get(undefined, signal));
-      if (this.#isOver) return;
+      if (this.#isDone) return;
       write(
         encodeCommand("CONNECT", {
           clientVersion: description === undefined ? CLIENT_VERSION : `${CLIENT_VERSION}-${description}`,
@@ -77,19 +77,19 @@ export class Handshake {
 
   onCommand(command: Command): void {
     if (command.type === "CONNECTED") this.#onConnected(command.body);
-    else if (command.type === "AUTH_CHALLENGE") void this.#answer(command.body.challenge?.authData);
+    else if (command.type === "AUTH_CHALLENGE") void this.#respond(command.body.challenge?.authData);
     else if (command.type === "ERROR") this.#onError(fromServerError(command.body.error, command.body.message));
     else this.#fail(new ConnectError(`the broker sent ${command.type} before CONNECTED`));
   }
 
   /** Cancels the handshake. No more frames are sent and no callback fires. */
   stop(): void {
-    this.#isOver = true;
+    this.#isDone = true;
   }
 
   #onConnected({ serverVersion, protocolVersion, maxMessageSize, featureFlags }: CommandConnected): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#isDone) return;
+    this.#isDone = true;
     this.#options.onConnected({
       serverVersion,
       protocolVersion: protocolVersion ?? 0,
@@ -105,25 +105,25 @@ export class Handshake {
   }
 
   #fail(error: PulsarError): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#isDone) return;
+    this.#isDone = true;
     this.#options.onFailed(error);
   }
 
-  async #answer(challenge: Uint8Array | undefined): Promise<void> {
+  async #respond(challenge: Uint8Array | undefined): Promise<void> {
     const { credentials, signal, write } = this.#options;
     try {
       const frame = await this.#whileWaiting(credentials.encodeResponse(challenge, signal));
-      if (!this.#isOver) write(frame);
+      if (!this.#isDone) write(frame);
     } catch (error) {
       this.#fail(error as PulsarError);
     }
   }
 
-  async #whileWaiting(answer: Promise<Uint8Array>): Promise<Uint8Array> {
+  async #whileWaiting(response: Promise<Uint8Array>): Promise<Uint8Array> {
     const { credentials, onWaitingFor } = this.#options;
     onWaitingFor(`${credentials.methodName} credentials for`);
-    const data = await answer;
+    const data = await response;
     onWaitingFor("the handshake with");
     return data;
   }

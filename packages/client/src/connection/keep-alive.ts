@@ -15,7 +15,7 @@ export interface KeepAliveOptions {
 export class KeepAlive {
   readonly #options: KeepAliveOptions;
   #timer: Timer | undefined;
-  #isAwaitingLife = false;
+  #isAwaitingPong = false;
 
   constructor(options: KeepAliveOptions) {
     this.#options = options;
@@ -28,7 +28,7 @@ export class KeepAlive {
 
   /** Call for every received frame except PING. */
   onFrame(): void {
-    this.#isAwaitingLife = false;
+    this.#isAwaitingPong = false;
   }
 
   stop(): void {
@@ -37,12 +37,12 @@ export class KeepAlive {
   }
 
   readonly #tick = (): void => {
-    if (this.#isAwaitingLife) {
+    if (this.#isAwaitingPong) {
       this.stop();
       this.#options.onDead();
       return;
     }
-    this.#isAwaitingLife = true;
+    this.#isAwaitingPong = true;
     this.#options.ping();
     this.start();
   };

@@ -15,7 +15,7 @@ interface Pending {
 }
 
 /** The error fields of a response. Their names vary by response type. */
-interface Refusal {
+interface ErrorFields {
   readonly error?: number | undefined;
   readonly message?: string | undefined;
   readonly errorCode?: number | undefined;
@@ -73,10 +73,10 @@ export class PendingRequests {
       return undefined;
     }
     this.#take(id);
-    const refusal = body as Refusal;
-    const code = refusal.error ?? refusal.errorCode;
+    const fields = body as ErrorFields;
+    const code = fields.error ?? fields.errorCode;
     if (code === undefined) pending.resolve(body);
-    else this.#reject(pending, code, refusal.message ?? refusal.errorMessage);
+    else this.#reject(pending, code, fields.message ?? fields.errorMessage);
     return undefined;
   }
 

@@ -21,7 +21,7 @@ export class WriteQueue {
   }
 
   /** Whether the queue has reached the high-water mark. */
-  get isBehind(): boolean {
+  get isFull(): boolean {
     return this.#transport.queuedBytes >= HIGH_WATER_BYTES;
   }
 
@@ -35,13 +35,13 @@ export class WriteQueue {
       nextTick(this.#uncork);
     }
     this.#transport.write(frame);
-    return !this.isBehind;
+    return !this.isFull;
   }
 
   /** Calls back once the transport drains, or in a microtask if it has room now. Does nothing after {@link close}. */
   onceDrained(callback: () => void): void {
     if (this.#isClosed) return;
-    if (this.isBehind) this.#waiting.push(callback);
+    if (this.isFull) this.#waiting.push(callback);
     else queueMicrotask(callback);
   }
 

@@ -1,7 +1,7 @@
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { type EncryptionKeys, readEncryptionPrivateKey, unwrapDataKey } from "@pulsewire/protocol";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
-import { type KeyPatience, reasonOf, requestKey } from "./key-request.ts";
+import { type KeyRequestOptions, reasonOf, requestKey } from "./key-request.ts";
 
 /** Maximum number of cached data keys. Each producer uses one at a time. */
 const MAX_KNOWN = 1000;
@@ -33,28 +33,28 @@ export class DataKeys {
   }
 
   /** Decrypts a data key with the first usable private key. The rejection lists the failure for each key name. */
-  load(wrapped: readonly EncryptionKeys[], patience: KeyPatience): Promise<KeyObject> {
+  load(wrapped: readonly EncryptionKeys[], requestOptions: KeyRequestOptions): Promise<KeyObject> {
     const id = wrapped.map(({ value }) => toText(value)).join();
-    const underWay = this.#loading.get(id);
-    if (underWay !== undefined) {
+    const pending = this.#loading.get(id);
+    if (pending !== undefined) {
       // One partition may be closed while another one waits for the same key.
-      return underWay.dataKey.catch((error: unknown) => {
-        if (underWay.signal?.aborted !== true) throw error;
-        return this.load(wrapped, patience);
+      return pending.dataKey.catch((error: unknown) => {
+        if (pending.signal?.aborted !== true) throw error;
+        return this.load(wrapped, requestOptions);
       });
     }
-    const dataKey = this.#load(wrapped, patience).finally(() => this.#loading.delete(id));
-    this.#loading.set(id, { dataKey, signal: patience.signal });
+    const dataKey = this.#load(wrapped, requestOptions).finally(() => this.#loading.delete(id));
+    this.#loading.set(id, { dataKey, signal: requestOptions.signal });
     return dataKey;
   }
 
-  async #load(wrapped: readonly EncryptionKeys[], patience: KeyPatience): Promise<KeyObject> {
+  async #load(wrapped: readonly EncryptionKeys[], requestOptions: KeyRequestOptions): Promise<KeyObject> {
     const failures: string[] = [];
     for (const { key, value, metadata = [] } of wrapped) {
-      patience.signal?.throwIfAborted();
+      requestOptions.signal?.throwIfAborted();
       try {
         const texts = Object.fromEntries(metadata.map((text) => [text.key, text.value]));
-        const info = await requestKey(() => this.#keyReader.getPrivateKey(key, texts), patience);
+        const info = await requestKey(() => this.#keyReader.getPrivateKey(key, texts), requestOptions);
         const dataKey = createSecretKey(unwrapDataKey(readEncryptionPrivateKey(info.key), value));
         this.#remember(value, dataKey);
         return dataKey;

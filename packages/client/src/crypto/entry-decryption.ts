@@ -2,7 +2,7 @@ import type { KeyObject } from "node:crypto";
 import { decryptPayload, type EncryptionKeys, type Entry } from "@pulsewire/protocol";
 import type { DataKeys } from "./data-keys.ts";
 import { toSealed } from "./encryption-context.ts";
-import { type KeyPatience, reasonOf } from "./key-request.ts";
+import { type KeyRequestOptions, reasonOf } from "./key-request.ts";
 
 /**
  * How a consumer handles a message it cannot decrypt: `FAIL` skips it and leaves it unacknowledged, `DISCARD`
@@ -14,7 +14,7 @@ export interface EntryDecryptionOptions {
   /** Undefined without a key reader. */
   readonly dataKeys: DataKeys | undefined;
   readonly cryptoFailureAction: ConsumerCryptoFailureAction;
-  readonly patience: KeyPatience;
+  readonly patience: KeyRequestOptions;
 }
 
 /** The result of a decryption attempt. */

@@ -2,7 +2,7 @@ import type { Clock } from "../util/clock.ts";
 import { waitFor } from "../util/wait-for.ts";
 import type { EncryptionKeyAnswer, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 
-export interface KeyPatience {
+export interface KeyRequestOptions {
   readonly clock: Clock;
   readonly operationTimeoutMs: number;
   readonly signal?: AbortSignal | undefined;
@@ -10,12 +10,12 @@ export interface KeyPatience {
 
 /** Calls a key reader. Rejects if the key is missing, the reader fails or the operation timeout expires. */
 export async function requestKey(
-  ask: () => EncryptionKeyAnswer,
-  { clock, signal, operationTimeoutMs: timeoutMs }: KeyPatience,
+  read: () => EncryptionKeyAnswer,
+  { clock, signal, operationTimeoutMs: timeoutMs }: KeyRequestOptions,
 ): Promise<EncryptionKeyInfo> {
   const onTimeout = (): Error => new Error(`timed out after ${timeoutMs} ms waiting for the key reader`);
-  const answered = new Promise<EncryptionKeyInfo | undefined>((resolve) => resolve(ask()));
-  const info = await waitFor(answered, { clock, signal, timeoutMs, onTimeout });
+  const result = new Promise<EncryptionKeyInfo | undefined>((resolve) => resolve(read()));
+  const info = await waitFor(result, { clock, signal, timeoutMs, onTimeout });
   if (info === undefined || info === null) throw new Error("the key reader has no such key");
   if (!isKeyInfo(info)) throw new Error("the key reader must return a PEM key, and metadata values must be strings");
   return info;

@@ -42,7 +42,7 @@ export class MessageEncryption implements FrameEncryption {
   readonly #closing: AbortController = new AbortController();
   #keyNames: readonly string[];
   #dataKey: WrappedDataKey;
-  #madeAtMs: number;
+  #createdAtMs: number;
   /** Set once the data key has expired. */
   #failure: CryptoError | undefined;
   #timer: Timer | undefined;
@@ -54,7 +54,7 @@ export class MessageEncryption implements FrameEncryption {
     this.#context = context;
     this.#keyNames = settings.encryptionKeys;
     this.#dataKey = dataKey;
-    this.#madeAtMs = context.clock.monotonicNow();
+    this.#createdAtMs = context.clock.monotonicNow();
     this.#renewIn(DATA_KEY_RENEWAL_MS);
   }
 
@@ -116,11 +116,11 @@ export class MessageEncryption implements FrameEncryption {
 
   async #makeDataKey(keyNames: readonly string[]): Promise<void> {
     const { topic, cryptoKeyReader } = this.#settings;
-    const patience = { ...this.#context, signal: this.#closing.signal };
-    patience.signal.throwIfAborted();
-    this.#dataKey = await createWrappedDataKey(keyNames, cryptoKeyReader, patience, topic);
+    const requestOptions = { ...this.#context, signal: this.#closing.signal };
+    requestOptions.signal.throwIfAborted();
+    this.#dataKey = await createWrappedDataKey(keyNames, cryptoKeyReader, requestOptions, topic);
     this.#keyNames = keyNames;
-    this.#madeAtMs = this.#context.clock.monotonicNow();
+    this.#createdAtMs = this.#context.clock.monotonicNow();
     this.#failure = undefined;
     this.#renewIn(DATA_KEY_RENEWAL_MS);
   }
@@ -138,7 +138,7 @@ export class MessageEncryption implements FrameEncryption {
     if (this.#closing.signal.aborted) return;
     const { clock, logger } = this.#context;
     const { topic, cryptoFailureAction } = this.#settings;
-    const isSpent = clock.monotonicNow() - this.#madeAtMs >= 2 * DATA_KEY_RENEWAL_MS;
+    const isSpent = clock.monotonicNow() - this.#createdAtMs >= 2 * DATA_KEY_RENEWAL_MS;
     if (isSpent) {
       const message = `the data key expired and could not be renewed: ${reasonOf(error)}`;
       this.#failure = new CryptoError(message, { topic, cause: error });

@@ -12,7 +12,7 @@ import {
 } from "@pulsewire/protocol";
 import { CryptoError } from "../errors.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
-import { type KeyPatience, reasonOf, requestKey } from "./key-request.ts";
+import { type KeyRequestOptions, reasonOf, requestKey } from "./key-request.ts";
 
 /** A data key and its encrypted form for each recipient. */
 export interface WrappedDataKey {
@@ -31,18 +31,18 @@ const FIELD_BYTES = 16;
 export async function createWrappedDataKey(
   keyNames: readonly string[],
   keyReader: CryptoKeyReader,
-  patience: KeyPatience,
+  requestOptions: KeyRequestOptions,
   topic: string,
 ): Promise<WrappedDataKey> {
   const dataKey = createDataKey();
   const wrap = async (key: string): Promise<EncryptionKeys> => {
-    const info = await requestKey(() => keyReader.getPublicKey(key, {}), patience);
+    const info = await requestKey(() => keyReader.getPublicKey(key, {}), requestOptions);
     const value = wrapDataKey(readEncryptionPublicKey(info.key), dataKey);
     const metadata = Object.entries(info.metadata ?? {}).map(([name, text]) => ({ key: name, value: text }));
     return metadata.length === 0 ? { key, value } : { key, value, metadata };
   };
   const wrapped = await Promise.allSettled(keyNames.map(wrap));
-  patience.signal?.throwIfAborted();
+  requestOptions.signal?.throwIfAborted();
   const encryptionKeys: EncryptionKeys[] = [];
   const failures: { readonly text: string; readonly cause: unknown }[] = [];
   wrapped.forEach((outcome, index) => {

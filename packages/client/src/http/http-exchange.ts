@@ -17,7 +17,7 @@ export interface HttpRequest {
   readonly onConnected?: (() => void) | undefined;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly location: string | undefined;
   readonly body: string;
@@ -27,21 +27,21 @@ export interface HttpAnswer {
 export class BodyTooLargeError extends Error {}
 
 /** Sends one HTTP request without following redirects. Rejects with Node's network error or BodyTooLargeError. */
-export async function exchange(request: HttpRequest): Promise<HttpAnswer> {
+export async function exchange(request: HttpRequest): Promise<HttpResponse> {
   const { url, tls, agents, signal, onConnected } = request;
   const method = request.body === undefined ? "GET" : "POST";
   const options = { method, headers: request.headers, signal };
   const isSecure = url.protocol === "https:";
   const secured = isSecure ? await tls.connectionOptions(url.hostname.replace(/^\[|\]$/g, ""), signal) : {};
   return new Promise((resolve, reject) => {
-    const onAnswer = (answer: IncomingMessage): void => {
+    const onResponse = (response: IncomingMessage): void => {
       // Behind a load balancer, reusing the connection would send the retry to the same failing server.
-      if ((answer.statusCode ?? 0) >= 500) sent.shouldKeepAlive = false;
-      readAnswer(answer, request).then(resolve, reject);
+      if ((response.statusCode ?? 0) >= 500) sent.shouldKeepAlive = false;
+      readResponse(response, request).then(resolve, reject);
     };
     const sent = isSecure
-      ? requestHttps(url, { ...options, ...secured, agent: agents?.https ?? false }, onAnswer)
-      : requestHttp(url, { ...options, agent: agents?.http ?? false }, onAnswer);
+      ? requestHttps(url, { ...options, ...secured, agent: agents?.https ?? false }, onResponse)
+      : requestHttp(url, { ...options, agent: agents?.http ?? false }, onResponse);
     sent.on("error", reject);
     if (onConnected !== undefined) {
       sent.once("socket", (socket) => void socket.once(isSecure ? "secureConnect" : "connect", onConnected));
@@ -50,15 +50,15 @@ export async function exchange(request: HttpRequest): Promise<HttpAnswer> {
   });
 }
 
-async function readAnswer(answer: IncomingMessage, { url, maxBodyBytes }: HttpRequest): Promise<HttpAnswer> {
+async function readResponse(response: IncomingMessage, { url, maxBodyBytes }: HttpRequest): Promise<HttpResponse> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  for await (const chunk of answer as AsyncIterable<Buffer>) {
+  for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     if (bytes > maxBodyBytes)
       throw new BodyTooLargeError(`the response from ${url.origin} exceeds ${maxBodyBytes} bytes`);
     chunks.push(chunk);
   }
-  const { statusCode = 0, headers } = answer;
+  const { statusCode = 0, headers } = response;
   return { status: statusCode, location: headers.location, body: Buffer.concat(chunks).toString("utf8") };
 }

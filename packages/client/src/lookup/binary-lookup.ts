@@ -54,7 +54,7 @@ export class BinaryLookup implements LookupService {
   }
 
   partitions(topic: string, options: PartitionsOptions = {}): Promise<number> {
-    return this.#calls.run(topic, options.signal, (call) => this.#askPartitions(call, options.autoCreate ?? true));
+    return this.#calls.run(topic, options.signal, (call) => this.#requestPartitions(call, options.autoCreate ?? true));
   }
 
   topicsOfNamespace(namespace: string, options: TopicsOfNamespaceOptions): Promise<readonly string[] | undefined> {
@@ -62,13 +62,13 @@ export class BinaryLookup implements LookupService {
   }
 
   schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
-    const ask = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
-    return version === undefined ? ask() : this.#schemas.find(topic, version, ask);
+    const request = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
+    return version === undefined ? request() : this.#schemas.find(topic, version, request);
   }
 
   async #findSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
     try {
-      return await this.#calls.run(topic, undefined, (call) => this.#askSchema(call, version));
+      return await this.#calls.run(topic, undefined, (call) => this.#requestSchema(call, version));
     } catch (error) {
       // Brokers also return this for an existing topic that has no schema.
       if (error instanceof TopicNotFoundError) return undefined;
@@ -84,38 +84,38 @@ export class BinaryLookup implements LookupService {
     let authoritative = false;
     for (let redirects = 0; redirects <= maxLookupRedirects; redirects++) {
       const connection = await this.#connect(address, call);
-      const answer: CommandLookupTopicResponse = await connection.request(
+      const response: CommandLookupTopicResponse = await connection.request(
         "LOOKUP",
         { topic, authoritative, advertisedListenerName: listenerName, properties: this.#properties },
         { topic, signal, timeoutMs: this.#calls.remainingMs(call) },
       );
-      const found = answer.response === LookupType.Connect;
+      const found = response.response === LookupType.Connect;
       // Failed without an error code, or the field is missing. A missing field must not default to Redirect (0).
-      if (!found && answer.response !== LookupType.Redirect) {
-        throw new LookupError(answer.message || "the topic lookup failed", { topic });
+      if (!found && response.response !== LookupType.Redirect) {
+        throw new LookupError(response.message || "the topic lookup failed", { topic });
       }
-      address = this.#addressOf(answer, call);
+      address = this.#addressOf(response, call);
       if (found) return address;
-      authoritative = answer.authoritative === true;
+      authoritative = response.authoritative === true;
     }
     throw new LookupError(`the lookup exceeded ${maxLookupRedirects} redirects`, { topic });
   }
 
-  async #askPartitions(call: LookupCall, autoCreate: boolean): Promise<number> {
+  async #requestPartitions(call: LookupCall, autoCreate: boolean): Promise<number> {
     const { topic, signal } = call;
     const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
     // An older broker ignores the field and auto-creates the topic anyway.
     const canForbid = connection.features.supportsGetPartitionedMetadataWithoutAutoCreation === true;
     const body = { topic, metadataAutoCreationEnabled: canForbid ? autoCreate : undefined };
-    const answer = await connection.request("PARTITIONED_METADATA", body, {
+    const response = await connection.request("PARTITIONED_METADATA", body, {
       topic,
       signal,
       timeoutMs: this.#calls.remainingMs(call),
     });
-    if (answer.response !== PartitionedMetadataLookupType.Success) {
-      throw new LookupError(answer.message || "the broker did not return a partition count", { topic });
+    if (response.response !== PartitionedMetadataLookupType.Success) {
+      throw new LookupError(response.message || "the broker did not return a partition count", { topic });
     }
-    return answer.partitions ?? 0;
+    return response.partitions ?? 0;
   }
 
   /** @param call holds the namespace in `topic` */
@@ -123,24 +123,24 @@ export class BinaryLookup implements LookupService {
     const { topic: namespace, signal } = call;
     const { mode, pattern: topicsPattern, hash: topicsHash } = options;
     const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
-    const answer = await connection.request(
+    const response = await connection.request(
       "GET_TOPICS_OF_NAMESPACE",
       { namespace, mode: TopicsMode[mode], topicsPattern, topicsHash },
       { topic: namespace, signal, timeoutMs: this.#calls.remainingMs(call) },
     );
     // Brokers without hash support omit the field and always send the list.
-    return answer.changed === false ? undefined : (answer.topics ?? []);
+    return response.changed === false ? undefined : (response.topics ?? []);
   }
 
-  async #askSchema(call: LookupCall, schemaVersion: Uint8Array | undefined): Promise<TopicSchema | undefined> {
+  async #requestSchema(call: LookupCall, schemaVersion: Uint8Array | undefined): Promise<TopicSchema | undefined> {
     const { topic } = call;
     const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
     const options = { topic, timeoutMs: this.#calls.remainingMs(call) };
-    const answer = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
-    if (answer.schema === undefined) return undefined;
+    const response = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
+    if (response.schema === undefined) return undefined;
     // Copied because it outlives the read buffer.
-    const version = answer.schemaVersion === undefined ? undefined : Uint8Array.from(answer.schemaVersion);
-    return { info: schemaInfoFromWire(answer.schema), version };
+    const version = response.schemaVersion === undefined ? undefined : Uint8Array.from(response.schemaVersion);
+    return { info: schemaInfoFromWire(response.schema), version };
   }
 
   /** Connects within the remaining lookup time. */
@@ -151,9 +151,9 @@ export class BinaryLookup implements LookupService {
     return waitFor(pool.get(address, signal), { clock, signal, timeoutMs: this.#calls.remainingMs(call), onTimeout });
   }
 
-  #addressOf(answer: CommandLookupTopicResponse, call: LookupCall): BrokerAddress {
-    const logical = selectBrokerUrl(answer, this.#options.usesTls, call.topic);
+  #addressOf(response: CommandLookupTopicResponse, call: LookupCall): BrokerAddress {
+    const logical = selectBrokerUrl(response, this.#options.usesTls, call.topic);
     // Set by a proxy, or by a broker that is unreachable at its advertised address.
-    return { logical, physical: answer.proxyThroughServiceUrl === true ? call.host : logical };
+    return { logical, physical: response.proxyThroughServiceUrl === true ? call.host : logical };
   }
 }

@@ -9,7 +9,7 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
-import type { HttpAnswer } from "../http/http-exchange.ts";
+import type { HttpResponse } from "../http/http-exchange.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { HttpRequester } from "./http-requester.ts";
 import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";
@@ -49,7 +49,10 @@ export class HttpLookup implements LookupService {
     return this.#calls.run(topic, options.signal, async (call) => {
       const { usesTls, listenerName } = this.#options;
       const query = listenerName === undefined ? {} : { listenerName };
-      const found = recordOf(await this.#ask(call, `lookup/v2/topic/${TopicName.parse(topic).restPath}`, query), call);
+      const found = recordOf(
+        await this.#request(call, `lookup/v2/topic/${TopicName.parse(topic).restPath}`, query),
+        call,
+      );
       const { brokerUrl, brokerUrlTls, brokerUrlSsl } = found;
       const urls = { brokerServiceUrl: textOf(brokerUrl), brokerServiceUrlTls: textOf(brokerUrlTls ?? brokerUrlSsl) };
       const address = selectBrokerUrl(urls, usesTls, topic);
@@ -61,7 +64,7 @@ export class HttpLookup implements LookupService {
     return this.#calls.run(topic, options.signal, async (call) => {
       const checkAllowAutoCreation = String(options.autoCreate ?? true);
       const path = `admin/v2/${TopicName.parse(topic).restPath}/partitions`;
-      const { partitions } = recordOf(await this.#ask(call, path, { checkAllowAutoCreation }), call);
+      const { partitions } = recordOf(await this.#request(call, path, { checkAllowAutoCreation }), call);
       if (Number.isSafeInteger(partitions) && (partitions as number) >= 0) return partitions as number;
       throw new LookupError("the broker did not return a partition count", { topic });
     });
@@ -71,7 +74,7 @@ export class HttpLookup implements LookupService {
     return this.#calls.run(namespace, options.signal, async (call) => {
       const { mode } = options;
       try {
-        const topics = parse(await this.#ask(call, `admin/v2/namespaces/${namespace}/topics`, { mode }), call);
+        const topics = parse(await this.#request(call, `admin/v2/namespaces/${namespace}/topics`, { mode }), call);
         if (Array.isArray(topics) && topics.every((topic) => typeof topic === "string")) return topics;
       } catch (error) {
         if (error instanceof TopicNotFoundError) return [];
@@ -82,8 +85,8 @@ export class HttpLookup implements LookupService {
   }
 
   schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
-    const ask = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
-    return version === undefined ? ask() : this.#schemas.find(topic, version, ask);
+    const request = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
+    return version === undefined ? request() : this.#schemas.find(topic, version, request);
   }
 
   async #findSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
@@ -92,7 +95,7 @@ export class HttpLookup implements LookupService {
     const path = `admin/v2/schemas/${namespace.toString()}/${encodeURIComponent(localName)}/schema${number}`;
     try {
       return await this.#calls.run(topic, undefined, async (call) =>
-        topicSchemaOfJson(recordOf(await this.#ask(call, path, {}), call), topic),
+        topicSchemaOfJson(recordOf(await this.#request(call, path, {}), call), topic),
       );
     } catch (error) {
       if (error instanceof TopicNotFoundError) return undefined;
@@ -101,7 +104,7 @@ export class HttpLookup implements LookupService {
   }
 
   /** Queries the service host, follows redirects and returns the response body. */
-  async #ask(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
+  async #request(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
     const { clock, usesTls, maxLookupRedirects, requester } = this.#options;
     const abort = new AbortController();
     const timer = clock.setTimeout(() => abort.abort(this.#calls.timeout(call.topic)), this.#calls.remainingMs(call));
@@ -110,10 +113,10 @@ export class HttpLookup implements LookupService {
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {
       for (let redirects = 0; redirects <= maxLookupRedirects; redirects++) {
-        const answer = await requester.get(url, signal);
-        if (answer.status === 200) return answer.body;
-        if (!REDIRECTS.has(answer.status)) throw errorOf(answer, call.topic);
-        url = this.#redirected(url, answer, call);
+        const response = await requester.get(url, signal);
+        if (response.status === 200) return response.body;
+        if (!REDIRECTS.has(response.status)) throw errorOf(response, call.topic);
+        url = this.#redirected(url, response, call);
       }
     } finally {
       clock.clearTimeout(timer);
@@ -121,7 +124,7 @@ export class HttpLookup implements LookupService {
     throw new LookupError(`the lookup exceeded ${maxLookupRedirects} redirects`, { topic: call.topic });
   }
 
-  #redirected(from: URL, { location }: HttpAnswer, { topic }: LookupCall): URL {
+  #redirected(from: URL, { location }: HttpResponse, { topic }: LookupCall): URL {
     let to: URL | undefined;
     try {
       to = new URL(location ?? "", from);
@@ -152,7 +155,7 @@ function textOf(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
-function errorOf({ status, body }: HttpAnswer, topic: string): PulsarError {
+function errorOf({ status, body }: HttpResponse, topic: string): PulsarError {
   const message = `HTTP ${status}: ${reasonIn(body)}`;
   switch (status) {
     case 401:

@@ -1,9 +1,9 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
-import { askForHttpHeaders, tellRefused } from "../auth/ask-for-credentials.ts";
 import type { Authentication, AuthenticationRequest } from "../auth/authentication.ts";
+import { notifyRejected, requestHttpHeaders } from "../auth/request-credentials.ts";
 import { ConnectError, LookupError, PulsarError, TlsError } from "../errors.ts";
-import { BodyTooLargeError, exchange, type HttpAnswer } from "../http/http-exchange.ts";
+import { BodyTooLargeError, exchange, type HttpResponse } from "../http/http-exchange.ts";
 import type { TlsContext } from "../tls/tls-context.ts";
 import { isTlsFailure } from "../tls/tls-failure.ts";
 
@@ -13,7 +13,7 @@ export interface HttpRequester {
    * Rejects with ConnectError or TlsError on a network failure, AuthenticationError if credentials are unavailable, or
    * the signal's reason.
    */
-  get(url: URL, signal: AbortSignal): Promise<HttpAnswer>;
+  get(url: URL, signal: AbortSignal): Promise<HttpResponse>;
   /** Closes the keep-alive connections. */
   close(): void;
 }
@@ -36,16 +36,16 @@ export class NodeHttpRequester implements HttpRequester {
     this.#tls = options.tls;
   }
 
-  async get(url: URL, signal: AbortSignal): Promise<HttpAnswer> {
+  async get(url: URL, signal: AbortSignal): Promise<HttpResponse> {
     const request: AuthenticationRequest = { host: url.hostname, challenge: undefined, connection: {}, signal };
-    const credentials = await askForHttpHeaders(this.#authentication, request);
+    const credentials = await requestHttpHeaders(this.#authentication, request);
     signal.throwIfAborted();
     const headers = { accept: "application/json", ...credentials };
     try {
       const [tls, agents] = [this.#tls, this.#agents];
-      const answer = await exchange({ url, headers, tls, agents, maxBodyBytes: MAX_BODY_BYTES, signal });
-      if (answer.status === 401) tellRefused(this.#authentication, request);
-      return answer;
+      const response = await exchange({ url, headers, tls, agents, maxBodyBytes: MAX_BODY_BYTES, signal });
+      if (response.status === 401) notifyRejected(this.#authentication, request);
+      return response;
     } catch (cause) {
       if (signal.aborted) throw signal.reason;
       throw toError(url, cause);

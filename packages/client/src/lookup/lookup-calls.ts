@@ -54,18 +54,18 @@ export class LookupCalls {
    * Runs a lookup once a slot is free. Rejects with TooManyRequestsError if the queue is full, TimeoutError, the
    * signal's reason or the lookup's own error.
    */
-  async run<T>(topic: string, signal: AbortSignal | undefined, ask: (call: LookupCall) => Promise<T>): Promise<T> {
+  async run<T>(topic: string, signal: AbortSignal | undefined, request: (call: LookupCall) => Promise<T>): Promise<T> {
     const { inFlight, lookupTimeoutMs, clock, hosts } = this.#options;
     const call: LookupCall = { topic, signal, deadline: clock.monotonicNow() + lookupTimeoutMs, host: hosts.current };
-    await this.#takeTurn(call);
+    await this.#acquireSlot(call);
     try {
-      return await this.#retry(call, ask);
+      return await this.#retry(call, request);
     } finally {
       inFlight.release(1);
     }
   }
 
-  async #takeTurn(call: LookupCall): Promise<void> {
+  async #acquireSlot(call: LookupCall): Promise<void> {
     const { inFlight, maxWaitingLookups, lookupTimeoutMs, clock } = this.#options;
     if (inFlight.tryAcquire(1)) return;
     if (inFlight.waiting >= maxWaitingLookups) {
@@ -78,14 +78,14 @@ export class LookupCalls {
     await inFlight.acquire(1, AbortSignal.any(signals)).finally(() => clock.clearTimeout(timer));
   }
 
-  async #retry<T>(call: LookupCall, ask: (call: LookupCall) => Promise<T>): Promise<T> {
+  async #retry<T>(call: LookupCall, request: (call: LookupCall) => Promise<T>): Promise<T> {
     const { hosts, clock, random, backoff, logger } = this.#options;
     const delays = new Backoff(backoff, random);
     let untried = hosts.count - 1;
     for (;;) {
       call.host = hosts.current;
       try {
-        return await ask(call);
+        return await request(call);
       } catch (error) {
         if (!PulsarError.isPulsarError(error)) throw error;
         const isBusy = HOST_BUSY.has(error.code);

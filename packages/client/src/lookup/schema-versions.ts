@@ -11,14 +11,14 @@ export class SchemaVersions {
   find(
     topic: string,
     version: Uint8Array,
-    ask: () => Promise<TopicSchema | undefined>,
+    request: () => Promise<TopicSchema | undefined>,
   ): Promise<TopicSchema | undefined> {
     const key = `${TopicName.parse(topic).partitionedTopic.toString()} ${Buffer.from(version).toString("hex")}`;
     const known = this.#found.get(key);
     if (known !== undefined) return known;
-    const asked = ask();
+    const pending = request();
     const forget = (): void => {
-      if (this.#found.get(key) === asked) this.#found.delete(key);
+      if (this.#found.get(key) === pending) this.#found.delete(key);
     };
     if (this.#found.size >= MAX_VERSIONS) {
       for (const oldest of this.#found.keys()) {
@@ -26,10 +26,10 @@ export class SchemaVersions {
         break;
       }
     }
-    this.#found.set(key, asked);
-    asked.then((schema) => {
+    this.#found.set(key, pending);
+    pending.then((schema) => {
       if (schema === undefined) forget();
     }, forget);
-    return asked;
+    return pending;
   }
 }

@@ -31,7 +31,7 @@ export function withContextOf(message: Message<unknown>, base: Context): Context
 }
 
 /** Injects a context into a copy of the message. Returns the original if there is nothing to inject. */
-export function carrying<T>(message: ProducerMessage<T>, context: Context): ProducerMessage<T> {
+export function injectContext<T>(message: ProducerMessage<T>, context: Context): ProducerMessage<T> {
   // Leave invalid properties for the producer to reject.
   if (message.properties !== undefined && !isObject(message.properties)) return message;
   const carried: Record<string, string> = {};

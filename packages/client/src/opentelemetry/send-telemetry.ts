@@ -1,6 +1,6 @@
 import { context, type Span, SpanKind, trace } from "@opentelemetry/api";
 import type { SendDiagnostics } from "../diagnostics/channels.ts";
-import { carrying, creationSpanOf } from "./creation-context.ts";
+import { creationSpanOf, injectContext } from "./creation-context.ts";
 import { type Actor, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
@@ -32,7 +32,7 @@ export class SendTelemetry {
       links: creation === undefined ? [] : [{ context: creation }],
     });
     this.#open.set(send, { span, startedAtMs: performance.now() });
-    if (creation === undefined) send.message = carrying(send.message, trace.setSpan(context.active(), span));
+    if (creation === undefined) send.message = injectContext(send.message, trace.setSpan(context.active(), span));
   };
 
   readonly onEnd = (published: unknown): void => {

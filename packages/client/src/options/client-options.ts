@@ -1,6 +1,6 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
 import { type Authentication, noAuthentication } from "../auth/authentication.ts";
-import { SERVICE_URL_FORM, type ServiceTarget, toServiceTarget } from "../service-url/service-target.ts";
+import { SERVICE_URL_FORMAT, type ServiceTarget, toServiceTarget } from "../service-url/service-target.ts";
 import type { ServiceUrlProvider } from "../service-url/service-url-provider.ts";
 import { type BackoffOptions, DEFAULT_BACKOFF } from "../session/backoff.ts";
 import { type Logger, safeLogger, silentLogger } from "../util/logger.ts";
@@ -111,13 +111,13 @@ export interface ResolvedClientOptions {
 }
 
 // Node fires a timer immediately if its delay exceeds this.
-const LONGEST_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveClientOptions(given: ClientOptions): ResolvedClientOptions {
   const options = new OptionReader("client options", given);
-  const durationMs = (name: string, byDefault: number): number =>
-    options.integer(name, { default: byDefault, min: 1, max: LONGEST_MS });
+  const durationMs = (name: string, defaultValue: number): number =>
+    options.integer(name, { default: defaultValue, min: 1, max: MAX_TIMER_MS });
   const authentication = options.value("authentication", noAuthentication, isAuthentication, "an Authentication");
   const tls = readTlsOptions(options.nested("tls"));
   const defaults = { authentication, tls };
@@ -150,12 +150,12 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
       min: 1,
     }),
     connectionsPerBroker: options.integer("connectionsPerBroker", { default: 1, min: 1 }),
-    connectionMaxIdleMs: options.integer("connectionMaxIdleMs", { default: 60_000, min: 0, max: LONGEST_MS }),
+    connectionMaxIdleMs: options.integer("connectionMaxIdleMs", { default: 60_000, min: 0, max: MAX_TIMER_MS }),
     description: options.value("description", undefined, isDescription, "a string of 1 to 64 characters"),
     listenerName: options.text("listenerName"),
     logger: readLogger(options),
     backoff: readBackoff(options),
-    statsIntervalMs: options.integer("statsIntervalMs", { default: 0, min: 0, max: LONGEST_MS }),
+    statsIntervalMs: options.integer("statsIntervalMs", { default: 0, min: 0, max: MAX_TIMER_MS }),
     memoryLimitBytes: options.integer("memoryLimitBytes", { default: 64 * 1024 * 1024, min: 0 }),
   };
   options.finish();
@@ -163,21 +163,21 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
 }
 
 // Stands in for an invalid URL so that validation can continue.
-const NOWHERE = { scheme: "pulsar", hosts: [], usesTls: false } as const;
+const PLACEHOLDER_URL = { scheme: "pulsar", hosts: [], usesTls: false } as const;
 
 function readTarget(
   options: OptionReader,
   provider: ServiceUrlProvider | undefined,
   defaults: Pick<ServiceTarget, "tls" | "authentication">,
 ): ServiceTarget {
-  const nowhere = { ...NOWHERE, ...defaults };
+  const placeholder = { ...PLACEHOLDER_URL, ...defaults };
   if (options.has("serviceUrlProvider")) {
     const given = options.value("serviceUrl", undefined, isText, "omitted when serviceUrlProvider is set");
     if (given !== undefined) options.problem("serviceUrl", given, "omitted when serviceUrlProvider is set");
-    return provider === undefined ? nowhere : toServiceTarget(provider.current, defaults);
+    return provider === undefined ? placeholder : toServiceTarget(provider.current, defaults);
   }
-  const serviceUrl = options.required("serviceUrl", undefined, isText, SERVICE_URL_FORM);
-  if (serviceUrl === undefined) return nowhere;
+  const serviceUrl = options.required("serviceUrl", undefined, isText, SERVICE_URL_FORMAT);
+  if (serviceUrl === undefined) return placeholder;
   try {
     const target = { ...parseServiceUrl(serviceUrl), ...defaults };
     if (options.has("tls") && !target.usesTls) {
@@ -192,8 +192,8 @@ function readTarget(
     }
     return target;
   } catch {
-    options.problem("serviceUrl", serviceUrl, SERVICE_URL_FORM);
-    return nowhere;
+    options.problem("serviceUrl", serviceUrl, SERVICE_URL_FORMAT);
+    return placeholder;
   }
 }
 
@@ -204,11 +204,11 @@ function readLogger(options: OptionReader): Logger {
 
 function readBackoff(options: OptionReader): BackoffOptions {
   const backoff = options.nested("backoff");
-  const initialMs = backoff.integer("initialMs", { default: DEFAULT_BACKOFF.initialMs, min: 1, max: LONGEST_MS });
+  const initialMs = backoff.integer("initialMs", { default: DEFAULT_BACKOFF.initialMs, min: 1, max: MAX_TIMER_MS });
   const maxMs = backoff.integer("maxMs", {
     default: Math.max(DEFAULT_BACKOFF.maxMs, initialMs),
     min: initialMs,
-    max: LONGEST_MS,
+    max: MAX_TIMER_MS,
   });
   const unreachableMaxMs = backoff.integer("unreachableMaxMs", {
     default: Math.min(maxMs, Math.max(DEFAULT_BACKOFF.unreachableMaxMs, initialMs)),

@@ -7,7 +7,7 @@ export interface NumberRule {
   readonly max?: number;
 }
 
-const LONGEST_SHOWN = 60;
+const MAX_SHOWN_LENGTH = 60;
 // Values of matching options are redacted, even for unknown options. Users sometimes put a password in userId.
 const SECRET = /auth|token|passw|passphrase|secret|credential|private|userid/i;
 
@@ -160,7 +160,7 @@ function show(value: unknown): string {
       if (value.includes("-----BEGIN ")) return "a PEM string";
       // The userinfo of a URL may contain a password.
       const shown = value.replace(/\/\/[^/]*@/g, "//***@");
-      return JSON.stringify(shown.length > LONGEST_SHOWN ? `${shown.slice(0, LONGEST_SHOWN)}…` : shown);
+      return JSON.stringify(shown.length > MAX_SHOWN_LENGTH ? `${shown.slice(0, MAX_SHOWN_LENGTH)}…` : shown);
     }
     case "bigint":
       return `${value}n`;

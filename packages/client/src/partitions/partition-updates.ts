@@ -19,7 +19,7 @@ export class PartitionUpdates {
   readonly #options: PartitionUpdatesOptions;
   readonly #abort: AbortController = new AbortController();
   #timer: Timer | undefined;
-  #asking: Promise<void> = Promise.resolve();
+  #polling: Promise<void> = Promise.resolve();
 
   constructor(options: PartitionUpdatesOptions) {
     this.#options = options;
@@ -30,7 +30,7 @@ export class PartitionUpdates {
     const { context, intervalMs } = this.#options;
     if (this.#abort.signal.aborted) return;
     this.#timer = context.clock.setTimeout(() => {
-      this.#asking = this.#ask().then(() => this.start());
+      this.#polling = this.#poll().then(() => this.start());
     }, intervalMs);
   }
 
@@ -38,10 +38,10 @@ export class PartitionUpdates {
   stop(): Promise<void> {
     this.#abort.abort();
     this.#options.context.clock.clearTimeout(this.#timer);
-    return this.#asking;
+    return this.#polling;
   }
 
-  async #ask(): Promise<void> {
+  async #poll(): Promise<void> {
     const { topic, context, known, onMore } = this.#options;
     const { signal } = this.#abort;
     try {

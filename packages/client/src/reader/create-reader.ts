@@ -7,7 +7,7 @@ import { ConsumerReader } from "./consumer-reader.ts";
 import type { Reader } from "./reader.ts";
 import { readerMaker } from "./reader-maker.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
-import { requireStartForSeveral } from "./reader-start.ts";
+import { validateMultiTopicStart } from "./reader-start.ts";
 
 /** Creates and connects a reader for one or more topics. Cleans up on failure. */
 export async function createReader<T>(
@@ -19,10 +19,10 @@ export async function createReader<T>(
   await loadSchema(options);
   const found = await Promise.all(names.map((name) => findPartitions(name, context, { signal })));
   const [first] = found;
-  if (options.isOfList || first === undefined) return readSeveral(options, options.title, found, context, signal);
+  if (options.isMultiTopic || first === undefined) return readMany(options, options.title, found, context, signal);
   return first.count === 0
     ? readOne(options, first, context, signal)
-    : readSeveral(options, first.topic, found, context, signal);
+    : readMany(options, first.topic, found, context, signal);
 }
 
 async function readOne<T>(
@@ -52,14 +52,14 @@ async function readOne<T>(
   }
 }
 
-async function readSeveral<T>(
+async function readMany<T>(
   options: ResolvedReaderOptions<T>,
   title: string,
   topics: readonly TopicPartitions[],
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Reader<T>> {
-  requireStartForSeveral(options.start);
+  validateMultiTopicStart(options.start);
   const consumer = new TopicsConsumer({
     options: toConsumerOptions(options, title, context, () => reader),
     context: { ...context, onClosed: () => context.onClosed(reader) },

@@ -80,7 +80,7 @@ export interface ResolvedReaderOptions<T> {
   /** Has one element if `topic` was set. */
   readonly topics: readonly string[];
   /** Whether `topics` was set. */
-  readonly isOfList: boolean;
+  readonly isMultiTopic: boolean;
   /** The placeholder topic name of a multi-topic reader. */
   readonly title: string;
   readonly start: ReaderStart;
@@ -110,10 +110,10 @@ const SUBSCRIPTION_DIGITS = 10;
  */
 export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Random): ResolvedReaderOptions<T> {
   const read = new OptionReader("reader options", options);
-  const isOfList = read.has("topics");
+  const isMultiTopic = read.has("topics");
   const resolved: ResolvedReaderOptions<T> = {
-    topics: isOfList ? readTopics(read) : [read.requiredText("topic")],
-    isOfList,
+    topics: isMultiTopic ? readTopics(read) : [read.requiredText("topic")],
+    isMultiTopic,
     title: `MultiTopicsReader-${randomName(random)}`,
     start: readReaderStart(read),
     startMessageIdInclusive: read.boolean("startMessageIdInclusive", false),
@@ -131,7 +131,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     cryptoFailureAction: readCryptoFailureAction(read),
     limits: readMessageLimits(read),
   };
-  const topic = isOfList ? read.text("topic") : undefined;
+  const topic = isMultiTopic ? read.text("topic") : undefined;
   if (topic !== undefined) read.problem("topic", topic, "omitted when topics is set");
   read.finish();
   return Object.freeze(resolved);

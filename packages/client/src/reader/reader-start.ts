@@ -14,7 +14,7 @@ export type ReaderStart =
   | { readonly kind: "rollback"; readonly durationSec: number };
 
 const ID_RULE = 'a message id, "earliest", "latest", or a function that returns one';
-const SEVERAL_RULE = '"earliest", "latest" or a function when reading multiple partitions or topics';
+const MULTI_TOPIC_RULE = '"earliest", "latest" or a function when reading multiple partitions or topics';
 const ROLLBACK = "startMessageFromRollbackDurationMs";
 
 /** Reads the three mutually exclusive start options. */
@@ -46,10 +46,10 @@ export function startIdOf(of: ReaderStartId | ReaderStartFunction, topic: string
 }
 
 /** A specific message id cannot position multiple partitions. @throws InvalidConfigurationError */
-export function requireStartForSeveral(start: ReaderStart): void {
+export function validateMultiTopicStart(start: ReaderStart): void {
   if (start.kind !== "id" || !MessageId.isMessageId(start.of)) return;
   if (start.of.equals(MessageId.earliest) || start.of.equals(MessageId.latest)) return;
-  const problem = { option: "startMessageId", given: start.of.toString(), expected: SEVERAL_RULE };
+  const problem = { option: "startMessageId", given: start.of.toString(), expected: MULTI_TOPIC_RULE };
   throw new InvalidConfigurationError("reader options", [problem]);
 }
 

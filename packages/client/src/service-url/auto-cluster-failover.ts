@@ -25,7 +25,7 @@ export interface FailoverEnvironment {
   readonly probe: ServiceProbe;
 }
 
-const LONGEST_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /**
  * Fails over to a secondary cluster when the current one is unreachable, and switches back when the primary recovers
@@ -45,16 +45,16 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   #client: ServiceUrlClient | undefined;
   #current: ServiceInfo;
   /** Monotonic times at which the current cluster was first seen down and the primary first seen up again. */
-  #awaySince: number | undefined;
-  #primaryBackSince: number | undefined;
+  #downSince: number | undefined;
+  #primaryUpSince: number | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: AutoClusterFailoverOptions, environment: Partial<FailoverEnvironment> = {}) {
     const reader = new OptionReader("AutoClusterFailover options", options);
     const form = "an object with a valid serviceUrl";
-    const nowhere: ServiceInfo = { serviceUrl: "" };
-    const durationMs = { default: 0, min: 0, max: LONGEST_MS };
-    this.#primary = reader.required("primary", nowhere, isServiceInfo, form);
+    const placeholder: ServiceInfo = { serviceUrl: "" };
+    const durationMs = { default: 0, min: 0, max: MAX_TIMER_MS };
+    this.#primary = reader.required("primary", placeholder, isServiceInfo, form);
     const secondary = reader.required(
       "secondary",
       [],
@@ -64,12 +64,12 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     this.#services = [this.#primary, ...secondary];
     this.#failoverDelayMs = reader.requiredInteger("failoverDelayMs", durationMs);
     this.#switchBackDelayMs = reader.requiredInteger("switchBackDelayMs", durationMs);
-    const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: LONGEST_MS });
+    const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
     this.#probe = environment.probe ?? createSocketProbe(this.#clock);
     this.#current = this.#primary;
-    this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#look(signal));
+    this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#poll(signal));
   }
 
   get current(): ServiceInfo {
@@ -85,16 +85,16 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     return this.#check.stop();
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
-    if (await this.#probe(this.#current.serviceUrl, signal)) this.#awaySince = undefined;
-    else await this.#onAway(signal);
-    if (this.#current !== this.#primary) await this.#lookForPrimary(signal);
+  async #poll(signal: AbortSignal): Promise<void> {
+    if (await this.#probe(this.#current.serviceUrl, signal)) this.#downSince = undefined;
+    else await this.#onDown(signal);
+    if (this.#current !== this.#primary) await this.#checkPrimary(signal);
   }
 
-  async #onAway(signal: AbortSignal): Promise<void> {
+  async #onDown(signal: AbortSignal): Promise<void> {
     const now = this.#clock.monotonicNow();
-    this.#awaySince ??= now;
-    if (now - this.#awaySince < this.#failoverDelayMs) return;
+    this.#downSince ??= now;
+    if (now - this.#downSince < this.#failoverDelayMs) return;
     for (const service of this.#services) {
       if (service === this.#current || !(await this.#probe(service.serviceUrl, signal))) continue;
       if (!signal.aborted) this.#switchTo(service);
@@ -103,18 +103,18 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     this.#client?.logger.warn("no cluster is reachable", { serviceUrl: this.#current.serviceUrl });
   }
 
-  async #lookForPrimary(signal: AbortSignal): Promise<void> {
+  async #checkPrimary(signal: AbortSignal): Promise<void> {
     const isBack = await this.#probe(this.#primary.serviceUrl, signal);
     if (signal.aborted) return;
     const now = this.#clock.monotonicNow();
-    this.#primaryBackSince = isBack ? (this.#primaryBackSince ?? now) : undefined;
-    if (this.#primaryBackSince === undefined || now - this.#primaryBackSince < this.#switchBackDelayMs) return;
+    this.#primaryUpSince = isBack ? (this.#primaryUpSince ?? now) : undefined;
+    if (this.#primaryUpSince === undefined || now - this.#primaryUpSince < this.#switchBackDelayMs) return;
     this.#switchTo(this.#primary);
   }
 
   #switchTo(service: ServiceInfo): void {
-    this.#awaySince = undefined;
-    this.#primaryBackSince = undefined;
+    this.#downSince = undefined;
+    this.#primaryUpSince = undefined;
     this.#client?.logger.warn("switching to another cluster", {
       from: this.#current.serviceUrl,
       to: service.serviceUrl,

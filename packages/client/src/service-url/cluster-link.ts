@@ -12,7 +12,7 @@ import { ServiceConnector } from "../lookup/service-connector.ts";
 import { ServiceHosts } from "../lookup/service-hosts.ts";
 import type { ResolvedClientOptions } from "../options/client-options.ts";
 import type { TopicConnector } from "../session/session-types.ts";
-import { TlsContext, warnOfRisks } from "../tls/tls-context.ts";
+import { TlsContext, warnIfInsecure } from "../tls/tls-context.ts";
 import type { Clock, Random } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
 import type { ServiceTarget } from "./service-target.ts";
@@ -48,7 +48,7 @@ export function createClusterLink(target: ServiceTarget, common: ClusterLinkOpti
   // As in Java, the Authentication's certificate overrides the one in the TLS options.
   const getIdentity = authentication.getTlsIdentity?.bind(authentication);
   const tls = new TlsContext(target.tls, { getIdentity, logger: options.logger });
-  if (usesTls) warnOfRisks(target.tls, options.logger);
+  if (usesTls) warnIfInsecure(target.tls, options.logger);
   const dialer = common.dialer ?? createSocketDialer(usesTls ? tls : undefined);
   const requestTimeoutMs = options.operationTimeoutMs;
   const pool = new ConnectionPool({

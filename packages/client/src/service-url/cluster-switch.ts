@@ -16,7 +16,7 @@ export class ClusterSwitch {
   /** Keyed by service URL. */
   readonly #migrated: Map<string, ClusterLink> = new Map();
   /** The switch count when each migration was first seen. A later switch invalidates the migration. */
-  readonly #heardAt: WeakMap<BrokerUrls, number> = new WeakMap();
+  readonly #seenAt: WeakMap<BrokerUrls, number> = new WeakMap();
   #switches = 0;
   #isClosed = false;
   /** Counts the switches to a different cluster. */
@@ -76,7 +76,7 @@ export class ClusterSwitch {
 
   /** Returns the link for a migrated topic (PIP-188), or the current link if there is no usable migration URL. */
   #linkTo(cluster: BrokerUrls | undefined): ClusterLink {
-    if (cluster === undefined || this.#isOver(cluster)) return this.#current;
+    if (cluster === undefined || this.#isStale(cluster)) return this.#current;
     const serviceUrl = this.#target.usesTls ? cluster.brokerServiceUrlTls : cluster.brokerServiceUrl;
     if (serviceUrl === undefined || serviceUrl === "" || this.#isClosed) return this.#current;
     const known = this.#migrated.get(serviceUrl);
@@ -86,10 +86,10 @@ export class ClusterSwitch {
     return link;
   }
 
-  #isOver(cluster: BrokerUrls): boolean {
-    const heardAt = this.#heardAt.get(cluster) ?? this.#switches;
-    this.#heardAt.set(cluster, heardAt);
-    return heardAt < this.#switches;
+  #isStale(cluster: BrokerUrls): boolean {
+    const seenAt = this.#seenAt.get(cluster) ?? this.#switches;
+    this.#seenAt.set(cluster, seenAt);
+    return seenAt < this.#switches;
   }
 
   #movedTarget(serviceUrl: string): ServiceTarget {

@@ -3,7 +3,7 @@ import { createAuthentication } from "../auth/create-authentication.ts";
 import { type HttpRequester, NodeHttpRequester } from "../lookup/http-requester.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../options/tls-options.ts";
-import { TlsContext, warnOfRisks } from "../tls/tls-context.ts";
+import { TlsContext, warnIfInsecure } from "../tls/tls-context.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
@@ -29,7 +29,7 @@ export interface ControlledClusterFailoverOptions {
   readonly readAnswer?: ((answer: unknown) => ServiceInfo) | undefined;
 }
 
-const LONGEST_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 const REQUEST_TIMEOUT_MS = 10_000;
 
 /** Polls a controller URL and switches the client to the cluster it returns (PIP-121). */
@@ -43,19 +43,19 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   #client: ServiceUrlClient | undefined;
   #current: ServiceInfo;
   /** The response that selected the current cluster. */
-  #answer: string | undefined;
+  #lastResponse: string | undefined;
 
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ControlledClusterFailoverOptions, environment: { readonly clock?: Clock } = {}) {
     const reader = new OptionReader("ControlledClusterFailover options", options);
-    const nowhere: ServiceInfo = { serviceUrl: "" };
+    const placeholder: ServiceInfo = { serviceUrl: "" };
     const form = "an object with a valid serviceUrl";
-    this.#current = reader.required("defaultService", nowhere, isServiceInfo, form);
-    const url = reader.required("urlProvider", "http://localhost", isWebAddress, "an http:// or https:// URL");
+    this.#current = reader.required("defaultService", placeholder, isServiceInfo, form);
+    const url = reader.required("urlProvider", "http://localhost", isHttpUrl, "an http:// or https:// URL");
     this.#url = new URL(url);
     const headers = reader.properties("urlProviderHeaders");
     this.#tls = readTlsOptions(reader.nested("urlProviderTls"));
-    const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: LONGEST_MS });
+    const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     const readDefault = (answer: unknown): ServiceInfo => readJavaAnswer(answer, this.#client?.tls);
     this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
     reader.finish();
@@ -64,7 +64,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       authentication: { ...noAuthentication, getHttpHeaders: () => headers },
       tls: new TlsContext(this.#tls),
     });
-    this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#look(signal));
+    this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#poll(signal));
   }
 
   get current(): ServiceInfo {
@@ -73,7 +73,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
 
   start(client: ServiceUrlClient): void {
     this.#client = client;
-    warnOfRisks(this.#tls, client.logger);
+    warnIfInsecure(this.#tls, client.logger);
     this.#check.start(true);
   }
 
@@ -82,13 +82,13 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     this.#requester.close();
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
+  async #poll(signal: AbortSignal): Promise<void> {
     try {
-      const answer = await this.#ask(signal);
-      if (signal.aborted || answer === this.#answer) return;
+      const answer = await this.#fetch(signal);
+      if (signal.aborted || answer === this.#lastResponse) return;
       const service = this.#readAnswer(parse(answer));
       this.#client?.update(service);
-      this.#answer = answer;
+      this.#lastResponse = answer;
       this.#current = service;
     } catch (error) {
       if (!signal.aborted)
@@ -96,7 +96,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     }
   }
 
-  async #ask(signal: AbortSignal): Promise<string> {
+  async #fetch(signal: AbortSignal): Promise<string> {
     const abort = new AbortController();
     const timer = this.#clock.setTimeout(
       () => abort.abort(new Error(`timed out after ${REQUEST_TIMEOUT_MS} ms waiting for the controller`)),
@@ -135,7 +135,7 @@ function readJavaAnswer(answer: unknown, tls: TlsOptions | undefined): ServiceIn
   return { ...service, authentication: createAuthentication(authPluginClassName, authParamsString) };
 }
 
-function isWebAddress(value: unknown): value is string {
+function isHttpUrl(value: unknown): value is string {
   return typeof value === "string" && URL.canParse(value) && /^https?:$/.test(new URL(value).protocol);
 }
 

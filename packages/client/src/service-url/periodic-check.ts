@@ -17,8 +17,8 @@ export class PeriodicCheck {
   }
 
   /** Runs the first check after one interval, or immediately. */
-  start(atOnce = false): void {
-    if (atOnce) this.#run();
+  start(immediately = false): void {
+    if (immediately) this.#run();
     else this.#timer = this.#clock.setTimeout(() => this.#run(), this.#intervalMs);
   }
 

@@ -15,7 +15,7 @@ export function createSocketProbe(clock: Clock): ServiceProbe {
     const timer = clock.setTimeout(() => abort.abort(new Error("the probe timed out")), PROBE_TIMEOUT_MS);
     const either = AbortSignal.any([signal, abort.signal]);
     try {
-      await Promise.any(parseServiceUrl(serviceUrl).hosts.map((host) => touch(host, either)));
+      await Promise.any(parseServiceUrl(serviceUrl).hosts.map((host) => tryConnect(host, either)));
       return true;
     } catch {
       return false;
@@ -27,8 +27,8 @@ export function createSocketProbe(clock: Clock): ServiceProbe {
   };
 }
 
-async function touch(host: HostPort, signal: AbortSignal): Promise<void> {
-  const nobody = { onData: () => {}, onDrain: () => {}, onClose: () => {} };
-  const transport = await createSocketDialer(undefined)(host, nobody, signal);
+async function tryConnect(host: HostPort, signal: AbortSignal): Promise<void> {
+  const events = { onData: () => {}, onDrain: () => {}, onClose: () => {} };
+  const transport = await createSocketDialer(undefined)(host, events, signal);
   transport.destroy();
 }

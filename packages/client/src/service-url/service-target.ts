@@ -23,7 +23,7 @@ export interface ServiceInfo {
 }
 
 /** Describes a valid service URL in error messages. */
-export const SERVICE_URL_FORM = "a service URL such as pulsar://localhost:6650 or http://localhost:8080";
+export const SERVICE_URL_FORMAT = "a service URL such as pulsar://localhost:6650 or http://localhost:8080";
 
 /** Parses the service URL. @throws InvalidServiceUrlError */
 export function toServiceTarget(
@@ -35,7 +35,7 @@ export function toServiceTarget(
     return { ...parseServiceUrl(serviceUrl), tls, authentication };
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidServiceUrlError(`serviceUrl must be ${SERVICE_URL_FORM}: ${reason}`, { cause });
+    throw new InvalidServiceUrlError(`serviceUrl must be ${SERVICE_URL_FORMAT}: ${reason}`, { cause });
   }
 }
 

@@ -9,7 +9,7 @@ export class AttemptDelays {
   #lastMs = 0;
   /** Whether the current attempt or attachment followed a redirect. */
   #wasRedirected = false;
-  #hasServed = false;
+  #hadTraffic = false;
 
   constructor(options: BackoffOptions, random: Random) {
     this.#options = options;
@@ -17,36 +17,36 @@ export class AttemptDelays {
   }
 
   /** Whether consecutive failures have reached `maxReconnects`. */
-  get areUsedUp(): boolean {
+  get isExhausted(): boolean {
     const { maxReconnects = 0 } = this.#options;
     return maxReconnects > 0 && this.#backoff.count >= maxReconnects;
   }
 
   /** Marks the current attachment as healthy, so the next disconnect resets the backoff. */
   served(): void {
-    this.#hasServed = true;
+    this.#hadTraffic = true;
   }
 
   onAttempt(delayMs: number, redirect: Redirect | undefined): void {
     this.#lastMs = delayMs;
     this.#wasRedirected = redirect !== undefined;
-    this.#hasServed = false;
+    this.#hadTraffic = false;
   }
 
   /** Returns the delay in milliseconds after a disconnect, or 0 for an expected one such as a seek. */
   afterLoss(attachedForMs: number, redirect: Redirect | undefined, isExpected: boolean): number {
     // Keep backing off from a broker that repeatedly accepts and then closes.
-    if (this.#hasServed || attachedForMs >= this.#lastMs) this.#backoff.reset();
-    return isExpected || this.#followsAtOnce(redirect) ? 0 : this.#backoff.next();
+    if (this.#hadTraffic || attachedForMs >= this.#lastMs) this.#backoff.reset();
+    return isExpected || this.#followsImmediately(redirect) ? 0 : this.#backoff.next();
   }
 
   /** Returns the delay in milliseconds after a failed attempt. */
   afterFailure(isReachable: boolean, redirect: Redirect | undefined): number {
     const { maxMs, unreachableMaxMs } = this.#options;
-    return this.#followsAtOnce(redirect) ? 0 : this.#backoff.next(isReachable ? maxMs : unreachableMaxMs);
+    return this.#followsImmediately(redirect) ? 0 : this.#backoff.next(isReachable ? maxMs : unreachableMaxMs);
   }
 
-  #followsAtOnce(redirect: Redirect | undefined): boolean {
-    return redirect !== undefined && (!this.#wasRedirected || this.#hasServed);
+  #followsImmediately(redirect: Redirect | undefined): boolean {
+    return redirect !== undefined && (!this.#wasRedirected || this.#hadTraffic);
   }
 }

@@ -10,7 +10,7 @@ import {
 import type { Clock, Random, Timer } from "../util/clock.ts";
 import { Deferred } from "../util/deferred.ts";
 import type { Logger } from "../util/logger.ts";
-import type { Pace } from "../util/pace.ts";
+import type { RateLimiter } from "../util/rate-limiter.ts";
 import { untilAborted } from "../util/until-aborted.ts";
 import { AttemptDelays } from "./attempt-delays.ts";
 import type { BackoffOptions } from "./backoff.ts";
@@ -31,7 +31,7 @@ export interface SessionOptions {
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
   /** Shared by all sessions of a client. */
-  readonly attemptPace: Pace;
+  readonly attemptPace: RateLimiter;
   /** Applies to open() and to each PRODUCER or SUBSCRIBE. */
   readonly operationTimeoutMs: number;
 }
@@ -74,7 +74,7 @@ export class Session {
   readonly #options: SessionOptions;
   readonly #delays: AttemptDelays;
   readonly #waiters: ReadyWaiters = new ReadyWaiters();
-  readonly #undoing: Set<Promise<void>> = new Set();
+  readonly #detaching: Set<Promise<void>> = new Set();
   #state: State;
   #epoch = 0;
   #hasBeenReady = false;
@@ -147,7 +147,7 @@ export class Session {
 
   /** Reconnects if the lost connection was the current one. */
   connectionLost(connection: Connection, error: PulsarError): void {
-    this.#lose(connection, error, undefined, false);
+    this.#onDisconnect(connection, error, undefined, false);
   }
 
   /**
@@ -157,7 +157,7 @@ export class Session {
    */
   closedByBroker(connection: Connection, redirect: Redirect | undefined): void {
     const error = new NotConnectedError("closed by the broker", { topic: this.#options.topic });
-    this.#lose(connection, error, redirect, false);
+    this.#onDisconnect(connection, error, redirect, false);
   }
 
   /**
@@ -167,7 +167,7 @@ export class Session {
    */
   reconnect(reason: PulsarError, isExpected = false): void {
     const { connection } = this;
-    if (connection !== undefined) this.#lose(connection, reason, undefined, isExpected);
+    if (connection !== undefined) this.#onDisconnect(connection, reason, undefined, isExpected);
   }
 
   /** Ends the session with an error, e.g. for a terminated topic. Ignored once it is closing, closed or failed. */
@@ -175,9 +175,9 @@ export class Session {
     const state = this.#state;
     if (state.kind === "closing" || state.kind === "closed" || state.kind === "failed") return;
     this.#enter({ kind: "failed", error });
-    if (state.kind === "ready") this.#undo(state.connection);
+    if (state.kind === "ready") this.#detach(state.connection);
     if (state.kind === "connecting") state.opening.result.reject(error);
-    else this.#tell(() => this.#options.attachment.onFailed(error));
+    else this.#notify(() => this.#options.attachment.onFailed(error));
   }
 
   /**
@@ -193,15 +193,15 @@ export class Session {
         return state.done;
       case "closed":
       case "failed":
-        return this.#undone();
+        return this.#settled();
       case "connecting":
       case "reconnecting":
       case "ready": {
         const finished = new Deferred<void>();
         this.#enter({ kind: "closing", done: finished.promise });
         if (state.kind === "connecting") state.opening.result.reject(this.#closedError());
-        if (state.kind === "ready") this.#undo(state.connection, detach);
-        void this.#undone().then(() => {
+        if (state.kind === "ready") this.#detach(state.connection, detach);
+        void this.#settled().then(() => {
           this.#enter({ kind: "closed" });
           finished.resolve();
         });
@@ -210,7 +210,7 @@ export class Session {
     }
   }
 
-  #lose(connection: Connection, error: PulsarError, redirect: Redirect | undefined, isExpected: boolean): void {
+  #onDisconnect(connection: Connection, error: PulsarError, redirect: Redirect | undefined, isExpected: boolean): void {
     const state = this.#state;
     switch (state.kind) {
       case "ready": {
@@ -218,7 +218,7 @@ export class Session {
         const attachedForMs = this.#options.clock.monotonicNow() - state.since;
         this.#options.logger.info("disconnected", { topic: this.#options.topic, error: error.message });
         this.#startAttempt(this.#delays.afterLoss(attachedForMs, redirect, isExpected), redirect);
-        this.#tell(() => this.#options.attachment.onDisconnected(error));
+        this.#notify(() => this.#options.attachment.onDisconnected(error));
         return;
       }
       case "connecting":
@@ -250,12 +250,12 @@ export class Session {
         : { kind: "reconnecting", attempt },
     );
     // There may be no open socket, so this timer must keep the process alive.
-    if (delayMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#takeTurn(attempt), delayMs, true);
-    else this.#takeTurn(attempt);
+    if (delayMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#schedule(attempt), delayMs, true);
+    else this.#schedule(attempt);
   }
 
-  #takeTurn(attempt: Attempt): void {
-    const waitMs = this.#state.kind === "reconnecting" ? this.#options.attemptPace.takeTurn() : 0;
+  #schedule(attempt: Attempt): void {
+    const waitMs = this.#state.kind === "reconnecting" ? this.#options.attemptPace.reserve() : 0;
     if (waitMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#run(attempt), waitMs, true);
     else this.#run(attempt);
   }
@@ -304,7 +304,7 @@ export class Session {
   #onAttached(attempt: Attempt, connection: Connection): void {
     attempt.isSettled = true;
     if (!this.#isCurrent(attempt)) {
-      this.#undo(connection);
+      this.#detach(connection);
       return;
     }
     if (!connection.isOpen) {
@@ -315,14 +315,14 @@ export class Session {
     const state = this.#state;
     this.#hasBeenReady = true;
     this.#enter({ kind: "ready", connection, since: this.#options.clock.monotonicNow() });
-    this.#tell(() => this.#options.attachment.onReady(connection));
+    this.#notify(() => this.#options.attachment.onReady(connection));
     if (state.kind === "connecting") state.opening.result.resolve();
     this.#waiters.onReady(connection);
   }
 
   #onAttemptFailed(attempt: Attempt, error: unknown): void {
     attempt.isSettled = true;
-    if (attempt.connection !== undefined) this.#undo(attempt.connection);
+    if (attempt.connection !== undefined) this.#detach(attempt.connection);
     if (!this.#isCurrent(attempt)) return;
     const { topic } = this.#options;
     if (isFinal(error, !this.#hasBeenReady)) {
@@ -334,13 +334,13 @@ export class Session {
       return;
     }
     this.#retry(error as PulsarError, undefined);
-    this.#tell(() => this.#options.attachment.onAttemptFailed?.(error as PulsarError));
+    this.#notify(() => this.#options.attachment.onAttemptFailed?.(error as PulsarError));
   }
 
   /** Starts the next attempt. An unfinished one is aborted, and detached when it settles. */
   #retry(error: PulsarError, redirect: Redirect | undefined): void {
     const state = this.#state;
-    if (state.kind === "reconnecting" && this.#delays.areUsedUp) {
+    if (state.kind === "reconnecting" && this.#delays.isExhausted) {
       this.fail(error);
       return;
     }
@@ -396,22 +396,22 @@ export class Session {
     if (next.kind === "closing" || next.kind === "failed") {
       this.#waiters.onEnd(this.#closedError());
     }
-    if (previous.kind !== next.kind) this.#tell(() => attachment.onStateChange?.(next.kind));
+    if (previous.kind !== next.kind) this.#notify(() => attachment.onStateChange?.(next.kind));
   }
 
   /** Detaches from a connection; close() waits for it. */
-  #undo(connection: Connection, detach?: (connection: Connection) => Promise<void>): void {
+  #detach(connection: Connection, detach?: (connection: Connection) => Promise<void>): void {
     const { attachment, logger, topic } = this.#options;
-    const undoing = (async (): Promise<void> => (detach ? detach(connection) : attachment.detach(connection)))()
+    const detaching = (async (): Promise<void> => (detach ? detach(connection) : attachment.detach(connection)))()
       .catch((error: unknown) => logger.debug("failed to detach from the broker", { topic, error }))
-      .finally(() => this.#undoing.delete(undoing));
-    this.#undoing.add(undoing);
+      .finally(() => this.#detaching.delete(detaching));
+    this.#detaching.add(detaching);
   }
 
   /** Resolves when no attempt or detach is in progress. */
-  async #undone(): Promise<void> {
+  async #settled(): Promise<void> {
     await this.#running;
-    while (this.#undoing.size > 0) await Promise.all(this.#undoing);
+    while (this.#detaching.size > 0) await Promise.all(this.#detaching);
   }
 
   #closedError(): PulsarError {
@@ -421,7 +421,7 @@ export class Session {
       : new AlreadyClosedError(`the ${kind} is ${this.#state.kind}`, { topic });
   }
 
-  #tell(callback: () => void): void {
+  #notify(callback: () => void): void {
     try {
       callback();
     } catch (error) {

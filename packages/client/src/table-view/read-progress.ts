@@ -57,7 +57,7 @@ export class ReadProgress {
       const hasMore = await this.#wait(reader.hasMessageAvailable(), signal);
       if (hasMore && this.#count === before) await this.#untilNext(signal);
       // Yield so that delivered messages are applied and a burst needs only one check.
-      await this.#turn();
+      await this.#yield();
       if (!hasMore) return;
     }
   }
@@ -82,7 +82,7 @@ export class ReadProgress {
     return waitFor(promise, { signal, clock, timeoutMs, onTimeout });
   }
 
-  #turn(): Promise<void> {
+  #yield(): Promise<void> {
     return new Promise((resolve) => void this.#options.clock.setTimeout(resolve, 0));
   }
 }

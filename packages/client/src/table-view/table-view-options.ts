@@ -7,7 +7,7 @@ import type { Listener } from "../util/typed-emitter.ts";
 import type { UnreadableTableMessage } from "./table-view.ts";
 
 /** Reader options that a table view controls: it reads the whole compacted topic and must receive every message. */
-const SETTLED = {
+const FIXED_OPTIONS = {
   topics: undefined,
   startMessageId: "earliest",
   startMessageIdInclusive: undefined,
@@ -18,7 +18,7 @@ const SETTLED = {
 } as const;
 
 /** Options for `client.createTableView`: the single-topic reader options without a start position. */
-export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOptions<T>, keyof typeof SETTLED> {
+export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOptions<T>, keyof typeof FIXED_OPTIONS> {
   /** Called for each unreadable message, including during the initial read. The view skips it and continues. */
   readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
 }
@@ -42,11 +42,11 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
   };
   const own = new OptionReader("table view options", { unreadableMessageListener }, { prefix: "", problems });
   const listener = own.value("unreadableMessageListener", undefined, isListener, "a function");
-  for (const name of Object.keys(SETTLED)) {
+  for (const name of Object.keys(FIXED_OPTIONS)) {
     if (given[name] !== undefined)
       own.problem(name, given[name], "omitted because a table view always reads the whole topic");
   }
-  const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...SETTLED }, random));
+  const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...FIXED_OPTIONS }, random));
   if (reader === undefined || problems.length > 0) throw new InvalidConfigurationError("table view options", problems);
   const isPersistent = parseTopic(options.topic).isPersistent;
   return {

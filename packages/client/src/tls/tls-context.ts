@@ -105,7 +105,7 @@ export class TlsContext {
 }
 
 /** Logs a warning if verification is disabled. */
-export function warnOfRisks(options: TlsOptions, logger: Logger): void {
+export function warnIfInsecure(options: TlsOptions, logger: Logger): void {
   if (options.allowInsecureConnection === true) {
     logger.warn("INSECURE: tls.allowInsecureConnection accepts any certificate, so traffic can be intercepted");
   } else if (options.hostnameVerification === false) {

@@ -66,7 +66,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     this.#options = options;
     this.bits = bits;
     this.id = new TransactionId(bits);
-    this.#timer = clock.setTimeout(() => this.#abortByItself("TIME_OUT"), timeoutMs);
+    this.#timer = clock.setTimeout(() => this.#abortInBackground("TIME_OUT"), timeoutMs);
   }
 
   get state(): TransactionState {
@@ -119,7 +119,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   /** Aborts an open transaction. Otherwise waits for the pending commit or abort, leaving errors to its caller. */
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#state.kind === "OPEN") await this.abort();
-    else await this.#underWay();
+    else await this.#pendingEnd();
   }
 
   join(owner: object, create: () => TransactionParticipant): void {
@@ -149,7 +149,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   /** Drops unsent messages and rejects further work. The unreachable coordinator will abort it on timeout. */
   abandon(error: PulsarError): void {
     this.#abandonedWith = error;
-    if (this.#state.kind === "OPEN") this.#abortByItself("TIME_OUT");
+    if (this.#state.kind === "OPEN") this.#abortInBackground("TIME_OUT");
     else this.#giveUp(error, false);
   }
 
@@ -160,20 +160,20 @@ export class ClientTransaction implements Transaction, TransactionWork {
     this.#participants.clear();
   }
 
-  #enlist(key: string, ask: () => Promise<void>): Promise<void> | undefined {
+  #enlist(key: string, request: () => Promise<void>): Promise<void> | undefined {
     const present = this.#enlisted.get(key);
     if (present === KNOWN) return undefined;
     if (present !== undefined) return present;
-    const asked = ask().then(
+    const pending = request().then(
       () => void this.#enlisted.set(key, KNOWN),
       (error: unknown) => {
         this.#enlisted.delete(key);
-        if (this.#state.kind === "OPEN" && isGone(error)) this.#abortByItself("TIME_OUT");
+        if (this.#state.kind === "OPEN" && isGone(error)) this.#abortInBackground("TIME_OUT");
         throw error;
       },
     );
-    this.#enlisted.set(key, asked);
-    return asked;
+    this.#enlisted.set(key, pending);
+    return pending;
   }
 
   /** Starts a commit or abort attempt. A failure keeps the state, so the next call retries. */
@@ -208,8 +208,8 @@ export class ClientTransaction implements Transaction, TransactionWork {
 
   /** Aborts after a failed operation and returns the error for `commit()` to throw. */
   async #abortAfter(cause: unknown): Promise<PulsarError> {
-    this.#abortByItself("ABORTING");
-    await this.#underWay();
+    this.#abortInBackground("ABORTING");
+    await this.#pendingEnd();
     const reason = cause instanceof Error ? cause.message : String(cause);
     const message = `transaction ${this.id.toString()} was aborted because an operation failed: ${reason}`;
     return new TransactionHasOperationFailedError(message, { cause });
@@ -232,8 +232,8 @@ export class ClientTransaction implements Transaction, TransactionWork {
         : `the outcome of transaction ${this.id.toString()} is unknown: it either committed or timed out`;
       return new TransactionNotFoundError(message, { cause: error });
     }
-    this.#abortByItself("TIME_OUT");
-    await this.#underWay();
+    this.#abortInBackground("TIME_OUT");
+    await this.#pendingEnd();
     const message = `transaction ${this.id.toString()} was not committed: it timed out after ${timeoutMs} ms`;
     const Class = hasCode(error, "TRANSACTION_NOT_FOUND") ? TransactionNotFoundError : InvalidTransactionStatusError;
     return this.#abandonedWith ?? new Class(message, { cause: error });
@@ -252,7 +252,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
       logger.warn("aborting with unconfirmed messages", { transaction: this.id.toString() });
       this.#giveUp(error, false);
     });
-    await this.#askToAbort();
+    await this.#sendAbort();
     this.#end(outcome);
   }
 
@@ -260,7 +260,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     for (const participant of this.#participants.values()) participant.giveUp?.(error, resends);
   }
 
-  async #askToAbort(): Promise<void> {
+  async #sendAbort(): Promise<void> {
     const { clock, coordinators } = this.#options;
     for (let attempt = 1; ; attempt++) {
       try {
@@ -276,17 +276,17 @@ export class ClientTransaction implements Transaction, TransactionWork {
   }
 
   /** Aborts in the background, retrying until the coordinator responds. */
-  #abortByItself(kind: "ABORTING" | "TIME_OUT"): void {
+  #abortInBackground(kind: "ABORTING" | "TIME_OUT"): void {
     const { clock, logger, operationTimeoutMs } = this.#options;
     this.#begin(kind, () => this.#abort(kind === "TIME_OUT" ? kind : "ABORTED")).catch((error: unknown) => {
       if (this.#isReleased) return;
       logger.warn("failed to abort a transaction, retrying", { transaction: this.id.toString(), error });
-      this.#timer = clock.setTimeout(() => this.#abortByItself(kind), operationTimeoutMs);
+      this.#timer = clock.setTimeout(() => this.#abortInBackground(kind), operationTimeoutMs);
     });
   }
 
   /** Waits for the pending commit or abort attempt, ignoring its result. */
-  async #underWay(): Promise<void> {
+  async #pendingEnd(): Promise<void> {
     if ("done" in this.#state) await this.#state.done?.catch(() => {});
   }
 

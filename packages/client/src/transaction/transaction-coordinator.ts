@@ -68,7 +68,7 @@ export class TransactionCoordinator {
       try {
         await connection.request("TC_CLIENT_CONNECT_REQUEST", { tcId }, { signal });
       } catch (cause) {
-        if (PulsarError.isPulsarError(cause) && cause.code === "NOT_ALLOWED") throw transactionsAreOff(cause);
+        if (PulsarError.isPulsarError(cause) && cause.code === "NOT_ALLOWED") throw transactionsDisabledError(cause);
         throw cause;
       }
     }
@@ -77,7 +77,7 @@ export class TransactionCoordinator {
   }
 }
 
-export function transactionsAreOff(cause?: PulsarError): NotAllowedError {
+export function transactionsDisabledError(cause?: PulsarError): NotAllowedError {
   const message = "transactions are disabled on the broker: set transactionCoordinatorEnabled";
   return new NotAllowedError(message, { cause, serverError: cause?.serverError });
 }

@@ -5,7 +5,11 @@ import type { ResponseBody } from "../connection/request-types.ts";
 import { AlreadyClosedError, PulsarError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { anySignal } from "../util/any-signal.ts";
-import { type CoordinatorRequest, TransactionCoordinator, transactionsAreOff } from "./transaction-coordinator.ts";
+import {
+  type CoordinatorRequest,
+  TransactionCoordinator,
+  transactionsDisabledError,
+} from "./transaction-coordinator.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
 export type CoordinatorsContext = Pick<
@@ -39,13 +43,13 @@ export class TransactionCoordinators {
   async open(timeoutMs: number, callSignal: AbortSignal): Promise<TxnIdBits> {
     const signal = anySignal(this.#closing.signal, callSignal);
     try {
-      const answer = await this.#retry(signal, async (remainingMs) => {
+      const response = await this.#retry(signal, async (remainingMs) => {
         const tcId = await this.#nextId(signal);
         // The field is in milliseconds, despite its name.
         const body = { tcId, txnTtlSeconds: timeoutMs };
         return this.#coordinator(tcId).request("NEW_TXN", body, { timeoutMs: remainingMs, signal });
       });
-      const { txnidLeastBits, txnidMostBits } = answer;
+      const { txnidLeastBits, txnidMostBits } = response;
       if (txnidLeastBits === undefined || txnidMostBits === undefined) {
         throw new UnknownServerError("the coordinator returned no transaction id");
       }
@@ -58,12 +62,12 @@ export class TransactionCoordinators {
 
   /** Registers a topic or partition that the transaction publishes to. */
   async addTopic(txn: TxnIdBits, topic: string): Promise<void> {
-    await this.#ask(txn, "ADD_PARTITION_TO_TXN", { ...txn, partitions: [topic] });
+    await this.#request(txn, "ADD_PARTITION_TO_TXN", { ...txn, partitions: [topic] });
   }
 
   /** Registers a subscription that the transaction acknowledges on. */
   async addSubscription(txn: TxnIdBits, topic: string, subscription: string): Promise<void> {
-    await this.#ask(txn, "ADD_SUBSCRIPTION_TO_TXN", { ...txn, subscription: [{ topic, subscription }] });
+    await this.#request(txn, "ADD_SUBSCRIPTION_TO_TXN", { ...txn, subscription: [{ topic, subscription }] });
   }
 
   /**
@@ -72,7 +76,7 @@ export class TransactionCoordinators {
    * @param onUncertain called when an attempt ends with an unknown outcome
    */
   async end(txn: TxnIdBits, action: keyof typeof TxnAction, onUncertain: () => void): Promise<void> {
-    await this.#ask(txn, "END_TXN", { ...txn, txnAction: TxnAction[action] }, onUncertain);
+    await this.#request(txn, "END_TXN", { ...txn, txnAction: TxnAction[action] }, onUncertain);
   }
 
   /** Rejects all pending and future requests. */
@@ -80,7 +84,7 @@ export class TransactionCoordinators {
     this.#closing.abort(error);
   }
 
-  #ask<T extends CoordinatorRequest>(
+  #request<T extends CoordinatorRequest>(
     txn: TxnIdBits,
     type: T,
     body: Omit<CommandBodies[T], "requestId">,
@@ -131,7 +135,7 @@ export class TransactionCoordinators {
       if (!PulsarError.isPulsarError(error) || error.code !== "TOPIC_NOT_FOUND") throw error;
       cause = error;
     }
-    if (count === 0) throw transactionsAreOff(cause);
+    if (count === 0) throw transactionsDisabledError(cause);
     return count;
   }
 

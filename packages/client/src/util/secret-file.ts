@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 
 // Matches a base64 key or JWT passed as a path by mistake.
-const NO_PATH = /^[\w+/=.\s-]{60,}$/;
+const SECRET_LIKE = /^[\w+/=.\s-]{60,}$/;
 const PATH = /^\.{0,2}\/|\.\w{1,10}$/;
 
 /**
@@ -20,5 +20,5 @@ export async function readSecretFile(path: string | URL): Promise<Buffer> {
 /** Returns a file name that is safe to print. */
 export function nameOf(path: string | URL): string {
   if (path instanceof URL) return path.pathname;
-  return path.length > 1000 || /[\n{]/.test(path) || (NO_PATH.test(path) && !PATH.test(path)) ? "the file" : path;
+  return path.length > 1000 || /[\n{]/.test(path) || (SECRET_LIKE.test(path) && !PATH.test(path)) ? "the file" : path;
 }

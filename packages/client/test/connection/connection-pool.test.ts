@@ -94,14 +94,14 @@ it("keeps connecting for other callers when one aborts", async () => {
   const { broker, pool } = fixture();
   broker.connected = undefined;
   const abort = new AbortController();
-  const impatient = pool.get(address("a"), abort.signal);
-  impatient.catch(() => {});
-  const patient = pool.get(address("a"));
+  const aborted = pool.get(address("a"), abort.signal);
+  aborted.catch(() => {});
+  const waiting = pool.get(address("a"));
   await reactions();
   abort.abort(new Error("enough"));
-  await expect(impatient).rejects.toThrow("enough");
+  await expect(aborted).rejects.toThrow("enough");
   broker.peer.send("CONNECTED", { serverVersion: "x" });
-  expect((await patient).isOpen).toBe(true);
+  expect((await waiting).isOpen).toBe(true);
 });
 
 it("closes open and opening connections, and rejects later calls", async () => {

@@ -20,7 +20,7 @@ const recorded = JSON.parse(readFileSync(new URL("./data/recorded-entries.json",
   readonly entries: readonly { readonly name: string; readonly entry_hex: string; readonly texts: string[] }[];
 };
 
-const patience = { clock: systemClock, operationTimeoutMs: 1000 };
+const requestOptions = { clock: systemClock, operationTimeoutMs: 1000 };
 const aliceOnly = new MemoryCryptoKeyReader({ privateKeys: { alice: alice.privateKey } });
 let forAlice: WrappedDataKey;
 let forBoth: WrappedDataKey;
@@ -28,7 +28,7 @@ let forBob: WrappedDataKey;
 
 beforeAll(async () => {
   const create = (names: readonly string[]): Promise<WrappedDataKey> =>
-    createWrappedDataKey(names, publicKeys, patience, "t");
+    createWrappedDataKey(names, publicKeys, requestOptions, "t");
   forAlice = await create(["alice"]);
   forBoth = await create(["bob", "alice"]);
   forBob = await create(["bob"]);
@@ -105,7 +105,7 @@ describe("a consumer with a private key", () => {
     const { broker, consumer } = await subscribe({ cryptoKeyReader });
     for (let entry = 0; entry < 10; entry++) broker.connection.deliver(single(entry, "x", { dataKey: versioned }));
     await reactions();
-    const next = await createWrappedDataKey(["alice"], publicKeys, patience, "t");
+    const next = await createWrappedDataKey(["alice"], publicKeys, requestOptions, "t");
     broker.connection.deliver(single(10, "y", { dataKey: next }), single(11, "z", { dataKey: versioned }));
     await reactions();
     expect(values(await takeAll(consumer)).slice(-3)).toEqual(["x", "y", "z"]);

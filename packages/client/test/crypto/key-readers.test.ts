@@ -87,9 +87,9 @@ describe("a key", () => {
       publicKeys: { a: publicKey },
       privateKeys: { a: Buffer.from(privateKey) },
     });
-    const patience = { clock: systemClock, operationTimeoutMs: 1000 };
-    const { secret, encryptionKeys } = await createWrappedDataKey(["a"], reader, patience, "t");
-    expect((await new DataKeys(reader).load(encryptionKeys, patience)).equals(secret)).toBe(true);
+    const requestOptions = { clock: systemClock, operationTimeoutMs: 1000 };
+    const { secret, encryptionKeys } = await createWrappedDataKey(["a"], reader, requestOptions, "t");
+    expect((await new DataKeys(reader).load(encryptionKeys, requestOptions)).equals(secret)).toBe(true);
   });
 });
 

@@ -97,7 +97,7 @@ it("publishes connections on pulsewire:connection", async () => {
     {
       onOpened: () => void events.push("opened"),
       onClosed: () => void events.push("closed"),
-      onForgotten: () => {},
+      onResourceClosed: () => {},
     },
   );
   await context.serviceConnector?.connect(TOPIC, { signal: new AbortController().signal });

@@ -10,7 +10,7 @@ import { FakeBroker, type FakePeer } from "../connection/fake-broker.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 /** The response to a LOOKUP, or undefined to send none. */
-export type LookupAnswer = Partial<CommandBodies["LOOKUP_RESPONSE"]> | { readonly serverError: number } | undefined;
+export type LookupResponse = Partial<CommandBodies["LOOKUP_RESPONSE"]> | { readonly serverError: number } | undefined;
 
 /** A binary lookup against fake brokers. */
 export class LookupFixture {
@@ -20,7 +20,7 @@ export class LookupFixture {
   readonly pool: ConnectionPool;
   readonly inFlight: Limiter;
   readonly lookup: BinaryLookup;
-  onLookup: (host: string, body: CommandBodies["LOOKUP"]) => LookupAnswer = () => undefined;
+  onLookup: (host: string, body: CommandBodies["LOOKUP"]) => LookupResponse = () => undefined;
   onPartitions: (
     body: CommandBodies["PARTITIONED_METADATA"],
   ) => Partial<CommandBodies["PARTITIONED_METADATA_RESPONSE"]> = () => ({ response: 0, partitions: 0 });

@@ -3,18 +3,18 @@ import { createAttemptPace } from "../../src/session/attempt-pace.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 it("allows a burst of 200 attempts, then 1,000 per second", () => {
-  const pace = createAttemptPace(new ManualClock());
-  const waits = Array.from({ length: 2200 }, () => pace.takeTurn());
+  const limiter = createAttemptPace(new ManualClock());
+  const waits = Array.from({ length: 2200 }, () => limiter.reserve());
   expect(waits.slice(0, 200).every((wait) => wait === 0)).toBe(true);
   expect([waits[200], waits[1199], waits[2199]]).toEqual([1, 1000, 2000]);
 });
 
 it("refills over time", async () => {
   const clock = new ManualClock();
-  const pace = createAttemptPace(clock);
-  for (let turns = 0; turns < 300; turns++) pace.takeTurn();
+  const limiter = createAttemptPace(clock);
+  for (let turns = 0; turns < 300; turns++) limiter.reserve();
   await clock.advance(250);
-  const waits = Array.from({ length: 150 }, () => pace.takeTurn());
+  const waits = Array.from({ length: 150 }, () => limiter.reserve());
   expect(waits.every((wait) => wait === 0)).toBe(true);
-  expect(pace.takeTurn()).toBe(1);
+  expect(limiter.reserve()).toBe(1);
 });

@@ -8,7 +8,7 @@ import { reactions } from "../util/manual-clock.ts";
 import { keyed, TableFixture } from "./table-view-fixture.ts";
 
 /** Fails to decode strings that start with `!`. */
-const picky: Schema<string> = {
+const strict: Schema<string> = {
   ...Schema.string,
   decode: (data) => {
     if (data[0] === 33) throw new Error("too loud");
@@ -74,31 +74,31 @@ describe("a table view", () => {
 
   it("opens even if the last message is corrupt", async () => {
     const fixture = new TableFixture();
-    const heard: UnreadableTableMessage[] = [];
+    const events: UnreadableTableMessage[] = [];
     const view = await fixture.open([keyed(0, "a", "1"), damaged(keyed(1, "a", "2"))], {
-      unreadableMessageListener: (message) => heard.push(message),
+      unreadableMessageListener: (message) => events.push(message),
     });
     expect([...view]).toEqual([["a", "1"]]);
-    expect(heard).toMatchObject([{ key: undefined, error: { code: "CHECKSUM" } }]);
+    expect(events).toMatchObject([{ key: undefined, error: { code: "CHECKSUM" } }]);
   });
 
   it("opens even if the last message cannot be decrypted", async () => {
     const fixture = new TableFixture();
-    const heard: UnreadableTableMessage[] = [];
+    const events: UnreadableTableMessage[] = [];
     const encryptionKeys = [{ key: "k", value: Buffer.alloc(8) }];
     const entries = [keyed(0, "a", "1"), single(1, "?", { metadata: { partitionKey: "a", encryptionKeys } })];
-    const unreadableMessageListener = (message: UnreadableTableMessage): unknown => heard.push(message);
+    const unreadableMessageListener = (message: UnreadableTableMessage): unknown => events.push(message);
     expect([...(await fixture.open(entries, { unreadableMessageListener }))]).toEqual([["a", "1"]]);
-    expect(heard).toMatchObject([{ error: { code: "CRYPTO" } }]);
+    expect(events).toMatchObject([{ error: { code: "CRYPTO" } }]);
   });
 
   it("keeps the old value and reports an unreadable message, even during the initial read", async () => {
     const fixture = new TableFixture();
-    const heard: UnreadableTableMessage[] = [];
+    const events: UnreadableTableMessage[] = [];
     const entries = [keyed(0, "a", "1"), keyed(1, "a", "!"), keyed(2, "b", "2")];
     const options = {
-      schema: picky,
-      unreadableMessageListener: (message: UnreadableTableMessage) => heard.push(message),
+      schema: strict,
+      unreadableMessageListener: (message: UnreadableTableMessage) => events.push(message),
     };
     const view = await fixture.open(entries, options);
     expect([...view]).toEqual([
@@ -108,11 +108,11 @@ describe("a table view", () => {
     const later: UnreadableTableMessage[] = [];
     view.on("unreadableMessage", (message) => later.push(message));
     await fixture.deliver(keyed(3, "b", "!!"), keyed(4, "c", "3"));
-    expect(heard).toMatchObject([
+    expect(events).toMatchObject([
       { key: "a", messageId: { entry: 1 }, error: { code: "SCHEMA_SERIALIZATION" } },
       { key: "b", messageId: { entry: 3 } },
     ]);
-    expect(later).toEqual(heard.slice(1));
+    expect(later).toEqual(events.slice(1));
     expect(view.get("c")).toBe("3");
     expect(fixture.logged).toHaveLength(2);
   });
@@ -140,13 +140,13 @@ describe("change notifications", () => {
     });
     view.forEachAndListen((change) => all.push(change));
     await fixture.deliver(keyed(2, "a", "3"), keyed(3, "b", null), keyed(4, "a", "4"));
-    const told = [
+    const expected = [
       { key: "a", value: "3" },
       { key: "b", value: null },
       { key: "a", value: "4" },
     ];
-    expect(changes).toEqual(told);
-    expect(all).toEqual([{ key: "a", value: "1" }, { key: "b", value: "2" }, ...told]);
+    expect(changes).toEqual(expected);
+    expect(all).toEqual([{ key: "a", value: "1" }, { key: "b", value: "2" }, ...expected]);
     expect(fixture.logged).toEqual(["a listener failed", "a listener failed", "a listener failed"]);
     stop();
     await fixture.deliver(keyed(5, "a", "5"));

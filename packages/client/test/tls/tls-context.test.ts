@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { TlsOptions } from "../../src/options/tls-options.ts";
-import { TlsContext, warnOfRisks } from "../../src/tls/tls-context.ts";
+import { TlsContext, warnIfInsecure } from "../../src/tls/tls-context.ts";
 import { type Logger, silentLogger } from "../../src/util/logger.ts";
 import { CA, pem, pemFile, TlsPeer } from "./tls-peer.ts";
 
@@ -159,10 +159,10 @@ describe("TLS negotiation", () => {
 });
 
 it("warns about insecure options", () => {
-  warnOfRisks({ ca: CA }, logger);
+  warnIfInsecure({ ca: CA }, logger);
   expect(warnings).toEqual([]);
-  warnOfRisks({ allowInsecureConnection: true }, logger);
-  warnOfRisks({ hostnameVerification: false }, logger);
+  warnIfInsecure({ allowInsecureConnection: true }, logger);
+  warnIfInsecure({ hostnameVerification: false }, logger);
   expect(warnings).toEqual([
     expect.stringContaining("INSECURE: tls.allowInsecureConnection"),
     expect.stringContaining("tls.hostnameVerification is off"),

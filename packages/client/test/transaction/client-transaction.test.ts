@@ -20,35 +20,35 @@ beforeEach(() => {
 
 /** Adds a participant and records its callbacks. */
 function listen(): string[] {
-  const heard: string[] = [];
+  const events: string[] = [];
   transaction.join({}, () => ({
-    flush: () => heard.push("flush"),
-    giveUp: ({ message }) => heard.push(message),
-    onAborted: () => heard.push("aborted"),
+    flush: () => events.push("flush"),
+    giveUp: ({ message }) => events.push(message),
+    onAborted: () => events.push("aborted"),
   }));
-  return heard;
+  return events;
 }
 
 describe("commit", () => {
   it("waits for pending operations before contacting the coordinator", async () => {
-    const heard = listen();
+    const events = listen();
     const sent = new Deferred<void>();
     transaction.track(sent.promise);
     const committed = transaction.commit();
     await reactions();
-    expect([heard, coordinators.calls, transaction.state]).toEqual([["flush"], [], "COMMITTING"]);
+    expect([events, coordinators.calls, transaction.state]).toEqual([["flush"], [], "COMMITTING"]);
     sent.resolve();
     await committed;
     expect([coordinators.calls, transaction.state, ended]).toEqual([["COMMIT"], "COMMITTED", [transaction]]);
-    expect([heard, clock.pendingTimers]).toEqual([["flush"], 0]);
+    expect([events, clock.pendingTimers]).toEqual([["flush"], 0]);
   });
 
   it("aborts and reports the cause if an operation failed", async () => {
-    const heard = listen();
+    const events = listen();
     const cause = new NotConnectedError("gone");
     transaction.track(Promise.reject(cause));
     await expect(transaction.commit()).rejects.toMatchObject({ code: "TRANSACTION_HAS_OPERATION_FAILED", cause });
-    expect([coordinators.calls, transaction.state, heard.at(-1)]).toEqual([["ABORT"], "ABORTED", "aborted"]);
+    expect([coordinators.calls, transaction.state, events.at(-1)]).toEqual([["ABORT"], "ABORTED", "aborted"]);
   });
 
   it("can be retried after a transient failure", async () => {
@@ -78,7 +78,7 @@ describe("commit", () => {
   it("reports an unknown outcome if the transaction may also have timed out", async () => {
     coordinators.answersItself = false;
     coordinators.isUncertain = true;
-    const heard = listen();
+    const events = listen();
     await clock.advance(30_001);
     const committed = transaction.commit();
     await reactions();
@@ -88,7 +88,7 @@ describe("commit", () => {
       message: expect.stringMatching(/is unknown/),
     });
     // Participants treat it as aborted, which allows redelivery.
-    expect([transaction.state, heard.at(-1)]).toEqual(["ERROR", "aborted"]);
+    expect([transaction.state, events.at(-1)]).toEqual(["ERROR", "aborted"]);
   });
 
   it("succeeds when the coordinator is already committing", async () => {
@@ -101,13 +101,13 @@ describe("commit", () => {
     "reports a timeout when the coordinator returns %s",
     async (answer) => {
       coordinators.answersItself = false;
-      const heard = listen();
+      const events = listen();
       const committed = transaction.commit();
       const failed = outcome(committed);
       await reactions();
       coordinators.answer(answer);
       await reactions();
-      expect([coordinators.calls, heard.at(-1)]).toEqual([["COMMIT", "ABORT"], expect.stringMatching(/timed out/)]);
+      expect([coordinators.calls, events.at(-1)]).toEqual([["COMMIT", "ABORT"], expect.stringMatching(/timed out/)]);
       coordinators.answer("TransactionNotFound");
       await failed;
       const code = answer === "InvalidTxnStatus" ? "TRANSACTION_INVALID_STATUS" : "TRANSACTION_NOT_FOUND";
@@ -115,22 +115,22 @@ describe("commit", () => {
         code,
         message: expect.stringMatching(/timed out after 60000 ms/),
       });
-      expect([transaction.state, heard.at(-1)]).toEqual(["TIME_OUT", "aborted"]);
+      expect([transaction.state, events.at(-1)]).toEqual(["TIME_OUT", "aborted"]);
     },
   );
 });
 
 describe("abort", () => {
   it("drops unsent work and waits for the rest before contacting the coordinator", async () => {
-    const heard = listen();
+    const events = listen();
     const sent = new Deferred<void>();
     transaction.track(sent.promise);
     const aborted = transaction.abort();
     await reactions();
-    expect([heard.length, coordinators.calls]).toEqual([1, []]);
+    expect([events.length, coordinators.calls]).toEqual([1, []]);
     sent.reject(new NotConnectedError("gone"));
     await aborted;
-    expect([coordinators.calls, transaction.state, heard.at(-1)]).toEqual([["ABORT"], "ABORTED", "aborted"]);
+    expect([coordinators.calls, transaction.state, events.at(-1)]).toEqual([["ABORT"], "ABORTED", "aborted"]);
   });
 
   it("waits no longer than the operation timeout", async () => {
@@ -170,17 +170,22 @@ describe("abort", () => {
 describe("timeout", () => {
   it("aborts the transaction, retrying until the coordinator responds", async () => {
     coordinators.answersItself = false;
-    const heard = listen();
+    const events = listen();
     await clock.advance(59_999);
     expect(transaction.state).toBe("OPEN");
     await clock.advance(1);
     expect([transaction.state, transaction.refusal]).toEqual(["TIME_OUT", expect.any(PulsarError)]);
     coordinators.answer("MetadataError");
     await clock.advance(30_000);
-    expect([coordinators.calls, heard.includes("aborted")]).toEqual([["ABORT", "ABORT"], false]);
+    expect([coordinators.calls, events.includes("aborted")]).toEqual([["ABORT", "ABORT"], false]);
     coordinators.answer();
     await reactions();
-    expect([transaction.state, heard.at(-1), ended.length, clock.pendingTimers]).toEqual(["TIME_OUT", "aborted", 1, 0]);
+    expect([transaction.state, events.at(-1), ended.length, clock.pendingTimers]).toEqual([
+      "TIME_OUT",
+      "aborted",
+      1,
+      0,
+    ]);
     await transaction.abort();
     expect(await outcome(transaction.commit())).toBe("TRANSACTION_INVALID_STATUS");
   });

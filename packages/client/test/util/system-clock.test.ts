@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { describe, expect, it, vi } from "vitest";
 import { systemClock } from "../../src/util/clock.ts";
 
-function beBusy(): void {
+function blockEventLoop(): void {
   const until = performance.now() + 20;
   while (performance.now() < until);
 }
@@ -36,7 +36,7 @@ describe("the system clock", () => {
         resolve();
       }, 1);
       peer.write("x");
-      beBusy();
+      blockEventLoop();
     });
     await Promise.all([isRead, isTime]);
     client.destroy();
@@ -50,7 +50,7 @@ describe("the system clock", () => {
     await new Promise<void>((resolve) => {
       setTimeout(resolve, 1);
       // Makes both timers due, so they fire back to back.
-      beBusy();
+      blockEventLoop();
     });
     systemClock.clearTimeout(timer);
     await new Promise<void>((resolve) => void systemClock.setTimeout(resolve, 5, true));

@@ -9,15 +9,15 @@ interface Events {
 
 it("calls listeners asynchronously and in order, skipping removed ones", async () => {
   const emitter = new TypedEmitter<Events>(silentLogger);
-  const heard: string[] = [];
-  emitter.on("change", (value) => heard.push(`first ${value}`));
-  const leave = emitter.on("change", (value) => heard.push(`second ${value}`));
-  emitter.on("change", (value) => heard.push(`third ${value}`));
+  const events: string[] = [];
+  emitter.on("change", (value) => events.push(`first ${value}`));
+  const leave = emitter.on("change", (value) => events.push(`second ${value}`));
+  emitter.on("change", (value) => events.push(`third ${value}`));
   emitter.emit("change", 1);
   leave();
-  expect(heard).toEqual([]);
+  expect(events).toEqual([]);
   await reactions();
-  expect(heard).toEqual(["first 1", "third 1"]);
+  expect(events).toEqual(["first 1", "third 1"]);
 });
 
 it("logs a listener's exception or rejection and still calls the others", async () => {
@@ -26,16 +26,16 @@ it("logs a listener's exception or rejection and still calls the others", async 
     ...silentLogger,
     error: (_message, fields) => errors.push(fields?.["error"]),
   });
-  const heard: number[] = [];
+  const events: number[] = [];
   emitter.on("change", () => {
     throw new Error("thrown");
   });
   emitter.on("change", () => Promise.reject(new Error("rejected")));
-  emitter.on("change", (value) => heard.push(value));
+  emitter.on("change", (value) => events.push(value));
   emitter.emit("change", 1);
   await reactions();
   expect(errors).toMatchObject([{ message: "thrown" }, { message: "rejected" }]);
-  expect(heard).toEqual([1]);
+  expect(events).toEqual([1]);
 });
 
 it("reports whether an event has listeners", () => {

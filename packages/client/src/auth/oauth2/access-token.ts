@@ -9,29 +9,29 @@ export interface AccessToken {
 }
 
 // Like the Java client, refresh after 90% of the lifetime.
-const USED_PART = 0.9;
+const REFRESH_RATIO = 0.9;
 
 /**
  * Parses a token response. Without `expires_in`, falls back to the `exp` claim if the token is a JWT.
  *
  * @throws TypeError, which never quotes the response
  */
-export function readAccessToken(answer: Readonly<Record<string, unknown>>, clock: Clock): AccessToken {
-  const { access_token: text, expires_in: expiresIn } = answer;
+export function readAccessToken(response: Readonly<Record<string, unknown>>, clock: Clock): AccessToken {
+  const { access_token: text, expires_in: expiresIn } = response;
   if (typeof text !== "string" || !/^\S+$/.test(text)) throw new TypeError("the token response has no access_token");
-  const lifeMs = toLifeMs(expiresIn) ?? lifeOfWebTokenMs(text, clock.now());
-  if (lifeMs === undefined) return { text, renewAtMs: undefined, expiresAtMs: undefined };
+  const lifetimeMs = toLifetimeMs(expiresIn) ?? jwtLifetimeMs(text, clock.now());
+  if (lifetimeMs === undefined) return { text, renewAtMs: undefined, expiresAtMs: undefined };
   const now = clock.monotonicNow();
-  return { text, renewAtMs: now + lifeMs * USED_PART, expiresAtMs: now + lifeMs };
+  return { text, renewAtMs: now + lifetimeMs * REFRESH_RATIO, expiresAtMs: now + lifetimeMs };
 }
 
-function toLifeMs(expiresIn: unknown): number | undefined {
+function toLifetimeMs(expiresIn: unknown): number | undefined {
   // Some servers send the number as a string.
   const seconds = typeof expiresIn === "string" && expiresIn !== "" ? Number(expiresIn) : expiresIn;
   return typeof seconds === "number" && seconds > 0 ? seconds * 1000 : undefined;
 }
 
-function lifeOfWebTokenMs(token: string, nowMs: number): number | undefined {
+function jwtLifetimeMs(token: string, nowMs: number): number | undefined {
   try {
     const claims: unknown = JSON.parse(Buffer.from(token.split(".")[1] ?? "", "base64url").toString("utf8"));
     const exp = typeof claims === "object" && claims !== null && "exp" in claims ? claims.exp : undefined;

@@ -1,4 +1,4 @@
-import { exchange, type HttpAnswer } from "../../http/http-exchange.ts";
+import { exchange, type HttpResponse } from "../../http/http-exchange.ts";
 import type { TlsContext } from "../../tls/tls-context.ts";
 import type { Clock } from "../../util/clock.ts";
 import { type AccessToken, readAccessToken } from "./access-token.ts";
@@ -41,8 +41,8 @@ export class Issuer {
       ...(scope === undefined ? {} : { scope }),
     });
     try {
-      const answer = await this.#send(endpoint, signal, form.toString());
-      const token = readAccessToken(readJson(endpoint, answer, credentials.clientSecret), clock);
+      const response = await this.#send(endpoint, signal, form.toString());
+      const token = readAccessToken(readJson(endpoint, response, credentials.clientSecret), clock);
       this.#endpoints.set(issuerUrl, endpoint);
       return token;
     } catch (error) {
@@ -55,31 +55,34 @@ export class Issuer {
   /** Reads the token endpoint from the issuer's metadata (RFC 8414, OpenID Connect Discovery). */
   async #discover(issuerUrl: string, signal: AbortSignal): Promise<URL> {
     let url = new URL(`${issuerUrl.replace(/\/+$/, "")}/.well-known/openid-configuration`);
-    let answer = await this.#send(url, signal);
-    for (let redirects = 0; REDIRECTS.has(answer.status) && redirects < MAX_REDIRECTS; redirects++) {
-      url = follow(url, answer.location);
-      answer = await this.#send(url, signal);
+    let response = await this.#send(url, signal);
+    for (let redirects = 0; REDIRECTS.has(response.status) && redirects < MAX_REDIRECTS; redirects++) {
+      url = follow(url, response.location);
+      response = await this.#send(url, signal);
     }
-    const { token_endpoint: endpoint } = readJson(url, answer);
+    const { token_endpoint: endpoint } = readJson(url, response);
     if (typeof endpoint === "string") return follow(url, endpoint);
     throw new TypeError(`${url.origin}${url.pathname} has no token_endpoint`);
   }
 
-  async #send(url: URL, signal: AbortSignal, body?: string): Promise<HttpAnswer> {
+  async #send(url: URL, signal: AbortSignal, body?: string): Promise<HttpResponse> {
     const { clock, tls, connectTimeoutMs, readTimeoutMs } = this.#options;
-    const late = new AbortController();
-    const endAfter = (ms: number, what: string) =>
-      clock.setTimeout(() => late.abort(new Error(`timed out after ${ms} ms waiting for ${what} ${url.origin}`)), ms);
-    let timer = endAfter(connectTimeoutMs, "a connection to");
+    const timeout = new AbortController();
+    const abortAfter = (ms: number, what: string) =>
+      clock.setTimeout(
+        () => timeout.abort(new Error(`timed out after ${ms} ms waiting for ${what} ${url.origin}`)),
+        ms,
+      );
+    let timer = abortAfter(connectTimeoutMs, "a connection to");
     const onConnected = (): void => {
       clock.clearTimeout(timer);
-      timer = endAfter(readTimeoutMs, "a response from");
+      timer = abortAfter(readTimeoutMs, "a response from");
     };
     const headers = {
       accept: "application/json",
       ...(body === undefined ? {} : { "content-type": "application/x-www-form-urlencoded" }),
     };
-    const either = AbortSignal.any([signal, late.signal]);
+    const either = AbortSignal.any([signal, timeout.signal]);
     try {
       return await exchange({ url, headers, body, tls, maxBodyBytes: MAX_BODY_BYTES, signal: either, onConnected });
     } catch (error) {
@@ -102,12 +105,12 @@ function follow(from: URL, location: string | undefined): URL {
   );
 }
 
-function readJson({ origin }: URL, { status, body }: HttpAnswer, secret?: string): Json {
+function readJson({ origin }: URL, { status, body }: HttpResponse, secret?: string): Json {
   const json = parse(body);
   if (status === 200 && json !== undefined) return json;
   const { error, error_description: description } = json ?? {};
-  const said = [error, description].filter((text) => typeof text === "string").join(": ");
-  const shown = (secret ? said.replaceAll(secret, "***") : said).slice(0, 200);
+  const detail = [error, description].filter((text) => typeof text === "string").join(": ");
+  const shown = (secret ? detail.replaceAll(secret, "***") : detail).slice(0, 200);
   throw new Error(
     `${origin} returned HTTP ${status} ${shown || (json === undefined ? "without a JSON body" : "")}`.trim(),
   );

@@ -41,7 +41,7 @@ export interface OAuth2AuthenticationOptions {
   readonly readTimeoutMs?: number | undefined;
 }
 
-const LONGEST_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /**
  * Authenticates with the OAuth 2.0 client credentials flow. All connections and clients that use an instance share one
@@ -62,7 +62,7 @@ export class OAuth2Authentication implements Authentication {
     const clock = environment.clock ?? systemClock;
     const reader = new OptionReader("OAuth2Authentication options", options);
     reader.oneOf("type", ["client_credentials"], "client_credentials");
-    this.#issuerUrl = reader.value("issuerUrl", undefined, isWebAddress, "an http:// or https:// URL");
+    this.#issuerUrl = reader.value("issuerUrl", undefined, isHttpUrl, "an http:// or https:// URL");
     this.#getCredentials = readCredentials(reader);
     if (!reader.has("issuerUrl") && !reader.has("privateKey")) {
       reader.problem("issuerUrl", undefined, "set unless privateKey is set");
@@ -71,8 +71,8 @@ export class OAuth2Authentication implements Authentication {
     if (tls.allowInsecureConnection === true || tls.hostnameVerification === false) {
       reader.problem("tls", {}, "configured to verify the issuer, which receives the client secret");
     }
-    const timeout = (name: string, byDefault: number): number =>
-      reader.integer(name, { default: byDefault, min: 1, max: LONGEST_MS });
+    const timeout = (name: string, defaultValue: number): number =>
+      reader.integer(name, { default: defaultValue, min: 1, max: MAX_TIMER_MS });
     this.#issuer = new Issuer({
       audience: reader.text("audience"),
       scope: reader.text("scope"),
@@ -100,7 +100,7 @@ export class OAuth2Authentication implements Authentication {
   async #request(signal: AbortSignal): Promise<AccessToken> {
     const credentials = await this.#getCredentials();
     const issuerUrl = this.#issuerUrl ?? credentials.issuerUrl;
-    if (!isWebAddress(issuerUrl)) throw new TypeError("no issuer URL: set issuerUrl, or issuer_url in the key file");
+    if (!isHttpUrl(issuerUrl)) throw new TypeError("no issuer URL: set issuerUrl, or issuer_url in the key file");
     return await this.#issuer.requestToken(issuerUrl, credentials, signal);
   }
 }
@@ -125,6 +125,6 @@ function isKeyFile(value: unknown): value is string | URL {
   return value instanceof URL || (typeof value === "string" && value !== "");
 }
 
-function isWebAddress(value: unknown): value is string {
+function isHttpUrl(value: unknown): value is string {
   return typeof value === "string" && URL.canParse(value) && /^https?:$/.test(new URL(value).protocol);
 }

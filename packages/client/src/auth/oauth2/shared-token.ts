@@ -5,7 +5,7 @@ import type { AccessToken } from "./access-token.ts";
 
 /** An in-flight token request and the number of callers waiting for it. */
 interface TokenRequest {
-  readonly answer: Promise<AccessToken>;
+  readonly response: Promise<AccessToken>;
   readonly abort: AbortController;
   waiting: number;
 }
@@ -19,7 +19,7 @@ export class SharedToken {
   readonly #fetch: (signal: AbortSignal) => Promise<AccessToken>;
   readonly #clock: Clock;
   /** The last token each connection received. */
-  readonly #given: WeakMap<object, AccessToken> = new WeakMap();
+  readonly #lastIssued: WeakMap<object, AccessToken> = new WeakMap();
   #current: AccessToken | undefined;
   #request: TokenRequest | undefined;
 
@@ -31,20 +31,20 @@ export class SharedToken {
 
   /** Rejects with the error from `fetch` or the signal's reason. */
   async get({ connection, signal }: AuthenticationRequest): Promise<string> {
-    const current = this.#given.get(connection) === this.#current ? undefined : this.#current;
+    const current = this.#lastIssued.get(connection) === this.#current ? undefined : this.#current;
     const token =
       current !== undefined && !this.#isAfter(current.renewAtMs) ? current : await this.#renew(current, signal);
-    this.#given.set(connection, token);
+    this.#lastIssued.set(connection, token);
     return token.text;
   }
 
   onRefused({ connection }: AuthenticationRequest): void {
-    if (this.#given.get(connection) === this.#current) this.#current = undefined;
+    if (this.#lastIssued.get(connection) === this.#current) this.#current = undefined;
   }
 
   async #renew(current: AccessToken | undefined, signal: AbortSignal): Promise<AccessToken> {
     try {
-      return await this.#ask(signal);
+      return await this.#joinRequest(signal);
     } catch (error) {
       // Keep using the token while it is valid. The issuer may recover before it expires.
       if (signal.aborted || current === undefined || this.#isAfter(current.expiresAtMs)) throw error;
@@ -52,13 +52,13 @@ export class SharedToken {
     }
   }
 
-  async #ask(signal: AbortSignal): Promise<AccessToken> {
+  async #joinRequest(signal: AbortSignal): Promise<AccessToken> {
     signal.throwIfAborted();
     this.#request ??= this.#begin();
     const request = this.#request;
     request.waiting += 1;
     try {
-      return await untilAborted(signal, () => request.answer);
+      return await untilAborted(signal, () => request.response);
     } finally {
       request.waiting -= 1;
       if (request.waiting === 0) this.#end(request);
@@ -67,11 +67,11 @@ export class SharedToken {
 
   #begin(): TokenRequest {
     const abort = new AbortController();
-    const answer = this.#fetch(abort.signal).then((token) => {
+    const response = this.#fetch(abort.signal).then((token) => {
       this.#current = token;
       return token;
     });
-    return { answer, abort, waiting: 0 };
+    return { response, abort, waiting: 0 };
   }
 
   #end(request: TokenRequest): void {

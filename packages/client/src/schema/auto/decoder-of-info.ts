@@ -11,7 +11,7 @@ import { date, instant, localDate, localDateTime, localTime, time, timestamp } f
 import { dynamicDecoder } from "../protobuf/dynamic-message.ts";
 
 /** A decoder built from a schema fetched at run time. */
-export interface FoundDecoder {
+export interface DynamicDecoder {
   readonly decoder: SchemaDecoder<unknown>;
   /** A record's field names. Empty for other types. */
   readonly fields: readonly string[];
@@ -37,7 +37,7 @@ const SIMPLE: { readonly [T in SchemaType]?: SchemaDecoder<unknown> } = {
 };
 
 /** Types that need a definition to decode. */
-const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<FoundDecoder> } = {
+const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<DynamicDecoder> } = {
   AVRO: async (info) => ({ decoder: await avroDecoder(info), fields: fieldsOf(definitionOf(info)) }),
   JSON: async (info) => ({
     decoder: { decode: (data) => parseJson(textOf(data)) },
@@ -52,7 +52,7 @@ const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<Foun
 };
 
 /** Builds a decoder for a registered schema. Rejects if the definition is invalid or insufficient. */
-export async function decoderOfInfo(info: SchemaInfo): Promise<FoundDecoder> {
+export async function decoderOfInfo(info: SchemaInfo): Promise<DynamicDecoder> {
   const { type } = info;
   const decoder = SIMPLE[type];
   if (decoder !== undefined) return { decoder, fields: [] };

@@ -7,7 +7,7 @@ import type { AvroDefinition } from "./avro-definition.ts";
 import { avroInfo, definitionOf } from "./avro-info.ts";
 import { loadAvro, requireAvro } from "./avro-library.ts";
 import { createAvroScanner } from "./avro-scanner.ts";
-import { acceptNamesOf, createAvroType } from "./avro-type.ts";
+import { aliasWriterNames, createAvroType } from "./avro-type.ts";
 
 /** A schema that must be loaded before use. Producers, consumers and readers load it automatically. */
 export interface LoadableSchema<T> extends Schema<T> {
@@ -49,7 +49,7 @@ export async function avroDecoder<T>(writer: SchemaInfo, reader: SchemaInfo = wr
   const written = createAvroType(avro, definitionOf(writer), "writer");
   if (reader === writer) return createDecoder(written);
   const wanted = createAvroType(avro, definitionOf(reader));
-  acceptNamesOf(written, wanted);
+  aliasWriterNames(written, wanted);
   return createDecoder(written, wanted);
 }
 

@@ -38,7 +38,7 @@ export function createAvroType(
   const long = types.LongType.__with(LONG);
   const logicalTypes = createLogicalTypes(avro);
   const named = new Map<string | symbol, unknown>([["long", long]]);
-  const asked = new Set<unknown>();
+  const visited = new Set<unknown>();
   return Type.forSchema(normalize(definition, role) as Parameters<typeof Type.forSchema>[0], {
     // Otherwise avsc retries a failed type without its logical type, which doubles the work at each level.
     assertLogicalTypes: true,
@@ -54,8 +54,8 @@ export function createAvroType(
       if (!isLong(schema)) return undefined;
       const { logicalType } = schema;
       const isLogical = typeof logicalType === "string" && Object.hasOwn(logicalTypes, logicalType);
-      if (!isLogical || asked.has(schema)) return long;
-      asked.add(schema);
+      if (!isLogical || visited.has(schema)) return long;
+      visited.add(schema);
       return undefined;
     },
   });
@@ -104,14 +104,14 @@ interface Parts {
  * Adds the writer's type names to the reader as aliases. Java and the broker match records by their fields at any
  * depth, and namespaces often differ between languages.
  */
-export function acceptNamesOf(writer: Type, reader: Type, seen: Set<Type> = new Set()): void {
+export function aliasWriterNames(writer: Type, reader: Type, seen: Set<Type> = new Set()): void {
   const from: Parts = writer;
   const to: Parts = reader;
   if (from.types !== undefined || to.types !== undefined) {
     for (const part of from.types ?? [writer]) {
       const match = (to.types ?? [reader]).filter(({ typeName }) => typeName === part.typeName);
       // Several branches of the same kind can only be distinguished by name.
-      if (match.length === 1 && match[0] !== undefined) acceptNamesOf(part, match[0], seen);
+      if (match.length === 1 && match[0] !== undefined) aliasWriterNames(part, match[0], seen);
     }
     return;
   }
@@ -120,8 +120,9 @@ export function acceptNamesOf(writer: Type, reader: Type, seen: Set<Type> = new 
   if (from.name !== undefined && from.name !== to.name) to.aliases?.push(from.name);
   for (const field of to.fields ?? []) {
     const written = from.fields?.find(({ name }) => name === field.name || field.aliases.includes(name));
-    if (written !== undefined) acceptNamesOf(written.type, field.type, seen);
+    if (written !== undefined) aliasWriterNames(written.type, field.type, seen);
   }
-  if (from.itemsType !== undefined && to.itemsType !== undefined) acceptNamesOf(from.itemsType, to.itemsType, seen);
-  if (from.valuesType !== undefined && to.valuesType !== undefined) acceptNamesOf(from.valuesType, to.valuesType, seen);
+  if (from.itemsType !== undefined && to.itemsType !== undefined) aliasWriterNames(from.itemsType, to.itemsType, seen);
+  if (from.valuesType !== undefined && to.valuesType !== undefined)
+    aliasWriterNames(from.valuesType, to.valuesType, seen);
 }

@@ -30,7 +30,7 @@ class Translation {
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {
-    if (typeof schema !== "object" || schema === null) throw refusal(at, "an untyped value");
+    if (typeof schema !== "object" || schema === null) throw unsupported(at, "an untyped value");
     const { $ref: reference, anyOf, oneOf, type, const: constant, enum: values } = schema as JsonSchema;
     if (typeof reference === "string") return this.#refer(reference, at);
     const choices = anyOf ?? oneOf;
@@ -60,7 +60,7 @@ class Translation {
       case "object":
         return this.#object(schema, name, at);
       default:
-        throw refusal(at, "an untyped value");
+        throw unsupported(at, "an untyped value");
     }
   }
 
@@ -73,7 +73,7 @@ class Translation {
     this.#named.set(at, name);
     const isRequired = new Set(Array.isArray(required) ? required : []);
     const fields = Object.entries(properties).map(([key, property]) => {
-      if (!AVRO_NAME.test(key)) throw refusal(`${at}/properties/${key}`, "the property name");
+      if (!AVRO_NAME.test(key)) throw unsupported(`${at}/properties/${key}`, "the property name");
       const type = this.#translate(property, `${name}_${key}`, `${at}/properties/${key}`);
       if (isRequired.has(key)) return { name: key, type };
       // Null must be the first branch to be the field's default.
@@ -91,7 +91,7 @@ class Translation {
     if (known !== undefined) return known;
     const key = DEFINITION.exec(reference)?.[1];
     const definitions = (this.#root["$defs"] ?? this.#root["definitions"]) as JsonSchema | undefined;
-    if (key === undefined || definitions?.[key] === undefined) throw refusal(at, `a reference to ${reference}`);
+    if (key === undefined || definitions?.[key] === undefined) throw unsupported(at, `a reference to ${reference}`);
     return this.#translate(definitions[key], AVRO_NAME.test(key) ? key : "Value", reference);
   }
 
@@ -116,9 +116,9 @@ function literal(value: unknown, at: string): AvroDefinition {
   if (typeof value === "string") return "string";
   if (typeof value === "boolean") return "boolean";
   if (typeof value === "number") return Number.isSafeInteger(value) ? "long" : "double";
-  throw refusal(at, "an object or array literal");
+  throw unsupported(at, "an object or array literal");
 }
 
-function refusal(at: string, what: string): TypeError {
+function unsupported(at: string, what: string): TypeError {
   return new TypeError(`Avro cannot represent ${what} at ${at} in the JSON Schema`);
 }

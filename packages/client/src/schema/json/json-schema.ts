@@ -48,16 +48,16 @@ export function jsonSchema<T>({ definition, validator, bigints = true }: JsonSch
 }
 
 function definitionOf(validator: StandardValidator | undefined): AvroDefinition {
-  const refuse = (given: string): InvalidConfigurationError =>
+  const invalid = (given: string): InvalidConfigurationError =>
     new InvalidConfigurationError("JSON schema", [
       { option: "definition", given, expected: "an Avro definition, or false to skip registration" },
     ]);
-  if (validator === undefined) throw refuse("nothing");
+  if (validator === undefined) throw invalid("nothing");
   const { jsonSchema: description, vendor } = validator["~standard"];
-  if (description === undefined) throw refuse(`a ${vendor} validator without JSON Schema support`);
+  if (description === undefined) throw invalid(`a ${vendor} validator without JSON Schema support`);
   try {
     return avroOfJsonSchema(description.output({ target: "draft-2020-12" }));
   } catch (error) {
-    throw refuse(`a ${vendor} validator that cannot be converted to Avro: ${(error as Error).message}`);
+    throw invalid(`a ${vendor} validator that cannot be converted to Avro: ${(error as Error).message}`);
   }
 }

@@ -10,7 +10,7 @@ export function primitiveInfo(type: SchemaType, name: string): SchemaInfo {
 }
 
 /** A codec for fixed-size values. */
-export interface FixedForm<T> {
+export interface FixedCodec<T> {
   readonly type: SchemaType;
   readonly name: string;
   readonly bytes: number;
@@ -20,7 +20,7 @@ export interface FixedForm<T> {
 }
 
 /** Creates a schema for fixed-size, big-endian values. */
-export function fixedSchema<T>({ type, name, bytes, write, read }: FixedForm<T>): Schema<T> {
+export function fixedSchema<T>({ type, name, bytes, write, read }: FixedCodec<T>): Schema<T> {
   return {
     info: primitiveInfo(type, name),
     encode: (value) => {

@@ -49,7 +49,7 @@ export function nativeDefinitionOf({ schemaData }: SchemaInfo): NativeDefinition
 }
 
 function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
-  const refuse = (option: string, given: string, expected: string): InvalidConfigurationError =>
+  const invalid = (option: string, given: string, expected: string): InvalidConfigurationError =>
     new InvalidConfigurationError("Protobuf schema", [{ option, given, expected }]);
   try {
     for (const file of partsOf(fieldsOf(fileDescriptorSet), FILE)) {
@@ -59,9 +59,9 @@ function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
       if (messages.includes(messageType)) return nameIn(fields, NAME);
     }
   } catch {
-    throw refuse("fileDescriptorSet", `${fileDescriptorSet.length} malformed bytes`, "a FileDescriptorSet");
+    throw invalid("fileDescriptorSet", `${fileDescriptorSet.length} malformed bytes`, "a FileDescriptorSet");
   }
-  throw refuse("messageType", JSON.stringify(messageType), "the full name of a message in the fileDescriptorSet");
+  throw invalid("messageType", JSON.stringify(messageType), "the full name of a message in the fileDescriptorSet");
 }
 
 function messagesOf(fields: Fields, number: number, prefix: string): string[] {

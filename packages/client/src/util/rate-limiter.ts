@@ -1,6 +1,6 @@
 import type { Clock } from "./clock.ts";
 
-export interface PaceOptions {
+export interface RateLimiterOptions {
   /** The bucket size. */
   readonly burst: number;
   /** Time to refill one token. */
@@ -8,22 +8,22 @@ export interface PaceOptions {
 }
 
 /** A FIFO token bucket. */
-export class Pace {
+export class RateLimiter {
   readonly #clock: Clock;
-  readonly #options: PaceOptions;
+  readonly #options: RateLimiterOptions;
   /** Monotonic time at which the bucket is full again. */
-  #spentUntil = Number.NEGATIVE_INFINITY;
+  #fullAt = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock, options: PaceOptions) {
+  constructor(clock: Clock, options: RateLimiterOptions) {
     this.#clock = clock;
     this.#options = options;
   }
 
   /** Reserves a token and returns the milliseconds to wait before using it. */
-  takeTurn(): number {
+  reserve(): number {
     const now = this.#clock.monotonicNow();
     const { burst, intervalMs } = this.#options;
-    this.#spentUntil = Math.max(this.#spentUntil, now) + intervalMs;
-    return Math.max(0, this.#spentUntil - now - burst * intervalMs);
+    this.#fullAt = Math.max(this.#fullAt, now) + intervalMs;
+    return Math.max(0, this.#fullAt - now - burst * intervalMs);
   }
 }

@@ -6,20 +6,20 @@ import type { Authentication, AuthenticationRequest } from "./authentication.ts"
  * Gets auth data from a possibly user-supplied provider. Rejects with AuthenticationError if it fails or returns the
  * wrong type. An abort rejects immediately, with TimeoutError or the signal's reason.
  */
-export function askForAuthData(authentication: Authentication, request: AuthenticationRequest): Promise<Uint8Array> {
-  return ask(authentication, request, async () => {
+export function requestAuthData(authentication: Authentication, request: AuthenticationRequest): Promise<Uint8Array> {
+  return getCredentials(authentication, request, async () => {
     const data: unknown = await authentication.getAuthData(request);
     if (!(data instanceof Uint8Array)) throw new TypeError("getAuthData must return a Uint8Array");
     return data;
   });
 }
 
-/** Gets HTTP auth headers. Rejects like {@link askForAuthData}. */
-export function askForHttpHeaders(
+/** Gets HTTP auth headers. Rejects like {@link requestAuthData}. */
+export function requestHttpHeaders(
   authentication: Authentication,
   request: AuthenticationRequest,
 ): Promise<Readonly<Record<string, string>>> {
-  return ask(authentication, request, async () => {
+  return getCredentials(authentication, request, async () => {
     const headers: unknown = (await authentication.getHttpHeaders?.(request)) ?? {};
     if (!isHeaders(headers)) throw new TypeError("getHttpHeaders must return an object of strings without line breaks");
     return headers;
@@ -27,7 +27,7 @@ export function askForHttpHeaders(
 }
 
 /** Notifies the provider that the broker rejected its credentials. */
-export function tellRefused(authentication: Authentication, request: AuthenticationRequest): void {
+export function notifyRejected(authentication: Authentication, request: AuthenticationRequest): void {
   try {
     authentication.onRefused?.(request);
   } catch {
@@ -35,7 +35,7 @@ export function tellRefused(authentication: Authentication, request: Authenticat
   }
 }
 
-async function ask<T>(
+async function getCredentials<T>(
   { methodName }: Authentication,
   { signal }: AuthenticationRequest,
   get: () => Promise<T>,

@@ -8,7 +8,7 @@ import { createWrappedDataKey, seal } from "../../src/crypto/wrapped-data-key.ts
 import { systemClock } from "../../src/util/clock.ts";
 import { alice, bob, decrypt, publicKeys } from "./recipients.ts";
 
-const patience = { clock: systemClock, operationTimeoutMs: 1000 };
+const requestOptions = { clock: systemClock, operationTimeoutMs: 1000 };
 const METADATA: MessageMetadata = { producerName: "p", sequenceId: 0, publishTime: 1 };
 const SEND = { producerId: 1, sequenceId: 0 };
 const refusal = expect.objectContaining({ code: "CRYPTO" });
@@ -21,13 +21,13 @@ function entryOf(frame: Uint8Array): ReturnType<typeof decodeEntry> {
 describe("a copy of an encrypted message", () => {
   it("is encrypted for the original recipients with a new IV", async () => {
     const dataKeys = new DataKeys(new MemoryCryptoKeyReader({ privateKeys: { alice: alice.privateKey } }));
-    const dataKey = await createWrappedDataKey(["alice", "bob"], publicKeys, patience, "t");
+    const dataKey = await createWrappedDataKey(["alice", "bob"], publicKeys, requestOptions, "t");
     const original = seal(dataKey, METADATA, Buffer.from("secret"));
     const encryption = new LetterEncryption(dataKeys);
     const encode = (): Uint8Array => encryption.encodeFrame(SEND, METADATA, Buffer.from("secret"), encryption.original);
     // The data key is not cached yet.
     expect(() => encryption.encryptLike(original, encode)).toThrow(refusal);
-    await dataKeys.load(dataKey.encryptionKeys, patience);
+    await dataKeys.load(dataKey.encryptionKeys, requestOptions);
     const copy = entryOf(encryption.encryptLike(original, encode));
     expect(Buffer.from(decrypt(copy, "bob", bob)).toString()).toBe("secret");
     expect(copy.metadata.encryptionParam).not.toEqual(original.metadata.encryptionParam);
@@ -36,7 +36,7 @@ describe("a copy of an encrypted message", () => {
   });
 
   it("is unchanged if the original could not be decrypted", async () => {
-    const dataKey = await createWrappedDataKey(["bob"], publicKeys, patience, "t");
+    const dataKey = await createWrappedDataKey(["bob"], publicKeys, requestOptions, "t");
     const { metadata, payload } = seal(
       dataKey,
       { ...METADATA, numMessagesInBatch: 3, compression: 1 },
