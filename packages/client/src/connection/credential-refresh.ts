@@ -1,4 +1,5 @@
 import { TimeoutError } from "../errors.ts";
+import { anySignal } from "../util/any-signal.ts";
 import type { Clock, Timer } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
 import type { ConnectionCredentials } from "./connection-credentials.ts";
@@ -49,7 +50,7 @@ export class CredentialRefresh {
       timeoutMs,
     );
     try {
-      const frame = await credentials.encodeResponse(challenge, AbortSignal.any([signal, abort.signal]));
+      const frame = await credentials.encodeResponse(challenge, anySignal(signal, abort.signal));
       if (number === this.#challenges) write(frame);
     } catch (error) {
       if (number !== this.#challenges) return;

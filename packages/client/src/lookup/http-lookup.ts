@@ -10,6 +10,7 @@ import {
   TopicNotFoundError,
 } from "../errors.ts";
 import type { HttpResponse } from "../http/http-exchange.ts";
+import { anySignal } from "../util/any-signal.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { HttpRequester } from "./http-requester.ts";
 import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";
@@ -108,7 +109,7 @@ export class HttpLookup implements LookupService {
     const { clock, usesTls, maxLookupRedirects, requester } = this.#options;
     const abort = new AbortController();
     const timer = clock.setTimeout(() => abort.abort(this.#calls.timeout(call.topic)), this.#calls.remainingMs(call));
-    const signal = call.signal === undefined ? abort.signal : AbortSignal.any([abort.signal, call.signal]);
+    const signal = call.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
     let url = new URL(`${usesTls ? "https" : "http"}://${formatHostPort(call.host)}/${path}`);
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {

@@ -1,6 +1,7 @@
 import type { HostPort } from "../connection/broker-address.ts";
 import { PulsarError, type PulsarErrorCode, TimeoutError, TooManyRequestsError } from "../errors.ts";
 import { Backoff, type BackoffOptions } from "../session/backoff.ts";
+import { anySignal } from "../util/any-signal.ts";
 import type { Clock, Random } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
 import type { Logger } from "../util/logger.ts";
@@ -75,7 +76,7 @@ export class LookupCalls {
     const abort = new AbortController();
     const timer = clock.setTimeout(() => abort.abort(this.timeout(call.topic)), lookupTimeoutMs);
     const signals = call.signal === undefined ? [abort.signal] : [abort.signal, call.signal];
-    await inFlight.acquire(1, AbortSignal.any(signals)).finally(() => clock.clearTimeout(timer));
+    await inFlight.acquire(1, anySignal(...signals)).finally(() => clock.clearTimeout(timer));
   }
 
   async #retry<T>(call: LookupCall, request: (call: LookupCall) => Promise<T>): Promise<T> {

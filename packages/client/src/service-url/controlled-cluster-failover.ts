@@ -4,6 +4,7 @@ import { type HttpRequester, NodeHttpRequester } from "../lookup/http-requester.
 import { OptionReader } from "../options/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../options/tls-options.ts";
 import { TlsContext, warnIfInsecure } from "../tls/tls-context.ts";
+import { anySignal } from "../util/any-signal.ts";
 import { type Clock, systemClock } from "../util/clock.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
@@ -103,7 +104,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       REQUEST_TIMEOUT_MS,
     );
     try {
-      const { status, body } = await this.#requester.get(this.#url, AbortSignal.any([signal, abort.signal]));
+      const { status, body } = await this.#requester.get(this.#url, anySignal(signal, abort.signal));
       if (status !== 200) throw new Error(`HTTP ${status}`);
       return body;
     } finally {

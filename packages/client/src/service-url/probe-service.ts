@@ -1,6 +1,7 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
 import type { HostPort } from "../connection/broker-address.ts";
 import { createSocketDialer } from "../connection/socket-dialer.ts";
+import { anySignal } from "../util/any-signal.ts";
 import type { Clock } from "../util/clock.ts";
 
 /** Resolves with whether a service is reachable. Never rejects. */
@@ -13,7 +14,7 @@ export function createSocketProbe(clock: Clock): ServiceProbe {
   return async (serviceUrl, signal) => {
     const abort = new AbortController();
     const timer = clock.setTimeout(() => abort.abort(new Error("the probe timed out")), PROBE_TIMEOUT_MS);
-    const either = AbortSignal.any([signal, abort.signal]);
+    const either = anySignal(signal, abort.signal);
     try {
       await Promise.any(parseServiceUrl(serviceUrl).hosts.map((host) => tryConnect(host, either)));
       return true;

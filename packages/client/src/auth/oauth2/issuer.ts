@@ -1,5 +1,6 @@
 import { exchange, type HttpResponse } from "../../http/http-exchange.ts";
 import type { TlsContext } from "../../tls/tls-context.ts";
+import { anySignal } from "../../util/any-signal.ts";
 import type { Clock } from "../../util/clock.ts";
 import { type AccessToken, readAccessToken } from "./access-token.ts";
 import type { ClientCredentials } from "./client-credentials.ts";
@@ -82,7 +83,7 @@ export class Issuer {
       accept: "application/json",
       ...(body === undefined ? {} : { "content-type": "application/x-www-form-urlencoded" }),
     };
-    const either = AbortSignal.any([signal, timeout.signal]);
+    const either = anySignal(signal, timeout.signal);
     try {
       return await exchange({ url, headers, body, tls, maxBodyBytes: MAX_BODY_BYTES, signal: either, onConnected });
     } catch (error) {
