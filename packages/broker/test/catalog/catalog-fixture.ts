@@ -26,7 +26,7 @@ export interface RecordingTopic {
   readonly calls: string[];
   inactiveSinceMs: number | undefined;
   readonly subscriptions: Map<string, Subscription>;
-  /** Throws on housekeeping and on changed policies. */
+  /** Throws on maintenance and on changed policies. */
   isBroken: boolean;
   isInUse: boolean;
   /** Completes a pending `unload`. */

@@ -12,7 +12,7 @@ import { ServerFailure } from "../../src/server-failure.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeTopic } from "./fake-topic.ts";
 
-/** Fault switches that the test controls directly. */
+/** A fault injector that the test controls directly. */
 export class FakeFaults implements FaultInjector {
   isArmed = false;
   stalled = false;

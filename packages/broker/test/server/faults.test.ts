@@ -6,7 +6,7 @@ import { startFixture } from "./listener-fixture.ts";
 const TOPIC = "persistent://public/default/t";
 const lookup = (requestId: number) => ({ topic: TOPIC, requestId });
 
-/** Applies `fate` to the first command of a type and passes all others. */
+/** Applies `action` to the first command of a type and passes all others. */
 function first(type: string, action: FaultAction): (type: string) => FaultAction {
   let isDone = false;
   return (other) => {
@@ -16,7 +16,7 @@ function first(type: string, action: FaultAction): (type: string) => FaultAction
   };
 }
 
-describe("fault switches", () => {
+describe("fault injection", () => {
   it.each<[string, FaultAction, number[]]>([
     ["swallows a request", { kind: "swallow" }, [2, 3]],
     ["duplicates a request", { kind: "duplicate" }, [1, 1, 2, 3]],
@@ -45,7 +45,7 @@ describe("fault switches", () => {
     await faulty.settled();
   });
 
-  it("releases a swapped command even after the switches are disarmed", async () => {
+  it("releases a swapped command even after the injector is disarmed", async () => {
     const { fake, client } = await startFixture();
     const faulty = await client();
     fake.faults.isArmed = true;

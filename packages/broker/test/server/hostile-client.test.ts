@@ -14,14 +14,14 @@ function sizes(...numbers: readonly number[]): Buffer {
 
 describe("hostile input", () => {
   it.each([
-    ["an HTTP request", Buffer.from("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), /above the limit/],
-    ["a TLS hello", Buffer.from("160301020001000001fc0303", "hex"), /above the limit/],
-    ["the largest sizes", sizes(0xffffffff, 0xffffffff), /above the limit/],
-    ["a frame that has no room for a command", sizes(3, 0), /cannot hold/],
+    ["an HTTP request", Buffer.from("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), /exceeds the limit/],
+    ["a TLS hello", Buffer.from("160301020001000001fc0303", "hex"), /exceeds the limit/],
+    ["the largest sizes", sizes(0xffffffff, 0xffffffff), /exceeds the limit/],
+    ["a frame that has no room for a command", sizes(3, 0), /too short for the command size/],
     ["a command larger than its frame", sizes(8, 100), /does not fit/],
     ["invalid protobuf", Buffer.concat([sizes(8, 4), Buffer.from("ffffffff", "hex")]), /malformed/],
     ["an empty command", sizes(4, 0), /malformed/],
-    ["an oversized handshake", sizes(1024 * 1024, 1024), /above the limit/],
+    ["an oversized handshake", sizes(1024 * 1024, 1024), /exceeds the limit/],
     ["a broker-only command", encodeCommand("SUCCESS", { requestId: 1 }), /SUCCESS before the handshake/],
   ])("closes the connection and logs the reason: %s", async (_what, bytes, reason) => {
     const { fake, open, client } = await startFixture();
@@ -39,7 +39,7 @@ describe("hostile input", () => {
     const hostile = await client();
     hostile.sendBytes(sizes(1000 + 10_240 + 1, 10));
     await hostile.closed;
-    expect(fake.closeReasons).toEqual([expect.stringMatching(/above the limit/)]);
+    expect(fake.closeReasons).toEqual([expect.stringMatching(/exceeds the limit/)]);
   });
 
   it("closes the connection on a broker-only command", async () => {
