@@ -6,10 +6,11 @@ const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.me
 /** Node loads the built workspace packages several times faster than Vite transforms them. */
 export const server = { deps: { external: [/\/dist\/(esm|cjs)\//] } };
 
-/** These mock modules, change process-wide state or measure the heap, so each gets a new process. */
+/** These mock or reload modules, change process-wide state or measure the heap, so each gets a new process. */
 const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
-  "**/test/**/{crc32c,fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
+  "**/test/**/{avro,clock,crc32c,system-clock}.test.ts",
+  "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
 ];
 
 /** The unit tests below the current directory. The other suites have their own configuration. */
