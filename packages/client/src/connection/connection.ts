@@ -30,6 +30,8 @@ export interface RequestOptions {
    * with no timeout.
    */
   readonly onQueued?: (() => void) | undefined;
+  /** Called on success before the next frame is handled. Promise callbacks only run after all frames of a read. */
+  readonly onSuccess?: (() => void) | undefined;
 }
 
 /** Connection callbacks for a producer. They run synchronously during dispatch; exceptions are logged and ignored. */

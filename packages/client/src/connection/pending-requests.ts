@@ -75,8 +75,10 @@ export class PendingRequests {
     this.#take(id);
     const fields = body as ErrorFields;
     const code = fields.error ?? fields.errorCode;
-    if (code === undefined) pending.resolve(body);
-    else this.#reject(pending, code, fields.message ?? fields.errorMessage);
+    if (code === undefined) {
+      pending.resolve(body);
+      pending.options.onSuccess?.();
+    } else this.#reject(pending, code, fields.message ?? fields.errorMessage);
     return undefined;
   }
 

@@ -391,3 +391,15 @@ describe("TooManyRequests responses", () => {
     expect(fixture.connection.isOpen).toBe(true);
   });
 });
+
+it.each([
+  [undefined, 1],
+  [1, 0],
+])("calls onSuccess synchronously, unless the response has an error (%s)", async (error, expected) => {
+  const { connection, broker } = await ConnectionFixture.open();
+  let calls = 0;
+  connection.request("ACK", { consumerId: 0, ackType: 0 }, { onSuccess: () => calls++ }).catch(() => {});
+  await reactions();
+  broker.peer.send("ACK_RESPONSE", { consumerId: 0, requestId: broker.peer.last("ACK").requestId, error });
+  expect(calls).toBe(expected);
+});

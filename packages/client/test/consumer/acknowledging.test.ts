@@ -400,3 +400,19 @@ it("acknowledges the rest of a partly delivered batch by id, even without batch 
   await consumer.acknowledge((await consumer.receive()).messageId);
   expect(broker.connection.acked).toEqual(["1:0[1]"]);
 });
+
+it("does not resend an acknowledgement whose receipt arrives together with CLOSE_CONSUMER", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe({ ackReceiptEnabled: true, acknowledgmentGroupTimeMs: 0 });
+  let confirm: (() => void) | undefined;
+  broker.connection.answers.set("ACK", (_, { onSuccess }) => {
+    confirm = onSuccess;
+    return {};
+  });
+  broker.connection.deliver(single(0, "a"));
+  const acknowledged = consumer.acknowledge(await consumer.receive());
+  confirm?.();
+  broker.connection.closeConsumer();
+  expect((await broker.reconnect()).acked).toEqual([]);
+  await acknowledged;
+});

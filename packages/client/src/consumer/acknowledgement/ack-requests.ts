@@ -19,12 +19,12 @@ export function createAckSender({ consumerId, connection, totals, errorContext }
       totals.acksSent += ack.messageId?.length ?? 0;
       connection()?.write(encodeCommand("ACK", { ...ack, consumerId }));
     },
-    request: async (ack) => {
+    request: async (ack, onSuccess) => {
       const attachedTo = connection();
       if (attachedTo === undefined) throw new NotConnectedError("the consumer is not connected", errorContext);
       const count = ack.messageId?.length ?? 0;
       try {
-        await attachedTo.request("ACK", { ...ack, consumerId }, errorContext);
+        await attachedTo.request("ACK", { ...ack, consumerId }, { ...errorContext, onSuccess });
         totals.acksSent += count;
       } catch (error) {
         totals.acksFailed += count;

@@ -14,7 +14,7 @@ export interface AckSender {
   /** Sends an ACK without requesting a response. */
   write(ack: AckBody): void;
   /** Sends an ACK with a request id and waits for ACK_RESPONSE. */
-  request(ack: AckBody): Promise<void>;
+  request(ack: AckBody, onSuccess: () => void): Promise<void>;
 }
 
 /** See the consumer options of the same names. */
@@ -46,6 +46,8 @@ interface SentAcks {
   readonly acks: PendingAcks;
   /** A seek has happened since. Resending the group would move the cursor again. */
   isStale: boolean;
+  /** Commands without a receipt. Resending a confirmed group could undo another consumer's seek. */
+  unconfirmed: number;
 }
 
 /**
@@ -160,10 +162,8 @@ export class AckTracker {
     if (ack.messageId?.some((id) => id.ackSet !== undefined) === true) this.sendBatchIndexes();
     const receipt = new Deferred<void>();
     this.#requests.add(receipt);
-    this.#options.sender.request(ack).then(
-      () => receipt.resolve(),
-      (error: unknown) => receipt.reject(error),
-    );
+    const confirm = (): void => receipt.resolve();
+    this.#options.sender.request(ack, confirm).then(confirm, (error: unknown) => receipt.reject(error));
     try {
       await receipt.promise;
     } finally {
@@ -218,7 +218,7 @@ export class AckTracker {
     for (const receipt of this.#requests)
       receipt.reject(new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     for (const sent of this.#inFlight) {
-      if (!sent.isStale)
+      if (!sent.isStale && sent.unconfirmed > 0)
         this.#onRequestFailed(sent, new NotConnectedError("disconnected before the acknowledgement was confirmed"));
     }
     const cumulative = this.#pending.cumulative?.batch;
@@ -299,9 +299,9 @@ export class AckTracker {
   }
 
   #request(acks: PendingAcks, commands: readonly AckBody[]): void {
-    const sent: SentAcks = { acks, isStale: false };
+    const sent: SentAcks = { acks, isStale: false, unconfirmed: commands.length };
     this.#inFlight.add(sent);
-    Promise.all(commands.map((command) => this.#options.sender.request(command))).then(
+    Promise.all(commands.map((command) => this.#options.sender.request(command, () => sent.unconfirmed--))).then(
       () => {
         if (this.#inFlight.delete(sent)) acks.receipt.resolve();
       },
