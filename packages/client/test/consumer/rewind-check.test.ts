@@ -14,6 +14,7 @@ it.each([
   broker.connection.deliver(...entries.map((entry) => single(entry, String(entry), { consumerEpoch: 1 })));
   await broker.clock.advance(waitMs);
   expect(values(await takeAll(consumer))).toEqual(expected);
+  broker.connection.deliver(...[0, 1, 2].map((entry) => single(entry, "", { consumerEpoch: redeliveries })));
   await broker.clock.advance(60_000);
   expect(broker.connection.redeliveries).toHaveLength(redeliveries);
 });
@@ -26,4 +27,29 @@ it.each([[[0, 4]], [[3]]])("expects every entry of several old epochs, not just 
   broker.connection.deliver(single(3, "3", { consumerEpoch: 0 }), single(0, "0", { consumerEpoch: 1 }));
   broker.connection.deliver(...entries.map((entry) => single(entry, "", { consumerEpoch: 2 })));
   expect(broker.connection.redeliveries).toHaveLength(3);
+});
+
+it.each([1, 2])("detects a skip over prefetched messages after %i redelivery requests", async (requests) => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  const deliver = (consumerEpoch: number, ...entries: number[]) =>
+    broker.connection.deliver(...entries.map((entry) => single(entry, String(entry), { consumerEpoch })));
+  deliver(0, 0, 1);
+  for (let i = 0; i < requests; i++) consumer.redeliverUnacknowledgedMessages();
+  deliver(requests, 2);
+  expect(values(await takeAll(consumer))).toEqual([]);
+  deliver(requests + 1, 0, 1, 2);
+  expect(values(await takeAll(consumer))).toEqual(["0", "1", "2"]);
+  await broker.clock.advance(60_000);
+  expect(broker.connection.redeliveries).toHaveLength(requests + 1);
+});
+
+it("expects nothing from a broker that sends no epochs", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  broker.connection.deliver(single(0, "0"));
+  consumer.redeliverUnacknowledgedMessages();
+  broker.connection.deliver(single(0, "0"));
+  await broker.clock.advance(60_000);
+  expect(broker.connection.redeliveries).toHaveLength(1);
 });

@@ -100,7 +100,7 @@ function makeValid(program: Program): Program {
   return { ...program, consumer: valid };
 }
 
-/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/delivery-guarantees.md. */
+/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/pulsar-known-issues.md. */
 function avoidPulsarFaults(program: Program): Program {
   if (program.broker !== "apache-pulsar") return program;
   let { steps } = program;

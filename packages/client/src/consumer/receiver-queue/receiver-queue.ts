@@ -59,6 +59,8 @@ export class ReceiverQueue<T> {
   #isAttached = false;
   #filter: StartFilter;
   #epoch = 0;
+  /** Brokers send no epochs on shared subscriptions or compacted reads. */
+  #hasEpochs = false;
   /** Bytes decompressed since the queue was last empty. */
   #decompressedBytes = 0;
   #waitsForRoom = false;
@@ -175,6 +177,7 @@ export class ReceiverQueue<T> {
   /** Drops prefetched messages, which the broker will redeliver. */
   detach(): void {
     this.#isAttached = false;
+    this.#rewind.clear();
     this.#drop();
   }
 
@@ -206,12 +209,22 @@ export class ReceiverQueue<T> {
   moveTo(start: StartPosition): void {
     this.filterFrom(start);
     this.#lastTaken = undefined;
+    this.#rewind.clear();
     const count = this.#drop();
     this.#releasePermits(count);
   }
 
   /** Drops prefetched messages and releases their permits. The broker redelivers them in the new epoch. */
   startEpoch(epoch: number): void {
+    if (this.#hasEpochs && epoch > this.#epoch) {
+      this.queue.forEach(({ messageId }) => {
+        this.#rewind.expect({ ledgerId: messageId.ledger, entryId: messageId.entry });
+      });
+      for (let index = 0; index < this.#parked.length; index++) {
+        const frame = this.#parked.at(index);
+        if (frame !== undefined) this.#rewind.expect(frame.message.messageId);
+      }
+    }
     this.#epoch = epoch;
     this.#releasePermits(this.#drop());
   }
@@ -231,11 +244,12 @@ export class ReceiverQueue<T> {
   onMessage(message: CommandMessage, buffer: Uint8Array, start: number, end: number): void {
     if (this.queue.closedWith !== undefined) return;
     const { consumerEpoch: epoch, messageId } = message;
+    this.#hasEpochs = epoch !== undefined;
     if (epoch !== undefined) {
-      if (epoch < this.#epoch) this.#rewind.expect(messageId);
-      else this.#rewind.check(messageId);
+      if (epoch >= this.#epoch) this.#rewind.check(messageId);
       // The check may have started a new epoch.
       if (epoch < this.#epoch) {
+        this.#rewind.expect(messageId);
         this.#releasePermits(permitsOfBytes(message, buffer, start, end));
         return;
       }
@@ -298,7 +312,6 @@ export class ReceiverQueue<T> {
   #drop(): number {
     this.#generation += 1;
     this.#lastDecoded = undefined;
-    this.#rewind.clear();
     this.#waitsForRoom = false;
     this.#options.decryption.forgetFailures();
     let permits = this.queue.clear();

@@ -7,7 +7,7 @@ const TIMEOUT_MS = 5000;
 /**
  * Detects entries that Apache Pulsar skips after a redelivery on Exclusive and Failover subscriptions. A read that was in
  * flight delivers its entries in the old epoch, and can move the rewound cursor past them (PIP-269). So every entry of
- * an old epoch must arrive again before any later one.
+ * an old epoch that the client drops must arrive again before any later one.
  */
 export class RewindCheck {
   readonly #clock: Clock;
@@ -55,8 +55,10 @@ export class RewindCheck {
       this.#timer = undefined;
       const isStalled = this.#wasIdle && this.#hasPermits();
       this.#wasIdle = this.#hasPermits();
-      if (isStalled) this.#redeliver();
-      else this.#arm();
+      if (isStalled) {
+        this.clear();
+        this.#redeliver();
+      } else this.#arm();
     }, TIMEOUT_MS);
   }
 }
