@@ -18,76 +18,79 @@ import { readSharedOptions, type SharedSseOptions, type SseOptions } from "./sse
 import { createSseRoute } from "./sse/sse-route.ts";
 import { ExpressGateway, type WebSocketOptions } from "./websocket/express-gateway.ts";
 
-/** Options of `createPulsar`. Either `serviceUrl` or `client` is required. */
+/** Options for `createPulsar`. Either `serviceUrl` or `client` is required. */
 export interface ExpressPulsarOptions {
   /** `pulsar://host:6650`, or `pulsar+ssl://` for TLS. */
   readonly serviceUrl?: string | undefined;
-  /** Further options of the client that is made for `serviceUrl`: authentication, TLS, ... */
+  /** Additional options for the client created from `serviceUrl`, such as authentication and TLS. */
   readonly clientOptions?: ClientSettings | undefined;
-  /** A client of yours instead, which stays yours to close. */
+  /** An existing client to use. You are responsible for closing it. */
   readonly client?: PulsarClient | undefined;
   /**
-   * What the producers of all routes are like. Defaults are the client's, but for `maxPendingMessages` 1000, beyond which requests
-   * are answered with 429, and `sendTimeoutMs` 10 000, after which they are with 504.
+   * Producer options for all routes. The client's defaults apply, except `maxPendingMessages` (1000, responds with 429
+   * when exceeded) and `sendTimeoutMs` (10 000, responds with 504).
    */
   readonly producer?: RouteProducerOptions | undefined;
-  /** Topics that routes publish to at a time; idle ones make room, else requests are answered with 503. Default 100. */
+  /**
+   * Maximum topics with an open producer. At the limit, an idle producer is evicted or the request gets a 503. Default
+   * 100.
+   */
   readonly maxTopics?: number | undefined;
-  /** Milliseconds for a first connection, or to get one back, before requests are answered with 503. Default 900. */
+  /** Milliseconds to wait for a connection or reconnection before responding with 503. Default 900. */
   readonly connectTimeoutMs?: number | undefined;
-  /** Milliseconds to attach to a topic once there is a connection. Default 10 000. */
+  /** Timeout in milliseconds for attaching to a topic once connected. Default 10 000. */
   readonly attachTimeoutMs?: number | undefined;
-  /** Where log lines go, e.g. `console`. Default nowhere. */
+  /** A logger, e.g. `console`. Nothing is logged by default. */
   readonly logger?: Logger | undefined;
 }
 
-/** Makes routes that stream topics. */
+/** Creates server-sent event routes. */
 export interface CreateSse {
-  /** Each client has a reader of its own. */
+  /** Opens one reader per client. */
   (options: SseOptions): RequestHandler;
-  /** For many clients of few topics: one reader for all who are near the end, with a history for those who come back. */
+  /** Shares one reader among caught-up clients and keeps a history for reconnects. Suits many clients on few topics. */
   readonly shared: (options: SharedSseOptions) => RequestHandler;
 }
 
-/** Pulsar for one Express application. */
+/** The Pulsar integration for an Express application. */
 export interface ExpressPulsar extends AsyncDisposable {
   readonly client: PulsarClient;
-  /** Gives handlers `request.pulsar`. */
+  /** Returns middleware that sets `request.pulsar`. */
   middleware(): RequestHandler;
-  /** A route that publishes what it is sent. @throws InvalidConfigurationError */
+  /** Creates a route that publishes the request body. @throws InvalidConfigurationError */
   publish(options: PublishOptions): RequestHandler;
   /**
-   * Makes a route that streams a topic as server-sent events, from where a client says it was. With `sse.shared` clients share
-   * one reader for each topic. @throws InvalidConfigurationError
+   * Creates a route that streams a topic as server-sent events, resuming from the client's last position. `sse.shared`
+   * uses one reader per topic. @throws InvalidConfigurationError
    */
   readonly sse: CreateSse;
   /**
-   * Routes that messages are pulled and acknowledged by, for callers that cannot keep a connection: `app.use("/pull", ...)`, behind
-   * `express.json()`. @throws InvalidConfigurationError
+   * Creates pull and acknowledge routes for callers that cannot keep a connection open. Mount them with
+   * `app.use("/pull", ...)` after `express.json()`. @throws InvalidConfigurationError
    */
   pull(options: PullOptions): RequestHandler;
-  /** Pulsar's WebSocket API, for the server of the application: `.attach(server)`. @throws InvalidConfigurationError */
+  /** Creates a gateway for Pulsar's WebSocket API. Call `.attach(server)` on it. @throws InvalidConfigurationError */
   websocket(options?: WebSocketOptions): ExpressGateway;
-  /** A route that answers 200 for as long as restarting the process would help nobody. */
+  /** Creates a liveness probe, which responds with 200 unless the process needs a restart. */
   liveness(): RequestHandler;
-  /** A route that answers 200 when requests are welcome, else 503, and says why. It connects to nothing. */
+  /** Creates a readiness probe, which responds with 200, or 503 with details. It opens no connections. */
   readiness(): RequestHandler;
-  /** Answers errors of the client, and of `request.pulsar`, as JSON with their status. Others are passed on. */
+  /** Sends client and `request.pulsar` errors as JSON with the matching status. Other errors go to `next`. */
   errorHandler(): ErrorRequestHandler;
-  /** Prepares the orderly end of a server; the returned function runs it. @throws InvalidConfigurationError */
+  /** Returns a function that shuts the server down gracefully. @throws InvalidConfigurationError */
   gracefulShutdown(server: HttpServer, options?: GracefulShutdownOptions): () => Promise<void>;
   /**
-   * Ends everything that the routes have open, publishes what is left and closes the client, unless it is yours. New requests are
-   * answered with 503. May be called again.
+   * Closes everything the routes opened, flushes pending messages and closes the client unless you supplied it. New
+   * requests get a 503. Idempotent.
    *
-   * @param options `timeoutMs`: milliseconds for all of it; what is not done then is cut off. Default 15 000
+   * @param options `timeoutMs`: milliseconds before the remaining work is aborted. Default 15 000
    */
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
 const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-/** Connects an Express application with Pulsar, at the first request that needs it. @throws InvalidConfigurationError */
+/** Sets up Pulsar for an Express application. Connects on first use. @throws InvalidConfigurationError */
 export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   checkOptions("createPulsar options", options, {
     serviceUrl: options?.client === undefined ? { ...TEXT, isRequired: true } : NOT_WITH_CLIENT,
@@ -152,4 +155,4 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   };
 }
 
-const NOT_WITH_CLIENT = { expected: "left out with client", accepts: () => false };
+const NOT_WITH_CLIENT = { expected: "omitted when client is set", accepts: () => false };

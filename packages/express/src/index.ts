@@ -1,11 +1,11 @@
-// The application
+// Setup
 
 export type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 export type { RouteProducerOptions } from "./broker/route-producers.ts";
 export type { CreateSse, ExpressPulsar, ExpressPulsarOptions } from "./create-pulsar.ts";
 export { createPulsar } from "./create-pulsar.ts";
 export type { Readiness } from "./health/health-routes.ts";
-// Answers
+// Responses
 export type { Decision, Denial } from "./http/authorization.ts";
 export type { HttpProblemOptions } from "./http/http-problem.ts";
 export { HttpProblem } from "./http/http-problem.ts";
@@ -17,7 +17,7 @@ export type { FromRequest, PublishOptions } from "./publish/publish-options.ts";
 export type { Validate, ValidationIssue, ValidationResult, Validator } from "./publish/validation.ts";
 export type { PullOptions, PullSubscription } from "./pull/pull-options.ts";
 export type { RequestPulsar } from "./request-pulsar.ts";
-// The end
+// Shutdown
 export type { GracefulShutdownOptions, HttpServer } from "./shutdown/graceful-shutdown.ts";
 // Streams
 export type { SharedSseOptions, SseOptions } from "./sse/sse-options.ts";

@@ -8,14 +8,12 @@ import { whenClosed } from "./http/when-closed.ts";
 import { toPayload } from "./publish/payload.ts";
 import type { RequestPulsar } from "./request-pulsar.ts";
 
-/** What `request.pulsar` is made of. */
 export interface MiddlewareParts {
   readonly client: PulsarClient;
   readonly availability: Availability;
   readonly producers: ProducerPools;
 }
 
-/** Gives each request its `pulsar`. */
 export function createMiddleware({ client, availability, producers }: MiddlewareParts): RequestHandler {
   const publish: RequestPulsar["publish"] = async (topic, value, message, options) =>
     producers.publisher.publish(fullTopicName(topic), toPayload(value), message, options);
@@ -27,7 +25,7 @@ export function createMiddleware({ client, availability, producers }: Middleware
   };
 }
 
-/** A reader that ends with the response, also when that ends while it is being made. */
+/** Opens a reader that closes with the response, even if the response ends while it is opening. */
 async function openReader<T>(
   options: ReaderOptions<T>,
   response: Response,

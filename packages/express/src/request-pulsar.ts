@@ -1,13 +1,13 @@
 import type { Producer, PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
 import type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 
-/** What handlers find in `request.pulsar`. */
+/** The type of `request.pulsar`. */
 export interface RequestPulsar {
-  /** The client itself. */
+  /** The underlying client. */
   readonly client: PulsarClient;
   /**
-   * Publishes a value: bytes and text as they are, everything else as JSON. Rejects with an HttpProblem, which `errorHandler()`
-   * and Express itself answer with its status.
+   * Publishes bytes and strings unchanged, and anything else as JSON. Rejects with an HttpProblem, whose status is used
+   * by both `errorHandler()` and Express's default handler.
    */
   publish(
     topic: string,
@@ -15,16 +15,16 @@ export interface RequestPulsar {
     message?: MessageOptions,
     options?: PublishCallOptions,
   ): Promise<PublishResult>;
-  /** The producer that all requests share for this topic. It is not yours to close. */
+  /** Returns the shared producer for a topic. Do not close it. */
   producer(topic: string): Promise<Producer<Uint8Array>>;
-  /** Makes a reader, which is closed when the response ends. */
+  /** Creates a reader that closes when the response ends. */
   reader<T = Uint8Array>(options: ReaderOptions<T>): Promise<Reader<T>>;
 }
 
 declare global {
   namespace Express {
     interface Request {
-      /** There behind `pulsar.middleware()`. */
+      /** Set by `pulsar.middleware()`. */
       pulsar: RequestPulsar;
     }
   }

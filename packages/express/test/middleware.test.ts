@@ -7,7 +7,7 @@ import { EXPRESSES, pulsarFor, read, serve } from "./serve.ts";
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
 describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
-  it("gives handlers what they need, and closes their readers with the response", async () => {
+  it("provides request.pulsar and closes its readers when the response ends", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
@@ -26,7 +26,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
     await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toEqual([]), { timeout: 30_000 });
   });
 
-  it("answers errors of the client with their status, and passes others on", async () => {
+  it("maps client errors to statuses and forwards other errors", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
@@ -49,10 +49,10 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
   });
 });
 
-it("makes room for new topics by closing idle producers", async () => {
+it("evicts idle producers at maxTopics", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, maxTopics: 2 });
   const app = EXPRESSES[0]?.framework();
-  if (app === undefined) throw new Error("there is no Express");
+  if (app === undefined) throw new Error("no Express version to test");
   app.use(pulsar.middleware());
   app.get("/:topic", async (request, response) => {
     response.json(await request.pulsar.publish(String(request.params["topic"]), "x"));
@@ -62,7 +62,7 @@ it("makes room for new topics by closing idle producers", async () => {
   await vi.waitFor(() => expect(pulsar.client.statistics()).toHaveLength(2), { timeout: 30_000 });
 });
 
-it("lists all options that cannot be used, misspelt ones too", () => {
+it("lists all invalid and unknown options", () => {
   const options = { serviceUrl: "", maxTopics: 0, maxTopic: 1 };
   const error = (() => {
     try {

@@ -16,7 +16,7 @@ export const typed: RequestHandler<{ id: string }, PublishResult, { amount: numb
   same<typeof producer, Producer<Uint8Array>>(true);
   const reader = await request.pulsar.reader({ topic: "orders", startMessageId: "latest", schema: Schema.int64 });
   same<Awaited<ReturnType<typeof reader.readNext>>["value"], bigint | null>(true);
-  // @ts-expect-error an option of producers, not of messages
+  // @ts-expect-error a producer option, not a message option
   await request.pulsar.publish("orders", {}, { sendTimeoutMs: 1 });
   response.json(result);
 };
@@ -32,7 +32,7 @@ export const errors: ErrorRequestHandler = pulsar.errorHandler();
 
 // @ts-expect-error a topic is required
 pulsar.publish({});
-// @ts-expect-error a status that no success has
+// @ts-expect-error not a success status
 pulsar.publish({ topic: "a", status: 404 });
-// @ts-expect-error shared readers begin at the end
+// @ts-expect-error shared readers always start at latest
 pulsar.sse.shared({ topic: "a", from: "earliest" });

@@ -7,13 +7,11 @@ import express4 from "express-4";
 import { afterEach } from "vitest";
 import { createPulsar, type ExpressPulsar, type ExpressPulsarOptions } from "../src/index.ts";
 
-/** Both versions of Express that are supported. */
 export const EXPRESSES: readonly { readonly version: string; readonly framework: typeof express }[] = [
   { version: "5", framework: express },
   { version: "4", framework: express4 as unknown as typeof express },
 ];
 
-/** An application that listens. */
 export interface Served {
   readonly url: string;
   readonly server: Server;
@@ -24,19 +22,19 @@ afterEach(async () => {
   for (const end of ending.splice(0).reverse()) await end();
 });
 
-/** Has something done after the test, in the reverse order. */
+/** Registers a cleanup. Cleanups run after the test in reverse order. */
 export function afterwards(end: () => unknown): void {
   ending.push(end);
 }
 
-/** Patient by default, as a busy computer needs it; closed after the test. */
+/** Uses long timeouts to tolerate slow machines. Closes after the test. */
 export function pulsarFor(options: ExpressPulsarOptions): ExpressPulsar {
   const pulsar = createPulsar({ connectTimeoutMs: 30_000, attachTimeoutMs: 30_000, ...options });
   afterwards(() => pulsar.close({ timeoutMs: 100 }));
   return pulsar;
 }
 
-/** Lets an application listen until the end of the test. */
+/** Serves an application until the test ends. */
 export async function serve(app: Express): Promise<Served> {
   const server = createServer(app);
   server.listen(0, "127.0.0.1");
@@ -48,13 +46,12 @@ export async function serve(app: Express): Promise<Served> {
   return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-/** Sends a value as JSON, or bytes as they are. */
+/** Posts strings and bytes unchanged, and anything else as JSON. */
 export function post(url: string, body: unknown, headers: Readonly<Record<string, string>> = {}): Promise<Response> {
   const bytes = typeof body === "string" || body instanceof Uint8Array ? body : JSON.stringify(body);
   return fetch(url, { method: "POST", body: bytes, headers: { "Content-Type": "application/json", ...headers } });
 }
 
-/** Status and JSON of an answer. */
 export async function read(response: Response): Promise<{ readonly status: number; readonly body: unknown }> {
   return { status: response.status, body: await response.json() };
 }

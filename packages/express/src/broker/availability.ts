@@ -1,57 +1,55 @@
 import { type PulsarClient, PulsarError } from "@pulsewire/client";
 import { unavailable } from "../http/problem-of.ts";
 
-/** How long a request waits for a broker. */
 export interface AvailabilityOptions {
-  /** Milliseconds for the first connection. */
+  /** Timeout for the first connection. */
   readonly connectTimeoutMs: number;
-  /** Milliseconds for everything, once there is a connection. */
+  /** Overall timeout, which also applies once connected. */
   readonly attachTimeoutMs: number;
 }
 
 /**
- * Knows whether a broker can be reached, from the connections of the client. While none can, requests are refused at once; one of
- * them tries again each time that `connectTimeoutMs` has passed.
+ * Tracks broker availability from the client's connections. After a connect timeout, requests fail fast for
+ * `connectTimeoutMs` before the next attempt.
  */
 export class Availability {
   readonly #options: AvailabilityOptions;
   readonly #stopListening: readonly (() => void)[];
   #connections = 0;
-  /** Until then nobody tries: by the clock of `performance.now()`. */
+  /** Requests fail fast until this `performance.now()` time. */
   #awayUntil = 0;
 
   constructor(client: PulsarClient, options: AvailabilityOptions) {
     this.#options = options;
-    // One that is in use already has a connection.
+    // A client that is already in use has a connection.
     this.#connections = client.statistics().length > 0 ? 1 : 0;
     this.#stopListening = [
       client.on("connected", () => {
         this.#connections += 1;
         this.#awayUntil = 0;
       }),
-      // A client that somebody else has made may lose a connection that nobody counted.
+      // A client supplied by the user may lose a connection that was never counted.
       client.on("disconnected", () => {
         this.#connections = Math.max(0, this.#connections - 1);
       }),
     ];
   }
 
-  /** Open connections. */
   get connections(): number {
     return this.#connections;
   }
 
-  /** Whether it is known that no broker can be reached. */
+  /** True if the brokers are known to be unreachable. */
   get isAway(): boolean {
     return this.#connections === 0 && performance.now() < this.#awayUntil;
   }
 
   /**
-   * Makes a producer, reader or consumer. Rejects with an HttpProblem 503 when there is no broker, with the reason of `gone`, or as
-   * the client does.
+   * Creates a producer, reader or consumer. Rejects with a 503 HttpProblem if no broker is reachable, with the abort
+   * reason of `gone`, or with the client's error.
    *
-   * @param make must give up when its signal is aborted
-   * @param gone aborted when nobody waits for it any more
+   * @param create must reject when its signal aborts
+   * @param gone aborts when the caller stops waiting
    */
   async attach<T>(make: (signal: AbortSignal) => Promise<T>, gone?: AbortSignal): Promise<T> {
     if (this.isAway) throw unavailable();
@@ -69,7 +67,7 @@ export class Availability {
     try {
       return await make(deadline.signal);
     } catch (error) {
-      // Nobody has answered: for those who ask that is no other case.
+      // To the caller, an unresponsive broker is the same as an unreachable one.
       throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable() : error;
     } finally {
       clearTimeout(connect);
@@ -78,7 +76,6 @@ export class Availability {
     }
   }
 
-  /** Stops listening to the client. */
   close(): void {
     for (const stop of this.#stopListening) stop();
   }

@@ -3,18 +3,15 @@ import { type Decision, requireAllowed } from "../http/authorization.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { configuredTopic, fullTopicName } from "./topic-name.ts";
 
-/** Who may use which topics. */
 export interface TopicRules {
   readonly allowTopics?: readonly string[] | undefined;
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
 }
 
-/** How a route finds its topic. */
 export interface TopicOptions extends TopicRules {
   readonly topic: string | ((request: Request) => string | Promise<string>);
 }
 
-/** How a route finds its topics. */
 export interface TopicsOptions extends TopicRules {
   readonly topic: string | readonly string[] | ((request: Request) => Chosen | Promise<Chosen>);
 }
@@ -22,17 +19,17 @@ export interface TopicsOptions extends TopicRules {
 type Chosen = string | readonly string[];
 
 /**
- * Makes what gives the full name of the topic that a request is for, once the request may use it. That throws or rejects with an
- * HttpProblem: 400 for what is no name, 403 or as `authorize` decides.
+ * Returns a function that resolves and authorizes the full topic name for a request. The function fails with an
+ * HttpProblem: 400 for an invalid name, otherwise 403 or the status from `authorize`.
  *
- * @throws InvalidConfigurationError for the name of a topic that is none
+ * @throws InvalidConfigurationError if a configured topic name is invalid
  */
 export function topicChooser({ topic, ...rules }: TopicOptions): (request: Request) => string | Promise<string> {
   if (typeof topic === "string" && rules.authorize === undefined) {
     const name = configuredTopic("topic", topic);
     return () => name;
   }
-  // One name: a list that a request holds instead is none.
+  // Rejects an array supplied by the request in place of a single name.
   const one = typeof topic === "string" ? topic : async (request: Request) => fullTopicName(await topic(request));
   const choose = topicsChooser({ ...rules, topic: one });
   return async (request) => {
@@ -41,7 +38,7 @@ export function topicChooser({ topic, ...rules }: TopicOptions): (request: Reque
   };
 }
 
-/** The same for several topics, each once and in one order. */
+/** Like `topicChooser`, for multiple topics. Names are deduplicated and sorted. */
 export function topicsChooser({
   topic,
   allowTopics,
@@ -52,14 +49,14 @@ export function topicsChooser({
   return async (request) => {
     const names = fixed ?? listed(typeof topic === "function" ? await topic(request) : topic, fullTopicName);
     if (fixed === undefined && names.some((name) => allowed?.has(name) === false)) {
-      throw new HttpProblem(403, "FORBIDDEN", "You may not use this topic.");
+      throw new HttpProblem(403, "FORBIDDEN", "Access to this topic is denied.");
     }
     if (authorize !== undefined) for (const name of names) requireAllowed(await authorize(request, name));
     return names;
   };
 }
 
-/** @param toName throws for what a request holds instead of a name */
+/** @param toName throws on an invalid name */
 function listed(chosen: Chosen, toName: (name: unknown) => string): readonly string[] {
   const names: readonly unknown[] = Array.isArray(chosen) && chosen.length > 0 ? chosen : [chosen];
   return [...new Set(names.map(toName))].sort();

@@ -3,16 +3,16 @@ import type { Availability } from "./availability.ts";
 import { Publisher } from "./publisher.ts";
 import { RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
 
-/** What sets the producers of one route apart from those that the others share. */
+/** Route options that require dedicated producers. */
 export interface OwnProducers {
   readonly schema?: Schema<unknown> | undefined;
   readonly name?: string | undefined;
 }
 
-/** All producers of an application: those that its routes share, and those of routes with a schema or a name of their own. */
+/** Owns the shared producer pool and the dedicated pools of routes that set a schema or producer name. */
 export class ProducerPools {
   readonly shared: RouteProducers;
-  /** Publishes bytes with the shared ones. */
+  /** Publishes bytes through the shared pool. */
   readonly publisher: Publisher;
   readonly #client: PulsarClient;
   readonly #availability: Availability;
@@ -30,7 +30,7 @@ export class ProducerPools {
     this.#pools = [this.shared];
   }
 
-  /** The state of the producers of each topic; of several the one that is worst off. */
+  /** Producer state by topic. If a topic has several producers, one that is not ready takes precedence. */
   get states(): ReadonlyMap<string, ProducerState> {
     const states = new Map<string, ProducerState>();
     for (const [topic, state] of this.#pools.flatMap((pool) => [...pool.states])) {
@@ -39,7 +39,7 @@ export class ProducerPools {
     return states;
   }
 
-  /** What publishes with producers like these, made for it where they differ from the shared ones. */
+  /** Returns the shared publisher, or a dedicated one if a schema or name is set. */
   publisherWith({ schema, name }: OwnProducers): Publisher<unknown> {
     if (schema === undefined && name === undefined) return this.publisher;
     const own = new RouteProducers<unknown>(this.#availability, this.#options, (producer, signal) =>
@@ -49,7 +49,7 @@ export class ProducerPools {
     return new Publisher(own);
   }
 
-  /** Publishes what they hold, until the signal is aborted, and closes them all. */
+  /** Closes all producers, flushing until the signal aborts. */
   async close(signal: AbortSignal): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.close(signal)));
   }

@@ -3,28 +3,28 @@ import { HttpProblem } from "../http/http-problem.ts";
 import { problemOf, unavailable } from "../http/problem-of.ts";
 import type { RouteProducers } from "./route-producers.ts";
 
-/** What `publish` takes besides a value; see the client's `ProducerMessage`. */
+/** Message fields other than the value. See the client's `ProducerMessage`. */
 export type MessageOptions = Omit<ProducerMessage<Uint8Array>, "value" | "schema" | "encryptionContext">;
 
-/** How long one publish may take. */
+/** Options for a single `publish` call. */
 export interface PublishCallOptions {
-  /** Milliseconds until it is given up. Default: the send timeout of the producers. */
+  /** Timeout in milliseconds. Defaults to the producer's send timeout. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** A message that is stored. */
+/** The result of a successful publish. */
 export interface PublishResult {
-  /** Id of the message as text, e.g. `12:0:-1`. */
+  /** Message id as a string, e.g. `12:0:-1`. */
   readonly messageId: string;
-  /** Full name of the topic. */
+  /** Fully qualified topic name. */
   readonly topic: string;
-  /** As text, where the message was given one. */
+  /** Sequence id as a string, if the caller set one. */
   readonly sequenceId?: string;
-  /** True where the topic's deduplication has dropped the message, since it was there already. */
+  /** True if the broker dropped the message as a duplicate. */
   readonly duplicate?: true;
 }
 
-/** Publishes for requests: with answers instead of waits where nobody would take the message. */
+/** Publishes on behalf of HTTP requests, failing fast instead of blocking. */
 export class Publisher<T = Uint8Array> {
   readonly #producers: RouteProducers<T>;
 
@@ -33,11 +33,10 @@ export class Publisher<T = Uint8Array> {
   }
 
   /**
-   * Publishes a value. Rejects with an HttpProblem whose `status` is the answer; where the message may be stored nevertheless, it
-   * has the member `mayHaveBeenStored`.
+   * Rejects with an HttpProblem, which includes `mayHaveBeenStored` if the outcome is unknown.
    *
-   * @param topic full name
-   * @param value as the schema of the producers takes it
+   * @param topic fully qualified name
+   * @param value must match the producers' schema
    */
   async publish(
     topic: string,
@@ -57,7 +56,7 @@ export class Publisher<T = Uint8Array> {
     }
   }
 
-  /** Until there is a producer nothing is on its way. */
+  /** Nothing has been sent yet, so these errors never include `mayHaveBeenStored`. */
   async #attached(topic: string, deadline: AbortSignal | undefined): Promise<Producer<T>> {
     try {
       const producer = this.#producers.get(topic);
@@ -68,7 +67,7 @@ export class Publisher<T = Uint8Array> {
   }
 }
 
-/** Rejects with an HttpProblem 503 when the time is over before there is a producer. */
+/** Rejects with a 503 HttpProblem if the deadline passes before the producer is ready. */
 function inTime<P>(making: P | Promise<P>, deadline: AbortSignal): Promise<P> {
   return new Promise((resolve, reject) => {
     deadline.addEventListener("abort", () => reject(unavailable()), { once: true });
@@ -78,13 +77,13 @@ function inTime<P>(making: P | Promise<P>, deadline: AbortSignal): Promise<P> {
 
 function toResult(id: MessageId, topic: string, sequenceId: bigint | number | undefined): PublishResult {
   const result = { messageId: id.toString(), topic };
-  // Only what is deduplicated has such an id, and only a given one can have been used before.
+  // Only a caller-supplied sequence id can be a duplicate, which the broker reports with a negative message id.
   if (sequenceId === undefined) return result;
   const isDuplicate = id.ledgerId < 0n && id.entryId < 0n;
   return { ...result, sequenceId: String(sequenceId), ...(isDuplicate ? { duplicate: true } : {}) };
 }
 
-/** Once a message was on its way, its receipt may be all that was lost. */
+/** An in-flight message may have been stored even though its receipt was lost. */
 function mayHaveBeenStored(error: unknown): { readonly mayHaveBeenStored: true } | undefined {
   const code = problemOf(error)?.code;
   return code === "TIMEOUT" || code === "ALREADY_CLOSED" ? { mayHaveBeenStored: true } : undefined;
@@ -94,7 +93,7 @@ function startDeadline(timeoutMs: number): { readonly signal: AbortSignal; reado
   const controller = new AbortController();
   const members = { mayHaveBeenStored: true };
   const timer = setTimeout(() => {
-    controller.abort(new HttpProblem(504, "TIMEOUT", "The message service did not answer in time.", { members }));
+    controller.abort(new HttpProblem(504, "TIMEOUT", "The message service timed out.", { members }));
   }, timeoutMs);
   return { signal: controller.signal, stop: () => clearTimeout(timer) };
 }

@@ -1,7 +1,7 @@
 import type { Producer } from "@pulsewire/client";
 import { tooMany } from "../http/problem-of.ts";
 
-/** The producer of one topic as requests share it: being made, or there. */
+/** A topic's shared producer, which may still be connecting. */
 export class RouteProducer<T> {
   readonly #making: Promise<Producer<T>>;
   readonly #maxWaiting: number;
@@ -9,10 +9,7 @@ export class RouteProducer<T> {
   #waiting = 0;
   #lostAt: number | undefined;
 
-  /**
-   * @param making rejects when there is no producer
-   * @param maxWaiting requests that may wait for it, each with its message
-   */
+  /** @param maxWaiting maximum number of requests, each holding a message, that may wait for the producer */
   constructor(making: Promise<Producer<T>>, maxWaiting: number) {
     this.#maxWaiting = maxWaiting;
     this.#making = making.then((producer) => {
@@ -22,41 +19,39 @@ export class RouteProducer<T> {
       });
       return producer;
     });
-    // Whoever waits is told by a promise of their own.
+    // Avoids an unhandled rejection. Each waiting request gets the error through its own promise.
     this.#making.catch(() => {});
   }
 
-  /** `connecting` until it is there. */
   get state(): Producer<T>["state"] {
     return this.#producer?.state ?? "connecting";
   }
 
-  /** Milliseconds since it lost its broker, 0 while it has one. */
+  /** Time since the producer disconnected, or 0 while connected. */
   get lostForMs(): number {
     return this.#lostAt === undefined ? 0 : performance.now() - this.#lostAt;
   }
 
-  /** Whether nobody needs it at the moment. */
   get isIdle(): boolean {
     return this.#waiting === 0 && this.#producer !== undefined && this.#producer.statistics().pendingQueueSize === 0;
   }
 
-  /** The producer itself, at once where it is there. */
+  /** Returns the producer, synchronously if it already exists. */
   get(): Producer<T> | Promise<Producer<T>> {
     if (this.#producer !== undefined) return this.#producer;
-    if (this.#waiting >= this.#maxWaiting) throw tooMany(429, "Too many messages wait to be stored.");
+    if (this.#waiting >= this.#maxWaiting) throw tooMany(429, "Too many messages are pending.");
     this.#waiting += 1;
     return this.#making.finally(() => {
       this.#waiting -= 1;
     });
   }
 
-  /** Publishes what it holds, until the signal is aborted, and closes it, once it is there. Never rejects. */
+  /** Waits for the producer and closes it, flushing until the signal aborts. Never rejects. */
   async close(signal?: AbortSignal): Promise<void> {
     try {
       await (await this.#making).close({ signal });
     } catch {
-      // There was none, or it has not published everything.
+      // The producer was never created, or the flush failed.
     }
   }
 }

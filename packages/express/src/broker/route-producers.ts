@@ -3,49 +3,44 @@ import { tooMany, unavailable } from "../http/problem-of.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
 
-/** Options of the producers that routes publish with, whatever their messages are. */
+/** Producer options shared by all routes. */
 export type RouteProducerOptions = Omit<ProducerOptions<unknown>, "topic" | "schema" | "name" | "blockIfQueueFull">;
 
-/** How many producers there are, and what they are like. */
 export interface RouteProducersOptions {
   readonly producer: RouteProducerOptions & { readonly maxPendingMessages: number };
   readonly maxTopics: number;
-  /** Milliseconds that a producer may be without its broker before requests are refused. */
+  /** How long a producer may be disconnected before requests are rejected. */
   readonly connectTimeoutMs: number;
 }
 
-/** Makes a producer. Rejects like the client, or with the reason of the signal. */
+/** Rejects with the client's error or the signal's abort reason. */
 export type CreateProducer<T> = (
   options: RouteProducerOptions & { readonly topic: string },
   signal: AbortSignal,
 ) => Promise<Producer<T>>;
 
-/** One producer for each topic, made by the first request for it and shared by all. Idle ones make room for others. */
+/** An LRU pool with one lazily created producer per topic. Only idle producers are evicted. */
 export class RouteProducers<T = Uint8Array> {
   readonly #availability: Availability;
   readonly #options: RouteProducersOptions;
   readonly #create: CreateProducer<T>;
-  /** By the full name of the topic, the one that was used last at the end. */
+  /** Keyed by full topic name, most recently used last. */
   readonly #producers: Map<string, RouteProducer<T>> = new Map();
   #lastTopic: string | undefined;
 
-  /** @param create makes a producer with these options, and what else it is to have */
   constructor(availability: Availability, options: RouteProducersOptions, create: CreateProducer<T>) {
     this.#availability = availability;
     this.#options = options;
     this.#create = create;
   }
 
-  /** The state of each producer by its topic. */
   get states(): ReadonlyMap<string, ProducerState> {
     return new Map([...this.#producers].map(([topic, { state }]) => [topic, state]));
   }
 
   /**
-   * The producer of a topic. Rejects or throws an HttpProblem when it has no broker, or too many topics are in use, or the client's
-   * error.
-   *
-   * @param topic full name
+   * Returns the producer for a full topic name. Fails with the client's error, or with an HttpProblem if no broker is
+   * reachable or too many topics are in use.
    */
   get(topic: string): Producer<T> | Promise<Producer<T>> {
     const known = this.#producers.get(topic);
@@ -66,7 +61,7 @@ export class RouteProducers<T = Uint8Array> {
     return known.get();
   }
 
-  /** Publishes what they hold, until the signal is aborted, and closes them all. */
+  /** Closes all producers, flushing until the signal aborts. */
   async close(signal: AbortSignal): Promise<void> {
     const producers = [...this.#producers.values()];
     this.#producers.clear();
@@ -80,7 +75,7 @@ export class RouteProducers<T = Uint8Array> {
     const producer = new RouteProducer(making, options.maxPendingMessages);
     this.#producers.set(topic, producer);
     this.#lastTopic = topic;
-    // The next request tries again; this one is told by its own promise.
+    // Lets the next request retry. This one gets the error through its own promise.
     making.catch(() => {
       if (this.#producers.get(topic) === producer) this.#producers.delete(topic);
     });

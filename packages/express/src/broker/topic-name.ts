@@ -2,15 +2,15 @@ import { InvalidConfigurationError } from "@pulsewire/client";
 import { HttpProblem } from "../http/http-problem.ts";
 
 const LONGEST = 255;
-/** Control and format characters (also those that turn the direction of text), blanks, and what means something in addresses. */
+/** Control and format characters (including bidi overrides), whitespace and URL metacharacters. */
 const UNSAFE = /[\p{C}\p{Z}%\\?#]/u;
 const SCOPE = /^[-=:.\w]+$/;
 const PARTITION = /-partition-\d+$/;
 
 /**
- * The full name of a topic that a request may have named, `persistent://tenant/namespace/topic`. Each topic has one name
- * then, so that whoever compares names cannot be led past it: brokers themselves accept `..`, blanks and control characters,
- * and take `a/b/c/d` and the name of a partition for other forms of what a list forbids.
+ * Normalizes an untrusted topic name to `persistent://tenant/namespace/topic`, so that an alias cannot bypass an access
+ * check. Brokers accept `..`, whitespace and control characters, and `a/b/c/d` or a partition name can refer to a
+ * forbidden topic.
  *
  * @throws HttpProblem 400
  */
@@ -26,22 +26,22 @@ export function fullTopicName(text: unknown): string {
   return `${domain}://${tenant}/${namespace}/${name}`;
 }
 
-/** The full name of a topic that an option names. @throws InvalidConfigurationError */
+/** Normalizes a topic name from an option. @throws InvalidConfigurationError */
 export function configuredTopic(option: string, name: unknown): string {
   try {
     return fullTopicName(name);
   } catch {
-    const expected = "the name of a topic, not of a partition, without blanks";
+    const expected = "a topic name without whitespace or a partition suffix";
     throw new InvalidConfigurationError("route options", [{ option, given: JSON.stringify(name), expected }]);
   }
 }
 
-/** Index of the partition that a topic's name stands for, 0 for a topic without partitions. */
+/** Returns the partition index, or 0 for a non-partitioned topic. */
 export function partitionOf(topic: string): number {
   return Number(PARTITION.exec(topic)?.[0].slice("-partition-".length) ?? 0);
 }
 
-/** Full name of the topic that a partition is of, or of the topic itself. */
+/** Strips the partition suffix, if any. */
 export function topicOf(partition: string): string {
   return partition.replace(PARTITION, "");
 }
@@ -59,5 +59,5 @@ function isDots(part: string): boolean {
 }
 
 function invalid(): HttpProblem {
-  return new HttpProblem(400, "INVALID_TOPIC_NAME", "This is no name of a topic.");
+  return new HttpProblem(400, "INVALID_TOPIC_NAME", "Invalid topic name.");
 }

@@ -4,7 +4,6 @@ import type { Availability } from "../broker/availability.ts";
 import type { ProducerPools } from "../broker/producer-pools.ts";
 import type { Lifecycle, LifecyclePhase } from "../shutdown/lifecycle.ts";
 
-/** What health is read from: nothing is connected for it. */
 export interface HealthSources {
   readonly client: PulsarClient;
   readonly availability: Availability;
@@ -12,17 +11,17 @@ export interface HealthSources {
   readonly lifecycle: Lifecycle;
 }
 
-/** The answer of the readiness route. */
+/** Response body of the readiness route. */
 export interface Readiness {
   readonly status: "ready" | "not ready";
   readonly phase: LifecyclePhase;
-  /** Open connections to brokers; none before the first use. */
+  /** Number of open broker connections, 0 before first use. */
   readonly connections: number;
-  /** States of the producers of the routes by their topics. */
+  /** State of the routes' producers, by topic. */
   readonly producers: Readonly<Record<string, Producer<Uint8Array>["state"]>>;
 }
 
-/** 200 while the process can do its work again some day, 503 when only a new one can: the client is closed. */
+/** Responds with 503 only if the client was closed outside a shutdown, which requires a restart. */
 export function createLiveness({ client, lifecycle }: HealthSources): RequestHandler {
   return (_, response) => {
     const isAlive = client.state === "open" || lifecycle.phase !== "open";
@@ -31,7 +30,7 @@ export function createLiveness({ client, lifecycle }: HealthSources): RequestHan
   };
 }
 
-/** 200 when requests are welcome: no shutdown, no broker known to be away, no producer without one. */
+/** Responds with 200 unless the server is shutting down, brokers are unreachable or a producer is reconnecting. */
 export function createReadiness(sources: HealthSources): RequestHandler {
   return (_, response) => {
     const readiness = readinessOf(sources);
@@ -42,7 +41,7 @@ export function createReadiness(sources: HealthSources): RequestHandler {
 
 function readinessOf({ client, availability, producers, lifecycle }: HealthSources): Readiness {
   const { states } = producers;
-  // One that has failed, e.g. since its topic was terminated, is replaced by the next request: that has to come.
+  // A failed producer (e.g. on a terminated topic) must not block traffic, because only a new request replaces it.
   const isAttached = [...states.values()].every((state) => state !== "reconnecting");
   const isReady = client.state === "open" && lifecycle.phase === "open" && !availability.isAway && isAttached;
   return {

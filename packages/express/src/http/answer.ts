@@ -3,11 +3,11 @@ import type { ErrorRequestHandler, Request, RequestHandler, Response } from "exp
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
 
-/** Answers with a problem as JSON, in the form of RFC 9457. */
+/** Sends an RFC 9457 problem details response. */
 export function answerProblem(request: Request, response: Response, problem: HttpProblem): void {
   const { status, code, message: detail, headers, members } = problem;
   for (const [name, value] of Object.entries(headers)) {
-    // HTTP/2 has no such header.
+    // HTTP/2 forbids the Connection header.
     if (name !== "Connection" || request.httpVersionMajor < 2) response.setHeader(name, value);
   }
   const body = { type: "about:blank", title: STATUS_CODES[status] ?? "Error", status, detail, code, ...members };
@@ -15,8 +15,8 @@ export function answerProblem(request: Request, response: Response, problem: Htt
 }
 
 /**
- * Makes a handler of an async function. What it rejects with is answered where an answer is known, and goes to the error handlers
- * of the application where not: Express 4 would leave the request without any answer.
+ * Wraps an async handler, because Express 4 leaves the request hanging on a rejection. Known errors become problem
+ * responses; the rest go to the application's error handlers.
  */
 export function handle(run: (request: Request, response: Response) => Promise<void>): RequestHandler {
   return async (request, response, next) => {
@@ -30,7 +30,7 @@ export function handle(run: (request: Request, response: Response) => Promise<vo
   };
 }
 
-/** Answers errors of the client and of this package that reach it, and passes all others on. */
+/** Handles errors from the client and this package, and passes others to `next`. */
 export function createErrorHandler(): ErrorRequestHandler {
   return (error: unknown, request, response, next) => {
     const problem = problemOf(error);

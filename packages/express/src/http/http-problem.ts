@@ -1,26 +1,26 @@
 const BRAND = Symbol.for("pulsewire.HttpProblem");
 
-/** Parts of an {@link HttpProblem} besides its status and text. */
+/** Options for {@link HttpProblem}. */
 export interface HttpProblemOptions {
-  /** Headers of the answer, e.g. `Retry-After`. */
+  /** Response headers, e.g. `Retry-After`. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
-  /** Further members of the answer's JSON. */
+  /** Additional members of the JSON body. */
   readonly members?: Readonly<Record<string, unknown>> | undefined;
   readonly cause?: unknown;
 }
 
 /**
- * Why a request is answered with an error, in the form that Express and its error handlers understand: `status`, `expose` and
- * `headers`. Its text holds nothing that a caller may not see; what the broker said is in `cause`.
+ * An HTTP error with the `status`, `expose` and `headers` fields that Express error handlers expect. The message is
+ * safe to show to callers; the broker's error is in `cause`.
  */
 export class HttpProblem extends Error {
   override readonly name = "HttpProblem";
-  /** HTTP status of the answer. */
+  /** HTTP status code. */
   readonly status: number;
   readonly statusCode: number;
-  /** Stable name of the reason: a code of the client's errors, or one of this package. */
+  /** Stable error code, from the client or this package. */
   readonly code: string;
-  /** The text may be shown to the caller. */
+  /** The message is safe to show to the caller. */
   readonly expose = true;
   readonly headers: Readonly<Record<string, string>>;
   readonly members: Readonly<Record<string, unknown>>;
@@ -34,11 +34,11 @@ export class HttpProblem extends Error {
     this.members = options.members ?? {};
   }
 
-  /** True for an HttpProblem of this or any other loaded copy of the package. */
+  /** Recognizes an HttpProblem from any loaded copy of this package. */
   static isHttpProblem(value: unknown): value is HttpProblem {
     return typeof value === "object" && value !== null && BRAND in value;
   }
 }
 
-// On the prototype, not as a field: isolated declarations cannot name a computed member.
+// Set on the prototype because `isolatedDeclarations` does not allow computed members.
 Object.defineProperty(HttpProblem.prototype, BRAND, { value: true });

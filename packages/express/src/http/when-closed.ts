@@ -1,11 +1,14 @@
 import type { Response } from "express";
 
-/** Calls back when a response is over or its client gone, at once where that is so already. It may do so more than once. */
+/**
+ * Calls `onClosed` when the response ends or the client disconnects, immediately if that has already happened. May call
+ * it more than once.
+ */
 export function whenClosed(response: Response, onClosed: () => void): void {
   response.once("close", onClosed);
   if (hasClosed(response)) onClosed();
   else if (response.socket === null) {
-    // One that waits for an earlier response on its connection is told nothing of the end of that connection.
+    // A pipelined response that is still queued gets no event when its connection closes.
     const { socket } = response.req;
     socket.once("close", onClosed);
     response.once("close", () => socket.off("close", onClosed));
@@ -13,7 +16,7 @@ export function whenClosed(response: Response, onClosed: () => void): void {
   }
 }
 
-/** Those of HTTP/2 do not say it, but have no socket any more. */
+/** HTTP/2 responses have no `closed` property, but drop their socket on close. */
 function hasClosed(response: Response): boolean {
   const { closed, socket } = response as { readonly closed?: boolean; readonly socket?: unknown };
   return closed ?? socket === undefined;

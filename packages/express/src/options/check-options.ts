@@ -1,16 +1,15 @@
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
 
-/** What one option accepts. */
 export interface OptionRule {
   /** E.g. `an integer from 1`. */
   readonly expected: string;
   readonly accepts: (value: unknown) => boolean;
   readonly isRequired?: boolean;
-  /** The value is in no message. */
+  /** Keeps the value out of error messages. */
   readonly isSecret?: boolean;
 }
 
-/** The longest delay that a timer takes. */
+/** Maximum timer delay. */
 const LARGEST = 2 ** 31 - 1;
 const LONGEST_SHOWN = 60;
 
@@ -20,15 +19,14 @@ export const OBJECT: OptionRule = {
   accepts: (value) => typeof value === "object" && value !== null,
 };
 export const TEXT: OptionRule = {
-  expected: "a text that is not empty",
+  expected: "a non-empty string",
   accepts: (value) => typeof value === "string" && value !== "",
 };
 export const TEXTS: OptionRule = {
-  expected: "an array of texts",
+  expected: "an array of non-empty strings",
   accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts),
 };
 
-/** Either of two rules. */
 export function either(one: OptionRule, other: OptionRule): OptionRule {
   return {
     expected: `${one.expected} or ${other.expected}`,
@@ -55,10 +53,10 @@ export function required(rule: OptionRule): OptionRule {
 }
 
 /**
- * Checks options by a rule for each; one without a rule is misspelt.
+ * Validates each option against its rule and rejects unknown options.
  *
- * @param subject what the options are of, e.g. `publish options`
- * @throws InvalidConfigurationError that lists every option that cannot be used
+ * @param subject used in the error message, e.g. `publish options`
+ * @throws InvalidConfigurationError listing every invalid option
  */
 export function checkOptions<T extends object>(
   subject: string,
@@ -75,11 +73,11 @@ export function checkOptions<T extends object>(
   for (const [option, { expected, accepts, isRequired = false, isSecret = false }] of byName) {
     const value: unknown = Reflect.get(options, option);
     if (value === undefined ? isRequired : !accepts(value)) {
-      problems.push({ option, given: isSecret && value !== undefined ? "another value" : shown(value), expected });
+      problems.push({ option, given: isSecret && value !== undefined ? "a redacted value" : shown(value), expected });
     }
   }
   for (const option of Object.keys(options)) {
-    if (!byName.has(option)) problems.push({ option, given: "a value", expected: "left out: there is no such option" });
+    if (!byName.has(option)) problems.push({ option, given: "a value", expected: "omitted (unknown option)" });
   }
   if (problems.length > 0) throw new InvalidConfigurationError(subject, problems);
 }

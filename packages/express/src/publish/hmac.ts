@@ -2,23 +2,23 @@ import { createHmac, getHashes, timingSafeEqual } from "node:crypto";
 import type { Request } from "express";
 import { checkOptions, type OptionRule, oneOf, required, TEXT } from "../options/check-options.ts";
 
-/** How the sender of a webhook signs it. */
+/** Describes how a webhook is signed. */
 export interface HmacOptions {
-  /** Header with the signature, e.g. `X-Hub-Signature-256`. */
+  /** Signature header, e.g. `X-Hub-Signature-256`. */
   readonly header: string;
-  /** What sender and receiver share; several while it is being changed. */
+  /** The shared secret. Pass an array during rotation. */
   readonly secret: string | Uint8Array | readonly (string | Uint8Array)[];
-  /** Hash of Node, default `sha256`. */
+  /** A hash algorithm supported by Node. Default `sha256`. */
   readonly algorithm?: string | undefined;
-  /** What stands before the signature, e.g. `sha256=`. Default nothing. */
+  /** Signature prefix, e.g. `sha256=`. Default none. */
   readonly prefix?: string | undefined;
   /** Default `hex`. */
   readonly encoding?: "hex" | "base64" | undefined;
 }
 
-/** With an empty one anybody could sign. */
+/** An empty secret would let anyone forge a signature. */
 const SECRETS: OptionRule = {
-  expected: "a text or bytes, or several, none of them empty",
+  expected: "a non-empty string or Uint8Array, or an array of them",
   accepts: (value) => {
     const secrets: readonly unknown[] = Array.isArray(value) ? value : [value];
     const isSecret = (each: unknown): boolean => (each instanceof Uint8Array ? each.length > 0 : TEXT.accepts(each));
@@ -27,7 +27,7 @@ const SECRETS: OptionRule = {
 };
 
 /**
- * Makes a `verify` that checks the signature of a body, in a time that does not depend on how much of it is right.
+ * Creates a `verify` function that checks the body's signature in constant time.
  *
  * @throws InvalidConfigurationError
  */

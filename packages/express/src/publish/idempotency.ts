@@ -6,39 +6,38 @@ import { checkOptions, integerFrom, OBJECT, TEXT } from "../options/check-option
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
 import { renewed } from "./renewed.ts";
 
-/** What is remembered of a request. */
+/** The stored state of an idempotent request. */
 export interface IdempotencyRecord {
   /** Hash of the payload. */
   readonly fingerprint: string;
-  /** Undefined while the first request is under way. */
+  /** Undefined while the first request is in progress. */
   readonly result?: PublishResult | undefined;
 }
 
-/** Where requests are remembered. One for several processes keeps a caller's repetition right wherever it arrives. */
+/** Storage for idempotency records. Share it between processes so that any of them can detect a retry. */
 export interface IdempotencyStore {
-  /** Keeps a record unless there is one, in one step (`SET NX` of Redis); resolves with the one that was there. */
+  /** Atomically stores a record if absent (like Redis `SET NX`). Resolves with the existing record, if any. */
   add(key: string, record: IdempotencyRecord, ttlMs: number): Promise<IdempotencyRecord | undefined>;
   /** Replaces a record. */
   set(key: string, record: IdempotencyRecord, ttlMs: number): Promise<void>;
   delete(key: string): Promise<void>;
 }
 
-/** How repeated requests are recognised. */
+/** Options for detecting retried requests. */
 export interface IdempotencyOptions {
-  /** Header with the caller's key; requests without it are not remembered. Default `Idempotency-Key`. */
+  /** Header carrying the key. Requests without it are not tracked. Default `Idempotency-Key`. */
   readonly header?: string | undefined;
-  /** Default: the memory of this process, with room for 10 000 requests. */
+  /** Defaults to an in-memory store of up to 10 000 records. */
   readonly store?: IdempotencyStore | undefined;
-  /** Milliseconds that a request is remembered for. Default 86 400 000 (a day), at least 1. */
+  /** Record lifetime in milliseconds. Default 86 400 000 (one day), minimum 1. */
   readonly ttlMs?: number | undefined;
   /**
-   * Milliseconds after which a key is free again whose first request was never finished, since its process died: until then repeated
-   * ones are answered with 409. Renewed for as long as the request is under way. Default 30 000, at least 1.
+   * Milliseconds until a key is released if its process dies mid-request. Retries get a 409 until then. The lease is
+   * renewed while the request is in progress. Default 30 000, minimum 1.
    */
   readonly leaseMs?: number | undefined;
 }
 
-/** The outcome of a request, perhaps of an earlier one. */
 export interface IdempotentResult {
   readonly result: PublishResult;
   readonly isReplay: boolean;
@@ -46,7 +45,7 @@ export interface IdempotentResult {
 
 const KEY = /^[\x21-\x7e]{1,255}$/;
 
-/** Publishes once for each key of a caller. It is never made a sequence id: brokers drop those that do not grow. */
+/** Publishes once per key. Keys cannot serve as sequence ids, because brokers drop ids that do not increase. */
 export class Idempotency {
   readonly header: string;
   readonly #store: IdempotencyStore;
@@ -70,10 +69,10 @@ export class Idempotency {
   }
 
   /**
-   * Publishes unless the key was used before. Rejects with an HttpProblem: 400 for a key that is none, 409 while the first request
-   * with it is under way, 422 when that had another payload; and as `publish` does, after which the key is free again.
+   * Publishes unless the key has been used. Rejects with an HttpProblem: 400 for an invalid key, 409 while the first
+   * request is in progress, 422 if its payload differed. If `publish` fails, releases the key and rethrows.
    *
-   * @param topic keys are remembered for each topic
+   * @param topic keys are scoped to the topic
    */
   async once(
     key: string,
@@ -81,7 +80,7 @@ export class Idempotency {
     payload: Uint8Array,
     publish: () => Promise<PublishResult>,
   ): Promise<IdempotentResult> {
-    if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `${this.header} is no key.`);
+    if (!KEY.test(key)) throw new HttpProblem(400, "INVALID_IDEMPOTENCY_KEY", `Invalid ${this.header} header.`);
     const fingerprint = createHash("sha256").update(payload).digest("base64url");
     const name = `${topic} ${key}`;
     const known = await this.#store.add(name, { fingerprint }, this.#leaseMs);
@@ -97,27 +96,27 @@ export class Idempotency {
     try {
       await this.#store.set(name, { fingerprint, result }, this.#ttlMs);
     } catch (error) {
-      // The message is stored, and that is what the caller asks. A repetition is answered with 409 until the lease is over.
-      this.#logger.error("the result of a request could not be remembered", { topic, error });
+      // The message is stored, so report success. Retries get a 409 until the lease expires.
+      this.#logger.error("failed to store the idempotency record", { topic, error });
     }
     return { result, isReplay: false };
   }
 
-  /** Never rejects: the caller is to hear why nothing was published. Else the key is free when its lease is over. */
+  /** Never rejects, so that the publish error is not masked. On failure the key expires with its lease. */
   async #free(name: string, topic: string): Promise<void> {
     try {
       await this.#store.delete(name);
     } catch (error) {
-      this.#logger.error("an idempotency key could not be freed", { topic, error });
+      this.#logger.error("failed to release the idempotency key", { topic, error });
     }
   }
 
   #replay({ fingerprint, result }: IdempotencyRecord, given: string): IdempotentResult {
     if (fingerprint !== given) {
-      throw new HttpProblem(422, "IDEMPOTENCY_KEY_REUSED", `${this.header} was used with another body.`);
+      throw new HttpProblem(422, "IDEMPOTENCY_KEY_REUSED", `${this.header} was already used with a different body.`);
     }
     if (result !== undefined) return { result, isReplay: true };
     const headers = { "Retry-After": "1" };
-    throw new HttpProblem(409, "IDEMPOTENCY_KEY_IN_USE", "The first request with this key is under way.", { headers });
+    throw new HttpProblem(409, "IDEMPOTENCY_KEY_IN_USE", "A request with this key is still in progress.", { headers });
   }
 }

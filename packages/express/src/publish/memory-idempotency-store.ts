@@ -5,12 +5,11 @@ interface Entry {
   readonly expiresAt: number;
 }
 
-/** Remembers requests in this process; when it is full, the oldest go. */
+/** Evicts the oldest records when full. */
 export class MemoryIdempotencyStore implements IdempotencyStore {
   readonly #maxEntries: number;
   readonly #entries: Map<string, Entry> = new Map();
 
-  /** @param maxEntries default 10 000 */
   constructor(maxEntries = 10_000) {
     this.#maxEntries = maxEntries;
   }

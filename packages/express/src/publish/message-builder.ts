@@ -2,16 +2,15 @@ import type { Request } from "express";
 import type { MessageOptions } from "../broker/publisher.ts";
 import type { PublishOptions } from "./publish-options.ts";
 
-/** Where the parts of a message besides its value come from. */
 export type MessageSources = Pick<
   PublishOptions,
   "key" | "properties" | "eventTime" | "deliverAfterMs" | "sequenceId" | "propagate"
 >;
 
 /**
- * Makes what takes from a request everything that its message has besides a value.
+ * Returns a function that derives every message field except the value from a request.
  *
- * @param idempotencyHeader becomes a property too
+ * @param idempotencyHeader also copied to the properties
  */
 export function messageBuilder(
   { key, properties, eventTime, deliverAfterMs, sequenceId, propagate = [] }: MessageSources,
@@ -26,7 +25,7 @@ export function messageBuilder(
         return value === undefined ? [] : [[header, value] as const];
       }),
     );
-  // Most routes have none of these: then nobody waits for anything.
+  // Synchronous fast path: most routes set none of these.
   const isPlain = [key, properties, eventTime, deliverAfterMs, sequenceId].every((source) => source === undefined);
   if (isPlain) return (request) => ({ properties: carried(request) });
   return async (request) => ({

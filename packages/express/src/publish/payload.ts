@@ -1,7 +1,7 @@
 import type { Schema } from "@pulsewire/client";
 import { HttpProblem } from "../http/http-problem.ts";
 
-/** Bytes and text as they are, everything else as JSON. @throws HttpProblem 422 for what JSON cannot tell */
+/** Passes bytes and strings through, and encodes the rest as JSON. @throws HttpProblem 422 if not serializable */
 export function toPayload(value: unknown): Uint8Array | null {
   if (value === null || value instanceof Uint8Array) return value;
   const text = typeof value === "string" ? value : stringify(value);
@@ -19,12 +19,12 @@ function stringify(value: unknown): string | undefined {
   }
 }
 
-/** The bytes of a value as a schema writes them; rejects with an HttpProblem 422 where it does not. */
+/** Rejects with a 422 HttpProblem if the schema cannot encode the value. */
 export async function encodeValue(value: unknown, schema: Schema<unknown>): Promise<Uint8Array> {
   await schema.load?.();
   try {
     return schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array());
   } catch (cause) {
-    throw new HttpProblem(422, "SCHEMA_SERIALIZATION", "The body does not fit the schema.", { cause });
+    throw new HttpProblem(422, "SCHEMA_SERIALIZATION", "The body does not match the schema.", { cause });
   }
 }

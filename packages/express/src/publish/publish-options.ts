@@ -17,84 +17,90 @@ import {
 import type { IdempotencyOptions } from "./idempotency.ts";
 import type { Validator } from "./validation.ts";
 
-/** Takes something from a request, at once or later. */
+/** Derives a value from a request. May be async. */
 export type FromRequest<T> = (request: Request) => T | Promise<T>;
 
-/** Options of a route that publishes. Only `topic` is required. */
+/** Options for a publish route. Only `topic` is required. */
 export interface PublishOptions {
-  /** The topic, or what chooses it by the request; then give `allowTopics` or `authorize` too, unless it can only choose well. */
+  /**
+   * The topic, or a function that returns it. If callers can influence the result, also set `allowTopics` or
+   * `authorize`.
+   */
   readonly topic: string | FromRequest<string>;
-  /** Topics that may be chosen, each as `orders` or with its full name; others are answered with 403. Default all. */
+  /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
   readonly allowTopics?: readonly string[] | undefined;
   /**
-   * Decides who may publish: `true` lets a request pass, `false` is answered with 403, `{ status, reason }` as it says.
+   * Authorizes a request. Return `true` to allow it, `false` for a 403, or `{ status, reason }`.
    *
-   * @param topic the full name of the topic that will be used
+   * @param topic the full name of the target topic
    */
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
   /**
-   * Decides by the bytes of the body, e.g. {@link hmac}; what is not `true` is answered with 401. Needs `express.raw()`, or a
+   * Verifies the raw body, e.g. with {@link hmac}. Any result other than `true` gets a 401. Requires `express.raw()` or
    * `request.rawBody`.
    */
   readonly verify?: ((request: Request, rawBody: Buffer) => boolean | Promise<boolean>) | undefined;
   /**
-   * What is published: the parsed body as JSON, its bytes, or what a function makes of the request (bytes and text as they
-   * are, the rest as JSON, `null` a message without a value). Default `json`.
+   * The payload: the parsed body as JSON, the raw body, or a function's result. Bytes and strings are sent unchanged,
+   * `null` as a null value and anything else as JSON. Default `json`.
    */
   readonly body?: "json" | "raw" | FromRequest<unknown> | undefined;
-  /** A Standard Schema (of zod, valibot, ArkType, ...) or a function with the same result; what it gives is published. */
+  /** A Standard Schema (zod, valibot, ArkType, ...) or an equivalent function. Its output is published. */
   readonly validate?: Validator | undefined;
   /**
-   * Encodes what is published, and is declared to the topic: `Schema.json(...)`, `Schema.avro(...)`, ... of the client. A body that does
-   * not fit is answered with 422. Default: bytes, of which the topic is told nothing.
+   * Encodes the payload and is registered with the topic, e.g. the client's `Schema.json(...)` or `Schema.avro(...)`. A
+   * body that does not match gets a 422. Default: bytes, with no schema registered.
    */
   readonly schema?: Schema<unknown> | undefined;
-  /** Status for a body that does not pass `validate`. Default 422. */
+  /** Response status when `validate` fails. Default 422. */
   readonly invalidStatus?: 400 | 422 | undefined;
-  /** Key of the message. */
+  /** Message key. */
   readonly key?: FromRequest<string | undefined> | undefined;
-  /** Properties of the message, besides those that the route adds. */
+  /** Message properties, in addition to those the route sets. */
   readonly properties?: FromRequest<Readonly<Record<string, string>>> | undefined;
-  /** When what the message tells of happened. */
+  /** Time at which the event occurred. */
   readonly eventTime?: FromRequest<Date | number | undefined> | undefined;
-  /** Milliseconds after which Shared and Key_Shared consumers get it. */
+  /** Delivery delay in milliseconds. Applies to Shared and Key_Shared subscriptions. */
   readonly deliverAfterMs?: FromRequest<number | undefined> | undefined;
   /**
-   * Number of the message among those of `producerName`, for callers that count them. Where the topic has deduplication, one that is not
-   * above the highest that was stored is dropped, and the answer says `duplicate: true`: so send one after the other.
+   * Caller-assigned sequence id, scoped to `producerName`. With deduplication enabled, the broker drops any id at or
+   * below the highest stored one and the response has `duplicate: true`, so send requests sequentially.
    */
   readonly sequenceId?: FromRequest<bigint | number | undefined> | undefined;
   /**
-   * Name of the producer, which only one process has at a time: others are answered with 409. Deduplication goes by it. Default: a
-   * new one for each process.
+   * Producer name, which deduplication is keyed on. Only one process can use it at a time; others respond with 409.
+   * Default: unique per process.
    */
   readonly producerName?: string | undefined;
-  /** Headers that become properties of the same name, in lower case, e.g. `["traceparent"]`. Default none. */
+  /** Headers to copy to message properties, with lowercase names, e.g. `["traceparent"]`. Default none. */
   readonly propagate?: readonly string[] | undefined;
-  /** Bytes that a payload may have; larger ones are answered with 413. Default: what the broker takes. At least 1. */
+  /** Maximum payload size. Larger payloads get a 413. Defaults to the broker's limit, minimum 1. */
   readonly maxBytes?: number | undefined;
-  /** Answer when the message is stored, or at once. With `none` only `onError` hears of failures. Default `receipt`. */
-  readonly wait?: "receipt" | "none" | undefined;
-  /** Status of a success, for callers that insist on 200. Default 202. */
-  readonly status?: 200 | 202 | undefined;
-  /** Milliseconds until a publish is given up with 504, or with 503 where nothing was sent yet. Default: `producer.sendTimeoutMs`. At least 1. */
-  readonly timeoutMs?: number | undefined;
   /**
-   * Remembers requests by a key that their caller gives, so that a repeated one publishes nothing. Default off; not with
-   * `wait: "none"`.
+   * `receipt` responds once the message is stored. `none` responds immediately and reports failures only to `onError`.
+   * Default `receipt`.
    */
+  readonly wait?: "receipt" | "none" | undefined;
+  /** Success status, for callers that require 200. Default 202. */
+  readonly status?: 200 | 202 | undefined;
+  /**
+   * Publish timeout in milliseconds. Responds with 504, or 503 if nothing was sent yet. Defaults to
+   * `producer.sendTimeoutMs`, minimum 1.
+   */
+  readonly timeoutMs?: number | undefined;
+  /** Deduplicates retries by a caller-supplied key. Default off. Incompatible with `wait: "none"`. */
   readonly idempotency?: IdempotencyOptions | undefined;
-  /** Address of the stored message, for the header `Location`. Default none. Not with `wait: "none"`. */
+  /** Returns the `Location` header for the stored message. Default none. Incompatible with `wait: "none"`. */
   readonly location?: ((result: PublishResult, request: Request) => string) | undefined;
-  /** Answers a success instead of the route. Not with `wait: "none"`. */
+  /** Sends a custom success response. Incompatible with `wait: "none"`. */
   readonly respond?: ((request: Request, response: Response, result: PublishResult) => void) | undefined;
-  /** Told of every message that was not published, with the answer or the error; it changes neither. */
+  /** Called with the HttpProblem or error for every failed publish. Does not affect the response. */
   readonly onError?: ((error: unknown, request: Request) => void) | undefined;
 }
 
-const NOT_WITH_NONE = { expected: 'left out with wait: "none"', accepts: () => false };
+const NOT_WITH_NONE = { expected: 'omitted when wait is "none"', accepts: () => false };
 
-/** @throws InvalidConfigurationError that lists every option that cannot be used */
+/** @throws InvalidConfigurationError listing every invalid option */
 export function checkPublishOptions(options: PublishOptions): void {
   const withReceipt = (rule: OptionRule): OptionRule => (options?.wait === "none" ? NOT_WITH_NONE : rule);
   checkOptions("publish options", options, {

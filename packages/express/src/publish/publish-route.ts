@@ -13,18 +13,13 @@ import { checkPublishOptions, type PublishOptions } from "./publish-options.ts";
 import { parsedBody, rawBody } from "./request-body.ts";
 import { validated } from "./validation.ts";
 
-/** What a route publishes with. */
 export interface PublishParts {
   readonly publisherWith: (own: OwnProducers) => Publisher<unknown>;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
 }
 
-/**
- * A route that publishes a message for each request, and answers with what became of it.
- *
- * @throws InvalidConfigurationError
- */
+/** Creates a route that publishes one message per request. @throws InvalidConfigurationError */
 export function createPublishRoute(options: PublishOptions, parts: PublishParts): RequestHandler {
   checkPublishOptions(options);
   const route = new PublishRoute(options, parts);
@@ -60,12 +55,12 @@ class PublishRoute {
     }
     if (result === undefined) return;
     if (location !== undefined) response.location(location(result, request));
-    // An async one is waited for, and its error answered.
+    // Returned so that an async `respond` is awaited and its error handled.
     if (respond !== undefined) return respond(request, response, result);
     response.status(status).json(result);
   }
 
-  /** Undefined where the request is answered already. */
+  /** Resolves with undefined if the response has already been sent. */
   async #publish(request: Request, response: Response): Promise<PublishResult | undefined> {
     const { status = 202, wait, timeoutMs } = this.#options;
     const chosen = this.#chooseTopic(request);
@@ -85,11 +80,11 @@ class PublishRoute {
     return result;
   }
 
-  /** What the producers take: bytes, or with a schema what that encodes. */
+  /** Returns bytes, or the unencoded value if the route has a schema. */
   async #valueOf(request: Request): Promise<unknown> {
     const { verify, body = "json", validate, invalidStatus = 422, maxBytes, schema } = this.#options;
     if (verify !== undefined && (await verify(request, rawBody(request))) !== true) {
-      throw new HttpProblem(401, "INVALID_SIGNATURE", "The signature does not fit the body.");
+      throw new HttpProblem(401, "INVALID_SIGNATURE", "The signature does not match the body.");
     }
     let value: unknown;
     if (typeof body === "function") value = await body(request);
@@ -97,7 +92,7 @@ class PublishRoute {
     if (validate !== undefined) value = await validated(validate, value, invalidStatus);
     if (schema === undefined) value = toPayload(value);
     if (maxBytes !== undefined && (await this.#bytesOf(value)).length > maxBytes) {
-      throw new HttpProblem(413, "MESSAGE_TOO_BIG", `The message has more than ${maxBytes} bytes.`);
+      throw new HttpProblem(413, "MESSAGE_TOO_BIG", `The message exceeds ${maxBytes} bytes.`);
     }
     return value;
   }

@@ -1,6 +1,6 @@
 /**
- * Does something and renews something else for as long as that takes, each time that the interval has passed. Once it settles nothing is
- * being renewed any more. A renewal that fails is made up for by the next.
+ * Calls `renew` periodically while `work` runs, and waits for the last renewal before settling. A failed renewal is
+ * ignored, since the next one replaces it.
  */
 export async function renewed<T>(work: () => Promise<T>, renew: () => Promise<void>, intervalMs: number): Promise<T> {
   let renewing = Promise.resolve();

@@ -1,23 +1,23 @@
 import { HttpProblem } from "../http/http-problem.ts";
 
-/** One thing that is wrong with a body. */
+/** A single validation error. */
 export interface ValidationIssue {
   readonly message: string;
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
-/** The value to go on with, or what is wrong. */
+/** The validated value, or a list of issues. */
 export type ValidationResult =
   | { readonly value: unknown; readonly issues?: undefined }
   | { readonly issues: readonly ValidationIssue[] };
 
-/** Looks at a body. */
+/** Validates a request body. */
 export type Validate = (value: unknown) => ValidationResult | Promise<ValidationResult>;
 
-/** An object of any library that follows https://standardschema.dev, or a function. */
+/** A schema that implements https://standardschema.dev, or a function. */
 export type Validator = Validate | { readonly "~standard": { readonly validate: Validate } };
 
-/** The value that a validator gives. @throws HttpProblem with what is wrong in `errors`, in the status given */
+/** Returns the validator's output. @throws HttpProblem with the given status and the issues in `errors` */
 export async function validated(validator: Validator, value: unknown, status: 400 | 422): Promise<unknown> {
   const result = await ("~standard" in validator ? validator["~standard"].validate(value) : validator(value));
   if (result.issues === undefined) return result.value;
@@ -25,5 +25,5 @@ export async function validated(validator: Validator, value: unknown, status: 40
     message,
     pointer: path.map((part) => `/${String(typeof part === "object" ? part.key : part)}`).join(""),
   }));
-  throw new HttpProblem(status, "INVALID_BODY", "The body is not what is expected here.", { members: { errors } });
+  throw new HttpProblem(status, "INVALID_BODY", "The body failed validation.", { members: { errors } });
 }

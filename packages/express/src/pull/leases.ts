@@ -1,10 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { HttpProblem } from "../http/http-problem.ts";
 
-/** What becomes of a message that somebody has pulled. */
+/** Settles a pulled message. */
 export interface Leased {
   readonly acknowledge: () => Promise<void>;
-  /** Has it delivered again. */
   readonly giveBack: () => void;
 }
 
@@ -12,12 +11,12 @@ interface Lease extends Leased {
   timer: NodeJS.Timeout;
 }
 
-/** Messages that were handed out, each under an id that nobody can guess. When its time is over, a message is given back. */
+/** Tracks pulled messages by unguessable ack ids. A message is redelivered when its lease expires. */
 export class Leases {
   readonly #process: string = randomBytes(6).toString("hex");
   readonly #leases: Map<string, Lease> = new Map();
 
-  /** Keeps a message for so long; returns the id for its acknowledgement. */
+  /** Starts a lease and returns its ack id. */
   add(leased: Leased, deadlineMs: number): string {
     const ackId = `${this.#process}.${randomBytes(16).toString("base64url")}`;
     this.#leases.set(ackId, { ...leased, timer: this.#expireAfter(ackId, deadlineMs) });
@@ -25,9 +24,9 @@ export class Leases {
   }
 
   /**
-   * Takes messages out; those whose time is over are not among them.
+   * Removes and returns leases, skipping expired ones.
    *
-   * @throws HttpProblem 410 when another process has handed one out: then nothing has changed
+   * @throws HttpProblem 410, without changing anything, if another process issued one of the ids
    */
   take(ackIds: readonly string[]): ReadonlyMap<string, Leased> {
     this.#requireOurs(ackIds);
@@ -42,7 +41,7 @@ export class Leases {
     return taken;
   }
 
-  /** Gives messages another deadline; returns the ids of those that are still there. @throws HttpProblem 410 as above */
+  /** Resets the deadlines and returns the ids that had not expired. @throws HttpProblem 410, like `take` */
   extend(ackIds: readonly string[], deadlineMs: number): readonly string[] {
     this.#requireOurs(ackIds);
     return ackIds.filter((ackId) => {
@@ -54,7 +53,7 @@ export class Leases {
     });
   }
 
-  /** Forgets everything: what is not acknowledged comes again by itself when its consumer is closed. */
+  /** Drops all leases. The broker redelivers unacknowledged messages when the consumer closes. */
   clear(): void {
     for (const { timer } of this.#leases.values()) clearTimeout(timer);
     this.#leases.clear();
@@ -68,6 +67,6 @@ export class Leases {
 
   #requireOurs(ackIds: readonly string[]): void {
     if (ackIds.every((ackId) => ackId.startsWith(`${this.#process}.`))) return;
-    throw new HttpProblem(410, "UNKNOWN_ACK_ID", "Another process has handed out one of these messages.");
+    throw new HttpProblem(410, "UNKNOWN_ACK_ID", "One of these ack ids was issued by another process.");
   }
 }

@@ -4,31 +4,33 @@ import { configuredTopic } from "../broker/topic-name.ts";
 import type { Decision } from "../http/authorization.ts";
 import { checkOptions, FUNCTION, integerFrom, OBJECT, oneOf, required, TEXT } from "../options/check-options.ts";
 
-/** A subscription that may be pulled from; its type is Shared. */
+/** A Shared subscription that callers may pull from. */
 export interface PullSubscription {
   readonly topic: string;
   readonly subscription: string;
-  /** Where it begins when it is new. Default `Latest`. */
+  /** Start position for a new subscription. Default `Latest`. */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
 }
 
-/** Options of the routes that messages are pulled and acknowledged by. Only `allow` is required. */
+/** Options for the pull routes. Only `allow` is required. */
 export interface PullOptions {
-  /** The subscriptions that there are, each name once. */
+  /** Subscriptions to expose. Names must be unique. */
   readonly allow: readonly PullSubscription[];
-  /** Decides who may pull: `true` lets a request pass, `false` is answered with 403, `{ status, reason }` as it says. */
+  /** Authorizes a pull. Return `true` to allow it, `false` for a 403, or `{ status, reason }`. */
   readonly authorize?: ((request: Request, subscription: PullSubscription) => Decision | Promise<Decision>) | undefined;
-  /** Milliseconds for an acknowledgement; then a message goes to the next who asks. Default 30 000, at least 1. */
+  /** Milliseconds before an unacknowledged message is redelivered. Default 30 000, minimum 1. */
   readonly ackDeadlineMs?: number | undefined;
-  /** The longest that a request may wait for messages. Default 30 000, at least 0. */
+  /** Maximum long-poll time in milliseconds. Default 30 000, minimum 0. */
   readonly maxWaitMs?: number | undefined;
-  /** Messages of each subscription that may wait for their acknowledgement here; beyond them 429. Default 1000, at least 1. */
+  /**
+   * Maximum unacknowledged messages per subscription in this process. Further pulls get a 429. Default 1000, minimum 1.
+   */
   readonly maxUnacknowledged?: number | undefined;
-  /** Milliseconds without a request after which a subscription is left to other processes. Default 30 000, at least 1. */
+  /** Idle milliseconds before the consumer closes, leaving messages to other processes. Default 30 000, minimum 1. */
   readonly idleMs?: number | undefined;
 }
 
-/** The options with every default filled in, and the subscriptions by their names. */
+/** Options with defaults applied and subscriptions keyed by name. */
 export type ResolvedPullOptions = {
   readonly [K in Exclude<keyof PullOptions, "allow" | "authorize">]-?: number;
 } & {
@@ -36,7 +38,7 @@ export type ResolvedPullOptions = {
   readonly authorize: PullOptions["authorize"];
 };
 
-/** The names of the other routes. */
+/** These would collide with the other routes. */
 const TAKEN = ["ack", "nack", "modifyAckDeadline"];
 
 /** @throws InvalidConfigurationError */
@@ -44,7 +46,7 @@ export function resolvePullOptions(options: PullOptions): ResolvedPullOptions {
   const count = Array.isArray(options?.allow) ? options.allow.length : 0;
   checkOptions("pull options", options, {
     allow: required({
-      expected: `subscriptions, each name once and none of them ${TAKEN.join(", ")}`,
+      expected: `an array of subscriptions with unique names other than ${TAKEN.join(", ")}`,
       accepts: (value) =>
         Array.isArray(value) &&
         value.every(OBJECT.accepts) &&
@@ -57,7 +59,7 @@ export function resolvePullOptions(options: PullOptions): ResolvedPullOptions {
     idleMs: integerFrom(1),
   });
   for (const subscription of options.allow) {
-    checkOptions("subscription to pull from", subscription, {
+    checkOptions("pull subscription", subscription, {
       topic: required(TEXT),
       subscription: required(TEXT),
       subscriptionInitialPosition: oneOf("Latest", "Earliest"),

@@ -10,14 +10,12 @@ import { Leases } from "./leases.ts";
 import { type PullOptions, type ResolvedPullOptions, resolvePullOptions } from "./pull-options.ts";
 import { PulledSubscription, type PulledSubscriptionParts } from "./pulled-subscription.ts";
 
-/** What the routes work with. */
 export type PullParts = Omit<PulledSubscriptionParts, "options"> & { readonly lifecycle: Lifecycle };
 
 const MOST_MESSAGES = 100;
 
 /**
- * The routes that messages are pulled and acknowledged by, for `app.use("/pull", ...)`: `POST /SUBSCRIPTION`, `/ack`, `/nack` and
- * `/modifyAckDeadline`.
+ * Serves `POST /SUBSCRIPTION`, `/ack`, `/nack` and `/modifyAckDeadline` under `app.use("/pull", ...)`.
  *
  * @throws InvalidConfigurationError
  */
@@ -35,7 +33,7 @@ class PullRoute {
   readonly #lifecycle: Lifecycle;
   readonly #subscriptions: ReadonlyMap<string, PulledSubscription>;
   readonly #leases: Leases = new Leases();
-  /** Aborted when the server shuts down: requests that wait are answered with nothing. */
+  /** Aborted on shutdown, which completes long polls with an empty result. */
   readonly #ending: AbortController = new AbortController();
 
   constructor(options: ResolvedPullOptions, { lifecycle, ...parts }: PullParts) {
@@ -67,7 +65,7 @@ class PullRoute {
     const allowed = this.#options.allow.get(name);
     const subscription = this.#subscriptions.get(name);
     if (allowed === undefined || subscription === undefined) {
-      throw new HttpProblem(404, "SUBSCRIPTION_NOT_FOUND", "There is no such subscription.");
+      throw new HttpProblem(404, "SUBSCRIPTION_NOT_FOUND", "Subscription not found.");
     }
     const { authorize, ackDeadlineMs, maxWaitMs } = this.#options;
     if (authorize !== undefined) requireAllowed(await authorize(request, allowed));
@@ -111,7 +109,7 @@ class PullRoute {
   }
 }
 
-/** A message as JSON: its payload as base64, since it may be anything. */
+/** The payload may be binary, so it is base64-encoded. */
 function toJson({
   messageId,
   key,

@@ -3,18 +3,17 @@ import type { Availability } from "../broker/availability.ts";
 import { tooMany } from "../http/problem-of.ts";
 import type { PullSubscription, ResolvedPullOptions } from "./pull-options.ts";
 
-/** What a subscription is consumed with. */
 export interface PulledSubscriptionParts {
   readonly client: PulsarClient;
   readonly availability: Availability;
   readonly options: ResolvedPullOptions;
 }
 
-/** Few, since what waits here is kept from other processes. */
+/** Kept small because prefetched messages are unavailable to other processes. */
 const RECEIVER_QUEUE_SIZE = 10;
 const REDELIVERY_DELAY_MS = 100;
 
-/** One subscription as requests share it: its consumer is made by the first one and closed when there are none for a while. */
+/** A subscription shared by requests. Its consumer opens on first use and closes when idle. */
 export class PulledSubscription {
   readonly #subscription: PullSubscription;
   readonly #parts: PulledSubscriptionParts;
@@ -28,19 +27,19 @@ export class PulledSubscription {
     this.#parts = parts;
   }
 
-  /** Waits for a first message and takes along what else is there. Each has to be acknowledged or given back. */
+  /** Waits for one message, then adds any already queued. The caller must ack or nack each one. */
   async pull(max: number, waitMs: number, signal: AbortSignal): Promise<Message<Uint8Array>[]> {
     const { maxUnacknowledged } = this.#parts.options;
     if (this.#unacknowledged >= maxUnacknowledged)
-      throw tooMany(429, "Too many messages of this subscription wait for their acknowledgement.");
-    // Nobody would close the consumer that is made now.
+      throw tooMany(429, "This subscription has too many unacknowledged messages.");
+    // A consumer opened now would never be closed.
     if (signal.aborted) return [];
     this.#pulling += 1;
     clearTimeout(this.#idle);
     const messages: Message<Uint8Array>[] = [];
     try {
       const consumer = await this.#open();
-      // Others pull meanwhile.
+      // Rechecks the limit because pulls run concurrently.
       while (messages.length < max && this.#unacknowledged < maxUnacknowledged) {
         const message = await receive(consumer, messages.length === 0 ? waitMs : 0, signal);
         if (message === undefined) break;
@@ -54,7 +53,7 @@ export class PulledSubscription {
     }
   }
 
-  /** Acknowledges a message. Rejects like the client; without its consumer it comes again anyway. */
+  /** Rejects with the client's error. If the consumer is gone, the message is redelivered. */
   async acknowledge(message: Message<Uint8Array>): Promise<void> {
     this.#unacknowledged -= 1;
     try {
@@ -64,14 +63,13 @@ export class PulledSubscription {
     }
   }
 
-  /** Has a message delivered again. */
   giveBack(message: Message<Uint8Array>): void {
     this.#unacknowledged -= 1;
     this.#consumer?.then((consumer) => consumer.negativeAcknowledge(message)).catch(() => {});
     this.#restWhenIdle();
   }
 
-  /** Leaves the subscription to others. Never rejects. */
+  /** Closes the consumer. Never rejects. */
   async close(): Promise<void> {
     clearTimeout(this.#idle);
     const consumer = this.#consumer;
@@ -108,7 +106,7 @@ export class PulledSubscription {
   }
 }
 
-/** Undefined when none came in time, or the request has ended. */
+/** Resolves with undefined on timeout or abort. */
 async function receive(
   consumer: Consumer<Uint8Array>,
   timeoutMs: number,

@@ -7,36 +7,35 @@ import type { Logger } from "@pulsewire/client";
 import { checkOptions, integerFrom, TEXTS } from "../options/check-options.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 
-/** How a server goes. */
+/** Options for `gracefulShutdown`. */
 export interface GracefulShutdownOptions {
-  /** Signals that begin it. Default `["SIGTERM"]`; `[]` for none. */
+  /** Signals that trigger the shutdown. Default `["SIGTERM"]`; `[]` for none. */
   readonly signals?: readonly NodeJS.Signals[] | undefined;
-  /** Milliseconds for all of it; what is not done then is cut off. Default 15 000, at least 1. */
+  /** Total milliseconds before the remaining work is aborted. Default 15 000, minimum 1. */
   readonly timeoutMs?: number | undefined;
   /**
-   * Milliseconds for which the server goes on serving while its readiness says 503 already, so that load balancers notice. Part
-   * of `timeoutMs`. Default 0.
+   * Milliseconds to keep serving after the readiness probe starts failing, so that load balancers can react. Counts
+   * toward `timeoutMs`. Default 0.
    */
   readonly lameDuckMs?: number | undefined;
 }
 
-/** A server of HTTP/1.1, HTTP/2, or both. */
+/** An HTTP/1.1 or HTTP/2 server. */
 export type HttpServer = Server | Http2Server | Http2SecureServer;
 
-/** What a shutdown ends. */
 export interface ShutdownParts {
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
-  /** Publishes what is left and closes everything. */
+  /** Flushes pending messages and closes everything. */
   readonly close: (timeoutMs: number) => Promise<void>;
 }
 
-/** A connection that has answered its last request is kept open by the server for a while: look that often. */
+/** How often to close idle keep-alive connections, which would delay the shutdown. */
 const SWEEP_MS = 50;
 
 /**
- * Prepares the orderly end of a server. The returned function runs it, as the signals do, and resolves when all is closed;
- * called again it gives the same promise. It never rejects, and ends no process: that ends by itself.
+ * Installs signal handlers and returns the shutdown function. Every call returns the same promise, which resolves once
+ * everything is closed and never rejects. It does not call `process.exit`.
  *
  * @throws InvalidConfigurationError
  */
@@ -45,7 +44,7 @@ export function prepareShutdown(
   options: GracefulShutdownOptions,
   { lifecycle, logger, close }: ShutdownParts,
 ): () => Promise<void> {
-  checkOptions("options of gracefulShutdown", options, {
+  checkOptions("gracefulShutdown options", options, {
     signals: TEXTS,
     timeoutMs: integerFrom(1),
     lameDuckMs: integerFrom(0),
@@ -74,10 +73,8 @@ export function prepareShutdown(
   return shutdown;
 }
 
-/** What is open on a server. */
 interface Connections {
   readonly sockets: ReadonlySet<Socket>;
-  /** Of HTTP/2. */
   readonly sessions: ReadonlySet<ServerHttp2Session>;
 }
 
@@ -95,23 +92,23 @@ function trackConnections(server: EventEmitter): Connections {
   return { sockets, sessions };
 }
 
-/** Takes no more connections and resolves when those that are open have ended, or were cut off at the end of the time. */
+/** Stops accepting connections and waits for open ones to close, destroying them after the timeout. */
 function closeServer(server: HttpServer, { sockets, sessions }: Connections, timeoutMs: number): Promise<void> {
   return new Promise((resolve) => {
     const sweep = setInterval(() => {
       if ("closeIdleConnections" in server) server.closeIdleConnections();
-      // Takes no more requests and ends with those that it has.
+      // Refuses new streams and lets active ones finish.
       for (const session of sessions) session.close();
-      // Browsers connect beforehand; for the server such a connection is busy with a request that never comes.
+      // Node does not count a browser's unused preconnect socket as idle.
       for (const socket of sockets) if (socket.bytesRead === 0) socket.destroy();
     }, SWEEP_MS);
     const cut = setTimeout(() => {
       if ("closeAllConnections" in server) server.closeAllConnections();
       for (const session of sessions) session.destroy();
-      // Those that somebody has upgraded are none of the server any more, but it waits for them.
+      // `closeAllConnections` skips upgraded sockets, but `close` waits for them.
       for (const socket of sockets) socket.destroy();
     }, timeoutMs);
-    // The error for a server that does not listen says only that there is nothing to wait for.
+    // Ignores the error, which only means that the server was not listening.
     server.close(() => {
       clearInterval(sweep);
       clearTimeout(cut);

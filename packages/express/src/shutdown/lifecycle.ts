@@ -1,15 +1,15 @@
 import { shuttingDown } from "../http/problem-of.ts";
 
-/** Something of a route that lasts longer than a request should: a stream, a long poll, a gateway. */
+/** A long-lived resource, such as a stream, long poll or gateway. */
 export interface Endable {
-  /** Ends it in an orderly way. Never rejects. */
+  /** Closes gracefully. Never rejects. */
   end(timeoutMs: number): Promise<void>;
 }
 
-/** `leaving`: still serves, and tells load balancers to send nobody any more. `closing`: refuses new requests. */
+/** `leaving`: still serving, but the readiness probe fails. `closing`: new requests are rejected. */
 export type LifecyclePhase = "open" | "leaving" | "closing";
 
-/** How far a server is on its way out, and what has to end on it. */
+/** Tracks the shutdown phase and the resources to close. */
 export class Lifecycle {
   readonly #endables: Set<Endable> = new Set();
   #phase: LifecyclePhase = "open";
@@ -22,18 +22,18 @@ export class Lifecycle {
     if (this.#phase === "open") this.#phase = "leaving";
   }
 
-  /** Refuses new requests from now on and ends what lasts. Those that were let in go on. */
+  /** Rejects new requests and closes long-lived resources. In-flight requests continue. */
   async end(timeoutMs: number): Promise<void> {
     this.#phase = "closing";
     await Promise.all([...this.#endables].map((endable) => endable.end(timeoutMs)));
   }
 
-  /** @throws HttpProblem 503 once new requests are refused: called when a request comes in, not later */
+  /** Call only when a request arrives. @throws HttpProblem 503 in the `closing` phase */
   requireOpen(): void {
     if (this.#phase === "closing") throw shuttingDown();
   }
 
-  /** Has something ended with the rest; the returned function takes it out when it has ended by itself. */
+  /** Registers a resource to close on shutdown. Returns a function that unregisters it. */
   add(endable: Endable): () => void {
     this.#endables.add(endable);
     return () => this.#endables.delete(endable);

@@ -1,4 +1,4 @@
-/** Resolves with some work, or when the signal is aborted: nobody waits for the rest of it. Rejects as the work does. */
+/** Settles with `work`, or resolves early when the signal aborts. */
 export async function untilAborted(work: Promise<void>, signal: AbortSignal): Promise<void> {
   let stop = (): void => {};
   const aborted = new Promise<void>((resolve) => {

@@ -1,8 +1,8 @@
 const MOST = 1000;
 
 /**
- * Remembers, by topics and id of an event, where there is nothing to come any more: a client that comes back with one is told to
- * stay away. Topics may be made anew under their old name, so it forgets after a while.
+ * Records the final event id of terminated topics, so that reconnecting clients can be told to stop. Entries expire
+ * because a topic can be recreated under the same name.
  */
 export class EndedStreams {
   readonly #rememberMs: number;

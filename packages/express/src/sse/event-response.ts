@@ -1,14 +1,13 @@
 import type { Response } from "express";
 import { whenClosed } from "../http/when-closed.ts";
 
-/** How a stream treats its client. */
 export interface EventResponseOptions {
   readonly heartbeatMs: number;
   readonly retryMs: number;
   readonly maxStalledMs: number;
 }
 
-/** The response of a stream: headers, heartbeats, and writes that wait for a client that does not read. */
+/** An SSE response with heartbeats and backpressure. */
 export class EventResponse {
   readonly #response: Response;
   readonly #options: EventResponseOptions;
@@ -17,20 +16,20 @@ export class EventResponse {
   #isClosed = false;
 
   /**
-   * Begins the response.
+   * Starts the response.
    *
-   * @param id where the stream begins: a client that comes back before its first event says it
+   * @param id the start position, so that a client can resume before its first event
    */
   constructor(response: Response, id: string, options: EventResponseOptions) {
     this.#response = response;
     this.#options = options;
     response.status(200).set({
       "Content-Type": "text/event-stream",
-      // Without `no-transform`, what compresses responses keeps events until it has enough of them.
+      // Without `no-transform`, compression middleware buffers events.
       "Cache-Control": "no-cache, no-transform",
       "X-Accel-Buffering": "no",
     });
-    // One listener for the whole response: `compression` does not let go of those that are removed.
+    // Uses one listener for the whole response, because `compression` leaks removed listeners.
     response.on("drain", () => this.#resume?.());
     this.#heartbeat = setInterval(() => {
       if (this.#resume === undefined) this.#send(":\n\n");
@@ -44,7 +43,7 @@ export class EventResponse {
     this.#send(`retry: ${options.retryMs}\nid: ${id}\n\n`);
   }
 
-  /** Writes a text and waits until the client has room for more, or is gone. One that makes none for too long is cut off. */
+  /** Writes and waits for drain or disconnect. Disconnects a client that stalls for too long. */
   async write(text: string): Promise<void> {
     if (this.#send(text) || this.#isClosed) return;
     const stalled = setTimeout(() => this.#response.destroy(), this.#options.maxStalledMs);
@@ -55,7 +54,7 @@ export class EventResponse {
     clearTimeout(stalled);
   }
 
-  /** Ends the response, so that the client comes back, with this id. */
+  /** Ends the response. The client reconnects with this id. */
   end(id: string): void {
     clearInterval(this.#heartbeat);
     this.#send(`id: ${id}\n\n`);

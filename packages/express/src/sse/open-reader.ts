@@ -4,20 +4,18 @@ import { PartitionKeys } from "./partition-keys.ts";
 import { Positions } from "./positions.ts";
 import { isStart } from "./sse-options.ts";
 
-/** Where a client wants to begin. */
+/** The start position requested by a client. */
 export type StreamStart =
-  /** What it said in `Last-Event-ID`; `from` is for topics that this does not tell of. */
+  /** From `Last-Event-ID`. `from` applies to topics that the id does not cover. */
   | { readonly kind: "resume"; readonly id: string; readonly from: string }
-  /** `earliest`, `latest`, or a time that `Date` understands. */
+  /** `earliest`, `latest` or a string accepted by `Date.parse`. */
   | { readonly kind: "from"; readonly from: string };
 
-/** A reader and where it is. */
 export interface OpenedReader {
   readonly reader: Reader<Uint8Array>;
   readonly positions: Positions;
 }
 
-/** What a reader is made with. */
 export interface OpenReaderOptions {
   readonly client: PulsarClient;
   /** Full names, at least one. */
@@ -28,8 +26,8 @@ export interface OpenReaderOptions {
 }
 
 /**
- * Makes a reader that begins with the message before the one that is wanted next, if there is one: brokers tell the end of a
- * terminated topic to those only who have read something. {@link Positions.advance} passes over it.
+ * Opens a reader one message early if possible, because brokers only report the end of a terminated topic after a read.
+ * {@link Positions.advance} skips that message.
  */
 export async function openReader(start: StreamStart, options: OpenReaderOptions): Promise<OpenedReader> {
   const { client, topics, receiverQueueSize, receiverQueueSizeBytes, signal } = options;
@@ -66,7 +64,7 @@ async function findStart(start: StreamStart, { client, topics, signal }: OpenRea
       "from must be earliest, latest or a time such as 2030-01-31T12:00:00Z.",
     );
   }
-  // Each has one at least: so many are not even looked up.
+  // Each topic has at least one partition, so this can fail before any lookup.
   positions.requireRoom(unknown.length);
   const partitions = (
     await Promise.all(unknown.map((topic) => client.getPartitionsForTopic(topic, { signal })))
@@ -78,7 +76,7 @@ async function findStart(start: StreamStart, { client, topics, signal }: OpenRea
   return positions;
 }
 
-/** What is published from here on belongs to the stream, also in partitions that it has not heard of when it breaks off. */
+/** Pins `latest` to message ids, so that a resumed stream also covers partitions it has had no events from. */
 async function lastIdsOf(
   topics: readonly string[],
   client: PulsarClient,

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { partitionOf, topicOf } from "../broker/topic-name.ts";
 
 /**
- * How the ids of a stream name partitions: by number where the stream is of one topic, `2`, else with a hash of the topic in front,
- * `0f3a91c2d4~2`, so that a topic may join a stream or leave it. A topic without partitions counts as one.
+ * Names partitions in event ids: `2` in a single-topic stream, otherwise prefixed with a topic hash (`0f3a91c2d4~2`) so
+ * that topics can be added or removed. A non-partitioned topic counts as one partition.
  */
 export class PartitionKeys {
   readonly #hashes: ReadonlyMap<string, string>;
@@ -13,18 +13,18 @@ export class PartitionKeys {
     this.#hashes = new Map(topics.map((topic) => [topic, hashOf(topic)]));
   }
 
-  /** The key of a partition, or of a topic without partitions, by its full name. */
+  /** Returns the key for the full name of a partition or non-partitioned topic. */
   of(partition: string): string {
     return this.#key(this.#hashes.get(topicOf(partition)) ?? "", partitionOf(partition));
   }
 
-  /** The key for what an id says; undefined where that is of a topic that the stream does not have. */
+  /** Returns the key for one part of an event id, or undefined if its topic is not in this stream. */
   read(hash: string | undefined, partition: number): string | undefined {
     const isOurs = hash === undefined ? this.#hashes.size === 1 : [...this.#hashes.values()].includes(hash);
     return isOurs ? this.#key(hash ?? "", partition) : undefined;
   }
 
-  /** Whether a key is of this topic. */
+  /** Whether the key belongs to the topic. */
   isOf(key: string, topic: string): boolean {
     return this.#hashes.size === 1 || key.startsWith(`${this.#hashes.get(topic)}~`);
   }

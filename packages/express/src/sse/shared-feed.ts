@@ -1,33 +1,32 @@
 import type { Message } from "@pulsewire/client";
 import type { StreamFeed } from "./stream-feed.ts";
 
-/** What a shared reader keeps for clients that are behind, or come back. */
+/** Limits on the history kept for slow or reconnecting clients. */
 export interface SharedHistory {
   readonly maxMessages: number;
   readonly maxBytes: number;
 }
 
-/** A message, and the id of its event. */
 interface Entry {
   readonly id: string;
   readonly message: Message<Uint8Array>;
 }
 
-/** Thrown to a client that reads slower than messages go out of the history. It comes back and gets a reader of its own. */
+/** Thrown when a client's next message has been evicted. The client reconnects and gets its own reader. */
 export const FELL_BEHIND: unique symbol = Symbol("fell behind");
 
-/** One feed for many clients, each at its own place in what came last. */
+/** Fans one feed out to many clients, each with its own cursor in the history. */
 export class SharedFeed {
   readonly #feed: StreamFeed;
   readonly #history: SharedHistory;
   readonly #entries: Entry[] = [];
-  /** Number of the first entry that is kept. */
+  /** Absolute index of the oldest retained entry. */
   #first = 0;
   #bytes = 0;
   /** Id of the event before the first entry. */
   #idBefore: string;
   #over: { readonly error: unknown } | undefined;
-  /** Clients that have had everything. */
+  /** Clients that are caught up. */
   readonly #waiting: Set<() => void> = new Set();
 
   constructor(feed: StreamFeed, history: SharedHistory) {
@@ -37,15 +36,15 @@ export class SharedFeed {
     void this.#run();
   }
 
-  /** Whether nothing more will come. */
   get isOver(): boolean {
     return this.#over !== undefined;
   }
 
   /**
-   * A place behind the event with this id, or behind the last one without an id. Undefined where that event is not kept.
+   * Returns a cursor after the event `id`, or after the latest event if `id` is undefined. Returns undefined if the
+   * event is not in the history.
    *
-   * @param signal ends the waiting of this client
+   * @param signal aborts this client's reads
    */
   join(id: string | undefined, signal: AbortSignal): StreamFeed | undefined {
     const last = this.#first + this.#entries.length;
@@ -110,7 +109,7 @@ export class SharedFeed {
     }
   }
 
-  /** Resolves when there is something new, or the signal is aborted. */
+  /** Resolves when the feed changes or the signal aborts. */
   #arrival(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const wake = (): void => {

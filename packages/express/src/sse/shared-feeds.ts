@@ -7,23 +7,23 @@ interface Shared {
   idle: NodeJS.Timeout | undefined;
 }
 
-/** A topic that nobody listens to keeps its reader for so long, for those who come back. */
+/** How long an unused reader stays open for reconnecting clients. */
 const LINGER_MS = 10_000;
 
-/** The shared feed of each topic, or of each set of topics, made for its first client. */
+/** One lazily opened shared feed per set of topics. */
 export class SharedFeeds {
   readonly #history: SharedHistory;
   readonly #open: (topics: readonly string[]) => Promise<StreamFeed>;
   readonly #shared: Map<string, Shared> = new Map();
   #isClosed = false;
 
-  /** @param open makes a feed that begins at the end of topics */
+  /** @param open opens a feed at the latest position */
   constructor(history: SharedHistory, open: (topics: readonly string[]) => Promise<StreamFeed>) {
     this.#history = history;
     this.#open = open;
   }
 
-  /** As {@link SharedFeed.join}; rejects where the topics cannot be read, or with the reason of the signal. */
+  /** Like {@link SharedFeed.join}. Rejects if the topics cannot be read or the signal aborts. */
   async join(topics: readonly string[], id: string | undefined, signal: AbortSignal): Promise<StreamFeed | undefined> {
     const key = topics.join(" ");
     const shared = this.#shared.get(key) ?? this.#share(key, topics);
@@ -49,7 +49,6 @@ export class SharedFeeds {
     };
   }
 
-  /** Closes all readers. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all([...this.#shared].map(([key, shared]) => this.#forget(key, shared)));
@@ -76,7 +75,7 @@ export class SharedFeeds {
     try {
       await (await shared.opening).close();
     } catch {
-      // There was none, and those who waited for it were told.
+      // The feed failed to open, and its clients already got the error.
     }
   }
 }

@@ -4,42 +4,45 @@ import type { Decision } from "../http/authorization.ts";
 import { checkOptions, either, FUNCTION, integerFrom, required, TEXT, TEXTS } from "../options/check-options.ts";
 import type { SharedHistory } from "./shared-feed.ts";
 
-/** Options of a route that streams a topic. Only `topic` is required. */
+/** Options for a server-sent events route. Only `topic` is required. */
 export interface SseOptions {
   /**
-   * The topic, partitioned or not, or several for one stream, or what chooses them by the request; then give `allowTopics` or `authorize`
-   * too, which is asked for each.
+   * One or more topics, partitioned or not, or a function that returns them. With a function, also set `allowTopics` or
+   * `authorize`, which is called for each topic.
    */
   readonly topic:
     | string
     | readonly string[]
     | ((request: Request) => string | readonly string[] | Promise<string | readonly string[]>);
-  /** Topics that may be chosen, each as `orders` or with its full name; others are answered with 403. Default all. */
+  /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
   readonly allowTopics?: readonly string[] | undefined;
-  /** Decides who may listen: `true` lets a request pass, `false` is answered with 403, `{ status, reason }` as it says. */
+  /** Authorizes a stream. Return `true` to allow it, `false` for a 403, or `{ status, reason }`. */
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
   /**
-   * Where clients begin that say neither `Last-Event-ID` nor `?from=`: `earliest`, `latest` or a time such as
+   * Start position when the request has no `Last-Event-ID` or `?from=`: `earliest`, `latest` or a time such as
    * `2030-01-31T12:00:00Z`. Default `latest`.
    */
   readonly from?: string | undefined;
-  /** Which messages a client gets. Default all. When this or `map` fails, the stream ends, and the client comes back for the message. */
+  /**
+   * Selects the messages to send. Default all. If this or `map` throws, the stream ends and the client resumes at that
+   * message.
+   */
   readonly filter?: ((message: Message<Uint8Array>, request: Request) => boolean | Promise<boolean>) | undefined;
-  /** The data of an event: text as it is, the rest as JSON. Default: the payload as text. */
+  /** Returns the event data. Strings are sent unchanged, anything else as JSON. Default: the payload as a string. */
   readonly map?: ((message: Message<Uint8Array>, request: Request) => unknown) | undefined;
-  /** Property of the messages that is the type of their events. Default none: all are `message`. */
+  /** Message property to use as the event type. By default every event has the type `message`. */
   readonly eventProperty?: string | undefined;
-  /** Milliseconds between signs of life. Default 15 000, at least 1. */
+  /** Heartbeat interval in milliseconds. Default 15 000, minimum 1. */
   readonly heartbeatMs?: number | undefined;
-  /** Milliseconds after which clients come back. Default 3000, at least 0. */
+  /** Client reconnect delay in milliseconds. Default 3000, minimum 0. */
   readonly retryMs?: number | undefined;
-  /** Messages that are fetched ahead for each client, of each partition. Default 100, at least 1. */
+  /** Messages to prefetch per client and partition. Default 100, minimum 1. */
   readonly receiverQueueSize?: number | undefined;
-  /** Bytes of them, of all partitions together, as far as it can be foreseen. Default 4 MiB, at least 1. */
+  /** Approximate limit on prefetched bytes per client, across partitions. Default 4 MiB, minimum 1. */
   readonly receiverQueueSizeBytes?: number | undefined;
-  /** Milliseconds after which a client that does not read is cut off. Default 30 000, at least 1. */
+  /** Milliseconds before a client that stops reading is disconnected. Default 30 000, minimum 1. */
   readonly maxStalledMs?: number | undefined;
-  /** Clients at a time; more are answered with 503. Default 1000, at least 1. */
+  /** Maximum concurrent clients. Further clients get a 503. Default 1000, minimum 1. */
   readonly maxConnections?: number | undefined;
 }
 
@@ -48,12 +51,12 @@ const START = {
   accepts: (value: unknown) => typeof value === "string" && isStart(value),
 };
 
-/** Whether a stream can begin there. */
+/** Whether the string is a valid start position. */
 export function isStart(from: string): boolean {
   return from === "earliest" || from === "latest" || Date.parse(from) >= 0;
 }
 
-/** @throws InvalidConfigurationError that lists every option that cannot be used */
+/** @throws InvalidConfigurationError listing every invalid option */
 export function checkSseOptions(options: SseOptions): void {
   checkOptions("sse options", options, {
     topic: required(either(either(TEXT, TEXTS), FUNCTION)),
@@ -72,15 +75,15 @@ export function checkSseOptions(options: SseOptions): void {
   });
 }
 
-/** Options of a route whose clients share one reader for each topic. */
+/** Options for `sse.shared`, whose clients share one reader per topic. */
 export interface SharedSseOptions extends Omit<SseOptions, "from"> {
-  /** Messages that are kept for clients that are behind or come back. Default 1000, at least 1. */
+  /** Messages to retain for slow or reconnecting clients. Default 1000, minimum 1. */
   readonly maxHistoryMessages?: number | undefined;
-  /** Bytes of their payloads at most; the last one is kept in any case. Default 16 MiB, at least 1. */
+  /** Maximum payload bytes to retain. The latest message is always kept. Default 16 MiB, minimum 1. */
   readonly maxHistoryBytes?: number | undefined;
 }
 
-/** What is kept, and the other options. @throws InvalidConfigurationError that lists what cannot be used */
+/** Splits the history limits from the other options. @throws InvalidConfigurationError */
 export function readSharedOptions(options: SharedSseOptions): readonly [SharedHistory, SseOptions] {
   const { maxHistoryMessages, maxHistoryBytes, ...others } = options;
   checkOptions(

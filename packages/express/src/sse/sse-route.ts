@@ -17,7 +17,6 @@ import { SharedFeeds } from "./shared-feeds.ts";
 import { checkSseOptions, type SseOptions } from "./sse-options.ts";
 import { ReaderFeed, type StreamFeed } from "./stream-feed.ts";
 
-/** What a stream reads with. */
 export interface SseParts {
   readonly client: PulsarClient;
   readonly availability: Availability;
@@ -27,13 +26,13 @@ export interface SseParts {
 
 const RETRY_MS = 3000;
 
-/** Why a stream ends although its client is there. */
+/** Abort reason for a normal end: a disconnect or shutdown. */
 const ENDING = Symbol("ending");
 
 /**
- * A route that streams topics as server-sent events, each client with a reader of its own that ends with it.
+ * Creates a server-sent events route. By default each client gets a reader that closes on disconnect.
  *
- * @param shared what to keep of a topic, to have clients share one reader as long as they find there what they want
+ * @param shared if set, clients whose position is within this history share one reader
  * @throws InvalidConfigurationError
  */
 export function createSseRoute(options: SseOptions, parts: SseParts, shared?: SharedHistory): RequestHandler {
@@ -72,7 +71,7 @@ class SseRoute {
 
   async serve(request: Request, response: Response): Promise<void> {
     this.#parts.lifecycle.requireOpen();
-    if (this.#connections >= (this.#options.maxConnections ?? 1000)) throw tooMany(503, "Too many clients listen.");
+    if (this.#connections >= (this.#options.maxConnections ?? 1000)) throw tooMany(503, "Too many open streams.");
     this.#connections += 1;
     const ending = new AbortController();
     const onClose = (): void => ending.abort(ENDING);
@@ -109,7 +108,7 @@ class SseRoute {
     }
   }
 
-  /** A place at the shared reader; undefined where there is none, or it does not have what the client wants. */
+  /** Joins the shared feed. Returns undefined if there is none or it does not cover the start position. */
   async #share(topics: readonly string[], start: StreamStart, signal: AbortSignal): Promise<StreamFeed | undefined> {
     if (start.kind === "from" && start.from !== "latest") return undefined;
     return this.#shared?.join(topics, start.kind === "resume" ? start.id : undefined, signal);
@@ -125,11 +124,11 @@ class SseRoute {
     return new ReaderFeed(reader, positions, ending);
   }
 
-  /** Sends until the client is gone, the topic ends, the reader fails, or the server shuts down. */
+  /** Streams until the client disconnects, the topic ends, the reader fails or the server shuts down. */
   async #send(feed: StreamFeed, { request, response, topics }: Stream): Promise<void> {
     const { heartbeatMs = 15_000, retryMs = RETRY_MS, maxStalledMs = 30_000 } = this.#options;
     const events = new EventResponse(response, feed.id, { heartbeatMs, retryMs, maxStalledMs });
-    // Not that of a message for which `filter` or `map` has failed: the client comes back for it.
+    // Only advances after `filter` and `map` succeed, so that the client resumes at a failed message.
     let lastId = feed.id;
     try {
       for (let message = await feed.next(); message !== undefined; message = await feed.next()) {
@@ -139,16 +138,16 @@ class SseRoute {
       }
       this.#ended.add(topics, feed.id);
     } catch (error) {
-      // The client comes back and is answered with a status then, or gets what it has missed.
+      // On reconnect, the client either gets an error status or catches up.
       if (error !== ENDING && error !== FELL_BEHIND) {
-        this.#parts.logger.warn("a stream of events has failed", { topics, error });
+        this.#parts.logger.warn("event stream failed", { topics, error });
       }
     }
-    // The id stands for what was filtered out behind the last event, too.
+    // The final id also covers messages filtered out since the last event.
     events.end(lastId);
   }
 
-  /** Undefined for a message that the client does not get. */
+  /** Resolves with undefined if the message is filtered out. */
   async #dataOf(message: Message<Uint8Array>, request: Request): Promise<string | undefined> {
     const { filter, map } = this.#options;
     if (filter !== undefined && !(await filter(message, request))) return undefined;
@@ -162,7 +161,6 @@ class SseRoute {
   }
 }
 
-/** One client. */
 interface Stream {
   readonly request: Request;
   readonly response: Response;

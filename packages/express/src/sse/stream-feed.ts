@@ -1,26 +1,23 @@
 import type { Message, Reader } from "@pulsewire/client";
 import type { Positions } from "./positions.ts";
 
-/** Where the messages of one client's stream come from. */
+/** The message source for one client's stream. */
 export interface StreamFeed {
-  /** Id of an event: behind the last message that was given, at first where the stream begins. */
+  /** Event id after the last returned message. Initially the start position. */
   readonly id: string;
-  /** The next message; undefined at the end of a terminated topic. Rejects with the reason of its signal, or the reader's error. */
+  /** Resolves with undefined at the end of a terminated topic. Rejects on abort or a reader error. */
   next(): Promise<Message<Uint8Array> | undefined>;
   close(): Promise<void>;
 }
 
-/** A reader of its own. */
+/** A feed backed by a dedicated reader. */
 export class ReaderFeed implements StreamFeed {
   readonly #reader: Reader<Uint8Array>;
   readonly #positions: Positions;
   readonly #signal: AbortSignal;
   readonly #end: AbortController = new AbortController();
 
-  /**
-   * @param positions where the reader is; see `openReader`
-   * @param signal aborted when nobody wants messages any more
-   */
+  /** @param positions the reader's start positions, from `openReader` */
   constructor(reader: Reader<Uint8Array>, positions: Positions, signal: AbortSignal) {
     this.#reader = reader;
     this.#positions = positions;
@@ -43,7 +40,7 @@ export class ReaderFeed implements StreamFeed {
         if (this.#positions.advance(message)) return message;
       }
     } catch (error) {
-      // Only what was read to its end ends: nothing is left out.
+      // `#end` only aborts once everything has been read, so no message is skipped.
       if (this.#end.signal.aborted) return undefined;
       throw error;
     }

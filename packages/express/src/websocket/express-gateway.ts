@@ -11,34 +11,37 @@ import { mappedTarget } from "./mapped-target.ts";
 import { type RequestedSession, requestedSessions } from "./requested-topics.ts";
 import { SessionCounts } from "./session-counts.ts";
 
-/** Options of the WebSocket API beside an application: those of the gateway, with another `authorize`, and some more. */
+/** Options for `websocket()`. Extends the gateway's options and replaces its `authorize`. */
 export interface WebSocketOptions extends Omit<GatewayOptions, "client" | "authorize" | "servesStatistics"> {
-  /** Where the API is, instead of Pulsar's own `/ws`: `/pulsar` serves `/pulsar/v2/producer/...`. Default `/ws`. */
+  /** Path prefix that replaces Pulsar's `/ws`: `/pulsar` serves `/pulsar/v2/producer/...`. Default `/ws`. */
   readonly path?: string | undefined;
   /**
-   * Decides about each session before anything is opened: `true` lets it, `false` is answered with 403, `{ status, reason }` as it says.
-   * Consumers of a pattern are refused then, since their topics have no names yet. Default: everybody may do what the client may do.
+   * Authorizes a session before anything is opened. Return `true` to allow it, `false` for a 403, or `{ status, reason
+   * }`. When set, pattern consumers are rejected because their topics are not known in advance. By default every caller
+   * has the Pulsar client's permissions.
    */
   readonly authorize?:
     | ((request: IncomingMessage, session: RequestedSession) => Decision | Promise<Decision>)
     | undefined;
   /**
-   * Has clients use other topics than they name, e.g. those of their tenant: gets and gives full names, before `authorize` is asked about
-   * the latter. Undefined is answered with 404, and consumers of a pattern are refused. Default: the topics that they name.
+   * Rewrites requested topics, e.g. per tenant. Takes and returns full names, and runs before `authorize`. Return
+   * undefined for a 404. When set, pattern consumers are rejected. Default: no rewriting.
    */
   readonly mapTopic?: ((topic: string, request: IncomingMessage) => string | undefined) | undefined;
   /**
-   * Origins of the pages that may open sessions, e.g. `https://shop.example`; those of others are refused with 403. Clients that are no browsers
-   * name none and pass. Default all: then `authorize` must not go by cookies, which browsers send whatever page asks.
+   * Allowed origins, e.g. `https://shop.example`. Other origins get a 403; non-browser clients send none and are
+   * allowed. Default all, in which case `authorize` must not rely on cookies, because browsers send them from any page.
    */
   readonly origins?: readonly string[] | undefined;
-  /** Sessions that each client may have at a time; more are refused with 429. Default: only `maxSessions` counts. At least 1. */
+  /**
+   * Maximum concurrent sessions per client. Further sessions get a 429. Minimum 1. By default only `maxSessions`
+   * applies.
+   */
   readonly maxSessionsPerAddress?: number | undefined;
-  /** Tells clients apart, for `maxSessionsPerAddress`. Default: by the address of their connection, which behind a proxy is the proxy's. */
+  /** Identifies a client for `maxSessionsPerAddress`. Defaults to the remote address, which may be a proxy's. */
   readonly clientAddress?: ((request: IncomingMessage) => string | undefined) | undefined;
 }
 
-/** What a gateway works with. */
 export interface WebSocketParts {
   readonly client: PulsarClient;
   readonly lifecycle: Lifecycle;
@@ -46,14 +49,14 @@ export interface WebSocketParts {
 }
 
 const PATH = {
-  expected: "a path that begins with /",
+  expected: "a path starting with /",
   accepts: (value: unknown) => typeof value === "string" && value.startsWith("/"),
 };
 
-/** How long others may take to answer an upgrade. */
+/** How long other listeners have to handle an upgrade. */
 const UNANSWERED_MS = 60_000;
 
-/** Pulsar's WebSocket API on the server of an application, beside others that take upgrades. */
+/** Serves Pulsar's WebSocket API on an application's server, alongside other upgrade listeners. */
 export class ExpressGateway {
   readonly #path: string;
   readonly #mapTopic: WebSocketOptions["mapTopic"];
@@ -96,14 +99,14 @@ export class ExpressGateway {
     lifecycle.add({ end: (timeoutMs) => this.#gateway.close({ timeoutMs }) });
   }
 
-  /** Sessions that are open. */
+  /** Number of open sessions. */
   get sessions(): number {
     return this.#gateway.sessions;
   }
 
   /**
-   * Takes the upgrades of a server that are for this API and leaves all others to whoever else listens for them; what nobody else can
-   * take, or has answered after a minute, is answered with 404. The returned function undoes it.
+   * Handles the server's upgrades for this API and leaves the rest to other listeners. Responds with 404 if there is no
+   * other listener or none responds within a minute. Returns a function that detaches the gateway.
    */
   attach(server: Server): () => void {
     const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
@@ -115,7 +118,7 @@ export class ExpressGateway {
     return () => server.off("upgrade", onUpgrade);
   }
 
-  /** Takes an upgrade that is for this API; false, and nothing has happened, for any other. */
+  /** Handles an upgrade for this API. Returns false, with no side effects, for any other path. */
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     const { url = "/" } = request;
     if (!url.startsWith(`${this.#path}/`)) return false;
@@ -131,7 +134,7 @@ export class ExpressGateway {
       return true;
     }
     this.#gateway.handleUpgrade(request, socket, head);
-    // It has read its own address by now. By that, another gateway of the server would take the session for one of its own.
+    // The gateway has read the URL. Restore it so that another gateway on this server does not claim the request.
     request.url = url;
     return true;
   }
@@ -139,16 +142,16 @@ export class ExpressGateway {
   async #decide({ endpoint, request }: SessionRequest): Promise<Refusal | undefined> {
     const { origin } = request.headers;
     if (origin !== undefined && this.#origins?.has(origin) === false) {
-      return { status: 403, reason: "this page may not connect" };
+      return { status: 403, reason: "origin not allowed" };
     }
-    if (!this.#counts.add(request)) return { status: 429, reason: "too many sessions of this client" };
-    // The gateway refuses it by itself.
+    if (!this.#counts.add(request)) return { status: 429, reason: "too many sessions from this client" };
+    // The gateway rejects invalid paths itself.
     if (endpoint === undefined) return undefined;
     try {
       const authorize = this.#authorize;
       for (const session of requestedSessions(endpoint, request)) {
         if (session.isOfPattern && (authorize !== undefined || this.#mapTopic !== undefined)) {
-          return { status: 403, reason: "Name the topics: patterns are not served here." };
+          return { status: 403, reason: "Topic patterns are not allowed. List the topics instead." };
         }
         if (authorize !== undefined) requireAllowed(await authorize(request, session));
       }
@@ -160,7 +163,7 @@ export class ExpressGateway {
   }
 }
 
-/** The server has let go of the socket: one that nobody answers would stay open for as long as its client likes. */
+/** The server no longer manages an upgrade socket, so an unhandled one could stay open indefinitely. */
 function refuseUnlessAnswered(socket: Socket): void {
   const { bytesWritten } = socket;
   const timer = setTimeout(() => {

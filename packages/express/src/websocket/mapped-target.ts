@@ -3,11 +3,11 @@ import { fullTopicName, topicOf } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 
 /**
- * The address of a session with other topics in it: that of its path, those of a list, and the dead letter topic. What is no address
- * stays, to be refused as it is.
+ * Rewrites the topics in a session URL: the path, `topics` and `deadLetterTopic`. An invalid path is returned unchanged
+ * for the gateway to reject.
  *
- * @param mapTopic gets and gives full names; undefined where there is no such topic
- * @throws HttpProblem 404 for that; 400 for what is no name, whoever gave it
+ * @param mapTopic takes and returns full names
+ * @throws HttpProblem 404 if `mapTopic` returns undefined, 400 if a requested or mapped name is invalid
  */
 export function mappedTarget(target: string, mapTopic: (topic: string) => string | undefined): string {
   const [path = "", ...parameters] = target.split("?");
@@ -16,7 +16,7 @@ export function mappedTarget(target: string, mapTopic: (topic: string) => string
   const map = (name: string): string => {
     const topic = topicOf(name);
     const mapped = mapTopic(fullTopicName(topic));
-    if (mapped === undefined) throw new HttpProblem(404, "TOPIC_NOT_FOUND", "There is no such topic.");
+    if (mapped === undefined) throw new HttpProblem(404, "TOPIC_NOT_FOUND", "Topic not found.");
     return `${fullTopicName(mapped)}${name.slice(topic.length)}`;
   };
   const query = new URLSearchParams(parameters.join("?"));

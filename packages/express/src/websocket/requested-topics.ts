@@ -2,14 +2,14 @@ import type { IncomingMessage } from "node:http";
 import type { SessionRequest } from "@pulsewire/gateway";
 import { fullTopicName, topicOf } from "../broker/topic-name.ts";
 
-/** What a session will use, by the names that it will really use. */
+/** The resources that a session will use, after topic mapping. */
 export interface RequestedSession {
   readonly kind: "producer" | "consumer" | "reader";
-  /** Full names of all topics, the dead letter topics of a consumer included. A partition has the name of its topic. */
+  /** Full topic names, including a consumer's dead letter topics. Partitions are reported as their parent topic. */
   readonly topics: readonly string[];
-  /** Of a consumer. */
+  /** Set for consumers only. */
   readonly subscription: string | undefined;
-  /** Whether a consumer asks for all topics that match a pattern, which nobody can name beforehand. */
+  /** True for a pattern consumer, whose topics are not known in advance. */
   readonly isOfPattern: boolean;
 }
 
@@ -22,7 +22,7 @@ type Endpoint = NonNullable<SessionRequest["endpoint"]>;
  * @throws HttpProblem 400 for an invalid topic name
  */
 export function requestedSessions(endpoint: Endpoint, request: IncomingMessage): RequestedSession[] {
-  // Split as the gateway does it: a URL would end before a `#`.
+  // Splits the same way as the gateway. `URL` would stop at a `#`.
   const [, ...parameters] = (request.url ?? "/").split("?");
   const query = new URLSearchParams(parameters.join("?"));
   const isOfSeveral = endpoint.kind === "multi-topic-consumer";
@@ -32,7 +32,7 @@ export function requestedSessions(endpoint: Endpoint, request: IncomingMessage):
   const isConsumer = isOfSeveral || endpoint.kind === "consumer";
   const subscription = "subscription" in endpoint ? endpoint.subscription : undefined;
   const named = isConsumer ? query.getAll("deadLetterTopic") : [];
-  // Without a name the client makes one of each topic's.
+  // Without an explicit name, the client derives a dead letter topic from each topic.
   const hasLetters = isConsumer && query.has("maxRedeliverCount") && named.length === 0;
   const letters = hasLetters ? consumed.map((topic) => `${topic}-${subscription}-DLQ`) : named;
   const session: RequestedSession = {
@@ -46,7 +46,7 @@ export function requestedSessions(endpoint: Endpoint, request: IncomingMessage):
   return [session, ...initialSubscriptions.map((name) => ({ ...session, topics, subscription: name }))];
 }
 
-/** The name as the gateway makes it: one of the old form, with a cluster, has four parts and passes no check. */
+/** Builds the same name as the gateway. A legacy name with a cluster has four parts and fails validation. */
 function nameOf({
   domain,
   tenant,

@@ -1,21 +1,17 @@
 import type { IncomingMessage } from "node:http";
 
-/** Counts the sessions of each client, from the upgrade to the end of its connection. */
+/** Counts sessions per client, from upgrade to disconnect. */
 export class SessionCounts {
   readonly #most: number;
   readonly #clientOf: (request: IncomingMessage) => string | undefined;
   readonly #counts: Map<string, number> = new Map();
 
-  /**
-   * @param most sessions that each client may have at a time
-   * @param clientOf tells clients apart
-   */
   constructor(most: number, clientOf: (request: IncomingMessage) => string | undefined) {
     this.#most = most;
     this.#clientOf = clientOf;
   }
 
-  /** Counts one more; false, and nothing has changed, where its client has as many as it may. */
+  /** Counts a session, or returns false if the client is at its limit. */
   add(request: IncomingMessage): boolean {
     const client = this.#clientOf(request) ?? "";
     const count = this.#counts.get(client) ?? 0;

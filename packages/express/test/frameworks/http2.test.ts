@@ -17,7 +17,7 @@ import { afterwards, pulsarFor } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-/** Express makes its requests and responses of those of HTTP/1.1: this gives an application others. */
+/** Replaces Express's HTTP/1.1 request and response prototypes with the HTTP/2 ones. */
 function speakHttp2(app: Express): void {
   const own = { app: { value: app } };
   const { request, response } = express;
@@ -28,7 +28,7 @@ function speakHttp2(app: Express): void {
   });
 }
 
-/** Begins a request; its stream gives the body. */
+/** Sends a request and resolves with the response headers and body stream. */
 async function ask(
   session: ClientHttp2Session,
   headers: Readonly<Record<string, string>>,
@@ -41,7 +41,7 @@ async function ask(
   return { stream, answer };
 }
 
-it("publishes and streams over HTTP/2, and ends in an orderly way", async () => {
+it("publishes, streams and shuts down gracefully over HTTP/2", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -55,7 +55,7 @@ it("publishes and streams over HTTP/2, and ends in an orderly way", async () => 
   afterwards(() => session.destroy());
   const shutdown = pulsar.gracefulShutdown(server, { signals: [], timeoutMs: 60_000 });
 
-  // Express reads no body without a length.
+  // Express ignores a body without Content-Length.
   const json = { ":method": "POST", "content-type": "application/json", "content-length": "3" };
   for (let sent = 0; sent < 9; sent++) {
     const { answer, stream } = await ask(session, json, `[${sent}]`);
@@ -69,7 +69,7 @@ it("publishes and streams over HTTP/2, and ends in an orderly way", async () => 
   });
   await vi.waitFor(() => expect(text).toContain("data: [8]"), 30_000);
 
-  // Left in the middle of an event, as browsers leave streams.
+  // Cancels mid-event, as browsers do.
   const stalled = await ask(session, { ":path": "/" });
   await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toHaveLength(2), 30_000);
   stalled.stream.close(constants.NGHTTP2_CANCEL);

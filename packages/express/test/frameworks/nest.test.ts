@@ -10,7 +10,7 @@ import { afterwards, post, pulsarFor, read } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("serves its routes inside a Nest application, and its controllers", async () => {
+it("works in Nest routes and controllers", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
 
@@ -42,7 +42,7 @@ it("serves its routes inside a Nest application, and its controllers", async () 
   expect((await post(`${url}/orders`, { n: 1 })).status).toBe(202);
   expect(await read(await fetch(`${url}/visits`))).toMatchObject({ status: 200, body: { topic } });
   expect((await broker.topics.get(topic).messages()).map(({ text }) => text)).toEqual(['{"n":1}', "a visit"]);
-  // Nest's own filter knows an error with a status.
+  // Nest's default exception filter uses the error's status.
   expect((await fetch(`${url}/visits/wrong`)).status).toBe(400);
   await pulsar.gracefulShutdown(app.getHttpServer(), { signals: [] })();
 });

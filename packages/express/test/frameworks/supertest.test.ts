@@ -7,7 +7,7 @@ import { EXPRESSES, pulsarFor } from "../serve.ts";
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
 describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
-  it("serves every route to supertest, without a server that listens", async () => {
+  it("serves every route through supertest without calling listen()", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
@@ -42,7 +42,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
   });
 });
 
-/** Leaves the stream then: it has no end of its own, and supertest waits for that. */
+/** Disconnects after two events, because supertest would wait forever for the stream to end. */
 function untilSecondEvent(response: supertest.Response, done: (error: Error | null, body: string) => void): void {
   const stream = response as unknown as IncomingMessage;
   let text = "";

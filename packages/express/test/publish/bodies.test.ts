@@ -8,7 +8,7 @@ import { afterwards, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("holds nothing at the broker for a body that does not come, which the server gives up", async () => {
+it("opens no producer when the request body times out", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().post("/", express.json(), pulsar.publish({ topic: broker.topic() }));
   app.use(pulsar.errorHandler());
@@ -24,7 +24,7 @@ it("holds nothing at the broker for a body that does not come, which the server 
   expect(pulsar.client.statistics()).toEqual([]);
 });
 
-it("keeps nothing of a body that goes beyond the parser's limit, whether it says its length or not", async () => {
+it("opens no producer for an oversized body, with or without Content-Length", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().post("/", express.json({ limit: 1000 }), pulsar.publish({ topic: broker.topic() }));
   app.use(((error, _request, response, _next) => {
@@ -41,7 +41,7 @@ it("keeps nothing of a body that goes beyond the parser's limit, whether it says
   expect(pulsar.client.statistics()).toEqual([]);
 });
 
-it("gives no other page leave to call it, and takes no form for JSON", async () => {
+it("sends no CORS headers and rejects form content types", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
@@ -57,14 +57,14 @@ it("gives no other page leave to call it, and takes no form for JSON", async () 
     headers: { ...origin, "Access-Control-Request-Method": "POST", "Access-Control-Request-Headers": "content-type" },
   });
   for (const { headers } of [stream, preflight]) expect(headers.get("access-control-allow-origin")).toBeNull();
-  // What a page may send without asking first.
+  // These content types need no CORS preflight.
   for (const type of ["text/plain", "application/x-www-form-urlencoded"]) {
     const { status } = await read(await post(url, '{"n":1}', { ...origin, "Content-Type": type }));
     expect(status, type).toBe(415);
   }
 });
 
-it("keeps what a header says to one property", async () => {
+it("copies each header verbatim into a single property", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());

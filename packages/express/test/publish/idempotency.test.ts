@@ -15,7 +15,7 @@ const payload = Buffer.from("paid");
 const stored: PublishResult = { messageId: "1:2:-1", topic: "t" };
 const never = (): Promise<PublishResult> => new Promise(() => {});
 
-it("frees a key some time after the process died that had it", async () => {
+it("releases a key when a crashed process's lease expires", async () => {
   const store = new MemoryIdempotencyStore();
   const ofTheDead: IdempotencyStore = {
     add: (...record) => store.add(...record),
@@ -33,7 +33,7 @@ it("frees a key some time after the process died that had it", async () => {
   expect(await again()).toEqual({ result: stored, isReplay: true });
 });
 
-it("tells why nothing was published although the store is away too", async () => {
+it("reports the publish error even if the store also fails", async () => {
   const store = new MemoryIdempotencyStore();
   vi.spyOn(store, "delete").mockRejectedValue(new Error("the store is away"));
   const away = new Error("the broker is away");
@@ -41,7 +41,7 @@ it("tells why nothing was published although the store is away too", async () =>
   await expect(once).rejects.toBe(away);
 });
 
-it("keeps a key for as long as its request is under way", async () => {
+it("renews the lease while the request is in progress", async () => {
   const idempotency = new Idempotency({ leaseMs: 300 }, silent);
   let store: (result: PublishResult) => void = () => {};
   const first = idempotency.once("k", "t", payload, () => {
@@ -57,7 +57,7 @@ it("keeps a key for as long as its request is under way", async () => {
   expect(await idempotency.once("k", "t", payload, never)).toEqual({ result: stored, isReplay: true });
 });
 
-it("remembers what was published although the key was being renewed just then", async () => {
+it("does not overwrite the result with an in-flight lease renewal", async () => {
   const records: unknown[] = [];
   let renew = (): void => {};
   const store: IdempotencyStore = {

@@ -14,7 +14,7 @@ const definition = {
   ],
 } as const;
 
-it("publishes records where the topic insists on a schema", async () => {
+it("publishes records when schema validation is enforced", async () => {
   const topic = broker.topic();
   const schema = Schema.avro(definition);
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
@@ -40,7 +40,7 @@ it("publishes records where the topic insists on a schema", async () => {
   expect(await reader.hasMessageAvailable()).toBe(false);
 });
 
-it("answers 422 to what the schema refuses when it is sent, and 413 to what it makes too large", async () => {
+it("returns 422 for a schema mismatch and 413 for an oversized encoded value", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
   const schema = Schema.string;

@@ -5,7 +5,7 @@ import { post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("asks authorize for the one name of the topic, and refuses other forms of names", async () => {
+it("authorizes the canonical topic name and rejects ambiguous names", async () => {
   const authorize = vi.fn<(request: unknown, topic: string) => boolean>((_, topic) => !topic.endsWith("/secret"));
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -41,7 +41,7 @@ it("asks authorize for the one name of the topic, and refuses other forms of nam
   expect(authorize).toHaveBeenCalledTimes(5);
 });
 
-it("publishes to the topics of its list only", async () => {
+it("publishes only to allowTopics", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
   const topic = ({ body }: express.Request): string => body.topic;
@@ -52,7 +52,7 @@ it("publishes to the topics of its list only", async () => {
   expect((await post(url, { topic: ["orders"] })).status).toBe(400);
 });
 
-it("lets no body change the objects of the process, and passes it on as it is", async () => {
+it("publishes a __proto__ key unchanged without prototype pollution", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -63,7 +63,7 @@ it("lets no body change the objects of the process, and passes it on as it is", 
   expect((await broker.topics.get(topic).messages())[0]?.text).toBe(body);
 });
 
-it("tells callers nothing of what the broker said", async () => {
+it("does not expose broker error messages", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();

@@ -5,7 +5,7 @@ import { post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll }, { config: { deduplicationEnabled: true } });
 
-/** An application of its own, as another process would have one. */
+/** Starts an independent application to simulate a separate process. */
 async function serveCounted(topic: string): Promise<string> {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const sequenceId = ({ headers }: express.Request): bigint => BigInt(String(headers["x-sequence"]));
@@ -15,7 +15,7 @@ async function serveCounted(topic: string): Promise<string> {
   return (await serve(app)).url;
 }
 
-it("stores what a caller counts once, and says what was there already", async () => {
+it("deduplicates by sequence id and reports duplicates", async () => {
   const topic = broker.topic();
   const url = await serveCounted(topic);
   const send = async (sequence: string): Promise<unknown> =>
@@ -32,7 +32,7 @@ it("stores what a caller counts once, and says what was there already", async ()
   expect((await post(another, {}, { "X-Sequence": "1" })).status, "the name is taken").toBe(409);
 });
 
-it("says where the message is, in a header that nothing can be added to", async () => {
+it("sets Location without allowing header injection", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
   const location = ({ messageId }: { readonly messageId: string }, { body }: express.Request): string =>

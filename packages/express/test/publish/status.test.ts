@@ -10,7 +10,7 @@ import { afterwards, EXPRESSES, post, pulsarFor, read, serve } from "../serve.ts
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-/** An application with one route that publishes. */
+/** Starts an application with one publish route. */
 async function serveRoute(options: PublishOptions, producer = {}): Promise<string> {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, producer });
   const app = express();
@@ -22,7 +22,7 @@ async function serveRoute(options: PublishOptions, producer = {}): Promise<strin
 }
 
 describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
-  it("answers 202 with the id of the stored message", async () => {
+  it("returns 202 with the stored message's id", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
@@ -37,7 +37,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
     expect(await read(response)).toEqual({ status: 202, body: { topic, messageId: stored?.messageId.toString() } });
   });
 
-  it("answers 415 where no parser has read the body, and 400 where there is none", async () => {
+  it("returns 415 for an unparsed body and 400 for a missing one", async () => {
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
     app.post("/bare", pulsar.publish({ topic: "t" }));
@@ -50,7 +50,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
     expect(await read(await fetch(`${url}/json`, { method: "POST" }))).toMatchObject({ status: 400 });
   });
 
-  it("leaves malformed and oversized bodies to the parser's own errors", async () => {
+  it("preserves the parser's errors for malformed and oversized bodies", async () => {
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
     app.post("/", framework.json({ limit: 10 }), pulsar.publish({ topic: "t" }));
@@ -62,7 +62,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
     vi.restoreAllMocks();
   });
 
-  it("passes every other error on", async () => {
+  it("forwards unknown errors to the application's error handler", async () => {
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const app = framework();
     const fault = new Error("a fault of the program");
@@ -74,7 +74,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
   });
 });
 
-it("answers errors of an async respond, and bears those of an async onError", async () => {
+it("forwards rejections from respond and logs rejections from onError", async () => {
   const error = vi.fn<(text: string) => void>();
   const quiet = (): void => {};
   const logger = { debug: quiet, info: quiet, warn: quiet, error };
@@ -92,7 +92,7 @@ it("answers errors of an async respond, and bears those of an async onError", as
   await vi.waitFor(() => expect(error.mock.calls.map(([text]) => text)).toEqual(["onError threw"]), 30_000);
 });
 
-it("answers 202 at once with wait none, and tells failures to onError only", async () => {
+it("returns 202 immediately with wait: none and reports failures to onError", async () => {
   const onError = vi.fn<(error: unknown) => void>();
   const url = await serveRoute({ topic: broker.topic(), wait: "none", onError });
   broker.faults.incoming("PRODUCER").refuse("AuthorizationError");
@@ -102,7 +102,7 @@ it("answers 202 at once with wait none, and tells failures to onError only", asy
   expect(onError.mock.calls[0]?.[0]).toMatchObject({ status: 403, code: "AUTHORIZATION" });
 });
 
-it("answers 503 in time also while the topic is still being attached to", async () => {
+it("returns 503 when timeoutMs expires during producer creation", async () => {
   const topic = broker.topic();
   const never = 2 ** 31 - 1;
   const clientOptions = { operationTimeoutMs: never };
@@ -114,7 +114,7 @@ it("answers 503 in time also while the topic is still being attached to", async 
   expect(await read(await post(url, {}))).toMatchObject({ status: 503, body: { code: "CONNECT" } });
 });
 
-it("refuses options that need a receipt with wait none", () => {
+it("rejects options that need a receipt when wait is none", () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const options = { topic: "t", wait: "none", idempotency: {}, location: () => "/", respond: () => {} } as const;
   const problems = ["idempotency", "location", "respond"].map(
@@ -123,7 +123,7 @@ it("refuses options that need a receipt with wait none", () => {
   expect(() => pulsar.publish(options)).toThrow(expect.objectContaining({ problems }));
 });
 
-it("answers 422 with what is wrong, or 400 if told so", async () => {
+it("returns validation issues with 422 or the configured invalidStatus", async () => {
   const validate = (value: unknown) => ({
     issues: [{ message: `no order: ${JSON.stringify(value)}`, path: ["a", 0] }],
   });
@@ -134,7 +134,7 @@ it("answers 422 with what is wrong, or 400 if told so", async () => {
   expect(bad.status).toBe(400);
 });
 
-it("answers 403 and 401 as authorize decides, and lets pass nothing but true", async () => {
+it("returns 403 or 401 unless authorize returns true", async () => {
   expect((await post(await serveRoute({ topic: "t", authorize: () => false }), {})).status).toBe(403);
   const denial = { status: 401, reason: "Who are you?" } as const;
   const denied = await post(await serveRoute({ topic: "t", authorize: () => denial }), {});
@@ -151,7 +151,7 @@ it.each([
   { error: "IncompatibleSchema", status: 409 },
   { error: "TopicTerminatedError", status: 410 },
   { error: "AuthenticationError", status: 502 },
-] as const)("answers $status when the broker says $error", async ({ error, status }) => {
+] as const)("returns $status for the broker error $error", async ({ error, status }) => {
   const topic = broker.topic();
   const url = await serveRoute({ topic });
   broker.faults.incoming("PRODUCER", { topic }).refuse(error);
@@ -161,13 +161,13 @@ it.each([
   expect((await post(url, {})).status, "the next request tries again").toBe(202);
 });
 
-it("answers 413 to a message that the route or the broker finds too large", async () => {
+it("returns 413 when a message exceeds the route's or broker's limit", async () => {
   expect((await post(await serveRoute({ topic: "t", maxBytes: 10 }), { text: "0123456789" })).status).toBe(413);
   const url = await serveRoute({ topic: broker.topic(), body: () => Buffer.alloc(6 * 1024 * 1024) });
   expect(await read(await post(url, {}))).toMatchObject({ status: 413, body: { code: "MESSAGE_TOO_BIG" } });
 });
 
-it("answers 429 with Retry-After when the queue is full", async () => {
+it("returns 429 with Retry-After when the queue is full", async () => {
   const topic = broker.topic();
   const url = await serveRoute({ topic }, { maxPendingMessages: 1 });
   expect((await post(url, {})).status).toBe(202);
@@ -180,7 +180,7 @@ it("answers 429 with Retry-After when the queue is full", async () => {
   expect((await first).status).toBe(202);
 });
 
-it("answers 503 when the topic stays full for as long as a request may wait for it", async () => {
+it("returns 503 when the backlog quota stays exceeded past attachTimeoutMs", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, attachTimeoutMs: 500 });
   const app = express().post("/", express.json(), pulsar.publish({ topic }));
@@ -191,7 +191,7 @@ it("answers 503 when the topic stays full for as long as a request may wait for 
   expect([response.status, response.headers.get("retry-after")]).toEqual([503, "1"]);
 });
 
-it("answers 503 when all the topics that there may be are in use", async () => {
+it("returns 503 at maxTopics when no producer is idle", async () => {
   const [one, two] = [broker.topic(), broker.topic()];
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, maxTopics: 1 });
   const app = express();
@@ -207,28 +207,28 @@ it("answers 503 when all the topics that there may be are in use", async () => {
   expect((await post(`${url}/two`, {})).status).toBe(202);
 });
 
-it("answers 504 without a receipt, and says that the message may have been stored", async () => {
+it("returns 504 with mayHaveBeenStored when the receipt is lost", async () => {
   const topic = broker.topic();
   const url = await serveRoute({ topic, timeoutMs: 200 });
-  // On a busy computer it may take several requests until there is a producer.
+  // Under load, creating the producer may take several requests.
   await vi.waitFor(async () => expect((await post(url, {})).status).toBe(202), 30_000);
   const { length } = await broker.topics.get(topic).messages();
   const lost = broker.faults.outgoing("SEND_RECEIPT", { topic }).swallow();
   const response = await read(await post(url, {}));
-  // On a busy computer the time may be over before the message is even sent.
+  // Under load, the timeout may expire before the message is sent.
   expect(response).toMatchObject({ status: 504, body: { mayHaveBeenStored: true } });
   await lost.hit();
   expect(await broker.topics.get(topic).messages()).toHaveLength(length + 1);
 });
 
-it("answers 504 likewise when the producer gives up", async () => {
+it("returns 504 when the producer's send timeout expires", async () => {
   const topic = broker.topic();
   const url = await serveRoute({ topic }, { sendTimeoutMs: 300 });
   broker.faults.outgoing("SEND_RECEIPT", { topic, times: 100 }).swallow();
   expect(await read(await post(url, {}))).toMatchObject({ status: 504, body: { mayHaveBeenStored: true } });
 });
 
-it("answers 503 within a second without a broker, and at once from then on", async () => {
+it("returns 503 after the connect timeout, then fails fast", async () => {
   const nobody = createServer().listen(0, "127.0.0.1");
   await once(nobody, "listening");
   const { port } = nobody.address() as AddressInfo;
@@ -248,7 +248,7 @@ it("answers 503 within a second without a broker, and at once from then on", asy
   expect((await fetch(`${url}/readyz`)).status).toBe(503);
 });
 
-it("answers 503 at once while the broker is away, and 202 when it is back", async () => {
+it("returns 503 during a broker outage and 202 after recovery", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -266,7 +266,7 @@ it("answers 503 at once while the broker is away, and 202 when it is back", asyn
   await vi.waitFor(async () => expect((await post(url, {})).status).toBe(202), { timeout: 30_000 });
 });
 
-it("answers 503 and closes the connection once it shuts down", async () => {
+it("returns 503 with Connection: close after shutdown", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
   app.post("/", express.json(), pulsar.publish({ topic: broker.topic() }));
@@ -278,7 +278,7 @@ it("answers 503 and closes the connection once it shuts down", async () => {
   expect(response.headers.get("connection")).toBe("close");
 });
 
-it("says so when deduplication has dropped the message", async () => {
+it("reports duplicates from request.pulsar.publish", async () => {
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
   afterwards(() => client.close());
   const pulsar = pulsarFor({ client });

@@ -9,7 +9,7 @@ const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const body = '{ "kept" : "as it is" }';
 const sign = (secret: string): string => `sha256=${createHmac("sha256", secret).update(body).digest("hex")}`;
 
-it("publishes the bytes of a signed webhook as they came, and answers 401 to others", async () => {
+it("publishes a signed webhook verbatim and returns 401 for a bad signature", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const verify = hmac({ header: "X-Signature", secret: ["new", "old"], prefix: "sha256=" });
@@ -24,7 +24,7 @@ it("publishes the bytes of a signed webhook as they came, and answers 401 to oth
   expect((await broker.topics.get(topic).messages()).map(({ text }) => text)).toEqual([body]);
 });
 
-it("refuses secrets that anybody could sign with", () => {
+it("rejects empty secrets", () => {
   for (const secret of ["", [], ["new", ""], new Uint8Array(), [undefined]]) {
     expect(() => hmac({ header: "X-Signature", secret: secret as string }), String(secret)).toThrow(/secret/);
   }
@@ -32,7 +32,7 @@ it("refuses secrets that anybody could sign with", () => {
     hmac({ header: "X-Signature", secret });
 });
 
-it("takes the bytes that a parser has kept, and validates what it parsed", async () => {
+it("verifies request.rawBody and publishes the parsed body", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const keep = (request: object, _: unknown, rawBody: Buffer): void => void Object.assign(request, { rawBody });
@@ -62,7 +62,7 @@ it("publishes once for each idempotency key", async () => {
   expect(stored.map(({ properties }) => properties["idempotency-key"])).toEqual(["k-1", undefined]);
 });
 
-it("answers 409 while the first request is under way, and frees the key when that fails", async () => {
+it("returns 409 while the first request is in progress and releases the key on failure", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -80,7 +80,7 @@ it("answers 409 while the first request is under way, and frees the key when tha
   expect((await post(url, {}, { "Idempotency-Key": "k2" })).status).toBe(202);
 });
 
-it("answers with the id of a stored message although the store of the keys has failed meanwhile", async () => {
+it("reports success if the idempotency store fails after publishing", async () => {
   const store = {
     add: () => Promise.resolve(undefined),
     set: () => Promise.reject(new Error("the store is away")),

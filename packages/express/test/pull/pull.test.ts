@@ -37,11 +37,11 @@ async function servePull(
   return { url, topic, pull };
 }
 
-it("hands messages out, again when nobody acknowledges them in time, and not after that", async () => {
+it("redelivers after each ack deadline until the message is acknowledged", async () => {
   const { url, topic, pull } = await servePull({ ackDeadlineMs: 500 });
   await post(`${url}/publish`, ["work"]);
   const [first] = await pull();
-  // Until the deadline of one was moved before it was over.
+  // Retries until a deadline is extended before it expires.
   const held = await vi.waitFor(async () => {
     const [again] = await pull();
     const longer = await post(`${url}/pull/modifyAckDeadline`, { ackIds: [again?.ackId], ackDeadlineMs: 60_000 });
@@ -56,7 +56,7 @@ it("hands messages out, again when nobody acknowledges them in time, and not aft
   expect(await pull("waitMs=0")).toEqual([]);
 });
 
-it("gives back what is refused, and what was pulled for somebody who has gone", async () => {
+it("redelivers after a nack and loses nothing to an aborted pull", async () => {
   const { url, pull } = await servePull();
   await pull("waitMs=0");
   const gone = new AbortController();
@@ -69,7 +69,7 @@ it("gives back what is refused, and what was pulled for somebody who has gone", 
   expect(await pull()).toHaveLength(1);
 });
 
-it("refuses what it does not know", async () => {
+it("rejects invalid, unauthorized and over-limit requests", async () => {
   const { url, pull } = await servePull({ maxUnacknowledged: 1 });
   expect((await post(`${url}/pull/other`, {})).status).toBe(404);
   expect((await post(`${url}/pull/jobs?max=1000`, {})).status).toBe(400);
@@ -82,7 +82,7 @@ it("refuses what it does not know", async () => {
   expect((await post(`${closed}/pull/jobs`, {})).status).toBe(403);
 });
 
-it("bears it when there is no consumer any more to give a message back by", async () => {
+it("tolerates a nack after the consumer has failed", async () => {
   const { url, topic, pull } = await servePull({}, { attachTimeoutMs: 1000 });
   await post(`${url}/publish`, ["work"]);
   const [held] = await pull();
@@ -90,19 +90,19 @@ it("bears it when there is no consumer any more to give a message back by", asyn
   broker.faults.closeConsumers(topic);
   await refused.hit();
   const stuck = broker.faults.incoming("SUBSCRIBE", { topic }).swallow();
-  // Until the consumer is known to have failed, requests still get it.
+  // Requests use the old consumer until its failure is detected.
   const answers: Promise<Response>[] = [];
   await vi.waitUntil(() => {
     if (stuck.hits === 0) answers.push(post(`${url}/pull/jobs`, {}));
     return stuck.hits > 0;
   }, 30_000);
   expect((await post(`${url}/pull/nack`, { ackIds: [held?.ackId] })).status).toBe(200);
-  // What nobody has caught would fail the run.
+  // An unhandled rejection here would fail the test run.
   expect((await answers.at(-1))?.status).toBe(503);
   expect(await pull()).toHaveLength(1);
 });
 
-it("leaves the subscription to others when nobody asks", async () => {
+it("closes the consumer after idleMs", async () => {
   const { topic, pull } = await servePull({ idleMs: 50 });
   await pull("waitMs=0");
   await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toEqual([]), { timeout: 30_000 });

@@ -10,7 +10,7 @@ import { afterwards, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("answers what it has let in, refuses the rest, and leaves nothing open", async () => {
+it("finishes in-flight requests, rejects new ones and closes everything", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -35,7 +35,7 @@ it("answers what it has let in, refuses the rest, and leaves nothing open", asyn
   expect(await broker.topics.get(topic).messages()).toHaveLength(1);
 });
 
-it("does not wait for connections on which nobody asked for anything", async () => {
+it("does not wait for connections that never sent a request", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const { server } = await serve(express());
   const shutdown = pulsar.gracefulShutdown(server, { signals: [], timeoutMs: 2 ** 31 - 1 });
@@ -47,7 +47,7 @@ it("does not wait for connections on which nobody asked for anything", async () 
   await closed;
 });
 
-it("cuts off connections that others have upgraded when its time is over", async () => {
+it("destroys other listeners' upgraded connections after the timeout", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const { server, url } = await serve(express());
   const chats = new WebSocketServer({ noServer: true });
@@ -61,7 +61,7 @@ it("cuts off connections that others have upgraded when its time is over", async
   expect(pulsar.client.state).toBe("closed");
 });
 
-it("closes in time although a producer never comes", async () => {
+it("closes within the timeout when producer creation hangs", async () => {
   const topic = broker.topic();
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
   afterwards(() => client.close({ timeoutMs: 100 }));
@@ -79,7 +79,7 @@ it("closes in time although a producer never comes", async () => {
   await publishing;
 });
 
-it("stays ready when a topic takes no more messages", async () => {
+it("stays ready when a topic is terminated", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -94,7 +94,7 @@ it("stays ready when a topic takes no more messages", async () => {
   expect({ status, states: Object.values((body as Readiness).producers) }).toEqual({ status: 200, states: ["failed"] });
 });
 
-it("begins with a signal and listens to none afterwards", async () => {
+it("shuts down on a signal and removes its signal listeners", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const { server } = await serve(express());
   const before = process.listenerCount("SIGUSR2");

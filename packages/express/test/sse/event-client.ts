@@ -1,16 +1,15 @@
 import { afterwards } from "../serve.ts";
 
-/** One event as it came. */
 export interface ReceivedEvent {
   readonly id: string;
   readonly event: string | undefined;
   readonly data: string;
 }
 
-/** A client of server-sent events that keeps the last id, as browsers do, and comes back only when told so. */
+/** An SSE client that tracks the last event id like a browser, but does not reconnect automatically. */
 export class EventClient {
   readonly response: Response;
-  /** As the standard has it: also of blocks without data. */
+  /** Per the standard, blocks without data also update this. */
   lastEventId = "";
   readonly #events: AsyncGenerator<ReceivedEvent, undefined>;
   readonly #gone: AbortController;
@@ -28,7 +27,7 @@ export class EventClient {
     return new EventClient(await fetch(url, { headers, signal: gone.signal }), gone);
   }
 
-  /** The next event; undefined when the server has ended the stream. */
+  /** Resolves with undefined when the server ends the stream. */
   async next(): Promise<ReceivedEvent | undefined> {
     return (await this.#events.next()).value;
   }
@@ -37,7 +36,7 @@ export class EventClient {
     const events: ReceivedEvent[] = [];
     while (events.length < count) {
       const event = await this.next();
-      if (event === undefined) throw new Error(`the stream has ended after ${events.length} events`);
+      if (event === undefined) throw new Error(`the stream ended after ${events.length} events`);
       events.push(event);
     }
     return events;

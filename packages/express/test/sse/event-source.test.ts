@@ -18,7 +18,7 @@ interface Application {
   readonly port: number;
 }
 
-/** A new process would be no different: nothing is kept between two of them. */
+/** Instances share no state, so each behaves like a new process. */
 async function start(topic: string, port = 0): Promise<Application> {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().get("/", pulsar.sse({ topic, from: "earliest", retryMs: 10 }));
@@ -28,7 +28,7 @@ async function start(topic: string, port = 0): Promise<Application> {
   return { pulsar, server, port: (server.address() as AddressInfo).port };
 }
 
-it("keeps an EventSource up to date over restarts, orderly and not, and sends it away at the end", async () => {
+it("resumes an EventSource across graceful and abrupt restarts, and closes it when the topic ends", async () => {
   const topic = broker.topic();
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
   afterwards(() => client.close());

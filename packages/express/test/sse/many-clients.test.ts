@@ -15,7 +15,7 @@ const MESSAGES = 40;
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
-/** Megabytes that are really in use. */
+/** Returns the live memory in MiB. */
 function usedMemory(): number {
   collectGarbage();
   const { heapUsed, external } = process.memoryUsage();
@@ -26,11 +26,11 @@ function openHandles(): number {
   return process.getActiveResourcesInfo().filter((type) => type === "TCPSocketWrap").length;
 }
 
-/** What a client does: reads on, reads nothing, goes once the stream has begun, or goes before that. */
+/** A client reads, never reads, disconnects after the stream starts, or disconnects before it starts. */
 const KINDS = ["reads", "reads", "reads", "stalls", "leaves", "vanishes"] as const;
 
 it.each(["a reader each", "one reader"] as const)(
-  "serves 1000 clients, slow and vanishing ones too, with %s, and keeps nothing",
+  "serves 1000 clients with %s without leaks, even if some stall or disconnect",
   async (readers) => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });

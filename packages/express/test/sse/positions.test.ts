@@ -11,12 +11,12 @@ const at = (ledgerId: number, entryId: number, batchIndex = -1) => ({
   messageId: MessageId.of({ ledgerId, entryId, batchIndex }),
 });
 
-it("survives its text", () => {
+it("round-trips through its string form", () => {
   const text = "0.12.5.-1_1.e_2.t1700000000000_3.9223372036854775807.0.3";
   expect(Positions.parse(text, keys).toString()).toBe(text);
 });
 
-it("moves behind each message once", () => {
+it("advances past each message once", () => {
   const positions = Positions.parse("1.5.7.1", keys);
   const passes = [at(5, 7, 1), at(5, 6), at(4, 9), at(5, 7, 2), at(5, 7, 2), at(5, 8), at(6, 0)].map((message) =>
     positions.advance(message),
@@ -25,18 +25,18 @@ it("moves behind each message once", () => {
   expect(positions.toString()).toBe("1.6.0.-1");
 });
 
-it("takes a position without a place in its batch for the end of that", () => {
+it("treats a position without a batch index as the end of the batch", () => {
   expect(Positions.parse("1.5.7.-1", keys).advance(at(5, 7, 3))).toBe(false);
 });
 
 it.each(["", "x", "0.e_", "0.1.2", "-1.e", "0.99999999999999999999.1.-1", Array(300).fill("0.e").join("_")])(
-  "refuses %j",
+  "rejects %j",
   (text) => {
     expect(() => Positions.parse(text, keys)).toThrow(expect.objectContaining({ status: 400 }));
   },
 );
 
-it("tells several topics apart, and leaves out those that the stream does not have", () => {
+it("tracks topics separately and ignores those outside the stream", () => {
   const other = "persistent://public/default/other";
   const both = Positions.none(new PartitionKeys([base, other]));
   both.goToEarliest([other, topic]);

@@ -15,7 +15,7 @@ async function publish(topic: string, ...values: string[]): Promise<void> {
 
 const dataOf = (events: readonly { readonly data: string }[]): string[] => events.map(({ data }) => data).sort();
 
-it("streams several topics as one, and goes on in each of them", async () => {
+it("merges several topics and resumes each one", async () => {
   const [one, two, new_] = [broker.topic("one"), broker.topic("two"), broker.topic("new")];
   const admin = `${broker.webServiceUrl}/admin/v2/${two.replace("://", "/")}`;
   const json = { "Content-Type": "application/json" };
@@ -36,7 +36,7 @@ it("streams several topics as one, and goes on in each of them", async () => {
   const second = await EventClient.connect(`${url}/both`, lastEventId);
   expect([...seen, ...dataOf(await second.take(3))].sort()).toEqual(["a1", "a2", "a3", "b1", "b2", "b3"]);
 
-  // A topic that has joined the stream begins where new clients do, the others where this one was.
+  // The added topic starts at the route's default position, and the others resume.
   await publish(new_, "old");
   const more = await EventClient.connect(`${url}/more`, second.lastEventId);
   const shared = await EventClient.connect(`${url}/shared`, second.lastEventId);
@@ -47,7 +47,7 @@ it("streams several topics as one, and goes on in each of them", async () => {
   expect(dataOf(await shared.take(1))).toEqual(["b4"]);
 });
 
-it("refuses what a request holds instead of topics, and more of them than a stream can have", async () => {
+it("rejects invalid topic lists and too many topics", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
   app.get("/", pulsar.sse({ topic: (request) => JSON.parse(request.get("topics") ?? "null") }));
@@ -61,7 +61,7 @@ it("refuses what a request holds instead of topics, and more of them than a stre
   expect(await statusOf(Array.from({ length: 201 }, (_, index) => `t${index}`))).toBe(501);
 });
 
-it("asks authorize for each topic, and ends when all have ended", async () => {
+it("authorizes each topic and ends once all are terminated", async () => {
   const [one, two] = [broker.topic("one"), broker.topic("two")];
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const authorize = vi.fn<(request: unknown, topic: string) => boolean>((_, topic) => !topic.includes("secret"));
@@ -83,7 +83,7 @@ it("asks authorize for each topic, and ends when all have ended", async () => {
   expect((await EventClient.connect(address, client.lastEventId)).response.status).toBe(204);
 });
 
-it("answers 501 where one id cannot speak for all partitions", async () => {
+it("returns 501 when the partitions do not fit in one event id", async () => {
   const topic = broker.topic();
   const admin = `${broker.webServiceUrl}/admin/v2/${topic.replace("://", "/")}/partitions`;
   await fetch(admin, { method: "PUT", headers: { "Content-Type": "application/json" }, body: "200" });

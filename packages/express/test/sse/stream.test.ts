@@ -38,10 +38,10 @@ const admin = (topic: string, method: string, path: string, body?: string): Prom
     headers: { "Content-Type": "application/json" },
   });
 
-/** Asks for the stream and takes nothing of the answer. */
+/** Requests the stream and never reads the response. */
 async function askAndReadNothing(server: Server): Promise<Socket> {
   const address = server.address();
-  if (typeof address !== "object" || address === null) throw new Error("the server does not listen");
+  if (typeof address !== "object" || address === null) throw new Error("the server is not listening");
   const socket = connect(address.port, "127.0.0.1");
   afterwards(() => socket.destroy());
   socket.on("error", () => {});
@@ -55,7 +55,7 @@ const noReaders = (topic: string): Promise<void> =>
   vi.waitFor(() => expect(broker.topics.get(topic).consumers).toEqual([]), PATIENCE);
 
 describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
-  it.each([false, true])("streams what is published, compressed: %s", async (compress) => {
+  it.each([false, true])("streams published messages (compression: %s)", async (compress) => {
     const topic = broker.topic();
     const { url } = await serveStream({ topic, eventProperty: "type" }, framework, compress);
     const client = await EventClient.connect(url);
@@ -70,14 +70,14 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
   });
 });
 
-it("goes on behind the last event of all partitions: no gap, no repetition", async () => {
+it("resumes every partition without gaps or duplicates", async () => {
   const topic = broker.topic();
   await admin(topic, "PUT", "partitions", "3");
   await publish(topic, "before");
   const { url } = await serveStream({ topic });
   const seen: string[] = [];
   let client = await EventClient.connect(url);
-  // Nothing has come yet: the id of the beginning counts.
+  // No event has arrived yet, so the client resumes from the initial id.
   const first = client.next();
   await vi.waitFor(() => expect(client.lastEventId).not.toBe(""), PATIENCE);
   client.close();
@@ -85,7 +85,7 @@ it("goes on behind the last event of all partitions: no gap, no repetition", asy
   const values = Array.from({ length: 60 }, (_, index) => `m${index}`);
   for (let sent = 0; sent < 60; sent += 20) {
     await publish(topic, ...values.slice(sent, sent + 20));
-    // Breaks off amid batches and partitions.
+    // Disconnects mid-batch and at different points in each partition.
     for (const count of [1, 7, 5]) {
       client = await EventClient.connect(url, client.lastEventId);
       seen.push(...(await client.take(count)).map(({ data }) => data));
@@ -99,7 +99,7 @@ it("goes on behind the last event of all partitions: no gap, no repetition", asy
   expect(seen.toSorted()).toEqual(values.toSorted());
 });
 
-it("begins where it is told to", async () => {
+it("starts at the requested position", async () => {
   const topic = broker.topic();
   await publish(topic, "old");
   const { url } = await serveStream({ topic, from: "earliest" });
@@ -113,7 +113,7 @@ it("begins where it is told to", async () => {
   expect((await fetch(url, { headers: { "Last-Event-ID": "1" } })).status).toBe(400);
 });
 
-it("ends with the topic, and answers 204 to those who come back", async () => {
+it("ends when the topic is terminated and returns 204 on reconnect", async () => {
   const topic = broker.topic();
   await publish(topic, "last");
   const { url } = await serveStream({ topic, from: "earliest" });
@@ -122,15 +122,15 @@ it("ends with the topic, and answers 204 to those who come back", async () => {
   expect((await admin(topic, "POST", "terminate")).ok).toBe(true);
   expect(await client.next()).toBeUndefined();
   expect((await EventClient.connect(url, client.lastEventId)).response.status).toBe(204);
-  expect(await (await EventClient.connect(url)).next(), "from the beginning there is something").toBeDefined();
+  expect(await (await EventClient.connect(url)).next(), "a new client still gets earlier messages").toBeDefined();
   const late = await serveStream({ topic });
   const another = await EventClient.connect(late.url, client.lastEventId);
-  expect(await another.next(), "another process finds out by itself").toBeUndefined();
+  expect(await another.next(), "another process detects the end independently").toBeUndefined();
   expect((await EventClient.connect(late.url, another.lastEventId)).response.status).toBe(204);
   await noReaders(topic);
 });
 
-it("filters and maps, and lets no type of an event pass for other fields", async () => {
+it("applies filter and map, and prevents field injection through the event type", async () => {
   const topic = broker.topic();
   const { url } = await serveStream({
     topic,
@@ -144,7 +144,7 @@ it("filters and maps, and lets no type of an event pass for other fields", async
   expect(event).toMatchObject({ event: undefined, data: '{"text":"x\\ndata: forged"}' });
 });
 
-it("takes no more from the topic than a client reads, and cuts off one that reads nothing", async () => {
+it("applies backpressure and disconnects a stalled client", async () => {
   const topic = broker.topic();
   const large = "x".repeat(100_000);
   const map = vi.fn(() => large);
@@ -153,11 +153,11 @@ it("takes no more from the topic than a client reads, and cuts off one that read
   await askAndReadNothing(server);
   await vi.waitFor(() => expect(map).toHaveBeenCalled(), PATIENCE);
   await noReaders(topic);
-  // What the buffers of both sockets took, of 90 MB.
+  // Only as much of the 90 MB as fits in the socket buffers.
   expect(map.mock.calls.length).toBeLessThan(300);
 });
 
-it("holds a few megabytes for a client that reads nothing, however much waits for it", async () => {
+it("bounds memory for a stalled client regardless of the backlog", async () => {
   const topic = broker.topic();
   const { server, pulsar } = await serveStream({ topic, from: "earliest", maxStalledMs: 1000 });
   const producer = await pulsar.client.createProducer({ topic });
@@ -178,7 +178,7 @@ it("holds a few megabytes for a client that reads nothing, however much waits fo
   expect(most).toBeLessThan(30);
 });
 
-it("leaves no reader behind clients that vanish, also while their stream is being made", async () => {
+it("closes readers when clients disconnect, even during setup", async () => {
   const topic = broker.topic();
   await publish(topic, "m");
   const { url, pulsar } = await serveStream({ topic, from: "earliest" });
@@ -195,7 +195,7 @@ it("leaves no reader behind clients that vanish, also while their stream is bein
   await vi.waitFor(() => expect(pulsar.client.statistics()).toEqual([]), PATIENCE);
 });
 
-it("gives many clients one reader, and those who come back what they have missed", async () => {
+it("shares one reader and replays missed messages on reconnect", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
@@ -216,7 +216,7 @@ it("gives many clients one reader, and those who come back what they have missed
     await publish(topic, value);
     expect(await near.next()).toMatchObject({ data: value });
   }
-  // What is no longer kept is read by a reader of its own.
+  // A client that is behind the history gets its own reader.
   const far = await EventClient.connect(url, lastEventId);
   expect((await far.take(5)).map(({ data }) => data)).toEqual(["m3", "m4", "m5", "m6", "m7"]);
   expect(broker.topics.get(topic).consumers).toHaveLength(2);
@@ -224,20 +224,20 @@ it("gives many clients one reader, and those who come back what they have missed
   await noReaders(topic);
 });
 
-it("answers 503 above its limit, and ends its streams when it shuts down", async () => {
+it("returns 503 above maxConnections and ends streams on shutdown", async () => {
   const topic = broker.topic();
   const { url, server, pulsar } = await serveStream({ topic, maxConnections: 1 });
   const client = await EventClient.connect(url);
   expect((await fetch(url)).status).toBe(503);
-  // Browsers would give up for good.
+  // Browsers would stop reconnecting after a 503.
   const browser = await fetch(url, { headers: { Accept: "text/event-stream" } });
-  expect([browser.status, await browser.text()]).toEqual([200, ": Too many clients listen.\nretry: 3000\n\n"]);
+  expect([browser.status, await browser.text()]).toEqual([200, ": Too many open streams.\nretry: 3000\n\n"]);
   const done = pulsar.gracefulShutdown(server, { timeoutMs: 60_000 })();
   expect(await client.next()).toBeUndefined();
   await done;
 });
 
-it("ends a stream with its connection, also one that waited there for an earlier one", async () => {
+it("closes pipelined streams when their connection closes", async () => {
   const topic = broker.topic();
   const { server, pulsar } = await serveStream({ topic, from: "earliest" });
   const socket = await askAndReadNothing(server);
@@ -247,7 +247,7 @@ it("ends a stream with its connection, also one that waited there for an earlier
   await vi.waitUntil(() => pulsar.client.statistics().length === 0, PATIENCE);
 });
 
-it("leaves out no message for which map has failed: the client comes back for it", async () => {
+it("resumes at the failed message when map throws", async () => {
   const topic = broker.topic();
   const map = vi.fn(({ data }: { readonly data: Buffer }) => data.toString());
   const { url } = await serveStream({ topic, from: "earliest", map });

@@ -18,7 +18,7 @@ async function serveGateway(options: WebSocketOptions): Promise<Served & { reado
   return { ...served, pulsar };
 }
 
-/** The open session, or the status that refuses it. */
+/** Resolves with the open socket, or the HTTP status if the upgrade is rejected. */
 async function open({ url }: Served, path: string): Promise<WebSocket | number | undefined> {
   const webSocket = new WebSocket(`${url.replace("http", "ws")}${path}`);
   afterwards(() => webSocket.terminate());
@@ -29,7 +29,7 @@ async function open({ url }: Served, path: string): Promise<WebSocket | number |
   });
 }
 
-/** The status of an upgrade, 101 where it succeeds, whose path goes out as it is: a URL would resolve its dots. */
+/** Returns the upgrade status (101 on success). Sends the path verbatim, since `URL` would resolve dot segments. */
 async function refusal(
   { url }: Served,
   path: string,
@@ -49,7 +49,7 @@ async function refusal(
   return response.statusCode;
 }
 
-it("serves producers beside another WebSocket server, and ends them with the application", async () => {
+it("coexists with another WebSocket server and closes sessions on shutdown", async () => {
   const served = await serveGateway({ path: "/pulsar" });
   const other = new WebSocketServer({ noServer: true });
   expect(await open(served, "/nobody")).toBe(404);
@@ -68,7 +68,7 @@ it("serves producers beside another WebSocket server, and ends them with the app
   expect((await closed)[0]).toBe(1001);
 });
 
-it("asks authorize for every topic by its one name, and cannot be led past it", async () => {
+it("authorizes every topic by its canonical name and rejects ambiguous names", async () => {
   const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>(
     (_, { topics }) => !topics.some((topic) => /\/secret$|letters-DLQ$/u.test(topic)),
   );
@@ -111,10 +111,10 @@ it("asks authorize for every topic by its one name, and cannot be led past it", 
   expect(await refusal(served, "/ws/producer/persistent/public/standalone/default/secret")).toBe(400);
 });
 
-it("answers an upgrade that others who listen have left alone", async () => {
+it("returns 404 for an upgrade that no listener handles", async () => {
   const served = await serveGateway({});
   served.server.on("upgrade", () => {});
-  // The broker of the test needs its own timers.
+  // Fake timers would also affect the embedded broker.
   const timers = vi.spyOn(globalThis, "setTimeout");
   const status = refusal(served, "/nobody");
   await once(served.server, "upgrade");
@@ -124,7 +124,7 @@ it("answers an upgrade that others who listen have left alone", async () => {
   expect(await status).toBe(404);
 });
 
-it("leaves a session to the one gateway whose path it names, and to its rules", async () => {
+it("routes a session only to the gateway whose path matches", async () => {
   const served = await serveGateway({ path: "/public", authorize: () => false });
   const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>(() => true);
   served.pulsar.websocket({ authorize }).attach(served.server);
@@ -133,7 +133,7 @@ it("leaves a session to the one gateway whose path it names, and to its rules", 
   expect(await open(served, `${PRODUCER}/inner`)).toBeInstanceOf(WebSocket);
 });
 
-it("has clients use the topics that theirs stand for, and asks authorize for those", async () => {
+it("applies mapTopic before authorize", async () => {
   const tenants = new Map([["Bearer a", "tenant-a"]]);
   const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>(() => true);
   const mapTopic: WebSocketOptions["mapTopic"] = (topic, { headers }) => {
@@ -160,7 +160,7 @@ it("has clients use the topics that theirs stand for, and asks authorize for tho
   expect(await open("/ws/v2/nothing")).toBe(404);
 });
 
-it("bounds the sessions of each address, and counts those that are open only", async () => {
+it("limits open sessions per address", async () => {
   const served = await serveGateway({
     maxSessionsPerAddress: 1,
     clientAddress: ({ headers }) => headers["x-real-ip"]?.toString(),
@@ -175,7 +175,7 @@ it("bounds the sessions of each address, and counts those that are open only", a
   await vi.waitFor(async () => expect(await open(served, `${PRODUCER}/limited`)).toBeInstanceOf(WebSocket), 30_000);
 });
 
-it("lets the pages of its origins connect, and what is no browser", async () => {
+it("allows only listed origins and non-browser clients", async () => {
   const served = await serveGateway({ origins: ["https://shop.example"] });
   const connect = (headers: Readonly<Record<string, string>>): Promise<number | undefined> =>
     refusal(served, `${PRODUCER}/origins`, headers);
@@ -186,7 +186,7 @@ it("lets the pages of its origins connect, and what is no browser", async () => 
   }
 });
 
-it("asks authorize about the initial subscription of a dead letter topic", async () => {
+it("authorizes the initial subscription of a dead letter topic", async () => {
   const authorize = vi.fn<NonNullable<WebSocketOptions["authorize"]>>((_, { subscription }) => subscription === "sub");
   const served = await serveGateway({ authorize });
   const path = `${CONSUMER}/orders/sub?maxRedeliverCount=1&initialSubscriptionName=`;
