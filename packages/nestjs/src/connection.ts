@@ -1,22 +1,22 @@
 import { type ClientOptions, InvalidConfigurationError, type OptionProblem, PulsarClient } from "@pulsewire/client";
 import { checkInto, isRecord } from "./option-checks.ts";
 
-/** A client that exists already, which its owner closes, or the options of one that is made and closed here. */
+/** An existing client that you close yourself, or options for one that this package creates and closes. */
 export type PulsarConnection = ClientOptions | PulsarClient;
 
-/** A client, and whether whoever asked for it has to close it. */
+/** The caller must close the client if `isOwned` is true. */
 export interface OpenConnection {
   readonly client: PulsarClient;
   readonly isOwned: boolean;
 }
 
-/** Makes the client unless it is one. @throws InvalidConfigurationError */
+/** Creates a client unless given one. @throws InvalidConfigurationError */
 export function openConnection(connection: PulsarConnection): OpenConnection {
   const problems: OptionProblem[] = [];
-  // What a factory gives is nobody's to check before.
-  checkInto(problems)(isRecord(connection), "client", connection, "options of a client, or a PulsarClient");
+  // A factory's result cannot be validated any earlier.
+  checkInto(problems)(isRecord(connection), "client", connection, "client options or a PulsarClient");
   if (problems.length > 0) throw new InvalidConfigurationError("Pulsar connection", problems);
-  // Known by what it can do: it may come from the package's other copy.
+  // Duck-typed because the client may come from another copy of the package.
   if ("subscribe" in connection) return { client: connection, isOwned: false };
   return { client: new PulsarClient(connection), isOwned: true };
 }

@@ -1,10 +1,6 @@
-// Serving
-
-// Calling
 export type { PulsarClientProxyOptions } from "./client/client-proxy-options.ts";
 export { PulsarClientProxy, type PulsarReceipt, type PulsarSendError } from "./client/pulsar-client-proxy.ts";
 export { PulsarRecord, type PulsarRecordOptions } from "./client/pulsar-record.ts";
-// Both
 export type { PulsarConnection } from "./connection.ts";
 export { PulsarFailureInterceptor } from "./context/failure-interceptor.ts";
 export { PulsarKey, PulsarMessageId, PulsarProperty } from "./context/parameters.ts";
@@ -15,7 +11,6 @@ export {
   PulsarRetriableException,
   PulsarSkipException,
 } from "./control-exceptions.ts";
-// Everywhere else
 export type { PulsarConnectionFactory, PulsarModuleAsyncOptions } from "./module/connection-options.ts";
 export { PulsarHealthIndicator, type PulsarHealthOptions, type PulsarHealthResult } from "./module/health-indicator.ts";
 export { type PulsarFeature, PulsarModule, type PulsarModuleOptions } from "./module/pulsar-module.ts";

@@ -1,24 +1,21 @@
 import type { Producer, ProducerOptions, PulsarClient } from "@pulsewire/client";
 
-/** What makes the producer of a topic. */
+/** Producer options without the topic. */
 export type ProducerSettings = Omit<ProducerOptions<unknown>, "topic">;
 
 interface Entry {
   readonly made: Promise<Producer<unknown>>;
-  /** Undefined until it is there. */
+  /** Undefined until created. */
   producer: Producer<unknown> | undefined;
   users: number;
 }
 
-/**
- * The producers of one owner, one for each topic, made when first used. Beyond `max` the one that was used longest ago is closed,
- * unless somebody uses it.
- */
+/** An LRU cache with one lazily created producer per topic. A producer that is in use is never evicted. */
 export class Producers {
   readonly #client: PulsarClient;
   readonly #max: number;
   readonly #settingsOf: (topic: string) => ProducerSettings;
-  /** In the order of their last use. */
+  /** Most recently used last. */
   readonly #entries: Map<string, Entry> = new Map();
 
   constructor(client: PulsarClient, max: number, settingsOf: (topic: string) => ProducerSettings) {
@@ -28,8 +25,8 @@ export class Producers {
   }
 
   /**
-   * Calls the action with the producer of a topic, which stays open until it has ended. Calls for one topic come in their order.
-   * Rejects as `createProducer` does (the next call tries again), or with the error of the action.
+   * Runs `action` with the topic's producer, keeping it open until the action settles. Actions on one topic start in
+   * call order. If `createProducer` fails, rejects and retries on the next call.
    */
   async use<T>(topic: string, action: (producer: Producer<unknown>) => Promise<T>): Promise<T> {
     const entry = this.#entry(topic);
@@ -42,7 +39,7 @@ export class Producers {
     }
   }
 
-  /** Closes all of them, after what they still have to send. */
+  /** Flushes and closes all producers. */
   async close(): Promise<void> {
     const entries = [...this.#entries.values()];
     this.#entries.clear();
@@ -52,7 +49,7 @@ export class Producers {
   #entry(topic: string): Entry {
     const known = this.#entries.get(topic);
     this.#entries.delete(topic);
-    // E.g. its topic was deleted: a new one may do.
+    // A new producer may succeed, e.g. after the topic was deleted.
     const isOver = known?.producer?.state === "failed" || known?.producer?.state === "closed";
     const entry = known === undefined || isOver ? this.#make(topic) : known;
     this.#entries.set(topic, entry);
@@ -84,7 +81,7 @@ export class Producers {
   }
 }
 
-/** Closing fails only for what never was, or is closed already. */
+/** Closing only fails if the producer was never created or is already closed. */
 async function closeQuietly({ made }: Entry): Promise<void> {
   try {
     await (await made).close();

@@ -2,12 +2,12 @@ import { inspect } from "node:util";
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
 
-/** What an error says, whatever was thrown. Never throws: a message could not be settled then. */
+/** Describes any thrown value. Never throws, since that would leave the message unsettled. */
 export function reasonOf(error: unknown): string {
   try {
     return textOf(error);
   } catch {
-    return "an error that cannot be shown";
+    return "unprintable error";
   }
 }
 
@@ -20,7 +20,7 @@ function textOf(error: unknown): string {
   return error instanceof Error ? String(error) : show(error);
 }
 
-/** Some of Nest's exceptions hold an object or a list, as those of validation do, and have no message but their own name. */
+/** Some Nest exceptions, such as validation errors, have a generic message and keep details in an object or array. */
 function detailsOf(error: object): string | undefined {
   const held = error instanceof HttpException ? error.getResponse() : undefined;
   const more = error instanceof RpcException ? error.getError() : held;

@@ -1,5 +1,5 @@
 /**
- * Transport id of this package, for handlers of one transport only: `@EventPattern("orders", PULSAR_TRANSPORT)`. In the
- * registry of symbols, so that the ES module and the CommonJS copy agree.
+ * Binds a handler to this transport: `@EventPattern("orders", PULSAR_TRANSPORT)`. A global symbol, so the ESM and
+ * CommonJS builds share it.
  */
 export const PULSAR_TRANSPORT: unique symbol = Symbol.for("pulsewire.nestjs.transport");

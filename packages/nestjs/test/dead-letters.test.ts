@@ -19,7 +19,7 @@ const soon = { minDelayMs: 100, maxDelayMs: 100 };
 interface FailingService {
   readonly app: INestMicroservice;
   readonly server: PulsarServer;
-  /** What its handler was called with. */
+  /** Payloads received by the handler. */
   readonly calls: readonly unknown[];
 }
 
@@ -47,7 +47,7 @@ async function startFailing(
   return { app, server, calls };
 }
 
-it("acknowledges no message whose dead letter the broker does not take: it comes again until it does", async () => {
+it("redelivers a message until its dead letter is stored", async () => {
   const { app, server } = await startFailing("orders", { retry: { ...soon, maxAttempts: 1 } });
   const refusal = pulsar.broker.faults.incoming("PRODUCER", { topic: "orders-s-DLQ" }).refuse("AuthorizationError");
   const exhausted = new Promise((resolve) => server.on("exhausted", resolve));
@@ -60,7 +60,7 @@ it("acknowledges no message whose dead letter the broker does not take: it comes
   await app.close();
 });
 
-it("loses a message after its last attempt only where it is told to", async () => {
+it("discards a message after its last attempt with onExhausted: ack", async () => {
   const retry = { ...soon, maxAttempts: 2, onExhausted: "ack" } as const;
   const { app, calls } = await startFailing("metrics", { deadLetter: false, retry });
   await pulsar.emit("metrics", 1);
@@ -69,7 +69,7 @@ it("loses a message after its last attempt only where it is told to", async () =
   await app.close();
 });
 
-it("puts aside what no handler is for, or drops it where it is told to", async () => {
+it("dead-letters unhandled messages, or discards them with unhandled: ack", async () => {
   const filter = { property: "type", equals: "created" };
   const paid = new PulsarRecord(1, { properties: { type: "paid" } });
   const strict = await startFailing("events", { filter });
@@ -79,20 +79,20 @@ it("puts aside what no handler is for, or drops it where it is told to", async (
     await pulsar.waitUntilHandled(topic);
   }
   const letters = await pulsar.deadLetters("events", "s");
-  expect(letters.map(({ properties }) => properties["pw-reason"])).toEqual(["no handler is for this message"]);
+  expect(letters.map(({ properties }) => properties["pw-reason"])).toEqual(["no handler matches this message"]);
   expect(await pulsar.deadLetters("noise", "s")).toEqual([]);
   expect([...strict.calls, ...careless.calls]).toEqual([]);
   await strict.app.close();
   await careless.app.close();
 });
 
-it("leaves what no handler is for to other instances where it is told to, as long as there are attempts", async () => {
+it("leaves messages to other instances with unhandled: nack until attempts run out", async () => {
   const retry = { ...soon, maxAttempts: 1000 };
   const of = (type: string) => ({ filter: { property: "type", equals: type }, unhandled: "nack" }) as const;
   const old = await startFailing("changes", { ...of("created"), retry });
   const refused = new Promise((resolve) => old.server.on("failed", resolve));
   await pulsar.emit("changes", new PulsarRecord(1, { properties: { type: "paid" } }));
-  expect(await refused).toMatchObject({ reason: "no handler is for this message", attempt: 1 });
+  expect(await refused).toMatchObject({ reason: "no handler matches this message", attempt: 1 });
   await old.app.close();
 
   const next = await startFailing("changes", { ...of("paid"), retry: { ...soon, maxAttempts: 1 } });
@@ -101,11 +101,11 @@ it("leaves what no handler is for to other instances where it is told to, as lon
   await pulsar.emit("changes", new PulsarRecord(2, { properties: { type: "refunded" } }));
   await pulsar.waitUntilHandled("changes");
   const reasons = (await pulsar.deadLetters("changes", "s")).map(({ properties }) => properties["pw-reason"]);
-  expect(reasons).toEqual(["the database is away", "no handler is for this message"]);
+  expect(reasons).toEqual(["the database is away", "no handler matches this message"]);
   await next.app.close();
 });
 
-it("keeps the server's options of retries and letters where a handler says something else of them", async () => {
+it("merges a handler's retry and deadLetter options with the server's", async () => {
   const ofServer = { retry: { maxAttempts: 2 }, deadLetter: { topic: "unpaid" } };
   const { app, calls } = await startFailing("bills", { retry: soon, deadLetter: { topic: undefined } }, ofServer);
   await pulsar.emit("bills", 7);
@@ -115,7 +115,7 @@ it("keeps the server's options of retries and letters where a handler says somet
   await app.close();
 });
 
-it("settles a message by the outcome of its handler where that could not settle it itself", async () => {
+it("settles from the handler's outcome when explicit settlement fails", async () => {
   let calls = 0;
 
   @Controller()
@@ -123,7 +123,7 @@ it("settles a message by the outcome of its handler where that could not settle 
     @PulsarEvent("returns", { retry: { ...soon, maxAttempts: 2 } })
     async store(@Ctx() context: PulsarContext): Promise<void> {
       calls += 1;
-      // Only for the mode retryTopic.
+      // Rejects because the retry mode is not retryTopic.
       await context.retryLater(100);
     }
   }
@@ -139,7 +139,7 @@ it("settles a message by the outcome of its handler where that could not settle 
   await app.close();
 });
 
-it("tries again by way of the broker where the retry topic does not take a message", async () => {
+it("falls back to a nack when publishing to the retry topic fails", async () => {
   const producers = { topic: "parcels-s-RETRY", times: Number.POSITIVE_INFINITY };
   const refusal = pulsar.broker.faults.incoming("PRODUCER", producers).refuse("AuthorizationError");
   const { app, calls } = await startFailing("parcels", { retry: { ...soon, mode: "retryTopic", maxAttempts: 3 } });

@@ -31,7 +31,7 @@ import { usePulsar } from "../src/testing/index.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
 
-/** Tells what a call has passed. */
+/** Records guard calls. */
 const log: string[] = [];
 const noteOf = (execution: ExecutionContext): string => execution.switchToRpc().getContext<PulsarContext>().getTopic();
 
@@ -96,7 +96,7 @@ it("applies global guards, interceptors, pipes and filters, in a microservice an
   }
 });
 
-it("makes a request-scoped provider for each message, which may ask for its context", async () => {
+it("creates a request-scoped provider per message and injects its context", async () => {
   const seen: unknown[] = [];
 
   @Injectable({ scope: Scope.REQUEST })
@@ -136,7 +136,7 @@ it("makes a request-scoped provider for each message, which may ask for its cont
   await app.close();
 });
 
-it("gives single values of a message, and of each message of a batch, to parameters", async () => {
+it("injects message fields into the parameters of single and batch handlers", async () => {
   const seen: unknown[] = [];
 
   @Controller()

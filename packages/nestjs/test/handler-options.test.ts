@@ -12,7 +12,7 @@ import {
 
 const client = { serviceUrl: "pulsar://127.0.0.1:1" };
 
-/** What `listen()` says of a service whose two handlers of one topic have these options. */
+/** Returns the `listen()` error for two handlers on one topic with these options. */
 async function listenWith(first: PulsarHandlerOptions, second: PulsarHandlerOptions = {}): Promise<unknown> {
   @Controller()
   class Orders {
@@ -34,7 +34,7 @@ async function listenWith(first: PulsarHandlerOptions, second: PulsarHandlerOpti
   }
 }
 
-it("lists every option of a handler that cannot be used, with what was given", async () => {
+it("lists every invalid handler option with its value", async () => {
   const error = await listenWith({
     concurrency: 0,
     ordering: "key",
@@ -51,13 +51,13 @@ it("lists every option of a handler that cannot be used, with what was given", a
   ]);
 });
 
-it("refuses a negative acknowledgement where the broker does not count it, and an order that it would break", async () => {
+it("rejects the nack retry mode with Failover or ordering", async () => {
   const nack = { retry: { mode: "nack" } } as const;
   expect(await listenWith({ subscriptionType: "Failover", ...nack })).toMatchObject({ code: "INVALID_CONFIGURATION" });
   expect(await listenWith({ ordering: "key", ...nack })).toMatchObject({ code: "INVALID_CONFIGURATION" });
 });
 
-it("refuses handlers of one subscription that contradict each other", async () => {
+it("rejects conflicting options on one subscription", async () => {
   expect(await listenWith({ concurrency: 4 }, { concurrency: 5 })).toMatchObject({
     message: expect.stringContaining(
       "concurrency must be the same for all handlers of the subscription, got 5",
@@ -65,7 +65,7 @@ it("refuses handlers of one subscription that contradict each other", async () =
   });
 });
 
-it("refuses two handlers for the requests of one topic", async () => {
+it("rejects two request handlers for one topic", async () => {
   @Controller()
   class Sums {
     @PulsarRequest("sum")
@@ -79,11 +79,11 @@ it("refuses two handlers for the requests of one topic", async () => {
 
   const strategy = new PulsarServer({ client, subscription: "sums" });
   const app = await NestFactory.createMicroservice(SumsModule, { strategy, logger: false });
-  await expect(app.listen()).rejects.toThrow("@MessagePattern must be on one handler, got 2");
+  await expect(app.listen()).rejects.toThrow("@MessagePattern must be used on only one handler, got 2");
   await app.close();
 });
 
-it("refuses options of servers and clients that cannot be used, and properties that are the transport's", () => {
+it("rejects invalid server and client options, and reserved properties", () => {
   const wrong = { client, subscription: "s", namespace: "default", drainTimeoutMs: -1 };
   expect(() => new PulsarServer(wrong)).toThrow(/namespace must be tenant\/namespace.*drainTimeoutMs must be/u);
   expect(() => new PulsarClientProxy({ client, requestTimeoutMs: 0 })).toThrow(
@@ -92,29 +92,29 @@ it("refuses options of servers and clients that cannot be used, and properties t
   expect(() => new PulsarRecord(1, { properties: { "pw-id": "x" } })).toThrow("pw-id");
 });
 
-it("refuses Nest's serializers by name, since a schema does their work", () => {
+it("rejects Nest's serializer options and suggests a schema", () => {
   const own = { serialize: (value: unknown) => value, deserialize: (value: unknown) => value };
   const options = { client, serializer: own, deserializer: own };
-  const problems = /: serializer must be left out: a schema does.*; deserializer must be left out: a schema does/u;
+  const problems = /: serializer must be omitted \(use a schema.*; deserializer must be omitted \(use a schema/u;
   expect(() => new PulsarServer({ ...options, subscription: "s" })).toThrow(problems);
   expect(() => new PulsarClientProxy(options)).toThrow(problems);
 });
 
-it("refuses a retry topic where nobody would read it: for a pattern of topics, and for a broadcast", async () => {
+it("rejects the retryTopic mode for a broadcast", async () => {
   expect(await listenWith({ broadcast: true, retry: { mode: "retryTopic" } })).toMatchObject({
     message: expect.stringContaining("retry.mode must be nack or inline for a broadcast") as unknown,
   });
 });
 
-it("refuses in extras of `@EventPattern`, which no compiler checks, what it does not know or cannot use", async () => {
+it("rejects unknown and invalid `@EventPattern` extras", async () => {
   const refused: readonly (readonly [extras: object, problem: string])[] = [
-    [{ retry: { maxAttemps: 3 } }, "retry.maxAttemps must be left out, there is no such option, got 3"],
+    [{ retry: { maxAttemps: 3 } }, 'unknown option "persistent://public/default/orders: retry.maxAttemps"'],
     [{ retry: 3 }, "retry must be an object, got 3"],
     [{ deadLetter: "letters" }, 'deadLetter must be an object, got "letters"'],
     [{ subscription: "team/orders" }, "subscription must be a name without slashes"],
     [{ nonRetriable: [undefined] }, "nonRetriable must be an array of classes, got an array"],
-    [{ batch: { maxMessages: 2, maxWaitMs: -1 } }, "batch.maxWaitMs must be an integer from 1, got -1"],
-    [{ filter: { property: "type", equals: 3 } }, "filter.equals must be a text, as all properties are, got 3"],
+    [{ batch: { maxMessages: 2, maxWaitMs: -1 } }, "batch.maxWaitMs must be an integer from 1 to 2147483647, got -1"],
+    [{ filter: { property: "type", equals: 3 } }, "filter.equals must be a string, got 3"],
     [{ consumer: 3 }, "consumer must be an object, got 3"],
     [{ broadcast: "yes" }, 'broadcast must be true or false, got "yes"'],
   ];
@@ -123,7 +123,7 @@ it("refuses in extras of `@EventPattern`, which no compiler checks, what it does
   }
 });
 
-it("refuses a pattern that matches a topic with handlers on the same subscription: each would get a part", async () => {
+it("rejects a pattern that overlaps a handled topic on the same subscription", async () => {
   const startWith = async (pattern: RegExp, topic: string, subscription: string): Promise<unknown> => {
     @Controller()
     class Orders {
@@ -142,7 +142,7 @@ it("refuses a pattern that matches a topic with handlers on the same subscriptio
   };
   expect(await startWith(/orders-.*/, "orders-eu", "billing")).toBe("INVALID_CONFIGURATION");
   expect(await startWith(/^public\/default\/orders-.*$/, "orders-eu", "billing")).toBe("INVALID_CONFIGURATION");
-  // Nobody answers here: these got past the options.
+  // There is no broker, so CONNECT means that validation passed.
   expect(await startWith(/orders-.*/, "orders-eu", "audit")).toBe("CONNECT");
   expect(await startWith(/orders-.*/, "orders", "billing")).toBe("CONNECT");
   expect(await startWith(/orders-.*/, "orders-eu-billing-DLQ", "billing")).toBe("CONNECT");

@@ -7,7 +7,7 @@ import { usePulsar } from "../src/testing/index.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
 
-it("warns once of a handler with ackMode manual that settles nothing, and returns its messages when it closes", async () => {
+it("warns once about unsettled messages in manual ack mode and redelivers them after close", async () => {
   @Controller()
   class Orders {
     @PulsarEvent("orders", { ackMode: "manual" })
@@ -30,7 +30,9 @@ it("warns once of a handler with ackMode manual that settles nothing, and return
     strategy.metrics().find(({ name }) => name === "pulsar_nestjs_messages_held")?.samples[0]?.value;
   await expect.poll(held, { timeout: 20_000 }).toBe(3);
   await app.close();
-  expect(warnings.filter((line) => line.includes("ackMode manual has ended without settling it"))).toHaveLength(1);
+  expect(warnings.filter((line) => line.includes("ackMode manual returned without settling the message"))).toHaveLength(
+    1,
+  );
 
   const next = await pulsar.client.subscribe({ topic: "orders", subscription: "s", subscriptionType: "Shared" });
   const orders = [await next.receive(), await next.receive(), await next.receive()];

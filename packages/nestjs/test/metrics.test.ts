@@ -8,7 +8,7 @@ import { usePulsar } from "../src/testing/index.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
 
-it("counts calls and outcomes of each handler, for the metrics of the client", async () => {
+it("exports handler calls and outcomes as Prometheus metrics", async () => {
   @Controller()
   class Orders {
     #failures = 2;
@@ -27,7 +27,7 @@ it("counts calls and outcomes of each handler, for the metrics of the client", a
   @Module({ controllers: [Orders] })
   class AppModule {}
 
-  // Nobody waits for this one when the service begins.
+  // This request expires before the service starts.
   const late = pulsar.send("price", new PulsarRecord("late", { requestTimeoutMs: 1 }));
   await expect(late).rejects.toMatchObject({ code: "TIMEOUT" });
   const server = new PulsarServer({ client: pulsar.client, subscription: "billing" });

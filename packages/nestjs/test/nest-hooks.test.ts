@@ -8,7 +8,7 @@ import { PulsarClientProxy, PulsarEvent, PulsarModule, PulsarServer } from "../s
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("makes a dead letter at once of what validation refuses, and runs each call between Nest's hooks", async () => {
+it("dead-letters validation failures immediately and wraps each call in Nest's hooks", async () => {
   const topic = pulsar.topic();
   const numbers: PipeTransform = {
     transform(value: unknown) {
@@ -49,7 +49,7 @@ it("makes a dead letter at once of what validation refuses, and runs each call b
   await app.close();
 });
 
-it("counts it as an attempt when a hook fails", async () => {
+it("counts a hook failure as an attempt", async () => {
   const topic = pulsar.topic();
   let calls = 0;
 

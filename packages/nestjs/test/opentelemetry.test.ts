@@ -14,7 +14,7 @@ import { usePulsar } from "../src/testing/index.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
 
-it("measures calls and outcomes of its handlers for OpenTelemetry", async () => {
+it("exports handler calls and outcomes as OpenTelemetry metrics", async () => {
   const exporter = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);
   const reader = new PeriodicExportingMetricReader({ exporter, exportIntervalMillis: 2 ** 30 });
   const instrumentation = new PulsarInstrumentation();

@@ -9,7 +9,7 @@ import { PULSAR_PROPERTIES, PulsarClientProxy, PulsarRecord, type PulsarSendErro
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 
-it("comes from ClientsModule and closes with the application, also while requests wait", async () => {
+it("registers with ClientsModule and fails pending requests on shutdown", async () => {
   const options = { client: { serviceUrl: pulsar.serviceUrl } };
   @Module({ imports: [ClientsModule.register([{ name: "ORDERS", customClass: PulsarClientProxy, options }])] })
   class AppModule {}
@@ -24,7 +24,7 @@ it("comes from ClientsModule and closes with the application, also while request
   expect(await answer).toMatchObject({ code: "ALREADY_CLOSED" });
 });
 
-it("makes no reply topic for events alone, and works again after it was closed", async () => {
+it("creates no reply topic for events and reopens after close", async () => {
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl }, replyTopic: "replies-of-nobody" });
   const topic = pulsar.topic();
   await firstValueFrom(client.emit(topic, { n: 1 }));
@@ -39,7 +39,7 @@ it("makes no reply topic for events alone, and works again after it was closed",
   expect(pulsar.topics.list().some((name) => name.includes("replies-of-nobody"))).toBe(false);
 });
 
-it("tells of an event that could not be published, though nobody subscribed to it", async () => {
+it("emits sendError when an event cannot be published", async () => {
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
   const failed = new Promise<PulsarSendError>((resolve) => client.on("sendError", resolve));
   client.emit("orders", { amount: 10n }).subscribe({ error: () => {} });
@@ -50,7 +50,7 @@ it("tells of an event that could not be published, though nobody subscribed to i
   await client.close();
 });
 
-it("tells of events that Nest does not hand over, and minds no listener that fails", async () => {
+it("emits sendError for events that fail before dispatch, even if a listener throws", async () => {
   const serviceUrl = process.env["A_VARIABLE_THAT_IS_NOT_SET"] ?? "";
   const client = new PulsarClientProxy({ client: { serviceUrl } });
   const failures: (readonly [topic: string, message: string])[] = [];
@@ -74,7 +74,7 @@ it("tells of events that Nest does not hand over, and minds no listener that fai
   await client.close();
 });
 
-it("publishes what was emitted just before it closes, ends what was sent, and is closed then", async () => {
+it("flushes events and fails requests issued just before close", async () => {
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
   const states: string[] = [];
   client.status.subscribe((state) => states.push(state));
@@ -88,7 +88,7 @@ it("publishes what was emitted just before it closes, ends what was sent, and is
   expect(states.at(-1)).toBe("closed");
 });
 
-it("writes with the schema of a topic or record, and keeps no more producers than it may", async () => {
+it("uses the topic's or record's schema and respects maxProducers", async () => {
   const [first, second] = [pulsar.topic(), pulsar.topic()];
   const producers = { [first]: { schema: Schema.string as Schema<unknown> } };
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl }, producers, maxProducers: 1 });
@@ -101,7 +101,7 @@ it("writes with the schema of a topic or record, and keeps no more producers tha
   await client.close();
 });
 
-it("publishes a record with all that a message of the client may have", async () => {
+it("publishes a record's message fields", async () => {
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
   const topic = pulsar.topic();
   const options = { sequenceId: 7n, orderingKey: Buffer.from("o"), deliverAt: 2 ** 40, properties: { source: "shop" } };
@@ -112,7 +112,7 @@ it("publishes a record with all that a message of the client may have", async ()
   await client.close();
 });
 
-it("ends a request whose reply it cannot read", async () => {
+it("fails a request whose reply cannot be decoded", async () => {
   const client = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
   const other = client.unwrap<PulsarClient>();
   const topic = pulsar.topic();

@@ -82,7 +82,7 @@ it("injects clients, producers, readers and table views, and closes them with th
   expect(await health.isHealthy()).toMatchObject({ pulsar: { status: "down", problems: [expect.any(String)] } });
 });
 
-it("asks a class or a provider how to connect, as Nest's modules do", async () => {
+it("supports useClass and useExisting", async () => {
   @Injectable()
   class Configuration {
     readonly url: string = pulsar.serviceUrl;
@@ -120,7 +120,7 @@ it("asks a class or a provider how to connect, as Nest's modules do", async () =
   await app.close();
 });
 
-it("leaves a client that it was given open", async () => {
+it("does not close a user-supplied client", async () => {
   await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
   @Module({ imports: [PulsarModule.forRoot({ client })] })
   class AppModule {}
@@ -131,7 +131,7 @@ it("leaves a client that it was given open", async () => {
   expect(client.state).toBe("open");
 });
 
-it("lets the handlers of a hybrid application end before the providers that they use are destroyed", async () => {
+it("drains a hybrid application's handlers before destroying providers", async () => {
   const topic = pulsar.topic();
   const log: string[] = [];
   let finish = (): void => {};

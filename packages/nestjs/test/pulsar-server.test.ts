@@ -33,7 +33,7 @@ async function createService(
   return { server, app: await NestFactory.createMicroservice(AppModule, { strategy: server, logger }) };
 }
 
-it("does not start without a broker, or waits for it, as it is told", async () => {
+it("fails or retries without a broker, depending on the startup option", async () => {
   const refusal = pulsar.faults.refuseLookups({ times: Number.POSITIVE_INFINITY });
   const impatient = await createService(pulsar.topic());
   await expect(impatient.app.listen()).rejects.toMatchObject({ retryable: true });
@@ -49,7 +49,7 @@ it("does not start without a broker, or waits for it, as it is told", async () =
   await patient.app.close();
 });
 
-it("tells that a consumer cannot go on", async () => {
+it("emits consumerFailed when a consumer fails permanently", async () => {
   const topic = pulsar.topic();
   const { app, server } = await createService(topic);
   const states: string[] = [];
@@ -65,7 +65,7 @@ it("tells that a consumer cannot go on", async () => {
   expect(states.at(-1)).toBe("closed");
 });
 
-it("ends a stream of replies that the broker cannot keep up with", async () => {
+it("fails a reply stream that exceeds maxPendingReplies", async () => {
   const topic = pulsar.topic();
   let isUnsubscribed = false;
 
@@ -90,7 +90,7 @@ it("ends a stream of replies that the broker cannot keep up with", async () => {
   const proxy = new PulsarClientProxy({ client });
   const values: number[] = [];
   const answer = lastValueFrom(proxy.send<number>(topic, 0).pipe(tap((value) => values.push(value))));
-  await expect(answer).rejects.toEqual({ status: "error", message: "10 replies wait for the broker already" });
+  await expect(answer).rejects.toEqual({ status: "error", message: "too many pending replies (10)" });
   expect(values).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
   expect(isUnsubscribed).toBe(true);
   await proxy.close();

@@ -7,7 +7,7 @@ import { ReplyWriter } from "../src/server/reply-writer.ts";
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
-it("keeps nothing of the replies that are stored, however many a stream has", async () => {
+it("does not retain the receipts of stored replies", async () => {
   const ids: WeakRef<object>[] = [];
   const send = async (): Promise<object> => {
     const id = {};

@@ -37,7 +37,7 @@ class HealthController {
   onOrder(): void {}
 }
 
-it("tells @nestjs/terminus whether messages can be handled, and whether a restart would help", async () => {
+it("reports readiness and liveness to @nestjs/terminus", async () => {
   const { serviceUrl } = pulsar;
   const client = { serviceUrl, operationTimeoutMs: 1000 };
   @Module({ imports: [TerminusModule, PulsarModule.forRoot({ client })], controllers: [HealthController] })
@@ -57,7 +57,7 @@ it("tells @nestjs/terminus whether messages can be handled, and whether a restar
   expect(await ask("ready")).toEqual([200, "ok", "nothing wrong"]);
   expect(await ask("live")).toEqual([200, "ok", "nothing wrong"]);
 
-  // The broker is away: wait for it, do not restart.
+  // A broker outage fails readiness but must not trigger a restart.
   const refusal = pulsar.broker.faults.refuseLookups({ times: Number.POSITIVE_INFINITY });
   const away = new Promise<void>((resolve) => {
     server.status.subscribe((state) => state === "reconnecting" && resolve());

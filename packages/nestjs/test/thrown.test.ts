@@ -27,7 +27,7 @@ const pulsar = usePulsar({ beforeAll, afterAll });
 const circle: Record<string, unknown> = { code: 7 };
 circle["self"] = circle;
 
-/** What a handler may throw, and what becomes the reason of the dead letter. */
+/** Thrown values and their expected dead letter reasons. */
 const THROWN: Readonly<Record<string, readonly [thrown: unknown, reason: string]>> = {
   error: [new Error("the disk is full"), "the disk is full"],
   nameless: [new Error(""), "Error"],
@@ -38,7 +38,7 @@ const THROWN: Readonly<Record<string, readonly [thrown: unknown, reason: string]
   circle: [new RpcException(circle), "<ref *1> { code: 7, self: [Circular *1] }"],
   validation: [new BadRequestException(["amount must be a number", "no id"]), "amount must be a number; no id"],
   http: [new HttpException("gone", 410), "gone"],
-  hostile: [Object.defineProperty({}, "message", { get: fail }), "an error that cannot be shown"],
+  hostile: [Object.defineProperty({}, "message", { get: fail }), "unprintable error"],
 };
 
 function fail(): never {
@@ -55,7 +55,7 @@ async function start(controller: new () => object) {
   return app;
 }
 
-it("makes a dead letter of an event in the end, whatever its handler throws, and says why", async () => {
+it("dead-letters with a readable reason for any thrown value", async () => {
   @Controller()
   class Orders {
     @PulsarEvent("orders")
@@ -74,7 +74,7 @@ it("makes a dead letter of an event in the end, whatever its handler throws, and
   await app.close();
 });
 
-it("says of an error that an interceptor has replaced what came in its place", async () => {
+it("uses an interceptor's replacement error as the reason", async () => {
   const replace = {
     intercept: (_: ExecutionContext, next: CallHandler) =>
       next.handle().pipe(catchError(() => throwError(() => new Error("out of stock")))),
@@ -96,7 +96,7 @@ it("says of an error that an interceptor has replaced what came in its place", a
   await app.close();
 });
 
-it("gives a caller an error, whatever the handler or a filter throws", async () => {
+it("replies with an error for any value that a handler or filter throws", async () => {
   @Controller()
   class Orders {
     @PulsarRequest("price")
@@ -117,12 +117,12 @@ it("gives a caller an error, whatever the handler or a filter throws", async () 
       kind === "object" ? { code: 404, what: "order" } : { status: "error", message: expect.any(String) as unknown },
     );
   }
-  // Nest's client takes such an error for none, and would wait for ever.
+  // Nest's client ignores falsy errors and would wait forever.
   for (const error of ["", 0, false]) await expect(pulsar.send("falsy", error)).rejects.toEqual({ status: "error" });
   await app.close();
 });
 
-it("tells a caller that a reply is too big, after those before it", async () => {
+it("reports an oversized reply after delivering earlier ones", async () => {
   @Controller()
   class Reports {
     @PulsarRequest("reports")
@@ -134,7 +134,9 @@ it("tells a caller that a reply is too big, after those before it", async () => 
   const proxy = new PulsarClientProxy({ client: pulsar.client });
   const sizes: number[] = [];
   const answer = lastValueFrom(proxy.send<string>("reports", 1).pipe(tap((report) => sizes.push(report.length))));
-  await expect(answer).rejects.toMatchObject({ message: expect.stringContaining("cannot be sent: 6") as unknown });
+  await expect(answer).rejects.toMatchObject({
+    message: expect.stringContaining("failed to send a reply: 6") as unknown,
+  });
   expect(sizes).toEqual([5]);
   await proxy.close();
   await app.close();

@@ -15,7 +15,7 @@ import { usePulsar } from "../src/testing/index.ts";
 const pulsar = usePulsar({ beforeAll, afterAll });
 const strict = usePulsar({ beforeAll, afterAll }, { config: { allowAutoTopicCreation: false } });
 
-it("handles the events of several topics in one method", async () => {
+it("handles events from several topics in one method", async () => {
   const seen: string[] = [];
 
   @Controller()
@@ -44,7 +44,7 @@ it("handles the events of several topics in one method", async () => {
   await app.close();
 });
 
-it("takes one topic for one however it is written: both handlers get all events", async () => {
+it("delivers every event to both handlers when a topic is named in two ways", async () => {
   const seen: string[] = [];
 
   @Controller()
@@ -71,7 +71,7 @@ it("takes one topic for one however it is written: both handlers get all events"
   await app.close();
 });
 
-it("looks for whatever has no namespace in its own: topics, patterns of them, and dead letters", async () => {
+it("resolves short topics, patterns and dead letter topics in the configured namespace", async () => {
   const namespace = "public/shop";
   const { webServiceUrl } = pulsar.broker;
   expect((await fetch(`${webServiceUrl}/admin/v2/namespaces/${namespace}`, { method: "PUT" })).ok).toBe(true);
@@ -105,7 +105,7 @@ it("looks for whatever has no namespace in its own: topics, patterns of them, an
   await app.close();
 });
 
-it("tells a caller at once that there is no such topic, where nobody may make one", async () => {
+it("fails with TOPIC_NOT_FOUND when auto-creation is disabled", async () => {
   await expect(strict.emit("nowhere", 1)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
   await expect(strict.send("nowhere", 1)).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
 });

@@ -9,7 +9,7 @@ const us = usePulsar({ beforeAll, afterAll });
 const eu = usePulsar({ beforeAll, afterAll });
 const EUROPE = Symbol.for("europe");
 
-it("serves two clusters in one hybrid application, each with its handlers, and says why they have failed", async () => {
+it("routes two clusters to their own handlers in a hybrid application and records failure reasons", async () => {
   const seen: string[] = [];
 
   @Controller()

@@ -4,21 +4,21 @@ import { checkInto, checkOutermostNames, isRecord, type OptionNames } from "../o
 import type { ProducerSettings } from "../producers.ts";
 import { DEFAULT_NAMESPACE, topicOfPattern } from "../wire/topic-of-pattern.ts";
 
-/** Options of a {@link PulsarClientProxy}. */
+/** Options for {@link PulsarClientProxy}. */
 export interface PulsarClientProxyOptions {
-  /** Options of the client, at least `serviceUrl`; or a client, which stays yours to close. */
+  /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
-  /** `tenant/namespace` of patterns that are a name without slashes, and of the reply topic. Default `public/default`. */
+  /** The `tenant/namespace` for short topic names and the reply topic. Default `public/default`. */
   readonly namespace?: string | undefined;
-  /** Milliseconds that `send()` waits for the first reply, and for each further one. Default 30 000, at least 1. */
+  /** Milliseconds that `send()` waits for each reply. Default 30 000, minimum 1. */
   readonly requestTimeoutMs?: number | undefined;
-  /** Options of all producers. Default those of the client, but sends wait where too many are pending. */
+  /** Options for all producers. The client's defaults apply, except that `blockIfQueueFull` is true. */
   readonly producer?: ProducerSettings | undefined;
-  /** Options of the producers of some topics besides, by their pattern. */
+  /** Per-topic producer overrides, keyed by pattern. */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
-  /** Producers that are kept; beyond that the one used longest ago is closed. Default 1000, at least 1. */
+  /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
   readonly maxProducers?: number | undefined;
-  /** Topic for the replies, of this instance alone. Default `reply-` and a random name, made with the first `send()`. */
+  /** Reply topic, which must be unique to this instance. Created on the first `send()`. Default `reply-<uuid>`. */
   readonly replyTopic?: string | undefined;
 }
 
@@ -32,7 +32,6 @@ const NAMES: OptionNames<PulsarClientProxyOptions> = {
   replyTopic: true,
 };
 
-/** {@link PulsarClientProxyOptions} with every default in place. */
 export interface ResolvedProxyOptions {
   readonly client: PulsarConnection;
   readonly namespace: string;
@@ -40,26 +39,26 @@ export interface ResolvedProxyOptions {
   readonly maxProducers: number;
   readonly replyTopic: string | undefined;
   readonly settingsOf: (topic: string) => ProducerSettings;
-  /** Whether values for a topic are written by the schema of its producer. */
+  /** Whether the topic's producer encodes values with a schema. */
   readonly hasSchema: (topic: string) => boolean;
 }
 
-/** Fills in defaults. @throws InvalidConfigurationError that lists every option that cannot be used */
+/** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveProxyOptions(options: Partial<PulsarClientProxyOptions> = {}): ResolvedProxyOptions {
   const { client, namespace = DEFAULT_NAMESPACE, requestTimeoutMs = 30_000, maxProducers = 1000 } = options;
   const { producer = {}, producers = {}, replyTopic } = options;
   const problems: OptionProblem[] = [];
   const check = checkInto(problems);
   checkOutermostNames(check, options, NAMES);
-  check(typeof client === "object" && client !== null, "client", client, "options of a client, or a PulsarClient");
+  check(typeof client === "object" && client !== null, "client", client, "client options or a PulsarClient");
   check(/^[^/]+\/[^/]+$/u.test(namespace), "namespace", namespace, "tenant/namespace");
-  check(isCount(requestTimeoutMs), "requestTimeoutMs", requestTimeoutMs, "an integer from 1");
-  check(isCount(maxProducers), "maxProducers", maxProducers, "an integer from 1");
-  check(isRecord(producer), "producer", producer, "options of producers");
+  check(isCount(requestTimeoutMs), "requestTimeoutMs", requestTimeoutMs, "an integer from 1 to 2147483647");
+  check(isCount(maxProducers), "maxProducers", maxProducers, "an integer from 1 to 2147483647");
+  check(isRecord(producer), "producer", producer, "an object");
   const areSettings = isRecord(producers) && Object.values(producers).every(isRecord);
-  check(areSettings, "producers", producers, "options of producers by topic");
+  check(areSettings, "producers", producers, "an object of producer options keyed by topic");
   const isTopic = replyTopic === undefined || (typeof replyTopic === "string" && replyTopic !== "");
-  check(isTopic, "replyTopic", replyTopic, "the name of a topic");
+  check(isTopic, "replyTopic", replyTopic, "a non-empty string");
   if (problems.length > 0 || client === undefined) {
     throw new InvalidConfigurationError("PulsarClientProxy options", problems);
   }

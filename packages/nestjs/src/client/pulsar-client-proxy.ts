@@ -18,10 +18,10 @@ import {
 import { toRecord } from "./pulsar-record.ts";
 import { type AwaitedRequest, ReplyInbox } from "./reply-inbox.ts";
 
-// Taken when the package is loaded: a test that fakes timers later means those of its own code.
+// Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
 
-/** What `emit()` gives: the broker has stored the event. */
+/** The result of `emit()`, once the broker has stored the event. */
 export interface PulsarReceipt {
   readonly topic: string;
   readonly messageId: MessageId;
@@ -38,16 +38,17 @@ interface Open {
   readonly isOwned: boolean;
   readonly producers: Producers;
   readonly inbox: ReplyInbox;
-  /** Ends what the status follows. */
+  /** Removes the status listeners. */
   readonly unwatch: () => void;
 }
 
 /**
- * Nest's client for Apache Pulsar, for `ClientsModule.register([{ name, customClass: PulsarClientProxy, options }])`.
+ * A Nest client for Apache Pulsar. Register it with
+ * `ClientsModule.register([{ name, customClass: PulsarClientProxy, options }])`.
  *
- * `emit()` publishes at once and gives a {@link PulsarReceipt} when the broker has stored the event. `send()` publishes a request
- * when it is subscribed to, and gives the replies. What waits when the client closes ends with AlreadyClosedError. A closed client
- * opens again with the next call, unless it was given a `PulsarClient` that is closed.
+ * `emit()` publishes immediately and emits a {@link PulsarReceipt} once the event is stored. `send()` publishes a
+ * request on subscription and emits the replies. Closing fails pending requests with AlreadyClosedError. The next call
+ * reopens the proxy, unless it was given a `PulsarClient` that is now closed.
  */
 export class PulsarClientProxy extends ClientProxy {
   readonly #options: ResolvedProxyOptions;
@@ -55,20 +56,20 @@ export class PulsarClientProxy extends ClientProxy {
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
   #open: Open | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: PulsarClientProxyOptions) {
     super();
     this.#options = resolveProxyOptions(options);
   }
 
-  /** Makes the client. Connections come with the first event or request. */
+  /** Creates the client, which connects on the first event or request. */
   async connect(): Promise<PulsarClient> {
     return this.#opened().client;
   }
 
-  /** Publishes what was emitted before, ends all requests that wait, and closes. May be called again. */
+  /** Flushes emitted events, fails pending requests and closes. Idempotent. */
   async close(): Promise<void> {
-    // Nest hands over by then what was emitted or sent in this turn.
+    // Lets Nest dispatch anything emitted or sent in this tick.
     await nextTurn();
     const open = this.#open;
     this.#open = undefined;
@@ -80,24 +81,24 @@ export class PulsarClientProxy extends ClientProxy {
     this._status$.next("closed");
   }
 
-  /** The `PulsarClient`. */
+  /** Returns the underlying `PulsarClient`. */
   unwrap<T>(): T {
     return this.#opened().client as T;
   }
 
-  /** Adds a listener of events that could not be published, also where nobody subscribes to what `emit()` gives. */
+  /** Listens for failed publishes, whether or not the result of `emit()` is subscribed to. */
   override on(event: "sendError", callback: (failure: PulsarSendError) => void): void {
     if (event === "sendError") this.#listeners.add(callback);
   }
 
-  /** Publishes an event at once, whether or not somebody subscribes. */
+  /** Publishes an event immediately, even without a subscriber. */
   override emit<TResult = PulsarReceipt, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     const receipt = super.emit<TResult, TInput>(pattern, data);
     receipt.subscribe({ error: (error: unknown) => this.#onUnpublished(pattern, error) });
     return receipt;
   }
 
-  /** Publishes several events to one topic, in this order. Gives their receipts once all are stored; else the first error. */
+  /** Publishes events to one topic in order. Emits their receipts once all are stored, or the first error. */
   emitBatch(pattern: unknown, events: readonly unknown[]): Observable<PulsarReceipt[]> {
     const publishOne = async (data: unknown): Promise<PulsarReceipt> => {
       try {
@@ -108,7 +109,7 @@ export class PulsarClientProxy extends ClientProxy {
       }
     };
     const publish = (): Promise<PulsarReceipt[]> => Promise.all(events.map(publishOne));
-    // Hot, as emit() is.
+    // A hot observable, like emit().
     const receipts = connectable(defer(publish), { connector: () => new Subject(), resetOnDisconnect: false });
     receipts.connect();
     return receipts;
@@ -120,15 +121,15 @@ export class PulsarClientProxy extends ClientProxy {
     return { topic, messageId } as T;
   }
 
-  /** What a listener throws is logged and changes nothing else. */
+  /** Errors thrown by listeners are only logged. */
   #onUnpublished(pattern: unknown, error: unknown): void {
     const topic = this.#nameOf(pattern);
-    this.#logger.error(`an event for ${topic} was not published: ${reasonOf(error)}`);
+    this.#logger.error(`failed to publish an event to ${topic}: ${reasonOf(error)}`);
     for (const listener of this.#listeners) {
       try {
         listener({ topic, error });
       } catch (error) {
-        this.#logger.error(`a listener of sendError failed: ${reasonOf(error)}`);
+        this.#logger.error(`sendError listener threw: ${reasonOf(error)}`);
       }
     }
   }
@@ -182,15 +183,15 @@ export class PulsarClientProxy extends ClientProxy {
     return open.producers.use(topic, (producer) => producer.send(message));
   }
 
-  /** As `emit()` makes it. Nest 11 has no hook for what is sent, and no method for this. */
+  /** Builds the same packet as `emit()`. Nest 11 has no dispatch hook and no `createPacket`. */
   #packetOf(pattern: unknown, data: unknown): ReadPacket {
     return "createPacket" in this ? this.createPacket(pattern, data) : { pattern, data };
   }
 
-  /** @throws TypeError for what names no topic */
+  /** @throws TypeError if the pattern does not name a single topic */
   #topicOf(pattern: unknown): string {
     const route: unknown = pattern instanceof RegExp ? undefined : this.normalizePattern(pattern as string);
-    if (typeof route !== "string") throw new TypeError(`a message goes to one topic, got ${String(pattern)}`);
+    if (typeof route !== "string") throw new TypeError(`pattern must name a single topic, got ${String(pattern)}`);
     return topicOfPattern(route, this.#options.namespace);
   }
 
@@ -220,7 +221,7 @@ export class PulsarClientProxy extends ClientProxy {
   }
 }
 
-/** What Nest 12's dispatch hook has attached, as properties. */
+/** Converts metadata from Nest 12's dispatch hook to message properties. */
 function metadataOf(packet: ReadPacket): Record<string, string> | undefined {
   const { metadata } = packet as { readonly metadata?: Readonly<Record<string, unknown>> };
   if (metadata === undefined) return undefined;

@@ -3,21 +3,21 @@ import { isReserved } from "../wire/properties.ts";
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.record");
 
-/** What goes with a value: everything that a message of the client may have, and how long a request waits. */
+/** The client's message fields, plus a request timeout. */
 export type PulsarRecordOptions = Omit<ProducerMessage<unknown>, "value" | "encryptionContext"> & {
-  /** Milliseconds that `send()` waits for each reply. Default the client's. */
+  /** Milliseconds that `send()` waits for each reply. Defaults to the proxy's setting. */
   readonly requestTimeoutMs?: number | undefined;
 };
 
 /**
- * A value with a key, properties, a delay or the like, for `emit()` and `send()`. Null as the value makes a message without one,
- * which removes its key when a topic is compacted.
+ * Wraps a value for `emit()` or `send()` with a key, properties, a delay or other fields. A null value is a tombstone,
+ * which deletes its key on compaction.
  */
 export class PulsarRecord<T = unknown> {
   readonly value: T;
   readonly options: PulsarRecordOptions;
 
-  /** @throws TypeError for properties that begin with `pw-`, which are the transport's */
+  /** @throws TypeError if a property name has the reserved `pw-` prefix */
   constructor(value: T, options: PulsarRecordOptions = {}) {
     const reserved = Object.keys(options.properties ?? {}).filter(isReserved);
     if (reserved.length > 0) throw new TypeError(`properties must not begin with pw-, got ${reserved.join(", ")}`);
@@ -29,7 +29,7 @@ export class PulsarRecord<T = unknown> {
 
 const NO_OPTIONS: PulsarRecordOptions = {};
 
-/** Any value as a record, or what is to be known of one. */
+/** Returns a record unchanged and wraps any other value. */
 export function toRecord(data: unknown): Pick<PulsarRecord, "value" | "options"> {
   const isRecord = typeof data === "object" && data !== null && BRAND in data;
   return isRecord ? (data as unknown as PulsarRecord) : { value: data, options: NO_OPTIONS };

@@ -4,10 +4,9 @@ import { AlreadyClosedError, type Consumer, type Message, type PulsarClient, Tim
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 
-/** A request whose replies are awaited. */
 export interface AwaitedRequest {
   readonly id: string;
-  /** Forgets it: replies that still come are dropped. */
+  /** Stops tracking the request. Later replies are dropped. */
   forget(): void;
 }
 
@@ -15,20 +14,20 @@ interface Pending {
   readonly topic: string;
   readonly timeoutMs: number;
   readonly callback: (packet: WritePacket) => void;
-  /** Number of the next reply. A request that was handled twice has its replies twice. */
+  /** Next expected sequence number. A redelivered request produces duplicate replies. */
   next: number;
   timer: NodeJS.Timeout;
 }
 
 /**
- * The topic where one client gets its replies. It is made with the first request; its subscription ends with the consumer, so that
- * nothing is left of a process that crashed but an empty topic, which the broker removes.
+ * Consumes one client's reply topic, which is created on the first request. The subscription is non-durable, so a crash
+ * leaves only an empty topic that the broker deletes.
  */
 export class ReplyInbox {
   readonly topic: string;
   readonly #client: PulsarClient;
   readonly #pending: Map<string, Pending> = new Map();
-  /** Requests whose service is being told that nobody waits any more. */
+  /** Requests with a cancellation in flight. */
   readonly #cancelling: Set<string> = new Set();
   #consumer: Promise<Consumer<Uint8Array>> | undefined;
 
@@ -37,7 +36,7 @@ export class ReplyInbox {
     this.topic = topic;
   }
 
-  /** Subscribes, unless that is done. Rejects as `client.subscribe` does; the next call tries again. */
+  /** Subscribes once. If that fails, rejects and retries on the next call. */
   async open(): Promise<void> {
     this.#consumer ??= this.#subscribe();
     try {
@@ -48,7 +47,7 @@ export class ReplyInbox {
     }
   }
 
-  /** Passes on the replies to a request that is about to be sent, or the error that ends it. */
+  /** Registers a callback for a request's replies or error. Call before sending the request. */
   expect(topic: string, timeoutMs: number, callback: (packet: WritePacket) => void): AwaitedRequest {
     const id = randomUUID();
     const timer = this.#startTimer(id, topic, timeoutMs);
@@ -56,7 +55,7 @@ export class ReplyInbox {
     return { id, forget: () => this.#take(id) };
   }
 
-  /** Ends all requests with AlreadyClosedError, and the subscription. */
+  /** Fails pending requests with AlreadyClosedError and closes the consumer. */
   async close(): Promise<void> {
     for (const id of this.#pending.keys()) {
       const pending = this.#take(id);
@@ -77,7 +76,7 @@ export class ReplyInbox {
         await consumer.acknowledge(message);
       },
     });
-    // E.g. the topic was deleted: the next request makes it again.
+    // The next request resubscribes, e.g. after the topic was deleted.
     consumer.on("stateChange", ({ state }) => {
       if (state === "failed") this.#consumer = undefined;
     });
@@ -93,7 +92,7 @@ export class ReplyInbox {
       return;
     }
     const isError = marks[PROPERTIES.error] !== undefined;
-    // This one was there already. But an error may stand for replies that could not be sent.
+    // Drops duplicates. An error may skip ahead, because it can replace replies that failed to send.
     if (sequence !== String(pending.next) && !(isError && Number(sequence) > pending.next)) return;
     pending.next += 1;
     const isLast = marks[PROPERTIES.end] !== undefined;
@@ -108,12 +107,12 @@ export class ReplyInbox {
       pending.callback({ err: error });
       return;
     }
-    // Nest takes an error for one by its being truthy.
+    // Nest only recognizes a truthy `err`.
     if (isError) pending.callback({ err: response || { status: "error" } });
     else pending.callback({ response, isDisposed: isLast });
   }
 
-  /** Ends a stream that nobody waits for. Never rejects: where that fails, the next reply is another occasion. */
+  /** Cancels an abandoned reply stream. Never rejects: the next reply triggers another attempt. */
   async #cancel(id: string, topic: string): Promise<void> {
     if (this.#cancelling.has(id)) return;
     this.#cancelling.add(id);
@@ -128,7 +127,9 @@ export class ReplyInbox {
   #startTimer(id: string, topic: string, timeoutMs: number): NodeJS.Timeout {
     return setTimeout(() => {
       const pending = this.#take(id);
-      pending?.callback({ err: new TimeoutError(`no reply from ${topic} within ${timeoutMs} ms`, { topic }) });
+      pending?.callback({
+        err: new TimeoutError(`timed out after ${timeoutMs} ms waiting for a reply from ${topic}`, { topic }),
+      });
     }, timeoutMs);
   }
 

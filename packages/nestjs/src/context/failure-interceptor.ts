@@ -3,8 +3,8 @@ import { catchError, type Observable, throwError } from "rxjs";
 import { noteFailure } from "./failure-note.ts";
 
 /**
- * Lets the transport know what a handler or pipe threw, for the option `nonRetriable`: Nest's exception filters replace it by a
- * text. `PulsarModule` has it used everywhere; without that module give it to `app.useGlobalInterceptors()`.
+ * Records the original error from a handler or pipe for `nonRetriable`, before Nest's exception filters replace it.
+ * `PulsarModule` installs it globally; otherwise pass it to `app.useGlobalInterceptors()`.
  */
 export class PulsarFailureInterceptor implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {

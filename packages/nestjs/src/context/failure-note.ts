@@ -1,13 +1,13 @@
-/** In the registry of symbols: the interceptor and the context may come from different copies of the package. */
+/** A global symbol, because the interceptor and context may come from different copies of the package. */
 const FAILURE: unique symbol = Symbol.for("pulsewire.nestjs.failure");
 
-/** Nest's exception filters hide what was thrown. This keeps it with the context of the call. */
+/** Stores the original error on the context, since Nest's exception filters hide it. */
 export function noteFailure(context: unknown, error: unknown): void {
   if (typeof context === "object" && context !== null)
     Object.defineProperty(context, FAILURE, { value: error, configurable: true });
 }
 
-/** What was thrown in a call, as far as an interceptor has seen it. */
+/** Returns the error that the interceptor recorded, if any. */
 export function notedFailure(context: object): unknown {
   return (context as { readonly [FAILURE]?: unknown })[FAILURE];
 }

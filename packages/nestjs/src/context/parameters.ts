@@ -3,7 +3,7 @@ import type { MessageId } from "@pulsewire/client";
 import type { PulsarBatchContext } from "./pulsar-batch-context.ts";
 import type { PulsarContext } from "./pulsar-context.ts";
 
-/** A decorator of one value of the context; of a batch it gives an array, a value for each message. */
+/** Creates a parameter decorator that reads from the context. Batch handlers get one value per message. */
 function parameterOf<T>(take: (context: PulsarContext, name: string) => T): (name: string) => ParameterDecorator {
   return createParamDecorator((name: string, execution: ExecutionContext) => {
     const context = execution.switchToRpc().getContext<PulsarContext | PulsarBatchContext>();
@@ -16,17 +16,17 @@ const key = parameterOf<string | undefined>((context) => context.getKey());
 const property = parameterOf<string | undefined>((context, name) => context.getProperty(name));
 const messageId = parameterOf<MessageId>((context) => context.getMessageId());
 
-/** The key of the message, undefined without one: `handle(@Payload() order: Order, @PulsarKey() customer: string)`. */
+/** Injects the message key, if any: `handle(@Payload() order: Order, @PulsarKey() customer: string)`. */
 export function PulsarKey(): ParameterDecorator {
   return key("");
 }
 
-/** One of its properties, undefined without it. */
+/** Injects a message property, or undefined if it is not set. */
 export function PulsarProperty(name: string): ParameterDecorator {
   return property(name);
 }
 
-/** Its `MessageId`. */
+/** Injects the `MessageId`. */
 export function PulsarMessageId(): ParameterDecorator {
   return messageId("");
 }

@@ -1,7 +1,7 @@
 import { BaseRpcContext } from "@nestjs/microservices";
 import type { PulsarContext } from "./pulsar-context.ts";
 
-/** What a handler of batches gets with `@Ctx()`: a {@link PulsarContext} for each message, in the order of the payload. */
+/** The `@Ctx()` of a batch handler. Holds one {@link PulsarContext} per message, in payload order. */
 export class PulsarBatchContext extends BaseRpcContext<[readonly PulsarContext[]]> {
   readonly #first: PulsarContext;
 
@@ -10,7 +10,7 @@ export class PulsarBatchContext extends BaseRpcContext<[readonly PulsarContext[]
     this.#first = contexts[0];
   }
 
-  /** Aborted when the handler takes longer than `handlerTimeoutMs`, or than an application that ends can wait. */
+  /** Aborts when the handler exceeds `handlerTimeoutMs`, or `drainTimeoutMs` during shutdown. */
   get signal(): AbortSignal {
     return this.#first.signal;
   }

@@ -11,20 +11,18 @@ export interface Settlement {
   deadLetter(reason: string): Promise<void>;
 }
 
-/** What a context tells of, besides the message. */
 export interface PulsarDelivery {
   readonly consumer: Consumer<unknown>;
   readonly settlement: Settlement;
-  /** From 1. */
+  /** Starts at 1. */
   readonly attempt: number;
   readonly maxAttempts: number;
-  /** What ends the call. */
   readonly call: { readonly signal: AbortSignal };
 }
 
 /**
- * What a handler gets with `@Ctx()`: the message, and the means to settle it. Where it uses none of them, the transport settles
- * the message by the handler's outcome. A message is settled once, also where several handlers get it: later calls do nothing.
+ * The `@Ctx()` of a handler: the message and methods to settle it. If none is called, the transport settles the message
+ * from the handler's outcome. Only the first settlement counts, even across handlers.
  */
 export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
   readonly #delivery: PulsarDelivery;
@@ -34,7 +32,7 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     this.#delivery = delivery;
   }
 
-  /** Aborted when the handler takes longer than `handlerTimeoutMs`, or than an application that ends can wait. */
+  /** Aborts when the handler exceeds `handlerTimeoutMs`, or `drainTimeoutMs` during shutdown. */
   get signal(): AbortSignal {
     return this.#delivery.call.signal;
   }
@@ -43,7 +41,7 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.args[0];
   }
 
-  /** Full name of the topic; of its partition, where it has partitions. */
+  /** Returns the full topic name, including any partition suffix. */
   getTopic(): string {
     return this.args[1];
   }
@@ -72,18 +70,18 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.getMessage().properties[name];
   }
 
-  /** The properties that the sender gave, where Nest 12 looks for metadata; undefined without any. */
+  /** Returns the sender's properties as Nest 12 metadata, or undefined if there are none. */
   getMetadata(): Record<string, string> | undefined {
     const metadata = withoutReserved(this.getProperties());
     return Object.keys(metadata).length === 0 ? undefined : metadata;
   }
 
-  /** Which try this is, from 1. */
+  /** Returns the attempt number, starting at 1. */
   getAttempt(): number {
     return this.#delivery.attempt;
   }
 
-  /** Whether the retries are used up if this try fails. */
+  /** Whether a failure now would exhaust the retries. */
   isLastAttempt(): boolean {
     return this.#delivery.attempt >= this.#delivery.maxAttempts;
   }
@@ -92,26 +90,26 @@ export class PulsarContext extends BaseRpcContext<[Message<unknown>, string]> {
     return this.#delivery.settlement.isSettled;
   }
 
-  /** The message is done. */
+  /** Acknowledges the message. */
   ack(): Promise<void> {
     return this.#delivery.settlement.ack();
   }
 
   /**
-   * The message comes again. On Exclusive and Failover everything that follows it comes again too.
+   * Requests redelivery. On Exclusive and Failover subscriptions, all later messages are redelivered too.
    *
-   * @param delayMs milliseconds until then, at least 100. By default the back-off.
+   * @param delayMs redelivery delay, minimum 100. Defaults to the retry backoff.
    */
   nack(delayMs?: number): void {
     this.#delivery.settlement.nack(delayMs);
   }
 
-  /** The message comes again after a delay, by way of the retry topic. Rejects with NotAllowedError in other retry modes. */
+  /** Redelivers through the retry topic after a delay. Rejects with NotAllowedError in other retry modes. */
   retryLater(delayMs: number): Promise<void> {
     return this.#delivery.settlement.retryLater(delayMs);
   }
 
-  /** The message goes to the dead letter topic. Where there is none, or it cannot be reached, the message comes again. */
+  /** Sends the message to the dead letter topic. If that is disabled or unreachable, the message is redelivered. */
   deadLetter(reason: string): Promise<void> {
     return this.#delivery.settlement.deadLetter(reason);
   }

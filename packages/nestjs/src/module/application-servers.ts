@@ -2,10 +2,10 @@ import type { ModulesContainer } from "@nestjs/core";
 import type { Subscription } from "rxjs";
 import { isPulsarServer, type PulsarServer } from "../server/pulsar-server.ts";
 
-/** What is to be known of a server, also of one from the package's other copy. */
+/** A structural type, because the server may come from another copy of the package. */
 export type ApplicationServer = Pick<PulsarServer, "drain" | "consumers">;
 
-/** The `PulsarServer`s of an application, as they are connected to it. */
+/** Collects the `PulsarServer`s connected to an application. */
 export class ApplicationServers {
   readonly #all: Set<ApplicationServer> = new Set();
   readonly #subscription: Subscription;
@@ -20,7 +20,6 @@ export class ApplicationServers {
     return [...this.#all];
   }
 
-  /** Looks for no more of them. */
   close(): void {
     this.#subscription.unsubscribe();
   }

@@ -1,7 +1,7 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 import type { PulsarClient } from "@pulsewire/client";
 
-/** Closes a client, and all that it made, when the microservices are closed. */
+/** Closes a client and its resources after the microservices have closed. */
 export class ClientCloser implements OnApplicationShutdown {
   readonly #client: PulsarClient;
 

@@ -9,10 +9,10 @@ import { PulsarHealthIndicator } from "./health-indicator.ts";
 import { getPulsarClientToken } from "./tokens.ts";
 
 /**
- * Holds the client of a connection for the whole application. A module of its own, since global modules are the last ones whose
- * `onModuleDestroy` is called: too late for `ServerDrain`.
+ * Provides a connection's client globally. Separate from `PulsarModule` because Nest calls `onModuleDestroy` on global
+ * modules last, which is too late for `ServerDrain`.
  */
-// biome-ignore lint/complexity/noStaticOnlyClass: what Nest calls a module is a class.
+// biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarConnectionModule {
   static register(
     connection: string | undefined,

@@ -1,46 +1,45 @@
 import type { DynamicModule, InjectionToken, OptionalFactoryDependency, Provider, Type } from "@nestjs/common";
 import type { PulsarConnection } from "../connection.ts";
 
-/** A provider that knows how to connect, for `useClass` and `useExisting` of `PulsarModule.forRootAsync`. */
+/** A provider for the `useClass` and `useExisting` options of `PulsarModule.forRootAsync`. */
 export interface PulsarConnectionFactory {
-  /** Gives the options of the client, or a client, which stays yours to close. */
+  /** Returns client options, or an existing client that you are responsible for closing. */
   createPulsarConnection(): PulsarConnection | Promise<PulsarConnection>;
 }
 
 interface ByFactory {
-  /** What the factory is called with. */
+  /** Providers to pass to the factory. */
   readonly inject?: (InjectionToken | OptionalFactoryDependency)[] | undefined;
-  /** Gives the options of the client, or a client, which stays yours to close. */
-  // biome-ignore lint/suspicious/noExplicitAny: as in Nest's own factories, the tokens decide what comes.
+  /** Returns client options, or an existing client that you are responsible for closing. */
+  // biome-ignore lint/suspicious/noExplicitAny: the types depend on the tokens, as in Nest's own factories.
   readonly useFactory: (...dependencies: any[]) => PulsarConnection | Promise<PulsarConnection>;
 }
 
 interface ByClass {
-  /** A class of which this connection gets an instance of its own. */
+  /** A factory class to instantiate for this connection. */
   readonly useClass: Type<PulsarConnectionFactory>;
 }
 
 interface ByProvider {
-  /** The token of a provider of the imported modules. */
+  /** Token of a factory provided by an imported module. */
   readonly useExisting: InjectionToken<PulsarConnectionFactory>;
 }
 
-/** Options of `PulsarModule.forRootAsync`. */
+/** Options for `PulsarModule.forRootAsync`. */
 export type PulsarModuleAsyncOptions = {
-  /** Name of the connection, where there are several. */
+  /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
-  /** Modules that have what is injected. */
+  /** Modules that export the injected providers. */
   readonly imports?: DynamicModule["imports"];
 } & (ByFactory | ByClass | ByProvider);
 
-/** Where a connection comes from. */
 export interface ConnectionSource extends ByFactory {
   readonly inject: (InjectionToken | OptionalFactoryDependency)[];
-  /** What is injected and no imported module has. */
+  /** Injected providers that no imported module supplies. */
   readonly providers: readonly Provider[];
 }
 
-/** The same for each way to give the options. */
+/** Normalizes `useFactory`, `useClass` and `useExisting`. */
 export function sourceOf(options: PulsarModuleAsyncOptions): ConnectionSource {
   if ("useFactory" in options) return { providers: [], inject: options.inject ?? [], useFactory: options.useFactory };
   const useFactory = (

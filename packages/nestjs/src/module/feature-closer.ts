@@ -1,6 +1,6 @@
 import type { OnApplicationShutdown } from "@nestjs/common";
 
-/** Closes what a module had made for it. Its client may be somebody else's and go on. */
+/** Closes a feature module's resources, since a user-supplied client may outlive the application. */
 export class FeatureCloser implements OnApplicationShutdown {
   readonly #features: readonly AsyncDisposable[];
 

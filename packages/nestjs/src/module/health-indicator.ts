@@ -4,20 +4,20 @@ import type { PulsarConsumerState } from "../server/pulsar-server.ts";
 import type { ApplicationServers } from "./application-servers.ts";
 import { getPulsarClientToken } from "./tokens.ts";
 
-/** How health is checked. */
+/** Options for a health check. */
 export interface PulsarHealthOptions {
-  /** Name of the connection. Default that without a name. */
+  /** Connection name. Defaults to the unnamed connection. */
   readonly connection?: string | undefined;
-  /** Milliseconds after which what has not answered is not healthy. Default 5000, at least 1. */
+  /** Milliseconds to wait for a response before reporting `down`. Default 5000, minimum 1. */
   readonly timeoutMs?: number | undefined;
 }
 
-/** The result in the form of `@nestjs/terminus`. */
+/** A health result in the `@nestjs/terminus` format. */
 export type PulsarHealthResult = Record<string, { status: "up" | "down"; problems?: string[] }>;
 
 /**
- * Tells how a connection and the application's `PulsarServer`s are. It uses the connections that are there. For
- * `HealthCheckService.check()` of `@nestjs/terminus` 11 and later, and for anybody else.
+ * Reports the health of a connection and the application's `PulsarServer`s over existing connections. Works standalone
+ * or with `HealthCheckService.check()` in `@nestjs/terminus` 11 and later.
  */
 export class PulsarHealthIndicator {
   readonly #modules: ModuleRef;
@@ -29,8 +29,8 @@ export class PulsarHealthIndicator {
   }
 
   /**
-   * For a readiness probe: whether the service answers, and so do the brokers of its topics, and all producers and consumers are
-   * attached, those of the servers included.
+   * Readiness check: the service and each topic's broker respond, and all producers and consumers are connected,
+   * including those of the servers.
    *
    * @param key name of the result
    */
@@ -54,8 +54,8 @@ export class PulsarHealthIndicator {
   }
 
   /**
-   * For a liveness probe: whether no consumer of a server has failed for good, so that a new start may help. A broker that is away
-   * does not count, and nobody is asked.
+   * Liveness check: fails only if a server's consumer has failed permanently, which a restart may fix. Makes no network
+   * calls and ignores broker outages.
    *
    * @param key name of the result
    */

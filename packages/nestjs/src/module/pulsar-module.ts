@@ -8,17 +8,17 @@ import { FeatureCloser } from "./feature-closer.ts";
 import { ServerDrain } from "./server-drain.ts";
 import { getProducerToken, getPulsarClientToken, getReaderToken, getTableViewToken } from "./tokens.ts";
 
-/** Options of `PulsarModule.forRoot`. */
+/** Options for `PulsarModule.forRoot`. */
 export interface PulsarModuleOptions {
-  /** Options of the client, at least `serviceUrl`; or a client, which stays yours to close. */
+  /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
-  /** Name of the connection, where there are several. */
+  /** Connection name, if the application has several. */
   readonly connection?: string | undefined;
 }
 
-/** What a module wants to have injected; each by the `topic` of its options. */
+/** An injectable producer, reader or table view, identified by its `topic`. */
 export type PulsarFeature =
-  // biome-ignore lint/suspicious/noExplicitAny: a list holds producers of different values.
+  // biome-ignore lint/suspicious/noExplicitAny: one array can mix value types.
   | { readonly producer: ProducerOptions<any> }
   // biome-ignore lint/suspicious/noExplicitAny: likewise.
   | { readonly reader: ReaderOptions<any> & { readonly topic: string } }
@@ -26,22 +26,22 @@ export type PulsarFeature =
   | { readonly tableView: TableViewOptions<any> };
 
 /**
- * Provides clients, producers, readers and table views, closes them when the application ends, and lets the handlers of its
- * `PulsarServer`s end first.
+ * Provides clients, producers, readers and table views. On shutdown, drains `PulsarServer` handlers before closing
+ * them.
  */
-// biome-ignore lint/complexity/noStaticOnlyClass: what Nest calls a module is a class.
+// biome-ignore lint/complexity/noStaticOnlyClass: Nest modules must be classes.
 export class PulsarModule {
-  /** A connection for the whole application. Import it in the root module, once for each. */
+  /** Registers a global connection. Import it in the root module, once per connection. */
   static forRoot({ client, connection }: PulsarModuleOptions): DynamicModule {
     return root(connection, [], sourceOf({ useFactory: () => client }));
   }
 
-  /** As {@link forRoot}, with options that other providers have. */
+  /** Like {@link forRoot}, with options resolved from other providers. */
   static forRootAsync(options: PulsarModuleAsyncOptions): DynamicModule {
     return root(options.connection, options.imports, sourceOf(options));
   }
 
-  /** Producers, readers and table views for one module. They are made when the application starts, which fails if they do. */
+  /** Registers producers, readers and table views for one module. Startup fails if any cannot be created. */
   static forFeature(features: readonly PulsarFeature[], connection?: string): DynamicModule {
     const providers = features.map((feature) => provide(feature, connection));
     const closer: Provider = {

@@ -2,12 +2,12 @@ import type { OnModuleDestroy } from "@nestjs/common";
 import type { ModulesContainer } from "@nestjs/core";
 import { ApplicationServers } from "./application-servers.ts";
 
-/** Nest calls `onModuleDestroy` module by module, from the root, at 0, down the tree: this is before all of them. */
+/** Nest calls `onModuleDestroy` in order of distance from the root module (0), so -1 runs first. */
 const BEFORE_THE_ROOT = -1;
 
 /**
- * Lets the handlers end before the providers that they use. Without it Nest closes the microservices of an application that gets a
- * signal, and always those of a hybrid one, only after `onModuleDestroy` and `beforeApplicationShutdown` of all providers.
+ * Drains handlers before the providers they use are destroyed. On a signal, and always in a hybrid application, Nest
+ * closes microservices only after every `onModuleDestroy` and `beforeApplicationShutdown` hook.
  */
 export class ServerDrain implements OnModuleDestroy {
   readonly #servers: ApplicationServers;

@@ -1,31 +1,30 @@
 import { Inject } from "@nestjs/common";
 
-/** Name of a connection where none is given. */
 export const DEFAULT_CONNECTION = "default";
 
-/** Token of the `PulsarClient` of a connection. */
+/** Returns the injection token for a connection's `PulsarClient`. */
 export function getPulsarClientToken(connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.client.${connection}`);
 }
 
-/** Token of a producer of `PulsarModule.forFeature`. @param topic as written there */
+/** Returns the injection token for a producer. @param topic as written in `PulsarModule.forFeature` */
 export function getProducerToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.producer.${connection}.${topic}`);
 }
 
-/** Token of a reader, likewise. */
+/** Returns the injection token for a reader. @param topic as written in `PulsarModule.forFeature` */
 export function getReaderToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.reader.${connection}.${topic}`);
 }
 
-/** Token of a table view, likewise. */
+/** Returns the injection token for a table view. @param topic as written in `PulsarModule.forFeature` */
 export function getTableViewToken(topic: string, connection: string = DEFAULT_CONNECTION): symbol {
   return Symbol.for(`pulsewire.nestjs.table-view.${connection}.${topic}`);
 }
 
 type Injection = ParameterDecorator & PropertyDecorator;
 
-/** Injects the `PulsarClient` of a connection. */
+/** Injects a connection's `PulsarClient`. */
 export function InjectPulsarClient(connection?: string): Injection {
   return Inject(getPulsarClientToken(connection));
 }
@@ -35,12 +34,12 @@ export function InjectProducer(topic: string, connection?: string): Injection {
   return Inject(getProducerToken(topic, connection));
 }
 
-/** Injects a `Reader`, likewise. */
+/** Injects a `Reader`. @param topic as written in `PulsarModule.forFeature` */
 export function InjectReader(topic: string, connection?: string): Injection {
   return Inject(getReaderToken(topic, connection));
 }
 
-/** Injects a `TableView`, likewise. */
+/** Injects a `TableView`. @param topic as written in `PulsarModule.forFeature` */
 export function InjectTableView(topic: string, connection?: string): Injection {
   return Inject(getTableViewToken(topic, connection));
 }

@@ -9,29 +9,27 @@ import { DONE, type Outcome } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";
 import { type RunningCall, StoppingError } from "./running-calls.ts";
 
-/** What it takes to answer. */
 export interface RequestCall {
-  /** Calls the handler, which gives each of its values, until one is refused. */
+  /** Runs the handler and passes each value to `onValue` until that returns false. */
   readonly handle: (onValue: (value: unknown) => boolean) => Promise<void>;
   readonly context: PulsarContext;
-  /** Producers of the topics that callers wait at. */
   readonly replies: Producers;
-  /** Replies that may wait for the broker. */
+  /** Maximum replies awaiting a receipt. */
   readonly maxPendingReplies: number;
   readonly cancellations: Cancellations;
   readonly running: RunningCall;
-  /** Told where the replies could not be stored: the caller is gone, or will time out. */
+  /** Called if the replies could not be stored. The caller is gone or will time out. */
   readonly onUnanswered: (error: unknown) => void;
 }
 
 /**
- * Calls the handler of a request and sends what it gives, or its error. Done in any case, since the caller knows then, unless the
- * handler asks for another try and has one left.
+ * Runs a request handler and replies with its values or error. An error reply also completes the request, unless the
+ * handler asks for a retry and has attempts left.
  */
 export async function answerRequest(call: RequestCall): Promise<Outcome> {
   const { context, replies, maxPendingReplies, cancellations, running, onUnanswered } = call;
   const { [PROPERTIES.id]: id, [PROPERTIES.replyTo]: replyTo } = context.getProperties();
-  if (id === undefined || replyTo === undefined) return { kind: "hopeless", reason: "a request without reply topic" };
+  if (id === undefined || replyTo === undefined) return { kind: "hopeless", reason: "the request has no reply topic" };
   try {
     const marksOfStream = () => cancellations.marksOf(id, running);
     return await replies.use(replyTo, (producer) =>
@@ -39,9 +37,9 @@ export async function answerRequest(call: RequestCall): Promise<Outcome> {
     );
   } catch (error) {
     onUnanswered(error);
-    // The caller is gone, and its topic with it.
+    // The caller is gone and its reply topic was deleted.
     if (PulsarError.isPulsarError(error) && error.code === "TOPIC_NOT_FOUND") return DONE;
-    return { kind: "failed", reason: `no reply topic: ${reasonOf(error)}`, delayMs: undefined };
+    return { kind: "failed", reason: `reply topic unavailable: ${reasonOf(error)}`, delayMs: undefined };
   } finally {
     cancellations.forget(id);
   }
@@ -66,7 +64,7 @@ async function answer({ handle, context, onUnanswered }: RequestCall, writer: Re
   return DONE;
 }
 
-/** Nest's errors are plain objects already, by its exception filters; others travel in the same form. */
+/** Gives an Error the plain-object shape that Nest's exception filters produce. */
 function toReply(error: unknown): unknown {
   return error instanceof Error ? { status: "error", message: error.message } : error;
 }

@@ -3,20 +3,20 @@ import type { Consumer, Message, PulsarClient } from "@pulsewire/client";
 import { PROPERTIES } from "../wire/properties.ts";
 import { type RunningCall, StoppingError } from "./running-calls.ts";
 
-/** Most streams of replies have ended by then, and need no topic. */
+/** Most reply streams end sooner and never need the cancellation topic. */
 const PATIENCE_MS = 1000;
 
 const NOTHING: Readonly<Record<string, string>> = {};
 
-/** Why a call is ended whose caller does not wait any more. */
+/** Abort reason for a call that its caller has abandoned. */
 export class CancelledError extends StoppingError {
   override readonly name: string = "CancelledError";
 }
 
 /**
- * Lets callers end a stream of replies that they have left: else it would go on, and take the place of other calls. A reply of a
- * stream that lasts tells where to; whoever gets it and does not wait for it sends the id of the request there. The topic is not
- * persistent, and made for the first such stream.
+ * Lets callers cancel an abandoned reply stream, which would otherwise hold a concurrency slot. Replies in a
+ * long-running stream name a cancellation topic, and a caller that has unsubscribed sends the request id there. The
+ * topic is non-persistent and created on first use.
  */
 export class Cancellations {
   readonly #client: PulsarClient;
@@ -26,14 +26,14 @@ export class Cancellations {
   #consumer: Promise<Consumer<Uint8Array> | undefined> | undefined;
   #isOpen = false;
 
-  /** @param onFailed told once when there can be no such topic; streams go on to their end then */
+  /** @param onFailed called once if the subscription fails, after which streams run to completion */
   constructor(client: PulsarClient, namespace: string, onFailed: (error: unknown) => void) {
     this.#client = client;
     this.#topic = `non-persistent://${namespace}/cancel-${randomUUID()}`;
     this.#onFailed = onFailed;
   }
 
-  /** Properties of a reply that is not the last. */
+  /** Returns the properties for a non-final reply. */
   marksOf(requestId: string, call: RunningCall): Readonly<Record<string, string>> {
     if (performance.now() - call.startedAtMs < PATIENCE_MS) return NOTHING;
     this.#consumer ??= this.#open();
@@ -42,7 +42,6 @@ export class Cancellations {
     return { [PROPERTIES.cancelTo]: this.#topic };
   }
 
-  /** The call has ended. */
   forget(requestId: string): void {
     if (this.#calls.size > 0) this.#calls.delete(requestId);
   }
@@ -72,6 +71,6 @@ export class Cancellations {
   }
 
   #onCancelled({ properties }: Message<unknown>): void {
-    this.#calls.get(properties[PROPERTIES.id] ?? "")?.abort(new CancelledError("the caller does not wait any more"));
+    this.#calls.get(properties[PROPERTIES.id] ?? "")?.abort(new CancelledError("the caller cancelled the request"));
   }
 }

@@ -6,27 +6,27 @@ const BATCH: OptionNames<BatchOptions> = { maxMessages: true, maxWaitMs: true };
 const FILTER: OptionNames<NonNullable<PulsarHandlerOptions["filter"]>> = { property: true, equals: true };
 const LONGEST_WAIT_MS = 2 ** 31 - 1;
 
-/** Checks the options that the handlers of a consumer do not share. @param ordering of the consumer */
+/** Validates per-handler options against the consumer's `ordering`. */
 export function checkHandlers(handlers: readonly Registration[], ordering: string, check: Check): void {
   for (const { isEvent, options } of handlers) {
     const { name, filter, batch } = options;
-    check(name === undefined || typeof name === "string", "name", name, "a text");
+    check(name === undefined || typeof name === "string", "name", name, "a string");
     for (const option of ["filter", "batch"] as const) {
-      check(isEvent || options[option] === undefined, option, options[option], "left out for requests");
+      check(isEvent || options[option] === undefined, option, options[option], "omitted for request handlers");
     }
     if (filter !== undefined) checkFilter(filter, check);
     if (batch !== undefined) checkBatch(batch, check);
-    check(batch === undefined || ordering === "none", "batch", batch, "left out with an ordering");
+    check(batch === undefined || ordering === "none", "batch", batch, "omitted when ordering is set");
   }
   const requests = handlers.filter(({ isEvent }) => !isEvent).length;
-  check(requests <= 1, "@MessagePattern", requests, "on one handler");
+  check(requests <= 1, "@MessagePattern", requests, "used on only one handler");
 }
 
 function checkFilter(filter: unknown, check: Check): void {
   checkNames(check, "filter", filter, FILTER);
   if (!isRecord(filter)) return;
   for (const part of ["property", "equals"]) {
-    check(typeof filter[part] === "string", `filter.${part}`, filter[part], "a text, as all properties are");
+    check(typeof filter[part] === "string", `filter.${part}`, filter[part], "a string");
   }
 }
 
@@ -34,8 +34,8 @@ function checkBatch(batch: unknown, check: Check): void {
   checkNames(check, "batch", batch, BATCH);
   if (!isRecord(batch)) return;
   const { maxMessages, maxWaitMs = 1 } = batch;
-  check(isCount(maxMessages), "batch.maxMessages", maxMessages, "an integer from 1");
-  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, "an integer from 1");
+  check(isCount(maxMessages), "batch.maxMessages", maxMessages, `an integer from 1 to ${LONGEST_WAIT_MS}`);
+  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, `an integer from 1 to ${LONGEST_WAIT_MS}`);
 }
 
 function isCount(value: unknown): boolean {

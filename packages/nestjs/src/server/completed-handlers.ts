@@ -4,13 +4,13 @@ import type { EventRegistration } from "./plan-consumers.ts";
 const MAX_MESSAGES = 10_000;
 
 /**
- * Remembers which of several handlers are done with a message that comes again for the others. Of this process only, and of the
- * last 10 000 such messages.
+ * Tracks which handlers have completed a message, so that a redelivery only reaches those that failed. Kept in memory
+ * for the last 10 000 such messages.
  */
 export class CompletedHandlers {
   readonly #byMessage: Map<string, Set<EventRegistration>> = new Map();
 
-  /** Those that have to get the message yet. */
+  /** Returns the handlers that have not completed the message. */
   remaining(message: Message<unknown>, handlers: readonly EventRegistration[]): readonly EventRegistration[] {
     if (this.#byMessage.size === 0) return handlers;
     const done = this.#byMessage.get(identify(message));
@@ -30,7 +30,7 @@ export class CompletedHandlers {
   }
 }
 
-/** A copy in the retry topic has an id of its own, and tells that of the message. */
+/** A retry topic copy has a new id and carries the original in a property. */
 function identify({ messageId, topic, properties }: Message<unknown>): string {
   return properties["ORIGIN_MESSAGE_ID"] ?? `${topic} ${messageId.toString()}`;
 }

@@ -3,10 +3,9 @@ import { type ConsumerOptions, type DeadLetterPolicy, type MessageListener, Sche
 import { deadLetterTopicFor } from "./letter-topics.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
 
-/** The transport counts the attempts itself: the client must not make dead letters by its own count. */
+/** The transport counts attempts itself, so the client must never dead-letter automatically. */
 const NEVER = 2 ** 31 - 1;
 
-/** Options of the client's consumer for a plan. */
 export function consumerOptionsOf(
   plan: ConsumerPlan,
   messageListener: MessageListener<unknown>,
@@ -16,13 +15,13 @@ export function consumerOptionsOf(
   const { minDelayMs, maxDelayMs, multiplier } = retry;
   const { regexSubscriptionMode, patternAutoDiscoveryPeriodMs, ...others } = options.consumer;
   const settings = {
-    // Of this instance alone.
+    // A broadcast needs one subscription per instance.
     subscription: broadcast ? `${subscription}-${randomUUID()}` : subscription,
     subscriptionType: options.subscriptionType,
     subscriptionInitialPosition: options.subscriptionInitialPosition,
     subscriptionMode: broadcast ? "NonDurable" : "Durable",
     schema: options.schema ?? (Schema.bytes as Schema<unknown>),
-    // As much as it takes for the next message to be there when a handler ends; the rest is for the other instances.
+    // Prefetches just enough to keep handlers busy, leaving the rest to other instances.
     autoScaledReceiverQueueSizeEnabled: true,
     receiverQueueSize: Math.max(1000, concurrency * 2),
     ...others,

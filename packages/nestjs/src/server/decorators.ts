@@ -2,10 +2,10 @@ import { EventPattern, MessagePattern } from "@nestjs/microservices";
 import { PULSAR_TRANSPORT } from "../transport.ts";
 import type { PulsarHandlerOptions } from "./handler-options.ts";
 
-/** What can name a topic: its name, an object as with Nest's other transports, or for events what the names look like. */
+/** A topic name, or an object pattern as in Nest's other transports. `@PulsarEvent` also accepts a RegExp. */
 export type PulsarPattern = string | Readonly<Record<string, unknown>>;
 
-/** Handles the events of a topic, or of several: `@EventPattern` of this transport, with typed options. */
+/** Handles events from one or more topics. Equivalent to `@EventPattern` for this transport, with typed options. */
 export function PulsarEvent(
   pattern: PulsarPattern | RegExp | readonly (PulsarPattern | RegExp)[],
   options: PulsarHandlerOptions = {},
@@ -13,7 +13,7 @@ export function PulsarEvent(
   return named(options, (all) => EventPattern(pattern, PULSAR_TRANSPORT, all));
 }
 
-/** Answers the requests of a topic, or of several: `@MessagePattern` of this transport, with typed options. */
+/** Handles requests from one or more topics. Equivalent to `@MessagePattern` for this transport, with typed options. */
 export function PulsarRequest(
   pattern: PulsarPattern | readonly PulsarPattern[],
   options: PulsarHandlerOptions = {},
@@ -21,7 +21,7 @@ export function PulsarRequest(
   return named(options, (all) => MessagePattern(pattern, PULSAR_TRANSPORT, all));
 }
 
-/** Nest does not tell a transport which method a handler is. */
+/** Adds the method name, which Nest does not pass to transports. */
 function named(
   options: PulsarHandlerOptions,
   decorate: (options: Record<string, unknown>) => MethodDecorator,

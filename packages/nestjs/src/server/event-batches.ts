@@ -16,15 +16,15 @@ interface Member {
 type HandleBatch = (data: readonly unknown[], context: PulsarBatchContext, call: RunningCall) => Promise<Outcome>;
 
 /**
- * Gathers the events of a handler that takes several at a time. Each keeps its own attempts and is settled by itself. One that
- * comes again after a failure is handled alone, so that a bad one does not spoil the others.
+ * Collects events for a batch handler. Each event has its own attempt count and is settled individually. Retries run
+ * alone, so that a poison message cannot keep failing the others.
  */
 export class EventBatches {
   readonly #handle: HandleBatch;
   readonly #maxMessages: number;
   readonly #maxWaitMs: number;
   #waiting: Member[] = [];
-  /** Calls in the context of the first one that waits, e.g. in its trace. */
+  /** Restores the async context (e.g. the trace) of the batch's first event. */
   #inContext: ((call: () => void) => void) | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -34,7 +34,7 @@ export class EventBatches {
     this.#maxWaitMs = maxWaitMs;
   }
 
-  /** Resolves with what came of the batch that the event was in. */
+  /** Resolves with the outcome of the event's batch. */
   add(data: unknown, context: PulsarContext, call: RunningCall): Promise<Outcome> {
     return new Promise((resolve) => {
       const member = { data, context, call, resolve };
@@ -49,7 +49,6 @@ export class EventBatches {
     });
   }
 
-  /** Waits for no more events. */
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;

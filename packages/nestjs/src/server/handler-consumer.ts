@@ -11,14 +11,13 @@ import { RunningCalls, StoppingError } from "./running-calls.ts";
 import { MessageStatistics } from "./statistics/message-statistics.ts";
 import type { ConsumerBooks } from "./statistics/server-metrics.ts";
 
-/** What all consumers of a server share. */
 export interface ConsumerServices extends DispatchServices {
   readonly client: PulsarClient;
 }
 
 /**
- * Consumes a topic for its handlers, and settles each message by what they make of it. A message that is not settled yet when the
- * consumer closes stays on the subscription.
+ * Consumes a topic and settles each message from its handlers' outcome. Messages still unsettled on close stay in the
+ * backlog.
  */
 export class HandlerConsumer {
   readonly #plan: ConsumerPlan;
@@ -26,7 +25,7 @@ export class HandlerConsumer {
   readonly #statistics: MessageStatistics;
   readonly #dispatch: MessageDispatch;
   readonly #calls: RunningCalls = new RunningCalls();
-  /** Messages that wait for another try in this process. */
+  /** Backoff delays of inline retries. */
   readonly #waits: RunningCalls = new RunningCalls();
   #consumer: Consumer<unknown> | undefined;
   #settling: SettlementServices | undefined;
@@ -44,7 +43,7 @@ export class HandlerConsumer {
     return { messages: this.#statistics, handlers: this.#dispatch.statistics };
   }
 
-  /** Subscribes; messages come from then on. Rejects as `client.subscribe` does. */
+  /** Subscribes and starts dispatching. Rejects like `client.subscribe`. */
   async open(signal: AbortSignal): Promise<Consumer<unknown>> {
     const listener = (message: Message<unknown>, consumer: Consumer<unknown>): Promise<void> =>
       this.#onMessage(message, consumer);
@@ -53,21 +52,21 @@ export class HandlerConsumer {
       throw this.#explain(error);
     });
     this.#consumer = consumer;
-    // Closed in the moment between.
+    // Shutdown began while subscribing.
     if (this.#isDraining) await consumer.close();
     return consumer;
   }
 
-  /** Begins no message any more; resolves when those under way are done. */
+  /** Stops dispatching and resolves when in-flight messages finish. */
   drain(): Promise<void> {
     this.#isDraining = true;
-    this.#waits.abort(new StoppingError("no further try is begun"));
+    this.#waits.abort(new StoppingError("retry cancelled by shutdown"));
     this.#consumer?.pause();
     this.#dispatch.flush();
     return this.#calls.idle();
   }
 
-  /** Ends what is under way: those messages stay on the subscription. */
+  /** Aborts in-flight calls. Their messages stay in the backlog. */
   abort(reason: StoppingError): void {
     this.#calls.abort(reason);
   }
@@ -76,12 +75,12 @@ export class HandlerConsumer {
     await this.#consumer?.close();
   }
 
-  /** What a broker says of a subscription that others use names neither it nor the topic. */
+  /** Adds the subscription and topic, which the broker's ConsumerBusy error omits. */
   #explain(error: unknown): unknown {
     if (!PulsarError.isPulsarError(error) || error.code !== "CONSUMER_BUSY") return error;
     const { topic, options } = this.#plan;
-    const place = `the subscription ${options.subscription} of ${topic}`;
-    const message = `${place} cannot be used as ${options.subscriptionType} now: ${error.message}`;
+    const place = `subscription ${options.subscription} on ${topic}`;
+    const message = `${place} is in use and cannot be joined as ${options.subscriptionType}: ${error.message}`;
     return new ConsumerBusyError(message, { topic: error.topic, serverError: error.serverError, cause: error });
   }
 
@@ -98,7 +97,7 @@ export class HandlerConsumer {
       try {
         outcome = await this.#dispatch.try(message, { consumer, settlement, attempt, maxAttempts });
       } catch (error) {
-        // E.g. of a hook that instrumentation has set: it counts as an attempt, so that it has an end.
+        // An instrumentation hook may throw. Count it as an attempt so that retries stay bounded.
         outcome = { kind: "failed", reason: reasonOf(error), delayMs: undefined };
       }
       if (outcome.kind === "done") {
@@ -116,7 +115,7 @@ export class HandlerConsumer {
     }
   }
 
-  /** Whether the message is out of hand now. It is not where it waits for another try in this process. */
+  /** Resolves with false if the message must be retried inline. */
   async #settle(
     message: Message<unknown>,
     settlement: MessageSettlement,
@@ -168,7 +167,7 @@ export class HandlerConsumer {
     };
   }
 
-  /** Which try the first call of this delivery is. */
+  /** Returns the attempt number at which this delivery starts. */
   #attemptOf({ topic, properties, redeliveryCount }: Message<unknown>): number {
     const isRetried = topic.includes(retryTopicSuffix(this.#plan.options.subscription));
     const times = isRetried ? Number(properties["RECONSUMETIMES"] ?? 0) : 0;

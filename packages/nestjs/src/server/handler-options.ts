@@ -9,45 +9,45 @@ import type {
 import type { OptionNames } from "../option-checks.ts";
 
 /**
- * How a failed message comes again:
+ * How a failed message is retried:
  *
- * - `nack`: the broker delivers it again. Others overtake it. Shared and Key_Shared only, whose deliveries the broker counts.
- * - `retryTopic`: by way of the topic `<topic>-<subscription>-RETRY`, as with the Java client's `reconsumeLater`.
- * - `inline`: the handler is called again while what follows waits: keeps the order. An ended process begins to count anew.
+ * - `nack`: the broker redelivers it, out of order. Requires Shared or Key_Shared, which count redeliveries.
+ * - `retryTopic`: through `<topic>-<subscription>-RETRY`, like the Java client's `reconsumeLater`.
+ * - `inline`: in process, blocking later messages to preserve order. A restart resets the attempt count.
  */
 export type RetryMode = "nack" | "retryTopic" | "inline";
 
-/** When a failed message comes again, and how often. */
+/** Retry policy for failed messages. */
 export interface RetryOptions {
-  /** Default `inline` for Exclusive, Failover and ordered handlers, else `nack`. */
+  /** Default `inline` for Exclusive, Failover and ordered handlers, otherwise `nack`. */
   readonly mode?: RetryMode | undefined;
-  /** Calls of the handler before the message is a dead letter. Default 5, at least 1. */
+  /** Attempts before the message is dead-lettered. Default 5, minimum 1. */
   readonly maxAttempts?: number | undefined;
-  /** Milliseconds before the second attempt. Default 1000, at least 1. */
+  /** Milliseconds before the first retry. Default 1000, minimum 1. */
   readonly minDelayMs?: number | undefined;
-  /** Milliseconds that no delay exceeds. Default 60 000. */
+  /** Maximum delay in milliseconds. Default 60 000. */
   readonly maxDelayMs?: number | undefined;
-  /** What each further attempt multiplies the delay by. Default 2, a whole number of at least 1. */
+  /** Backoff multiplier, a positive integer. Default 2. */
   readonly multiplier?: number | undefined;
   /**
-   * What becomes of a message without further attempts where `deadLetter` is false. Default `retry`: it comes again all the same. With
-   * `ack` it is lost.
+   * Action after the last attempt when `deadLetter` is false: `retry` (default) keeps retrying, and `ack` discards the
+   * message.
    */
   readonly onExhausted?: "retry" | "ack" | undefined;
 }
 
-/** Where dead letters go. */
+/** Dead letter topic options. */
 export interface DeadLetterOptions {
-  /** Name of the topic. Default `<topic>-<subscription>-DLQ`, also for all partitions together. */
+  /** Topic name, shared by all partitions. Default `<topic>-<subscription>-DLQ`. */
   readonly topic?: string | undefined;
-  /** Durable subscription that is made with the topic, so that it keeps the letters. Default the name of the handler's. */
+  /** Durable subscription created with the topic to retain dead letters. Defaults to the handler's subscription. */
   readonly initialSubscriptionName?: string | undefined;
 }
 
-/** What becomes of a message that no handler is for. */
+/** Action for a message that matches no handler. */
 export type UnhandledPolicy = "deadLetter" | "ack" | "nack";
 
-/** Options of the client's consumer that the transport leaves alone. */
+/** Consumer options that are passed through to the client. */
 export type PulsarConsumerSettings = Omit<
   ConsumerSettings<unknown>,
   | "subscription"
@@ -66,62 +66,61 @@ export type PulsarConsumerSettings = Omit<
 > &
   Pick<PatternConsumerOptions<unknown>, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs">;
 
-/** How messages are consumed: for all handlers in the server's options, for one in its decorator. */
+/** Consumer options. Set defaults on the server and override them in a handler's decorator. */
 export interface PulsarConsumerOptions {
-  /** Name of the subscription. Instances that share it share the messages; each subscription gets all of them. */
+  /** Subscription name. Each subscription gets every message, split among the instances that share it. */
   readonly subscription?: string | undefined;
-  /** Default `Shared`; `Key_Shared` with the ordering `key`, `Failover` with `topic`. */
+  /** Default `Shared`, or `Key_Shared` for `ordering: "key"` and `Failover` for `ordering: "topic"`. */
   readonly subscriptionType?: SubscriptionType | undefined;
-  /** Where a new subscription starts. Default `Latest`: with messages published from then on. */
+  /** Start position for a new subscription. Default `Latest`, which skips existing messages. */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
-  /** Calls of handlers at a time. Default 16, with the ordering `topic` 1; at least 1. */
+  /** Maximum concurrent handler calls. Default 16, or 1 for `ordering: "topic"`. Minimum 1. */
   readonly concurrency?: number | undefined;
-  /** What stays in order: nothing, the messages of each key, or those of the topic. Default `none`. */
+  /** Preserves message order per key or across the topic. Default `none`. */
   readonly ordering?: "none" | "key" | "topic" | undefined;
-  /** Default `auto`: by the outcome of the handler. `manual` leaves events to the handler's `PulsarContext`. */
+  /** `auto` (default) settles events from the handler's outcome. With `manual`, use the `PulsarContext`. */
   readonly ackMode?: "auto" | "manual" | undefined;
   readonly retry?: RetryOptions | undefined;
-  /** False for none: failed messages then come again without end, at the longest delay. */
+  /** False disables dead-lettering, so failed messages are retried forever, backing off to the maximum delay. */
   readonly deadLetter?: DeadLetterOptions | false | undefined;
   /**
-   * Exceptions after which an event is a dead letter at once. Default `[BadRequestException]`, which validation throws. Needs
-   * `PulsarModule` or `PulsarFailureInterceptor`; in a hybrid application `inheritAppConfig` besides.
+   * Exceptions that dead-letter an event without retries. Default `[BadRequestException]`, which validation throws.
+   * Requires `PulsarModule` or `PulsarFailureInterceptor`, plus `inheritAppConfig` in a hybrid application.
    */
   readonly nonRetriable?: readonly Type[] | undefined;
-  /** Default `deadLetter`; without dead letters such a message comes again. */
+  /** Default `deadLetter`. If dead-lettering is disabled, the message is redelivered. */
   readonly unhandled?: UnhandledPolicy | undefined;
-  /** Milliseconds after which a call of a handler has failed. Default 0: never. */
+  /** Handler timeout in milliseconds. Default 0 (none). */
   readonly handlerTimeoutMs?: number | undefined;
-  /** Reads the payloads, in place of JSON. */
+  /** Decodes payloads with this schema instead of as JSON. */
   readonly schema?: Schema<unknown> | undefined;
-  /** More options of the client's consumer, e.g. `cryptoKeyReader` for encrypted messages. */
+  /** Additional consumer options, e.g. `cryptoKeyReader` for encrypted messages. */
   readonly consumer?: PulsarConsumerSettings | undefined;
-  /** Default false. True gives every instance all messages published while it runs, on a subscription of its own. */
+  /** Gives each instance its own subscription, so it gets every message published while it runs. Default false. */
   readonly broadcast?: boolean | undefined;
 }
 
-/** How many events a call of a handler gets. */
+/** Batch limits for an event handler. */
 export interface BatchOptions {
-  /** Events that make a batch full; at least 1. */
+  /** Maximum events per batch. Minimum 1. */
   readonly maxMessages: number;
-  /** Milliseconds that an event waits for others at most; they count for `handlerTimeoutMs` too. Default 100, at least 1. */
+  /** Milliseconds to wait for a batch to fill. Counts toward `handlerTimeoutMs`. Default 100, minimum 1. */
   readonly maxWaitMs?: number | undefined;
 }
 
-/** Options of one handler, as extras of `@EventPattern` and `@MessagePattern` or with `@PulsarEvent` and `@PulsarRequest`. */
+/** Options for `@PulsarEvent` and `@PulsarRequest`, or extras for `@EventPattern` and `@MessagePattern`. */
 export interface PulsarHandlerOptions extends PulsarConsumerOptions {
-  /** Name of the handler in metrics. Default with `@PulsarEvent` and `@PulsarRequest` class and method: `Orders.store`. */
+  /** Handler name in metrics. `@PulsarEvent` and `@PulsarRequest` default to the class and method: `Orders.store`. */
   readonly name?: string | undefined;
-  /** Only events with this property get here. Others are for the other handlers of the subscription. */
+  /** Handles only events with this property value, leaving the rest to the subscription's other handlers. */
   readonly filter?: { readonly property: string; readonly equals: string } | undefined;
   /**
-   * Gives an event handler several events at a time: an array as its payload, and a `PulsarBatchContext`. At least as many are in
-   * its hands then, whatever the `concurrency`. Not with an `ordering`.
+   * Passes events to the handler as an array, with a `PulsarBatchContext`. Raises `concurrency` to at least the batch
+   * size. Incompatible with `ordering`.
    */
   readonly batch?: BatchOptions | undefined;
 }
 
-/** The names of {@link PulsarConsumerOptions}. */
 export const CONSUMER_OPTIONS: OptionNames<PulsarConsumerOptions> = {
   subscription: true,
   subscriptionType: true,
@@ -139,7 +138,6 @@ export const CONSUMER_OPTIONS: OptionNames<PulsarConsumerOptions> = {
   broadcast: true,
 };
 
-/** The names of {@link PulsarHandlerOptions}. */
 export const HANDLER_OPTIONS: OptionNames<PulsarHandlerOptions> = {
   ...CONSUMER_OPTIONS,
   name: true,

@@ -2,22 +2,20 @@ import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 
 const PARTITION = /-partition-\d+$/u;
 
-/** How the name of a subscription's retry topic ends. */
 export function retryTopicSuffix(subscription: string): string {
   return `-${subscription}-RETRY`;
 }
 
-/** Topic of the messages of a subscription that wait for another attempt, in the retry mode `retryTopic`. */
 export function retryTopicOf(topic: string, subscription: string): string {
   return `${topic}${retryTopicSuffix(subscription)}`;
 }
 
-/** Topic of the dead letters of a subscription, unless it has another one. */
+/** Returns the default dead letter topic. */
 export function deadLetterTopicOf(topic: string, subscription: string): string {
   return `${topic}-${subscription}-DLQ`;
 }
 
-/** Whether a topic has letters of a consumer. It does not consume them, also where its pattern matches their topic. */
+/** A pattern consumer skips its own retry and dead letter topics, even if they match. */
 export function isLetterTopic(
   topic: string,
   options: Pick<ResolvedConsumerOptions, "deadLetter" | "subscription">,
@@ -27,7 +25,7 @@ export function isLetterTopic(
   return endings.some((ending) => topic.endsWith(ending)) || (deadLetter !== false && deadLetter.topic === topic);
 }
 
-/** Where a consumer's dead letters go, all partitions together; undefined where that depends on the topic. */
+/** Returns the dead letter topic for all partitions, or undefined if it depends on the message's topic. */
 export function deadLetterTopicFor(
   topic: string | RegExp,
   { deadLetter, subscription }: Pick<ResolvedConsumerOptions, "deadLetter" | "subscription">,

@@ -1,13 +1,10 @@
 import { isRecord } from "../option-checks.ts";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
 
-/** Options that hold others, each with a default of its own. */
+/** Nested options that are merged key by key. */
 const NESTED = ["retry", "deadLetter", "consumer"] as const;
 
-/**
- * The options of a handler over those of the server, one by one: a handler that says how often it is tried keeps the delays of
- * the server.
- */
+/** Merges handler options over the server's, so that setting `retry.maxAttempts` keeps the server's delays. */
 export function mergeOptions(
   defaults: PulsarConsumerOptions,
   own: Readonly<Record<string, unknown>>,
@@ -17,7 +14,7 @@ export function mergeOptions(
   return { ...defaults, ...own, ...Object.fromEntries(merged) };
 }
 
-/** Undefined is as good as left out. */
+/** Treats undefined as omitted. */
 function given(options: unknown): object {
   return Object.fromEntries(Object.entries(options ?? {}).filter(([, value]) => value !== undefined));
 }

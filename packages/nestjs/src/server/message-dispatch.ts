@@ -17,11 +17,9 @@ import type { ServerReports } from "./server-reports.ts";
 import { HandlerStatistics } from "./statistics/handler-statistics.ts";
 import type { MessageStatistics } from "./statistics/message-statistics.ts";
 
-/** What a {@link MessageDispatch} works with. */
 export interface DispatchServices {
-  /** Producers of the topics that callers wait at. */
   readonly replies: Producers;
-  /** Replies to one request that may wait for the broker. */
+  /** Maximum replies per request awaiting a receipt. */
   readonly maxPendingReplies: number;
   readonly cancellations: Cancellations;
   readonly reports: ServerReports;
@@ -29,7 +27,7 @@ export interface DispatchServices {
   readonly withHooks: (context: PulsarContext, call: () => Promise<Outcome>) => Promise<Outcome>;
 }
 
-/** Finds the handlers of a consumer's messages, calls them, and tells what came of it. Settles nothing. */
+/** Routes messages to their handlers and returns the outcome. Does not settle messages. */
 export class MessageDispatch {
   /** One for each handler. */
   readonly statistics: readonly HandlerStatistics[];
@@ -40,7 +38,6 @@ export class MessageDispatch {
   readonly #completed: CompletedHandlers = new CompletedHandlers();
   readonly #ofEvents: Map<EventRegistration, HandlerStatistics>;
   readonly #ofRequests: HandlerStatistics;
-  /** Of the handlers that take several events at a time. */
   readonly #batches: Map<EventRegistration, EventBatches> = new Map();
 
   constructor(plan: ConsumerPlan, services: DispatchServices, calls: RunningCalls, messages: MessageStatistics) {
@@ -61,7 +58,7 @@ export class MessageDispatch {
     }
   }
 
-  /** Calls whoever is to handle a message, and has not done so. Never rejects. */
+  /** Calls every matching handler that has not completed the message. Never rejects. */
   try(message: Message<unknown>, delivery: Omit<PulsarDelivery, "call">): Outcome | Promise<Outcome> {
     if (message.properties[PROPERTIES.kind] === "req") return this.#answer(message, delivery);
     const handlers = this.#plan.events.filter(
@@ -73,8 +70,8 @@ export class MessageDispatch {
       data = this.#decode(message);
     } catch (error) {
       const { deadLetter, unhandled } = this.#plan.options;
-      const reason = `the payload cannot be decoded: ${reasonOf(error)}`;
-      // Nobody will ever be able to: without dead letters the policy decides.
+      const reason = `failed to decode the payload: ${reasonOf(error)}`;
+      // Retrying cannot help, so without a dead letter topic the `unhandled` policy applies.
       if (deadLetter === false && unhandled === "ack") this.#services.reports.onUnhandled(message, reason);
       return deadLetter === false && unhandled === "ack" ? DONE : { kind: "hopeless", reason };
     }
@@ -86,12 +83,11 @@ export class MessageDispatch {
     return outcome !== undefined && outcomes.length === 1 ? outcome : Promise.all(outcomes).then(worstOf);
   }
 
-  /** The message does not come again for any handler. */
+  /** Call once the message will not be redelivered. */
   forget(message: Message<unknown>): void {
     this.#completed.forget(message);
   }
 
-  /** Waits for no more events of a batch. */
   flush(): void {
     for (const batches of this.#batches.values()) batches.flush();
   }
@@ -117,7 +113,7 @@ export class MessageDispatch {
     if (request === undefined) return this.#unhandled(message);
     const deadline = message.properties[PROPERTIES.deadline];
     if (deadline !== undefined && Date.now() > Number(deadline)) {
-      // Nobody waits for the reply any more.
+      // The caller has already timed out.
       this.#messages.expired += 1;
       return DONE;
     }
@@ -151,7 +147,7 @@ export class MessageDispatch {
     return isSimple ? outcome : outcome.then((ended) => this.#conclude(handler, context, ended));
   }
 
-  /** What the outcome of one handler means for a message that others get too, or that it settles itself. */
+  /** Applies manual ack mode, or records completion when several handlers share the message. */
   #conclude(handler: EventRegistration, context: PulsarContext, outcome: Outcome): Outcome {
     const { ackMode, retry } = this.#plan.options;
     if (ackMode === "manual") {
@@ -182,7 +178,7 @@ export class MessageDispatch {
   }
 
   #unhandled(message: Message<unknown>): Outcome {
-    const reason = "no handler is for this message";
+    const reason = "no handler matches this message";
     this.#services.reports.onUnhandled(message, reason);
     switch (this.#plan.options.unhandled) {
       case "ack":

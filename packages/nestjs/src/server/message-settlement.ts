@@ -4,29 +4,27 @@ import { deadLetterTopicOf } from "./letter-topics.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 import type { MessageStatistics } from "./statistics/message-statistics.ts";
 
-/** Property of a dead letter that says why it is one. */
+/** Records why a message was dead-lettered. */
 const REASON_PROPERTY = "pw-reason";
 
 const LONGEST_REASON = 1000;
 
-/** What a {@link MessageSettlement} tells of. */
 export interface SettlementEvents {
   onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
-  /** A message that was to be a dead letter and could not; it comes again. */
+  /** The message will be redelivered. */
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void;
 }
 
-/** What the settlements of a consumer share. */
 export interface SettlementServices {
   readonly consumer: Consumer<unknown>;
   readonly options: Pick<ResolvedConsumerOptions, "deadLetter" | "subscription">;
-  /** Undefined where it depends on the topic of the message. */
+  /** Undefined if it depends on the message's topic. */
   readonly deadLetterTopic: string | undefined;
   readonly events: SettlementEvents;
   readonly statistics: MessageStatistics;
 }
 
-/** Settles one message, whoever asks first: its handler or the transport. */
+/** Settles a message once. The first call wins, whether from the handler or the transport. */
 export class MessageSettlement implements Settlement {
   readonly #message: Message<unknown>;
   readonly #services: SettlementServices;
@@ -59,7 +57,7 @@ export class MessageSettlement implements Settlement {
     try {
       await this.#services.consumer.reconsumeLater(this.#message, delayMs);
     } catch (error) {
-      // What could not be published comes again by itself.
+      // If the publish itself failed, the message is redelivered automatically.
       if (isRefused(error)) this.#unsettle();
       throw error;
     } finally {
@@ -72,7 +70,7 @@ export class MessageSettlement implements Settlement {
     this.nack();
   }
 
-  /** As {@link deadLetter}, but the message stays unsettled where that fails. */
+  /** Like {@link deadLetter}, but leaves the message unsettled on failure. */
   async tryDeadLetter(reason: string): Promise<boolean> {
     const { consumer, options, events, statistics } = this.#services;
     if (options.deadLetter === false || !this.#settle()) return this.#isSettled;
@@ -93,7 +91,7 @@ export class MessageSettlement implements Settlement {
     return true;
   }
 
-  /** Whether nobody has settled it before. */
+  /** Returns false if the message was already settled. */
   #settle(): boolean {
     if (this.#isSettled) return false;
     this.#isSettled = true;
@@ -101,14 +99,14 @@ export class MessageSettlement implements Settlement {
     return true;
   }
 
-  /** It could not be settled that way: somebody has to do it in another one. */
+  /** Rolls back a failed settlement so that another can be tried. */
   #unsettle(): void {
     this.#isSettled = false;
     this.#services.statistics.held += 1;
   }
 }
 
-/** Whether a call was not even begun: in a mode without retry topic, or with a delay that is none. */
+/** Whether the call was rejected up front, because there is no retry topic or the delay is invalid. */
 function isRefused(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && ["NOT_ALLOWED", "INVALID_CONFIGURATION"].includes(error.code);
 }

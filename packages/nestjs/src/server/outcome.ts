@@ -4,21 +4,20 @@ import { reasonOf } from "../reason-of.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
 import { StoppingError } from "./running-calls.ts";
 
-/** What came of a try to handle a message. */
+/** The result of one attempt to handle a message. */
 export type Outcome =
   | { readonly kind: "done" }
   | { readonly kind: "failed"; readonly reason: string; readonly delayMs: number | undefined }
-  /** The handler settles the message itself, maybe later. */
+  /** The handler settles the message itself, possibly later. */
   | { readonly kind: "left" }
-  /** Trying again would not help. */
   | { readonly kind: "hopeless"; readonly reason: string };
 
 export const DONE: Outcome = { kind: "done" };
 
-/** What Nest says when a guard refuses a call. */
+/** Nest's error message when a guard rejects a call. */
 const FORBIDDEN = "Forbidden resource";
 
-/** What the error of a handler means for its message. */
+/** Maps a handler's error to an outcome. */
 export function outcomeOf(
   error: unknown,
   context: object,
@@ -41,14 +40,14 @@ export function outcomeOf(
   }
 }
 
-/** What a call has failed with, if its error is a failure: not where it was skipped, or stopped with the application. */
+/** Returns the error to record, or undefined if the call was skipped or stopped by shutdown. */
 export function failureOf(error: unknown, context: object): Error | undefined {
   if (controlOf(error)?.kind === "skip" || error instanceof StoppingError) return undefined;
   const thrown = notedFailure(context) ?? error;
   return thrown instanceof Error ? thrown : new Error(reasonOf(thrown));
 }
 
-/** The outcome of several handlers of one message: it is done when all are, and comes again as long as that may help. */
+/** Combines several handlers' outcomes: done only if all are done, and retried if any failure is retryable. */
 export function worstOf(outcomes: readonly Outcome[]): Outcome {
   const byKind = (kind: Outcome["kind"]): Outcome | undefined => outcomes.find((outcome) => outcome.kind === kind);
   return byKind("failed") ?? byKind("hopeless") ?? byKind("left") ?? DONE;

@@ -10,23 +10,22 @@ import { isLetterTopic } from "./letter-topics.ts";
 import { mergeOptions } from "./merge-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
 
-/** Options that the handlers of a consumer do not share. */
+/** Options that can differ between the handlers of one consumer. */
 const OF_HANDLER: readonly string[] = ["name", "filter", "batch"];
 
-/** A handler that Nest has found. */
+/** A handler discovered by Nest. */
 export interface Registration {
-  /** Full name of the topic, or what the names of topics look like. */
+  /** Full topic name or topic pattern. */
   readonly topic: string | RegExp;
   readonly callback: MessageHandler;
   readonly isEvent: boolean;
   readonly options: PulsarHandlerOptions;
 }
 
-/** One handler of events. */
 export type EventRegistration = Pick<Registration, "callback"> &
   Pick<PulsarHandlerOptions, "name" | "filter" | "batch">;
 
-/** A consumer to be made, with the handlers that its messages are for. */
+/** A consumer to create, and its handlers. */
 export interface ConsumerPlan {
   readonly topic: string | RegExp;
   readonly options: ResolvedConsumerOptions;
@@ -34,13 +33,13 @@ export interface ConsumerPlan {
   readonly request: { readonly callback: MessageHandler; readonly name: string | undefined } | undefined;
 }
 
-/** What counts for handlers that say nothing else. */
 type ServerDefaults = PulsarConsumerOptions & { readonly namespace?: string | undefined };
 
 /**
- * Gives each topic and subscription a consumer, which the handlers of both share. What one of them says about it counts for all.
+ * Plans one consumer per topic and subscription. A consumer option set on one handler applies to all that share the
+ * consumer.
  *
- * @throws InvalidConfigurationError with everything that cannot be used or contradicts itself
+ * @throws InvalidConfigurationError listing every invalid or conflicting option
  */
 export function planConsumers(registrations: readonly Registration[], defaults: ServerDefaults): ConsumerPlan[] {
   const problems: OptionProblem[] = [];
@@ -52,11 +51,11 @@ export function planConsumers(registrations: readonly Registration[], defaults: 
   }
   const plans = [...groups.values()].map((group) => planConsumer(group, defaults, problems));
   checkPatterns(plans, problems);
-  if (problems.length > 0) throw new InvalidConfigurationError("options of Pulsar handlers", problems);
+  if (problems.length > 0) throw new InvalidConfigurationError("Pulsar handler options", problems);
   return plans;
 }
 
-/** Where a topic has a consumer and its pattern another, each would get some of the messages only. */
+/** A topic consumer and a matching pattern consumer on one subscription would each miss some messages. */
 function checkPatterns(plans: readonly ConsumerPlan[], problems: OptionProblem[]): void {
   const durable = plans.filter(({ options }) => !options.broadcast);
   for (const { topic: pattern, options } of durable) {
@@ -69,7 +68,7 @@ function checkPatterns(plans: readonly ConsumerPlan[], problems: OptionProblem[]
         isOfPattern(topic, pattern) &&
         !isLetterTopic(topic, options),
     );
-    const expected = `another one than that of the handlers of ${shared?.topic}, which matches`;
+    const expected = `different from the one used for ${shared?.topic}, which matches this pattern`;
     checkInto(problems, `${pattern}: `)(shared === undefined, "subscription", subscription, expected);
   }
 }
@@ -93,7 +92,7 @@ function planConsumer(
   const options = resolveConsumerOptions(merged, namespace, check);
   const sizes = group.map(({ options: { batch } }) => batch?.maxMessages ?? 1);
   if (options.retry.mode === "retryTopic" && (options.broadcast || topic instanceof RegExp)) {
-    const reader = options.broadcast ? "a broadcast" : "a pattern of topics";
+    const reader = options.broadcast ? "a broadcast" : "a topic pattern";
     check(false, "retry.mode", "retryTopic", `nack or inline for ${reader}`);
   }
   const request = group.find(({ isEvent }) => !isEvent);

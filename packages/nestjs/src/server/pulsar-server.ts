@@ -24,23 +24,23 @@ const STARTUP_PAUSE_MS = 1000;
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.server");
 
-/** One of the consumers that a server has for its handlers. */
+/** The state of one of a server's consumers. */
 export type PulsarConsumerState = Pick<Consumer<unknown>, "topic" | "subscription" | "state">;
 
-/** Whether something is such a server, also of the package's other copy. */
+/** Recognizes a PulsarServer from any loaded copy of this package. */
 export function isPulsarServer(value: unknown): value is Pick<PulsarServer, "drain" | "consumers"> {
   return typeof value === "object" && value !== null && BRAND in value;
 }
 
 /**
- * Nest's transport for Apache Pulsar: the `strategy` of a microservice. Each topic of a handler has a consumer; a message is
- * acknowledged when its handler is done with it.
+ * A Nest transport for Apache Pulsar, used as a microservice's `strategy`. Creates a consumer for each handled topic
+ * and acknowledges a message when its handler completes.
  *
- * Its `status` is `connected` while all consumers are attached, `reconnecting`, `failed` when one of them cannot go on, and
+ * `status` is `connected` (all consumers are ready), `reconnecting`, `failed` (a consumer has failed permanently) or
  * `closed`.
  */
 export class PulsarServer extends Server implements CustomTransportStrategy, MetricSource {
-  /** Failures of event handlers are reported here, so Nest need not. */
+  /** The transport reports event handler errors, so Nest does not have to. */
   override readonly propagatesEventHandlerErrors = true;
   readonly #options: PulsarServerOptions;
   readonly #connection: OpenConnection;
@@ -54,7 +54,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   #drained: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used; those of handlers come with `listen()` */
+  /** @throws InvalidConfigurationError listing every invalid option. Handler options are validated in `listen()`. */
   constructor(options: PulsarServerOptions) {
     super();
     Object.defineProperty(this, BRAND, { value: true });
@@ -70,7 +70,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     );
   }
 
-  /** Called by Nest for each pattern of a handler. Handlers do not know of one another: each is called by itself. */
+  /** Called by Nest for each handler pattern. Handlers are invoked independently rather than chained. */
   override addHandler(
     pattern: unknown,
     callback: MessageHandler,
@@ -79,54 +79,53 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   ): void {
     const { namespace = DEFAULT_NAMESPACE } = this.#options;
     const route: unknown = this.normalizePattern(pattern as string);
-    if (typeof route !== "string")
-      throw new TypeError(`the pattern of a handler must name a topic, got ${String(route)}`);
+    if (typeof route !== "string") throw new TypeError(`handler pattern must name a topic, got ${String(route)}`);
     const topic = pattern instanceof RegExp ? fullPattern(pattern, namespace) : topicOfPattern(route, namespace);
     const unknown = unknownOptions(extras, HANDLER_OPTIONS);
-    // They may be those of another transport that the handler has too.
-    if (unknown.length > 0) this.logger.warn?.(`a handler of ${topic} has options unknown here: ${unknown.join(", ")}`);
+    // Only a warning, because the options may be meant for another transport.
+    if (unknown.length > 0) this.logger.warn?.(`handler for ${topic} has unknown options: ${unknown.join(", ")}`);
     this.#registrations.push({ topic, callback, isEvent: isEventHandler, options: extras });
     if (!this.messageHandlers.has(String(topic))) this.messageHandlers.set(String(topic), callback);
   }
 
-  /** Subscribes to all topics. The callback gets the error if that fails, InvalidConfigurationError among them. */
+  /** Subscribes to all topics. Passes any error, including InvalidConfigurationError, to the callback. */
   listen(callback: (error?: unknown) => void): void {
     void this.#listen(callback);
   }
 
   /**
-   * Begins with no message any more, and resolves when the handlers that run are done, or after `drainTimeoutMs`: then their
-   * messages stay on the subscription. May be called again.
+   * Stops dispatching and waits for running handlers. After `drainTimeoutMs` they are aborted and their messages stay
+   * in the backlog. Idempotent.
    */
   drain(): Promise<void> {
     this.#drained ??= this.#drain();
     return this.#drained;
   }
 
-  /** Waits for the handlers that run, up to `drainTimeoutMs`, and closes. May be called again. */
+  /** Waits up to `drainTimeoutMs` for running handlers, then closes. Idempotent. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
   }
 
-  /** Adds a listener of {@link PulsarServerEvents}. */
+  /** Adds a listener for one of the {@link PulsarServerEvents}. */
   override on<K extends keyof PulsarServerEvents>(event: K, callback: (event: PulsarServerEvents[K]) => void): void;
   override on(event: string, callback: (event: never) => void): void;
   override on(event: string, callback: (event: never) => void): void {
     this.#reports.on(event, callback);
   }
 
-  /** Its consumers, once `listen()` is done. `failed` are those that cannot go on. */
+  /** The server's consumers, once `listen()` completes. The `failed` state is permanent. */
   get consumers(): readonly PulsarConsumerState[] {
     return [...this.#attached].map(({ topic, subscription, state }) => ({ topic, subscription, state }));
   }
 
-  /** What its handlers have done, for `PrometheusMetrics` of the client: `new PrometheusMetrics(client, server)`. */
+  /** Returns handler metrics. Export them with `new PrometheusMetrics(client, server)`. */
   metrics(): readonly Metric[] {
     return toMetrics(this.#consumers.map(({ books }) => books));
   }
 
-  /** The `PulsarClient`. */
+  /** Returns the underlying `PulsarClient`. */
   unwrap<T>(): T {
     return this.#connection.client as T;
   }
@@ -198,7 +197,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     else this._status$.next(states.every((state) => state === "ready") ? "connected" : "reconnecting");
   }
 
-  /** Nest's instrumentation wraps every call of a handler. */
+  /** Wraps a handler call in Nest's instrumentation hooks. */
   #withHooks<T>(context: PulsarContext, call: () => Promise<T>): Promise<T> {
     const transport = this.transportId ?? PULSAR_TRANSPORT;
     return new Promise((resolve, reject) => {
@@ -211,7 +210,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
         try {
           this.onProcessingEndHook?.(transport, context);
         } catch (error) {
-          this.logger.error(`the hook for the end of a call failed: ${reasonOf(error)}`);
+          this.logger.error(`onProcessingEndHook threw: ${reasonOf(error)}`);
         }
       };
       this.onProcessingStartHook(transport, context, run);
@@ -226,8 +225,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     const isLate = await Promise.race([idle.then(() => false), late]);
     ended.abort();
     if (!isLate) return;
-    this.logger.warn?.(`handlers did not end within ${drainTimeoutMs} ms; their messages will be delivered again`);
-    for (const consumer of this.#consumers) consumer.abort(new StoppingError("the application stops"));
+    this.logger.warn?.(`timed out after ${drainTimeoutMs} ms waiting for handlers; their messages will be redelivered`);
+    for (const consumer of this.#consumers) consumer.abort(new StoppingError("the application is shutting down"));
   }
 
   async #close(): Promise<void> {

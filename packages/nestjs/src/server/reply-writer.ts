@@ -6,8 +6,8 @@ import { PROPERTIES } from "../wire/properties.ts";
 const LAST_ERROR: Readonly<Record<string, string>> = { [PROPERTIES.end]: "1", [PROPERTIES.error]: "1" };
 
 /**
- * Sends the replies to one request, in order. A value waits until the end of the turn: the last one carries the end mark if the
- * stream ends by then, so that most requests have one reply.
+ * Sends a request's replies in order. Holds each value for one event loop turn so that the last can carry the end
+ * marker, which lets most requests complete with a single reply.
  */
 export class ReplyWriter {
   readonly #producer: Producer<unknown>;
@@ -16,15 +16,15 @@ export class ReplyWriter {
   readonly #marksOfStream: () => Readonly<Record<string, string>>;
   #pending = 0;
   #held: Payload | undefined;
-  /** Why a value could not be written: the caller gets that in its place, and nothing more. */
+  /** Set when a value could not be sent. The caller gets this error as the final reply. */
   #broken: { readonly error: unknown } | undefined;
   #sequence = 0;
   #lastSend: Promise<unknown> = Promise.resolve();
   #timer: NodeJS.Immediate | undefined;
 
   /**
-   * @param maxPending replies that may wait for the broker at a time
-   * @param marksOfStream properties of a reply that is not the last
+   * @param maxPending maximum replies awaiting a receipt
+   * @param marksOfStream returns the properties for a non-final reply
    */
   constructor(
     producer: Producer<unknown>,
@@ -38,15 +38,15 @@ export class ReplyWriter {
     this.#marksOfStream = marksOfStream;
   }
 
-  /** One more value. False when it could not be taken, and no further one will be. */
+  /** Queues a value. Returns false once the stream has failed. */
   next(value: unknown): boolean {
     if (this.#broken !== undefined) return false;
     this.#flush();
-    if (this.#pending >= this.#maxPending) return this.#break(`${this.#pending} replies wait for the broker already`);
+    if (this.#pending >= this.#maxPending) return this.#break(`too many pending replies (${this.#pending})`);
     try {
       this.#held = encodePayload(value);
     } catch (error) {
-      return this.#break(`the reply cannot be encoded: ${reasonOf(error)}`);
+      return this.#break(`failed to encode the reply: ${reasonOf(error)}`);
     }
     clearImmediate(this.#timer);
     this.#timer = setImmediate(() => this.#flush());
@@ -58,7 +58,7 @@ export class ReplyWriter {
     return false;
   }
 
-  /** That was all. Resolves when it is stored; rejects when one of the replies was not. */
+  /** Ends the stream. Resolves once all replies are stored, and rejects if one was not. */
   async end(): Promise<void> {
     if (this.#broken !== undefined) return this.fail(this.#broken.error);
     clearImmediate(this.#timer);
@@ -68,7 +68,7 @@ export class ReplyWriter {
     await this.#stored();
   }
 
-  /** The request has failed. Resolves and rejects as {@link end}. */
+  /** Ends the stream with an error. Settles like {@link end}. */
   async fail(error: unknown): Promise<void> {
     clearImmediate(this.#timer);
     this.#flush();
@@ -76,14 +76,14 @@ export class ReplyWriter {
     await this.#stored();
   }
 
-  /** Where a reply was too big, say, the caller still waits: it gets an error in its place. */
+  /** If a reply fails permanently (e.g. it is too large), sends an error so that the caller stops waiting. */
   async #stored(): Promise<void> {
     try {
       await this.#lastSend;
     } catch (error) {
       if (!PulsarError.isPulsarError(error) || error.retryable) throw error;
       this.#lastSend = Promise.resolve();
-      this.#send(encodeError({ status: "error", message: `a reply cannot be sent: ${error.message}` }), LAST_ERROR);
+      this.#send(encodeError({ status: "error", message: `failed to send a reply: ${error.message}` }), LAST_ERROR);
       await this.#lastSend;
     }
   }
@@ -105,17 +105,17 @@ export class ReplyWriter {
       },
       (error: unknown) => {
         this.#pending -= 1;
-        // The caller would not take what comes after a gap.
-        this.#break(`a reply cannot be sent: ${reasonOf(error)}`);
+        // The caller drops replies that follow a gap.
+        this.#break(`failed to send a reply: ${reasonOf(error)}`);
       },
     );
-    // Whoever waits for the last one hears of the first failure. Nothing else is kept: a stream may have no end.
+    // Propagates the first failure. Results are discarded so that an endless stream does not leak memory.
     this.#lastSend = Promise.all([this.#lastSend, sent]).then(() => {});
     this.#lastSend.catch(() => {});
   }
 }
 
-/** An error may hold anything; what is no JSON is told by its message. */
+/** Falls back to the error's message if it is not JSON-serializable. */
 function encodeError(error: unknown): Payload {
   try {
     return encodePayload(error);

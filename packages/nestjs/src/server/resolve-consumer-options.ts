@@ -11,7 +11,6 @@ import type {
   UnhandledPolicy,
 } from "./handler-options.ts";
 
-/** {@link PulsarConsumerOptions} with every default in place. */
 export interface ResolvedConsumerOptions {
   readonly subscription: string;
   readonly subscriptionType: SubscriptionType;
@@ -53,10 +52,9 @@ const RETRY: OptionNames<RetryOptions> = {
 const DEAD_LETTER: OptionNames<DeadLetterOptions> = { topic: true, initialSubscriptionName: true };
 
 /**
- * Fills in the defaults.
+ * Applies defaults and reports invalid options to `check`.
  *
- * @param namespace of a dead letter topic without slashes
- * @param check notes all that cannot be used
+ * @param namespace qualifies a short dead letter topic name
  */
 export function resolveConsumerOptions(
   options: PulsarConsumerOptions,
@@ -92,11 +90,11 @@ export function resolveConsumerOptions(
     consumer: options.consumer ?? {},
     broadcast: options.broadcast ?? false,
   };
-  check(typeof subscription === "string" && subscription !== "", "subscription", subscription, "a name");
+  check(typeof subscription === "string" && subscription !== "", "subscription", subscription, "a non-empty string");
   const areLettersNamed =
     options.deadLetter === false || (isRecord(options.deadLetter) && options.deadLetter["topic"] !== undefined);
   const mayHaveSlash = areLettersNamed && resolved.retry.mode !== "retryTopic";
-  const expected = "a name without slashes: topics are named after it";
+  const expected = "a name without slashes, because it is used in topic names";
   check(mayHaveSlash || !String(subscription).includes("/"), "subscription", subscription, expected);
   for (const [name, choices] of Object.entries(CHOICES)) {
     const given = options[name as keyof typeof CHOICES];
@@ -111,14 +109,14 @@ export function resolveConsumerOptions(
   return resolved;
 }
 
-/** Handlers of JavaScript, and extras of `@EventPattern`, are not checked by the compiler. */
+/** The compiler does not check JavaScript handlers or `@EventPattern` extras. */
 function checkKinds(
   { retry, deadLetter, nonRetriable, consumer, broadcast }: PulsarConsumerOptions,
   check: Check,
 ): void {
   if (retry !== undefined) checkNames(check, "retry", retry, RETRY);
   if (deadLetter !== undefined && deadLetter !== false) checkNames(check, "deadLetter", deadLetter, DEAD_LETTER);
-  // An import that goes in a circle gives undefined.
+  // A circular import can leave an entry undefined.
   const areClasses =
     nonRetriable === undefined ||
     (Array.isArray(nonRetriable) && nonRetriable.every((type) => typeof type === "function"));
@@ -151,11 +149,11 @@ function checkOrder(
 ): void {
   const isCounted = type === "Shared" || type === "Key_Shared";
   check(MODES.includes(mode), "retry.mode", mode, `one of ${MODES.join(", ")}`);
-  if (ordering === "key") check(type === "Key_Shared", "subscriptionType", type, "Key_Shared for the ordering key");
+  if (ordering === "key") check(type === "Key_Shared", "subscriptionType", type, 'Key_Shared when ordering is "key"');
   if (ordering === "topic") {
-    check(!isCounted, "subscriptionType", type, "Exclusive or Failover for the ordering topic");
-    check(concurrency === 1, "concurrency", concurrency, "1 for the ordering topic");
+    check(!isCounted, "subscriptionType", type, 'Exclusive or Failover when ordering is "topic"');
+    check(concurrency === 1, "concurrency", concurrency, '1 when ordering is "topic"');
   }
-  if (ordering !== "none") check(mode === "inline", "retry.mode", mode, `inline for the ordering ${ordering}`);
+  if (ordering !== "none") check(mode === "inline", "retry.mode", mode, `inline when ordering is "${ordering}"`);
   else if (!isCounted) check(mode !== "nack", "retry.mode", mode, `inline or retryTopic for ${type}`);
 }

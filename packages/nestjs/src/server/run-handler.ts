@@ -5,10 +5,10 @@ import type { PulsarContext } from "../context/pulsar-context.ts";
 import type { RunningCall } from "./running-calls.ts";
 
 /**
- * Calls a handler and subscribes to what it gives: with interceptors nothing runs before that. Resolves at the end of the stream,
- * rejects with its error, or with the reason why the call has to end, and then has unsubscribed.
+ * Calls a handler and subscribes to its result, since with interceptors nothing runs until then. Resolves when the
+ * stream completes. On an error or abort, unsubscribes and rejects.
  *
- * @param onValue gets each value; false ends the stream
+ * @param onValue receives each value; return false to end the stream
  */
 export function runHandler(
   callback: MessageHandler,
@@ -37,7 +37,7 @@ export function runHandler(
       const subscription = result.pipe(takeWhile(onValue)).subscribe({ error: reject, complete: resolve });
       unsubscribe = () => subscription.unsubscribe();
     };
-    // Nest's own functions around a handler are asynchronous; whatever else throws rejects this promise.
+    // Nest's handler wrappers are async. A synchronous throw also rejects this promise.
     Promise.resolve(callback(data, context)).then(onResult).catch(reject);
   });
 }

@@ -1,29 +1,28 @@
-/** Why calls are ended that an application which stops cannot wait for. */
+/** Abort reason for calls that are interrupted by shutdown. */
 export class StoppingError extends Error {
   override readonly name: string = "StoppingError";
 }
 
-/** A call that is under way, and may have to end before its time. */
+/** An in-flight call that can be aborted. */
 export class RunningCall {
   readonly startedAtMs: number = performance.now();
-  /** Told why the call has to end. */
   onAbort: ((reason: Error) => void) | undefined;
   #reason: Error | undefined;
   #controller: AbortController | undefined;
   readonly #timer: NodeJS.Timeout | undefined;
 
-  /** @param timeoutMs after which it has to end; 0 for never */
+  /** @param timeoutMs 0 for no timeout */
   constructor(timeoutMs: number) {
-    const onTime = (): void => this.abort(new Error(`the handler took longer than ${timeoutMs} ms`));
+    const onTime = (): void => this.abort(new Error(`timed out after ${timeoutMs} ms waiting for the handler`));
     this.#timer = timeoutMs === 0 ? undefined : setTimeout(onTime, timeoutMs);
   }
 
-  /** Why it has to end; undefined as long as it has not. */
+  /** The abort reason, if aborted. */
   get reason(): Error | undefined {
     return this.#reason;
   }
 
-  /** Made when it is first asked for: most handlers never look at it, and it costs more than the rest of the call. */
+  /** Created lazily: most handlers never use it, and it costs more than the rest of the call. */
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
@@ -39,25 +38,23 @@ export class RunningCall {
     this.onAbort?.(reason);
   }
 
-  /** It has ended by itself. */
   end(): void {
     if (this.#timer !== undefined) clearTimeout(this.#timer);
   }
 }
 
-/** The calls that are under way, each of which can be ended: after its time, or with all others. */
+/** Tracks in-flight calls so that they can be awaited or aborted together. */
 export class RunningCalls {
   readonly #calls: Set<RunningCall> = new Set();
   #idle: (() => void)[] = [];
   #held = 0;
   #reason: StoppingError | undefined;
 
-  /** Whether everything had to stop. */
   get isAborted(): boolean {
     return this.#reason !== undefined;
   }
 
-  /** Counts a message as under way until the work on it has ended. */
+  /** Keeps {@link idle} pending until `work` settles. */
   async hold<T>(work: () => Promise<T>): Promise<T> {
     this.#held += 1;
     try {
@@ -68,7 +65,7 @@ export class RunningCalls {
     }
   }
 
-  /** Begins a call, which goes on until {@link end}. @param timeoutMs 0 for no limit */
+  /** Tracks a call until {@link end}. @param timeoutMs 0 for no timeout */
   begin(timeoutMs: number): RunningCall {
     const call = new RunningCall(timeoutMs);
     if (this.#reason !== undefined) call.abort(this.#reason);
@@ -76,18 +73,17 @@ export class RunningCalls {
     return call;
   }
 
-  /** A call has ended. */
   end(call: RunningCall): void {
     call.end();
     this.#calls.delete(call);
   }
 
-  /** Resolves when nothing is under way. */
+  /** Resolves when no message is in flight. */
   idle(): Promise<void> {
     return this.#held === 0 ? Promise.resolve() : new Promise((resolve) => this.#idle.push(resolve));
   }
 
-  /** Ends all calls, and those to come. */
+  /** Aborts current and future calls. */
   abort(reason: StoppingError): void {
     this.#reason ??= reason;
     for (const call of this.#calls) call.abort(reason);

@@ -3,21 +3,21 @@ import type { PulsarConnection } from "../connection.ts";
 import { checkInto, checkOutermostNames, type OptionNames } from "../option-checks.ts";
 import { CONSUMER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 
-/** Options of a {@link PulsarServer}: those of its own, and what counts for handlers that say nothing else. */
+/** Options for {@link PulsarServer}. The consumer options act as defaults for all handlers. */
 export interface PulsarServerOptions extends PulsarConsumerOptions {
-  /** Options of the client, at least `serviceUrl`; or a client, which stays yours to close. */
+  /** Client options (at least `serviceUrl`), or an existing client that you are responsible for closing. */
   readonly client: PulsarConnection;
-  /** Name of the service: instances that share it share the messages. */
+  /** Subscription name, usually the service's name. Messages are split among the instances that share it. */
   readonly subscription: string;
-  /** `tenant/namespace` of topics without slashes, whether handled or for dead letters. Default `public/default`. */
+  /** The `tenant/namespace` for short topic names, including dead letter topics. Default `public/default`. */
   readonly namespace?: string | undefined;
-  /** Milliseconds that handlers have to end when the application does. Default 10 000, at least 0. */
+  /** Milliseconds to wait for running handlers on shutdown. Default 10 000, minimum 0. */
   readonly drainTimeoutMs?: number | undefined;
-  /** What `listen()` does where the broker cannot be reached: reject, or try again until it can. Default `fail`. */
+  /** Whether `listen()` fails or keeps retrying when the broker is unreachable. Default `fail`. */
   readonly startup?: "fail" | "retry" | undefined;
-  /** Replies to one request that may wait for the broker; a stream that gives more fails. Default 10 000, at least 1. */
+  /** Maximum replies per request awaiting a receipt. A stream that exceeds it fails. Default 10 000, minimum 1. */
   readonly maxPendingReplies?: number | undefined;
-  /** Default {@link PULSAR_TRANSPORT}. Another one for a second server in the same application. */
+  /** Default {@link PULSAR_TRANSPORT}. Use a different id for each server in an application. */
   readonly transportId?: symbol | undefined;
 }
 
@@ -37,12 +37,12 @@ export function checkServerOptions(options: PulsarServerOptions): void {
   const problems: OptionProblem[] = [];
   const check = checkInto(problems);
   checkOutermostNames(check, options, NAMES);
-  check(typeof client === "object" && client !== null, "client", client, "options of a client, or a PulsarClient");
+  check(typeof client === "object" && client !== null, "client", client, "client options or a PulsarClient");
   check(namespace === undefined || /^[^/]+\/[^/]+$/u.test(namespace), "namespace", namespace, "tenant/namespace");
   const isTime = drainTimeoutMs === undefined || (Number.isInteger(drainTimeoutMs) && drainTimeoutMs >= 0);
-  check(isTime, "drainTimeoutMs", drainTimeoutMs, "an integer from 0");
+  check(isTime, "drainTimeoutMs", drainTimeoutMs, "an integer of at least 0");
   const isCount = maxPendingReplies === undefined || (Number.isInteger(maxPendingReplies) && maxPendingReplies >= 1);
-  check(isCount, "maxPendingReplies", maxPendingReplies, "an integer from 1");
+  check(isCount, "maxPendingReplies", maxPendingReplies, "an integer of at least 1");
   check([undefined, "fail", "retry"].includes(startup), "startup", startup, "one of fail, retry");
   check(transportId === undefined || typeof transportId === "symbol", "transportId", transportId, "a symbol");
   if (problems.length > 0) throw new InvalidConfigurationError("PulsarServer options", problems);

@@ -4,22 +4,25 @@ import type { Message, MessageId } from "@pulsewire/client";
 import { reasonOf } from "../reason-of.ts";
 import type { SettlementEvents } from "./message-settlement.ts";
 
-/** What an event of a server is about. */
+/** Fields common to server events about a message. */
 export interface PulsarMessageEvent {
   readonly topic: string;
   readonly messageId: MessageId;
   readonly reason: string;
 }
 
-/** What {@link PulsarServer.on} tells of. */
+/** Events emitted by the server. See {@link PulsarServer.on}. */
 export interface PulsarServerEvents {
-  /** A handler has failed; the message comes again or becomes a dead letter. */
+  /** A handler failed. The message will be retried or dead-lettered. */
   readonly failed: PulsarMessageEvent & { readonly attempt: number };
-  /** A message went to the dead letter topic. */
+  /** A message was sent to the dead letter topic. */
   readonly deadLetter: PulsarMessageEvent & { readonly deadLetterTopic: string };
-  /** The attempts are used up, and there are no dead letters or they cannot be published: the message comes again. */
+  /**
+   * Attempts are exhausted and dead-lettering is disabled or failed. The message is retried unless `retry.onExhausted`
+   * discards it.
+   */
   readonly exhausted: PulsarMessageEvent;
-  /** A consumer has failed for good: its topic was deleted, say, or the role lost its permission. */
+  /** A consumer failed permanently, e.g. because its topic was deleted or its permission revoked. */
   readonly consumerFailed: { readonly topic: string; readonly subscription: string; readonly error: unknown };
 }
 
@@ -29,7 +32,7 @@ interface FailedAttempt {
   readonly reason: string;
 }
 
-/** Logs what happens to messages and tells whoever listens. */
+/** Logs message outcomes and emits the server's events. */
 export class ServerReports implements SettlementEvents {
   readonly #logger: LoggerService;
   readonly #emitter: EventEmitter = new EventEmitter();
@@ -48,12 +51,12 @@ export class ServerReports implements SettlementEvents {
   }
 
   onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
-    this.#logger.warn?.(`${place(message)} went to ${deadLetterTopic}: ${reason}`);
+    this.#logger.warn?.(`${place(message)} was dead-lettered to ${deadLetterTopic}: ${reason}`);
     this.#emit("deadLetter", { ...about(message, reason), deadLetterTopic });
   }
 
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void {
-    this.#logger.error(`${place(message)} cannot be published as a dead letter and comes again: ${reasonOf(error)}`);
+    this.#logger.error(`${place(message)} could not be dead-lettered and will be retried: ${reasonOf(error)}`);
   }
 
   onExhausted(message: Message<unknown>, reason: string): void {
@@ -65,33 +68,33 @@ export class ServerReports implements SettlementEvents {
   }
 
   onUnsettled(message: Message<unknown>): void {
-    const advice = "a handler with ackMode manual has ended without settling it, and has to do so later";
-    this.#logger.warn?.(`${place(message)}: ${advice} (said once)`);
+    const advice = "a handler with ackMode manual returned without settling the message and must settle it later";
+    this.#logger.warn?.(`${place(message)}: ${advice} (logged once)`);
   }
 
   onUnanswered(message: Message<unknown>, error: unknown): void {
-    this.#logger.debug?.(`${place(message)}: the caller cannot be answered: ${reasonOf(error)}`);
+    this.#logger.debug?.(`${place(message)}: failed to reply: ${reasonOf(error)}`);
   }
 
   onUncancellable(error: unknown): void {
-    this.#logger.warn?.(`callers cannot end the streams of replies that they leave: ${reasonOf(error)}`);
+    this.#logger.warn?.(`reply stream cancellation is unavailable: ${reasonOf(error)}`);
   }
 
   onUnsettleable(topic: string, error: unknown): void {
-    this.#logger.error(`a message of ${topic} could not be settled and comes again: ${reasonOf(error)}`);
+    this.#logger.error(`a message from ${topic} could not be settled and will be redelivered: ${reasonOf(error)}`);
   }
 
   onConsumerFailed(topic: string, subscription: string, error: unknown): void {
-    this.#logger.error(`nothing comes from ${topic} any more: ${reasonOf(error)}`);
+    this.#logger.error(`consumer for ${topic} failed permanently: ${reasonOf(error)}`);
     this.#emit("consumerFailed", { topic, subscription, error });
   }
 
-  /** What a listener throws is logged and changes nothing else. */
+  /** Errors thrown by listeners are only logged. */
   #emit<K extends keyof PulsarServerEvents>(event: K, value: PulsarServerEvents[K]): void {
     try {
       this.#emitter.emit(event, value);
     } catch (error) {
-      this.#logger.error(`a listener of ${event} failed: ${reasonOf(error)}`);
+      this.#logger.error(`listener for "${event}" threw: ${reasonOf(error)}`);
     }
   }
 }

@@ -3,7 +3,7 @@ import { PulsarClient } from "@pulsewire/client";
 import { deadLetterTopicOf, retryTopicOf } from "../server/letter-topics.ts";
 import { TestCaller } from "./test-caller.ts";
 
-/** A broker with a client, and one of Nest's kind. */
+/** An embedded broker with a client and a Nest client proxy. */
 export class RunningPulsar {
   readonly broker: EmbeddedBroker;
   readonly client: PulsarClient;
@@ -15,17 +15,16 @@ export class RunningPulsar {
     this.caller = new TestCaller({ client: this.client });
   }
 
-  /** Rejects as `EmbeddedBroker.start` does. */
   static async start(options: BrokerOptions): Promise<RunningPulsar> {
     return new RunningPulsar(await EmbeddedBroker.start(options));
   }
 
-  /** As `PulsarFixture` says. */
+  /** See `PulsarFixture`. */
   async waitUntilHandled(pattern: unknown, subscription: string | undefined): Promise<void> {
     const { topics } = this.broker;
     const topic = await topics.waitFor(this.caller.topicOf(pattern));
     const names = subscription === undefined ? topic.subscriptions.map(({ name }) => name) : [subscription];
-    if (names.length === 0) throw new Error(`nobody has subscribed to ${topic.name}: there is nothing to wait for`);
+    if (names.length === 0) throw new Error(`cannot wait for ${topic.name}: it has no subscriptions`);
     for (const name of names) {
       await topic.waitForBacklog(name, 0);
       const retries = retryTopicOf(topic.name, name);
@@ -33,7 +32,7 @@ export class RunningPulsar {
     }
   }
 
-  /** As `PulsarFixture` says. */
+  /** See `PulsarFixture`. */
   async deadLetters(pattern: unknown, subscription: string): Promise<readonly InspectedMessage[]> {
     const { topics } = this.broker;
     const letters = deadLetterTopicOf(this.caller.topicOf(pattern), subscription);

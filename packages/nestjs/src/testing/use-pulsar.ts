@@ -5,47 +5,48 @@ import { lastValueFrom } from "rxjs";
 import type { PulsarReceipt } from "../client/pulsar-client-proxy.ts";
 import { RunningPulsar } from "./running-pulsar.ts";
 
-/** A broker that the tests of a file have to themselves, with what they need. All of it is for inside tests and hooks only. */
+/** A dedicated broker and helpers for one test file. Only usable inside tests and hooks. */
 export interface PulsarFixture {
-  /** The broker: `broker.topics` shows what is stored, `broker.faults` makes trouble. */
+  /** Inspect stored messages with `broker.topics` and inject failures with `broker.faults`. */
   readonly broker: EmbeddedBroker;
   /** `pulsar://host:port` */
   readonly serviceUrl: string;
   /**
-   * A client of the broker, for `PulsarServer`, `PulsarClientProxy` and `PulsarModule.forRoot`, or in place of an application's own:
-   * `overrideProvider(getPulsarClientToken()).useValue(pulsar.client)`. It is closed with the broker.
+   * A client that closes with the broker. Pass it to `PulsarServer`, `PulsarClientProxy` or `PulsarModule.forRoot`, or
+   * replace the application's client: `overrideProvider(getPulsarClientToken()).useValue(pulsar.client)`.
    */
   readonly client: PulsarClient;
 
-  /** Publishes an event as `PulsarClientProxy.emit` does; resolves when it is stored. */
+  /** Publishes an event like `PulsarClientProxy.emit`. Resolves once it is stored. */
   emit(pattern: unknown, data: unknown): Promise<PulsarReceipt>;
 
-  /** Sends a request as `PulsarClientProxy.send` does; resolves with the last reply, undefined without any. */
+  /** Sends a request like `PulsarClientProxy.send`. Resolves with the last reply, if any. */
   send<T = unknown>(pattern: unknown, data: unknown): Promise<T | undefined>;
 
   /**
-   * Waits until everything published to a topic is handled or has become a dead letter, what waits for another attempt included.
-   * Rejects with an error that says what is left when that takes longer than 10 seconds, or when nobody has subscribed.
+   * Waits until every message on a topic, including pending retries, is handled or dead-lettered. Rejects with the
+   * remaining backlog after 10 seconds, or if the topic has no subscriptions.
    *
-   * @param subscription by default all that the topic has
+   * @param subscription defaults to all of the topic's subscriptions
    */
   waitUntilHandled(pattern: unknown, subscription?: string): Promise<void>;
 
-  /** The dead letters of a subscription, as they are stored; their property `pw-reason` says why. */
+  /** Returns a subscription's stored dead letters. The `pw-reason` property holds the cause. */
   deadLetters(pattern: unknown, subscription: string): Promise<readonly InspectedMessage[]>;
 }
 
 /**
- * Gives the tests of a file an embedded broker: `const pulsar = usePulsar({ beforeAll, afterAll });` Needs `@pulsewire/broker`.
+ * Runs an embedded broker for a test file: `const pulsar = usePulsar({ beforeAll, afterAll });`. Requires
+ * `@pulsewire/broker`.
  *
- * @param hooks of Vitest, Jest, node:test or Mocha, as for `useEmbeddedBroker`
- * @param options as of `EmbeddedBroker.start`
+ * @param hooks from Vitest, Jest, node:test or Mocha, as for `useEmbeddedBroker`
+ * @param options passed to `EmbeddedBroker.start`
  */
 export function usePulsar(hooks: TestHooks, options: BrokerOptions = {}): PulsarFixture {
   let running: RunningPulsar | undefined;
   const pulsar = (): RunningPulsar => {
     if (running !== undefined) return running;
-    throw new Error("the broker runs inside tests and hooks only, not while tests are collected");
+    throw new Error("the broker is only available inside tests and hooks, not during test collection");
   };
   const [begin, end] = pairOf(hooks);
   begin(async () => {

@@ -4,13 +4,13 @@ import { PROPERTIES } from "./properties.ts";
 /** Unlike JSON.parse, rejects a value that would not fit in memory. */
 const json = Schema.json<unknown>({ definition: false, bigints: false });
 
-/** A value as it travels: its bytes, and what says how to read them. */
+/** An encoded value and the properties needed to decode it. */
 export interface Payload {
   readonly value: Uint8Array | null;
   readonly properties: Readonly<Record<string, string>>;
 }
 
-/** Bytes stay as they are, null is a message without a value, anything else becomes JSON. @throws TypeError for a cycle */
+/** Passes bytes and null through, and encodes the rest as JSON. @throws TypeError for a circular structure */
 export function encodePayload(data: unknown): Payload {
   if (data === undefined) return { value: new Uint8Array(), properties: { [PROPERTIES.content]: "none" } };
   if (data === null) return { value: null, properties: {} };
@@ -18,7 +18,7 @@ export function encodePayload(data: unknown): Payload {
   return { value: Buffer.from(JSON.stringify(data), "utf8"), properties: {} };
 }
 
-/** The reverse. @throws SyntaxError for a payload that is no JSON */
+/** @throws SyntaxError if the payload is invalid JSON */
 export function decodePayload(message: Message<unknown>): unknown {
   if (message.isNull) return null;
   const content = message.properties[PROPERTIES.content];

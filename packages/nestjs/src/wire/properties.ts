@@ -1,39 +1,34 @@
 /**
- * Properties by which requests and replies find one another. They are a public contract: a service in any language can
- * answer. The payload is the data alone.
+ * Message properties of the request-reply protocol. They are a public contract, so a service in any language can reply.
+ * Payloads have no envelope.
  */
 export const PROPERTIES = {
   /** `req` for a request, `rep` for a reply; events have none. */
   kind: "pw-kind",
   /** Correlates replies with their request. */
   id: "pw-id",
-  /** Topic that the replies go to. */
+  /** Topic to send replies to. */
   replyTo: "pw-reply-to",
-  /** Milliseconds since 1970 after which nobody waits for a reply. */
+  /** Time at which the caller stops waiting, in epoch milliseconds. */
   deadline: "pw-deadline",
-  /** Number of a reply, from 0. */
+  /** Reply sequence number, starting at 0. */
   sequence: "pw-seq",
   /** `1` on the last reply. */
   end: "pw-end",
   /** `1` on a reply whose payload is an error. */
   error: "pw-err",
-  /**
-   * On the replies of a stream that lasts, but for its end: topic where the `pw-id` of a request that nobody waits for any more ends
-   * the stream.
-   */
+  /** Set on non-final replies of a long-running stream. Send the request's `pw-id` to this topic to cancel it. */
   cancelTo: "pw-cancel-to",
-  /** What the payload is: `json`, `bytes`, or `none` for a reply without a value. Without it: JSON. */
+  /** Payload type: `json` (default), `bytes`, or `none` for a reply without a value. */
   content: "pw-content",
 } as const;
 
 const PREFIX = "pw-";
 
-/** Whether a property is one of this transport's own. */
 export function isReserved(name: string): boolean {
   return name.startsWith(PREFIX);
 }
 
-/** The properties that users gave. */
 export function withoutReserved(properties: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(Object.entries(properties).filter(([name]) => !isReserved(name)));
 }

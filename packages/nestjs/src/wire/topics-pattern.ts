@@ -1,12 +1,12 @@
 const DOMAIN = /^(?:non-)?persistent:\/\//u;
 
-/** A pattern of topics with its tenant and namespace. Like a name without slashes, one without them is in the namespace. */
+/** Prefixes a topic pattern with the namespace unless it contains a slash. */
 export function fullPattern(pattern: RegExp, namespace: string): RegExp {
   const source = sourceOf(pattern);
   return source.includes("/") ? pattern : new RegExp(`${namespace}/(?:${source})`, pattern.flags);
 }
 
-/** Whether a pattern, as the client reads it, is of a topic too. @param topic its full name */
+/** Matches a full topic name against a pattern the way the client does. */
 export function isOfPattern(topic: string, pattern: RegExp): boolean {
   const source = sourceOf(pattern);
   const domain = DOMAIN.exec(source)?.[0] ?? "persistent://";
@@ -17,7 +17,7 @@ function matcherOf(source: string, flags: string): RegExp {
   return new RegExp(`^(?:${source.replace(DOMAIN, "")})$`, flags.replace(/[gy]/gu, ""));
 }
 
-/** Without the anchors: the whole of a name must match anyway. */
+/** Strips anchors, since the whole name must match anyway. */
 function sourceOf({ source }: RegExp): string {
   return source
     .replaceAll("\\/", "/")

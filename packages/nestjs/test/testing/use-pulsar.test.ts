@@ -46,7 +46,7 @@ class Orders {
   }
 }
 
-/** As an application has it: with the address of its real broker. */
+/** A production module, whose client the tests override. */
 @Module({
   imports: [
     PulsarModule.forRoot({ client: { serviceUrl: "pulsar://pulsar.example.com:6650" } }),
@@ -72,7 +72,7 @@ describe("a service under test", () => {
     return () => app.close();
   });
 
-  it("handles what is emitted, also at a second attempt", async () => {
+  it("handles an emitted event after a retry", async () => {
     await pulsar.emit("orders", { customer: "ada", apples: 4 });
     await pulsar.waitUntilHandled("orders");
     expect([...stock.apples]).toEqual([["ada", 4]]);
@@ -80,7 +80,7 @@ describe("a service under test", () => {
     expect(await pulsar.deadLetters("orders", "billing")).toEqual([]);
   });
 
-  it("puts aside what it cannot handle", async () => {
+  it("dead-letters an invalid event", async () => {
     await pulsar.emit("orders", { customer: "bob", apples: -1 });
     await pulsar.waitUntilHandled("orders", "billing");
     const letters = await pulsar.deadLetters("orders", "billing");
@@ -89,13 +89,13 @@ describe("a service under test", () => {
     ]);
   });
 
-  it("answers requests", async () => {
+  it("replies to requests", async () => {
     expect(await pulsar.send({ cmd: "price" }, 4)).toBe(2);
   });
 });
 
-it("says what is wrong where a test waits for nobody, and leaves no producer of a module behind", async () => {
+it("rejects waitUntilHandled without a subscription and leaks no module producers", async () => {
   await pulsar.emit("unread", 1);
-  await expect(pulsar.waitUntilHandled("unread")).rejects.toThrow("nobody has subscribed");
+  await expect(pulsar.waitUntilHandled("unread")).rejects.toThrow("has no subscriptions");
   await pulsar.broker.topics.get("shipments").waitForProducers(0);
 });

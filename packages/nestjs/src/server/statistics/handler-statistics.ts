@@ -9,13 +9,12 @@ export const DURATION_BOUNDS: readonly number[] = [
 const started: Channel = channel("pulsewire:handler:start");
 const ended: Channel = channel("pulsewire:handler:end");
 
-/** Whose calls these are. */
 export type HandlerIdentity = Pick<HandlerDiagnostics, "topic" | "subscription" | "handler">;
 
-/** The books of one handler's calls, and what tells the client's instrumentation of them. */
+/** Records a handler's call statistics and publishes them to the diagnostics channels. */
 export class HandlerStatistics {
   readonly identity: HandlerIdentity;
-  /** Calls that have ended, by the bucket of their duration; the last are longer than all bounds. */
+  /** Completed calls per duration bucket. The last bucket is +Inf. */
   readonly durations: number[] = Array.from({ length: DURATION_BOUNDS.length + 1 }, () => 0);
   durationSeconds = 0;
   failed = 0;
@@ -25,7 +24,7 @@ export class HandlerStatistics {
     this.identity = identity;
   }
 
-  /** A call begins. The function that is returned takes down its end, and what it has failed with, if it has. */
+  /** Records the start of a call. The returned function records its end and any failure. */
   begin(): (failure?: Error) => void {
     const startedAtMs = performance.now();
     const diagnostics: HandlerDiagnostics | undefined =

@@ -3,14 +3,14 @@ import type { Message, MessageOutcome, SettledDiagnostics } from "@pulsewire/cli
 
 const settled: Channel = channel("pulsewire:message:settled");
 
-/** Counts what became of the messages of a consumer, and tells the client's instrumentation. */
+/** Counts a consumer's message outcomes and publishes them to the diagnostics channel. */
 export class MessageStatistics {
   readonly topic: string;
   readonly subscription: string;
   readonly counts: Record<MessageOutcome, number> = { handled: 0, retried: 0, deadLettered: 0 };
-  /** Requests that were not handled, since nobody waited for the reply any more. */
+  /** Requests skipped because their deadline had passed. */
   expired = 0;
-  /** Messages in the hands of handlers, or of those with `ackMode` manual that have not settled them yet. */
+  /** Messages dispatched but not yet settled, including those awaiting a manual ack. */
   held = 0;
 
   constructor(topic: string, subscription: string) {

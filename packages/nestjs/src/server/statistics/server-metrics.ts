@@ -2,13 +2,12 @@ import type { Metric, MetricLabels, MetricSample } from "@pulsewire/client";
 import { DURATION_BOUNDS, type HandlerStatistics } from "./handler-statistics.ts";
 import type { MessageStatistics } from "./message-statistics.ts";
 
-/** The books of one consumer. */
 export interface ConsumerBooks {
   readonly messages: MessageStatistics;
   readonly handlers: readonly HandlerStatistics[];
 }
 
-/** The metrics of a server, for Prometheus. Names are stable: new releases may add to them, never change one. */
+/** Builds the Prometheus metrics. Releases may add metrics but must never rename one. */
 export function toMetrics(books: readonly ConsumerBooks[]): readonly Metric[] {
   const ofMessages = (value: (messages: MessageStatistics) => number): MetricSample[] =>
     books.map(({ messages }) => ({
@@ -28,46 +27,46 @@ export function toMetrics(books: readonly ConsumerBooks[]): readonly Metric[] {
     metric(
       "counter",
       "messages_handled_total",
-      "Messages that were acknowledged.",
+      "Messages acknowledged.",
       ofMessages(({ counts }) => counts.handled),
     ),
     metric(
       "counter",
       "messages_retried_total",
-      "Messages that were to come again after a failure.",
+      "Messages scheduled for redelivery after a failure.",
       ofMessages(({ counts }) => counts.retried),
     ),
     metric(
       "counter",
       "messages_dead_lettered_total",
-      "Messages that became dead letters.",
+      "Messages sent to a dead letter topic.",
       ofMessages(({ counts }) => counts.deadLettered),
     ),
     metric(
       "counter",
       "requests_expired_total",
-      "Requests that were not handled: nobody waited for the reply any more.",
+      "Requests skipped because their deadline had passed.",
       ofMessages(({ expired }) => expired),
     ),
     metric(
       "gauge",
       "messages_held",
-      "Messages that were received and not settled yet.",
+      "Messages received but not yet settled.",
       ofMessages(({ held }) => held),
     ),
     metric(
       "counter",
       "handler_failures_total",
-      "Calls of handlers that failed.",
+      "Failed handler calls.",
       ofHandlers(({ failed }) => failed),
     ),
     metric(
       "gauge",
       "handler_calls_active",
-      "Calls of handlers that are under way.",
+      "Handler calls in progress.",
       ofHandlers(({ active }) => active),
     ),
-    metric("histogram", "handler_duration_seconds", "Duration of the calls of handlers.", handlers.flatMap(toBuckets)),
+    metric("histogram", "handler_duration_seconds", "Duration of handler calls.", handlers.flatMap(toBuckets)),
   ];
 }
 
