@@ -16,33 +16,30 @@ import type { SocketPlatform } from "./socket/socket.ts";
 import { systemClock } from "./util/clock.ts";
 import type { Listener } from "./util/typed-emitter.ts";
 
-/** Something that may be given up. */
+/** Options for a cancellable call. */
 export interface CallOptions {
-  /** Gives up when aborted: the call rejects with the signal's reason and leaves nothing behind. */
+  /** Cancels the call, which cleans up and rejects with the abort reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What a client makes: a producer, a consumer or a reader. */
+/** A producer, consumer or reader. */
 interface Closable {
   close(options?: CloseProducerOptions): Promise<void>;
   on(name: "stateChange", listener: Listener<StateChange>): () => void;
 }
 
 /**
- * Makes producers, consumers and readers over the WebSocket API, each with a session of its own, and closes them.
- *
- * Nothing is connected before the first of them is made, and none of them fails because a session is lost: they reconnect
- * by themselves.
+ * Creates and owns producers, consumers and readers. Each opens its own WebSocket session and reconnects automatically.
  */
 export class WebSocketClient implements AsyncDisposable {
   readonly #environment: SessionEnvironment;
   readonly #closables: Set<Closable> = new Set();
   readonly #making: Set<Promise<unknown>> = new Set();
-  /** Aborted when the client is closed: whatever is being made then is given up. */
+  /** Cancels pending creations when the client closes. */
   readonly #closing: AbortController = new AbortController();
   #closed: Promise<void> | undefined;
 
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ClientOptions, platform: SocketPlatform, environment: Partial<SessionEnvironment> = {}) {
     const resolved = resolveClientOptions(options, platform);
     this.#environment = { options: resolved, platform, clock: systemClock, random: Math.random, ...environment };
@@ -54,8 +51,8 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   /**
-   * Makes a producer; resolves when the service has it. Errors that may pass are retried until the operation timeout.
-   * Rejects with a typed error, InvalidConfigurationError among them.
+   * Creates a producer and resolves once the service has registered it. Retries transient errors until the operation
+   * timeout. Rejects with a PulsarError, such as InvalidConfigurationError.
    */
   createProducer<T = Uint8Array>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#make(call, async (signal) =>
@@ -63,14 +60,14 @@ export class WebSocketClient implements AsyncDisposable {
     );
   }
 
-  /** Makes a consumer and its subscription of one topic, of several, or of all that match a pattern. Like createProducer. */
+  /** Subscribes to a topic, a list of topics or a pattern. Retries and rejects like `createProducer`. */
   subscribe<T = Uint8Array>(options: ConsumerOptions<T>, call: CallOptions = {}): Promise<Consumer<T>> {
     return this.#make(call, async (signal) =>
       openConsumer(await loaded(resolveConsumerOptions(options)), this.#environment, signal),
     );
   }
 
-  /** Makes a reader. Like createProducer. */
+  /** Creates a reader. Retries and rejects like `createProducer`. */
   createReader<T = Uint8Array>(options: ReaderOptions<T>, call: CallOptions = {}): Promise<Reader<T>> {
     return this.#make(call, async (signal) =>
       openReader(await loaded(resolveReaderOptions(options)), this.#environment, signal),
@@ -78,8 +75,8 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   /**
-   * Closes all producers, which wait for their replies unless `drain` is false, consumers and readers. Whatever is being made
-   * meanwhile rejects with AlreadyClosedError. May be called again, also with more hurry. Never rejects.
+   * Closes all producers, consumers and readers. Producers flush first unless `drain` is false. Pending creations
+   * reject with AlreadyClosedError. Can be called again with `drain: false` to force the close. Never rejects.
    */
   close(options: CloseProducerOptions = {}): Promise<void> {
     this.#closing.abort(new AlreadyClosedError("the client is closed"));
@@ -88,7 +85,7 @@ export class WebSocketClient implements AsyncDisposable {
     return this.#closed;
   }
 
-  /** Closes the client: for `await using`. */
+  /** Closes the client at the end of an `await using` scope. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
@@ -97,7 +94,7 @@ export class WebSocketClient implements AsyncDisposable {
     await Promise.allSettled([...this.#making, ...[...this.#closables].map((closable) => closable.close(options))]);
   }
 
-  /** Makes something that the client is to close, and gives it up when the client or the caller ends first. */
+  /** Creates and tracks a resource. Cancels if the client closes or the caller aborts first. */
   async #make<C extends Closable>({ signal }: CallOptions, make: (signal: AbortSignal) => Promise<C>): Promise<C> {
     const closing = this.#closing.signal;
     closing.throwIfAborted();
@@ -109,7 +106,7 @@ export class WebSocketClient implements AsyncDisposable {
       made.on("stateChange", ({ state }) => {
         if (state === "closed" || state === "failed") this.#closables.delete(made);
       });
-      // Closed in the moment between.
+      // The client closed during creation.
       if (closing.aborted) await made.close();
       closing.throwIfAborted();
       return made;
@@ -119,12 +116,12 @@ export class WebSocketClient implements AsyncDisposable {
   }
 }
 
-/** Lets a schema load what it depends on, if it depends on anything. */
+/** Loads the schema's dependencies, if any. */
 async function loaded<O extends { readonly schema: Pick<Schema<never>, "load"> }>(options: O): Promise<O> {
   try {
     await options.schema.load?.();
   } catch (cause) {
-    throw new SchemaSerializationError("the schema could not load what it needs", { cause });
+    throw new SchemaSerializationError("failed to load the schema", { cause });
   }
   return options;
 }

@@ -1,6 +1,6 @@
 import type { WebSocketErrorCode } from "@pulsewire/protocol/websocket";
 
-/** Stable codes of everything this package rejects or throws with: those of `@pulsewire/client` that can happen here. */
+/** Stable error codes, a subset of those in `@pulsewire/client`. */
 export type PulsarErrorCode =
   | "ALREADY_CLOSED"
   | "AUTHENTICATION"
@@ -26,47 +26,47 @@ export type PulsarErrorCode =
   | "TOPIC_TERMINATED"
   | "UNKNOWN_SERVER_ERROR";
 
-/** What an error is about. */
+/** Details attached to an error. */
 export interface PulsarErrorContext {
   readonly topic?: string | undefined;
   readonly producerName?: string | undefined;
   readonly consumerName?: string | undefined;
   /** Name of the service's exception, e.g. `TopicTerminatedException`. */
   readonly serverError?: string | undefined;
-  /** Code of the WebSocket API, for a publish that was refused. */
+  /** WebSocket API error code of a rejected publish. */
   readonly apiErrorCode?: WebSocketErrorCode | undefined;
-  /** Status of the HTTP answer, for a session that was refused. */
+  /** HTTP status of a rejected upgrade. */
   readonly httpStatus?: number | undefined;
-  /** Code of the close, for a session that ended. */
+  /** WebSocket close code. */
   readonly closeCode?: number | undefined;
   readonly cause?: unknown;
 }
 
-// Registered, and the same as in @pulsewire/client: the errors of all copies of both recognise one another.
+// A global symbol shared with @pulsewire/client, so all copies of both packages recognize each other's errors.
 const BRAND = Symbol.for("pulsewire.PulsarError");
 
 /**
- * Base of all errors of this package. Match on {@link PulsarError.code}, which is stable, rather than on the message or
- * with `instanceof`: two copies of the package may be loaded.
+ * Base class for this package's errors. Match on the stable {@link PulsarError.code}. Messages can change, and
+ * `instanceof` fails if two copies of the package are loaded.
  */
 export abstract class PulsarError extends Error {
-  /** Stable code of the failure. */
+  /** Stable error code. */
   abstract readonly code: PulsarErrorCode;
-  /** Whether the same call may succeed later without anybody changing anything. */
+  /** Whether retrying the same call may succeed. */
   abstract readonly retryable: boolean;
-  /** Name of the service's exception; undefined when the failure did not come from a service, or it did not say. */
+  /** Name of the service's exception, if it reported one. */
   readonly serverError: string | undefined;
-  /** Topic concerned, where there is one. */
+  /** The affected topic, if any. */
   readonly topic: string | undefined;
-  /** Producer concerned, where it has a name. */
+  /** Name of the affected producer, if known. */
   readonly producerName: string | undefined;
-  /** Consumer concerned, where it has a name. */
+  /** Name of the affected consumer, if known. */
   readonly consumerName: string | undefined;
-  /** Code of the WebSocket API (3, 7 or 8) with which a publish was refused. */
+  /** WebSocket API error code (3, 7 or 8) of a rejected publish. */
   readonly apiErrorCode: WebSocketErrorCode | undefined;
-  /** HTTP status with which a session was refused. Browsers do not tell it. */
+  /** HTTP status of a rejected upgrade. Unavailable in browsers. */
   readonly httpStatus: number | undefined;
-  /** Code with which a session ended. */
+  /** WebSocket close code. */
   readonly closeCode: number | undefined;
 
   constructor(message: string, context: PulsarErrorContext = {}) {
@@ -80,16 +80,16 @@ export abstract class PulsarError extends Error {
     this.closeCode = context.closeCode;
   }
 
-  /** True for a PulsarError of this or any other loaded copy of the package, and of `@pulsewire/client`. */
+  /** Recognizes a PulsarError from any loaded copy of this package or `@pulsewire/client`. */
   static isPulsarError(value: unknown): value is PulsarError {
     return typeof value === "object" && value !== null && BRAND in value;
   }
 }
 
-// On the prototype, not as a field: isolated declarations cannot name a computed member.
+// Set on the prototype because `isolatedDeclarations` does not allow computed members.
 Object.defineProperty(PulsarError.prototype, BRAND, { value: true });
 
-/** No answer within the time allowed. */
+/** The operation timed out. */
 export class TimeoutError extends PulsarError {
   override readonly name = "TimeoutError";
   readonly code = "TIMEOUT";
@@ -103,112 +103,112 @@ export class AlreadyClosedError extends PulsarError {
   readonly retryable = false;
 }
 
-/** A session that was open has ended. */
+/** The connection was lost. */
 export class NotConnectedError extends PulsarError {
   override readonly name = "NotConnectedError";
   readonly code = "NOT_CONNECTED";
   readonly retryable = true;
 }
 
-/** No session could be opened, and nobody said why: also every refusal that a browser hides. */
+/** The connection failed. In browsers, which hide the HTTP status, this includes rejected upgrades. */
 export class ConnectError extends PulsarError {
   override readonly name = "ConnectError";
   readonly code = "CONNECT";
   readonly retryable = true;
 }
 
-/** The service has too much to do. */
+/** The service is overloaded. */
 export class TooManyRequestsError extends PulsarError {
   override readonly name = "TooManyRequestsError";
   readonly code = "TOO_MANY_REQUESTS";
   readonly retryable = true;
 }
 
-/** The service cannot serve the topic at the moment. */
+/** The topic is temporarily unavailable. */
 export class ServiceNotReadyError extends PulsarError {
   override readonly name = "ServiceNotReadyError";
   readonly code = "SERVICE_NOT_READY";
   readonly retryable = true;
 }
 
-/** The service does not accept the token, or the client could not obtain one. */
+/** The service rejected the token, or the client could not obtain one. */
 export class AuthenticationError extends PulsarError {
   override readonly name = "AuthenticationError";
   readonly code = "AUTHENTICATION";
   readonly retryable = false;
 }
 
-/** The role may not do this. */
+/** The role lacks permission for this operation. */
 export class AuthorizationError extends PulsarError {
   override readonly name = "AuthorizationError";
   readonly code = "AUTHORIZATION";
   readonly retryable = false;
 }
 
-/** The topic, or its namespace, does not exist and is not created by asking. */
+/** The topic or namespace does not exist and is not created automatically. */
 export class TopicNotFoundError extends PulsarError {
   override readonly name = "TopicNotFoundError";
   readonly code = "TOPIC_NOT_FOUND";
   readonly retryable = false;
 }
 
-/** Somebody else is on the subscription in a way that excludes this consumer, or there are too many. */
+/** The subscription has a conflicting consumer or has reached its consumer limit. */
 export class ConsumerBusyError extends PulsarError {
   override readonly name = "ConsumerBusyError";
   readonly code = "CONSUMER_BUSY";
   readonly retryable = false;
 }
 
-/** Another producer has this name, or there are too many. */
+/** The producer name is in use, or the topic has reached its producer limit. */
 export class ProducerBusyError extends PulsarError {
   override readonly name = "ProducerBusyError";
   readonly code = "PRODUCER_BUSY";
   readonly retryable = false;
 }
 
-/** The backlog quota of the topic is used up. */
+/** The topic's backlog quota is exceeded. */
 export class ProducerBlockedQuotaExceededError extends PulsarError {
   override readonly name = "ProducerBlockedQuotaExceededError";
   readonly code = "PRODUCER_BLOCKED_QUOTA_EXCEEDED";
   readonly retryable = true;
 }
 
-/** maxPendingMessages or maxPendingBytes are waiting for their replies already. */
+/** The producer has reached `maxPendingMessages` or `maxPendingBytes`. */
 export class ProducerQueueIsFullError extends PulsarError {
   override readonly name = "ProducerQueueIsFullError";
   readonly code = "PRODUCER_QUEUE_IS_FULL";
   readonly retryable = true;
 }
 
-/** The message, in base64 and with all it carries, does not fit into what the service takes at once. */
+/** The base64-encoded message and its metadata exceed the service's size limit. */
 export class MessageTooBigError extends PulsarError {
   override readonly name = "MessageTooBigError";
   readonly code = "MESSAGE_TOO_BIG";
   readonly retryable = false;
 }
 
-/** A message that cannot be sent as it is, or something that is no received message. */
+/** An outgoing message is invalid, or an argument is not a received message. */
 export class InvalidMessageError extends PulsarError {
   override readonly name = "InvalidMessageError";
   readonly code = "INVALID_MESSAGE";
   readonly retryable = false;
 }
 
-/** The topic is terminated: it takes no more messages. Final. */
+/** The topic is terminated and will never accept more messages. */
 export class TopicTerminatedError extends PulsarError {
   override readonly name = "TopicTerminatedError";
   readonly code = "TOPIC_TERMINATED";
   readonly retryable = false;
 }
 
-/** The topic has a schema and its namespace takes only producers that declare one, which the WebSocket API cannot do. */
+/** The topic has a schema and its namespace requires producers to declare one, which the WebSocket API cannot do. */
 export class IncompatibleSchemaError extends PulsarError {
   override readonly name = "IncompatibleSchemaError";
   readonly code = "INCOMPATIBLE_SCHEMA";
   readonly retryable = false;
 }
 
-/** A schema could not turn a value into bytes, or bytes into a value. */
+/** A schema failed to encode or decode a value. */
 export class SchemaSerializationError extends PulsarError {
   override readonly name = "SchemaSerializationError";
   readonly code = "SCHEMA_SERIALIZATION";
@@ -222,38 +222,41 @@ export class CryptoError extends PulsarError {
   readonly retryable = false;
 }
 
-/** The service refuses this operation here. */
+/** The service does not allow this operation. */
 export class NotAllowedError extends PulsarError {
   override readonly name = "NotAllowedError";
   readonly code = "NOT_ALLOWED";
   readonly retryable = false;
 }
 
-/** The WebSocket API cannot do that. */
+/** The WebSocket API does not support this operation. */
 export class NotSupportedError extends PulsarError {
   override readonly name = "NotSupportedError";
   readonly code = "NOT_SUPPORTED";
   readonly retryable = false;
 }
 
-/** The service failed without saying why, or in a way this release does not know. */
+/** The service returned an unspecified or unrecognized error. */
 export class UnknownServerError extends PulsarError {
   override readonly name = "UnknownServerError";
   readonly code = "UNKNOWN_SERVER_ERROR";
   readonly retryable = true;
 }
 
-/** One option that cannot be used as given. */
+/** Describes one invalid option. */
 export interface OptionProblem {
-  /** Name of the option, with a dot for one inside another: `tls.ca`. */
+  /** The option name, dotted if nested: `tls.ca`. */
   readonly option: string;
-  /** What was given, as text. */
+  /** A description of the value received. */
   readonly given: string;
-  /** What is accepted, e.g. `an integer from 1`. */
+  /** The accepted values, e.g. `an integer from 1 to 8`. */
   readonly expected: string;
 }
 
-/** Options that cannot be used; lists every bad one at once. */
+/** The `expected` value of an unknown option. */
+export const UNKNOWN_OPTION = "omitted (unknown option)";
+
+/** One or more options are invalid. The error lists all of them. */
 export class InvalidConfigurationError extends PulsarError {
   override readonly name = "InvalidConfigurationError";
   readonly code = "INVALID_CONFIGURATION";
@@ -262,7 +265,9 @@ export class InvalidConfigurationError extends PulsarError {
   readonly problems: readonly OptionProblem[];
 
   constructor(subject: string, problems: readonly OptionProblem[]) {
-    const list = problems.map(({ option, given, expected }) => `${option} must be ${expected}, got ${given}`);
+    const list = problems.map(({ option, given, expected }) =>
+      expected === UNKNOWN_OPTION ? `unknown option "${option}"` : `${option} must be ${expected}, got ${given}`,
+    );
     super(`invalid ${subject}: ${list.join("; ")}`);
     this.problems = problems;
   }

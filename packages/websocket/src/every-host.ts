@@ -1,4 +1,4 @@
-// What both entries give: index.ts, for Node, and index.browser.ts.
+// Exports shared by index.ts and index.browser.ts.
 
 // Values and schemas
 export type { EncryptionContextJson } from "@pulsewire/protocol/websocket";

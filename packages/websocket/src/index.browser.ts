@@ -1,5 +1,4 @@
-// The entry for browsers, without any module of Node.
+// Browser entry point. Must not import Node modules.
 
-// All names of it are listed there.
 export * from "./every-host.ts";
 export { PulsarWebSocketClient } from "./pulsar-websocket-client.browser.ts";

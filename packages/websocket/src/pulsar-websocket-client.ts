@@ -3,13 +3,11 @@ import type { ClientOptions } from "./options/client-options.ts";
 import { nodeSockets } from "./socket/node-socket.ts";
 
 /**
- * A client of the WebSocket API of one Pulsar cluster: makes producers, consumers and readers, each with a session of its own.
- *
- * Nothing is connected before the first of them is made, and none of them fails because a session is lost: they reconnect by
- * themselves. Close the client at the end; it closes all that it made.
+ * A client for Pulsar's WebSocket API. Each producer, consumer and reader opens its own session when created and
+ * reconnects automatically. Closing the client closes them all.
  */
 export class PulsarWebSocketClient extends WebSocketClient {
-  /** @throws InvalidConfigurationError that lists every option that cannot be used */
+  /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ClientOptions) {
     super(options, nodeSockets);
   }

@@ -12,7 +12,7 @@ const ids = [
   MessageId.of({ ledgerId: 2n ** 53n + 1n, entryId: 0 }),
 ];
 
-it("orders ids by their texts as MessageId does", () => {
+it("orders base64 ids the same way as MessageId", () => {
   for (const one of ids) {
     for (const other of ids) {
       const places = [readPlace(one.toBase64()), readPlace(other.toBase64())] as const;
@@ -23,14 +23,14 @@ it("orders ids by their texts as MessageId does", () => {
   expect(readPlace(MessageId.of({ ledgerId: 1, entryId: 2, partitionIndex: 3 }).toBase64()).partition).toBe(3);
 });
 
-it("refuses what is no id", () => {
+it("rejects invalid ids", () => {
   for (const text of ["", "AAAA", "CAE=", "////", "!"]) {
     expect(() => readPlace(text)).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE" }) as Error);
   }
   expect([5, null, "", "!", {}, { toBase64: () => 5 }].map(toMessageIdText)).toEqual(Array(6).fill(undefined));
 });
 
-it("takes the ids of both ends of a topic for their names", () => {
+it("maps MessageId.earliest and MessageId.latest to their keywords", () => {
   const start = (startMessageId: MessageId): string =>
     resolveReaderOptions({ topic: "t", startMessageId }).startMessageId;
   expect([MessageId.earliest, MessageId.latest].map(start)).toEqual(["earliest", "latest"]);

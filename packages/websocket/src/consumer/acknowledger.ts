@@ -11,14 +11,14 @@ type Answer = "acknowledge" | "negative-acknowledge";
 const MAX_BATCHES = 50_000;
 
 /**
- * Sends acknowledgements, for as long as the session lives that their messages came in. Later ones are counted and dropped:
- * the messages come again, and the service would take a place in its window for free that was never taken.
+ * Sends acknowledgements for messages from the current session. Stale ones are counted and dropped: the messages are
+ * redelivered, and the service would free a window slot that was never used.
  */
 export class Acknowledger {
   readonly #send: (text: string) => boolean;
   /** Decrypted batches of this session that have unacknowledged messages, by entry. */
   readonly #batches: Map<string, Batch> = new Map();
-  /** Number of the present session. */
+  /** Identifies the current session. */
   epoch = 0;
   sent = 0;
   dropped = 0;
@@ -43,7 +43,7 @@ export class Acknowledger {
     }
   }
 
-  /** @throws InvalidMessageError for what is neither a message nor an id; the others of a list are answered nevertheless */
+  /** @throws InvalidMessageError if an item is not a message or id, after processing the valid ones */
   answer<T>(kind: Answer, messages: Acknowledgeable<T>): void {
     let invalid: { readonly of: unknown } | undefined;
     for (const message of Array.isArray(messages) ? (messages as readonly unknown[]) : [messages]) {

@@ -5,93 +5,89 @@ import type { Listener } from "../util/typed-emitter.ts";
 import type { Message } from "./message.ts";
 import type { ReceiveOptions } from "./message-queue.ts";
 
-/** A message that could not be decrypted, and is not handed out. */
+/** A message that was not delivered because it could not be decrypted. */
 export interface UnreadableMessage {
   readonly messageId: string;
   readonly error: PulsarError;
-  /** True when it has been acknowledged; false when it stays on the subscription. */
+  /** True if it was acknowledged, false if it stays in the backlog. */
   readonly isAcknowledged: boolean;
 }
 
-/** Events of a consumer. */
+/** Events emitted by a consumer. */
 export interface ConsumerEvents {
   readonly stateChange: StateChange;
   readonly unreadableMessage: UnreadableMessage;
 }
 
-/** What a consumer has done since it was created, under the names of `@pulsewire/client`. */
+/** Consumer statistics since creation. Field names match `@pulsewire/client`. */
 export interface ConsumerStatistics {
-  /** Messages handed out. */
+  /** Messages delivered to the application. */
   readonly totalMsgsReceived: number;
   /** Acknowledgements sent, one for each message or encrypted batch. */
   readonly totalAcksSent: number;
-  /**
-   * Acknowledgements, also negative ones, that were dropped since their session is over: the message comes again and is to
-   * be acknowledged then.
-   */
+  /** Acks and nacks dropped because their session had ended. Acknowledge those messages when they are redelivered. */
   readonly totalAcksDropped: number;
-  /** Messages that have arrived and wait to be received. */
+  /** Messages in the receiver queue. */
   readonly msgNumInReceiverQueue: number;
 }
 
-/** What can be acknowledged: a message, its id (also one stored earlier), or a list of either. */
+/** A message, a message id (including a stored one), or an array of either. */
 export type Acknowledgeable<T> = Message<T> | MessageIdLike | readonly (Message<T> | MessageIdLike)[];
 
 /**
- * Receives the messages of one subscription. It outlives its session: after a loss it subscribes again, and everything that
- * was not acknowledged comes again.
+ * Receives messages from a subscription. After a disconnect it resubscribes, and unacknowledged messages are
+ * redelivered.
  *
- * An async iterable: `for await (const message of consumer)` runs until the consumer is closed; leaving the loop does not
- * close it.
+ * `for await (const message of consumer)` runs until the consumer closes. Leaving the loop does not close it.
  */
 export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
-  /** Full name of the topic; undefined with several topics. */
+  /** Full topic name, or undefined for a multi-topic consumer. */
   readonly topic: string | undefined;
   readonly subscription: string;
-  /** The name given in the options; the service does not tell the one that it gives. */
+  /** The configured name. The service does not report generated names. */
   readonly name: string | undefined;
   readonly state: SessionState;
 
-  /** What was received and acknowledged: made anew by each call. */
+  /** Returns a snapshot of the consumer's statistics. */
   statistics(): ConsumerStatistics;
 
   /**
-   * The next message. Several calls at a time are served in their order. Rejects with TimeoutError, the reason of the
-   * signal, AlreadyClosedError, or the error the consumer failed with.
+   * Receives the next message. Concurrent calls resolve in order. Rejects with TimeoutError, the abort reason,
+   * AlreadyClosedError or the consumer's fatal error.
    */
   receive(options?: ReceiveOptions): Promise<Message<T>>;
 
-  /** Messages until the consumer is closed, or the signal is aborted; then the loop ends, without an error. */
+  /** Iterates over messages. Ends without an error when the consumer closes or the signal aborts. */
   messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>>;
 
   /**
-   * Acknowledges messages one by one. The service does not answer: this resolves when they are on their way, or dropped
-   * because their session is over ({@link ConsumerStatistics.totalAcksDropped}). Rejects with AlreadyClosedError, and
-   * with InvalidMessageError for what is neither a message nor an id.
+   * Acknowledges messages individually. The service does not confirm acknowledgements, so this resolves once they are
+   * sent or dropped (see {@link ConsumerStatistics.totalAcksDropped}). Rejects with AlreadyClosedError, or with
+   * InvalidMessageError if given anything but messages or ids.
    */
   acknowledge(messages: Acknowledgeable<T>): Promise<void>;
 
   /**
-   * Asks for messages to be delivered again after `negativeAckRedeliveryDelayMs`. On Exclusive and Failover everything
-   * unacknowledged then comes again, since the order must hold.
+   * Requests redelivery after `negativeAckRedeliveryDelayMs`. Exclusive and Failover subscriptions redeliver all
+   * unacknowledged messages to preserve order.
    */
   negativeAcknowledge(messages: Acknowledgeable<T>): void;
 
   /**
-   * Whether the topic is terminated and everything in it was delivered and acknowledged. Waits for a session if need be.
+   * Whether the topic is terminated and every message has been delivered and acknowledged. Waits for a connection.
    * Rejects like {@link receive}.
    */
   isEndOfTopic(options?: ReceiveOptions): Promise<boolean>;
 
   /**
-   * Deletes the subscription with its backlog and closes the consumer. Rejects with NotConnectedError without a session, and
-   * with NotAllowedError when the service ends the session instead, as it does when others consume from the subscription.
+   * Deletes the subscription and its backlog, then closes the consumer. Rejects with NotConnectedError while
+   * disconnected, or NotAllowedError if the service closes the session, as it does when there are other consumers.
    */
   unsubscribe(): Promise<void>;
 
-  /** Closes the consumer. Receives that wait reject with AlreadyClosedError. May be called again. Never rejects. */
+  /** Closes the consumer, failing pending receives with AlreadyClosedError. Idempotent. Never rejects. */
   close(): Promise<void>;
 
-  /** Adds a listener; the returned function removes it. Listeners run after the change is complete. */
+  /** Adds a listener and returns a function that removes it. Listeners run asynchronously. */
   on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void;
 }

@@ -6,12 +6,12 @@ import { type WaitOptions, watchPatience } from "../util/wait-for.ts";
 
 const QUESTION = formatConsumerCommand({ kind: "is-end-of-topic" });
 
-/** Questions whether the end of the topic is reached. They are answered in their order, and asked again after a reconnect. */
+/** Tracks `isEndOfTopic` requests. Responses arrive in order, and pending requests are resent after a reconnect. */
 export class EndOfTopicRequests {
   readonly #send: (text: string) => boolean;
   readonly #clock: Clock;
   readonly #open: Set<Deferred<boolean>> = new Set();
-  /** Who waits for the answers that are still to come; undefined for a question that was only a sign of life. */
+  /** Requests awaiting a response. Heartbeats are undefined. */
   #asked: (Deferred<boolean> | undefined)[] = [];
   #closedWith: PulsarError | undefined;
 
@@ -20,14 +20,14 @@ export class EndOfTopicRequests {
     this.#clock = clock;
   }
 
-  /** Asks, as soon as there is a session. Rejects with TimeoutError, the signal's reason, or what the session ended with. */
+  /** Sends a request once connected. Rejects with TimeoutError, the abort reason or the session's final error. */
   ask({ signal, timeoutMs }: WaitOptions = {}): Promise<boolean> {
     if (this.#closedWith !== undefined) return rejected(this.#closedWith);
     if (signal?.aborted) return rejected(signal.reason);
     const request = new Deferred<boolean>();
     this.#open.add(request);
     if (this.#send(QUESTION)) this.#asked.push(request);
-    const onTimeout = (): Error => new TimeoutError("no answer within the time allowed");
+    const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a response`);
     const stop = watchPatience({ signal, timeoutMs }, this.#clock, onTimeout, request.reject);
     const forget = (): void => {
       stop();
@@ -37,23 +37,21 @@ export class EndOfTopicRequests {
     return request.promise;
   }
 
-  /** The question as a text that is about to be sent for its answer's sake only. */
+  /** Returns a request to send as a heartbeat. Its response is ignored. */
   heartbeat(): string {
     this.#asked.push(undefined);
     return QUESTION;
   }
 
-  /** Event: an answer came. */
   answered(isEnd: boolean): void {
     this.#asked.shift()?.resolve(isEnd);
   }
 
-  /** Event: the session is ready. */
   onReady(): void {
     this.#asked = [...this.#open].filter(() => this.#send(QUESTION));
   }
 
-  /** Rejects all that are open, and all that are to come. */
+  /** Rejects pending and future requests. */
   close(error: PulsarError): void {
     this.#closedWith = error;
     for (const request of this.#open) request.reject(error);

@@ -2,12 +2,12 @@ import type { EncryptionContextJson } from "@pulsewire/protocol/websocket";
 import { CryptoError } from "../errors.ts";
 import type { DecryptedMessage } from "./message.ts";
 
-/** Decrypts the messages of a consumer: see MessageDecryption. */
+/** Decrypts a consumer's messages. Implemented by MessageDecryption. */
 export interface MessageDecryptor {
   /**
-   * Gives back the message, or all messages of a batch.
+   * Returns the decrypted message, or every message in a batch.
    *
-   * @throws anything; the message is then treated as `cryptoFailureAction` says
+   * @throws any error, which triggers `cryptoFailureAction`
    */
   decrypt(payload: Uint8Array, context: EncryptionContextJson): Promise<readonly DecryptedMessage[]>;
 }

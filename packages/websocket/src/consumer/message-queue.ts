@@ -3,15 +3,15 @@ import type { Clock } from "../util/clock.ts";
 import { Deferred, rejected } from "../util/deferred.ts";
 import { type WaitOptions, watchPatience } from "../util/wait-for.ts";
 
-/** How one receive waits: `timeoutMs` 0 takes what is there already; for ever without it. */
+/** Options for a receive call. `timeoutMs: 0` polls the queue; without a timeout it waits forever. */
 export type ReceiveOptions = WaitOptions;
 
-/** Places taken at the front are given back together, once there are so many. */
+/** Number of consumed slots at which the array is compacted. */
 const COMPACT_FROM = 1024;
 
 /**
- * Messages that have arrived and callers that wait for one; at any time at most one of the two is not empty. A caller that
- * gave up is gone at once, so no message is ever handed to it.
+ * Holds either queued messages or waiting receivers, never both. A cancelled receiver is removed synchronously, so it
+ * cannot swallow a message.
  */
 export class MessageQueue<M> {
   readonly #clock: Clock;
@@ -21,18 +21,17 @@ export class MessageQueue<M> {
   #taken = 0;
   #closedWith: PulsarError | undefined;
 
-  /** @param onTaken called for each message at the moment it is handed out */
+  /** @param onTaken called as each message is delivered */
   constructor(clock: Clock, onTaken: (message: M) => void) {
     this.#clock = clock;
     this.#onTaken = onTaken;
   }
 
-  /** Messages that wait to be taken. */
   get length(): number {
     return this.#messages.length - this.#taken;
   }
 
-  /** Adds a message, or hands it to whoever has waited longest. Dropped when closed. */
+  /** Delivers to the oldest waiter, or enqueues. Does nothing once closed. */
   push(message: M): void {
     if (this.#closedWith !== undefined) return;
     for (const waiter of this.#waiters) {
@@ -44,7 +43,7 @@ export class MessageQueue<M> {
     this.#messages.push(message);
   }
 
-  /** Takes the next message, waiting for it if need be. */
+  /** Takes the next message, waiting if necessary. */
   take({ signal, timeoutMs }: ReceiveOptions = {}): Promise<M> {
     if (this.#closedWith !== undefined) return rejected(this.#closedWith);
     if (signal?.aborted) return rejected(signal.reason);
@@ -53,7 +52,7 @@ export class MessageQueue<M> {
     const waiter = new Deferred<M>();
     this.#waiters.add(waiter);
     if (signal === undefined && timeoutMs === undefined) return waiter.promise;
-    const onTimeout = (): Error => new TimeoutError("no message within the time allowed");
+    const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`);
     const stop = watchPatience({ signal, timeoutMs }, this.#clock, onTimeout, (error) => {
       this.#waiters.delete(waiter);
       waiter.reject(error);
@@ -62,7 +61,7 @@ export class MessageQueue<M> {
     return waiter.promise;
   }
 
-  /** Messages until the queue is closed or the signal aborted; then the loop ends. An error that closed it is thrown. */
+  /** Iterates until the queue closes or the signal aborts. Throws if the queue was closed by a failure. */
   messages(signal: AbortSignal | undefined): AsyncIterableIterator<M, undefined> {
     let isDone = false;
     const end = (): Promise<IteratorResult<M, undefined>> => {
@@ -83,18 +82,17 @@ export class MessageQueue<M> {
     return iterator;
   }
 
-  /** Throws the waiting messages away, but for so many at the front. Callers go on waiting. */
+  /** Drops all but the first `keep` messages. Waiters are unaffected. */
   clear(keep = 0): void {
     this.#messages = this.#messages.slice(this.#taken, this.#taken + keep);
     this.#taken = 0;
   }
 
-  /** The message that would be taken next, left in its place. */
   peek(): M | undefined {
     return this.#messages[this.#taken];
   }
 
-  /** Rejects every caller, now and later, and throws the messages away. */
+  /** Drops all messages and rejects pending and future receives. */
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.clear();

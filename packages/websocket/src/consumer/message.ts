@@ -8,44 +8,44 @@ import { InvalidMessageError, SchemaSerializationError } from "../errors.ts";
 import { withBatchIndex } from "../message-id/message-id-text.ts";
 import type { Schema } from "../schema/schema.ts";
 
-/** A message as a consumer or reader hands it out. Nothing of it is decoded before it is asked for. */
+/** A message from a consumer or reader. Fields are decoded lazily. */
 export interface Message<T> {
-  /** The id as the WebSocket API has it; `MessageId.fromBase64` tells what is in it. */
+  /** The base64 id used by the WebSocket API. Parse it with `MessageId.fromBase64`. */
   readonly messageId: string;
-  /** Full name of the topic; undefined with several topics, since the WebSocket API does not tell which one it was. */
+  /** Full topic name. Undefined for multi-topic consumers, because the WebSocket API does not report it. */
   readonly topic: string | undefined;
   /**
-   * The payload decoded by the schema, once.
+   * The payload, decoded by the schema on first access.
    *
-   * @throws SchemaSerializationError when the schema cannot read the payload. The message can still be acknowledged.
+   * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
   readonly value: T;
-  /** The payload as it is. */
+  /** The raw payload. */
   readonly data: Uint8Array;
-  /** The key; undefined for a message without one. */
+  /** The message key, if any. */
   readonly key: string | undefined;
-  /** What the producer attached. */
+  /** Properties set by the producer. */
   readonly properties: Readonly<Record<string, string>>;
-  /** When the producer sent it, by its own clock: milliseconds since 1970. */
+  /** Publish time in epoch milliseconds, from the producer's clock. */
   readonly publishTime: number;
-  /** When what it tells of happened: milliseconds since 1970; undefined if the producer said nothing. */
+  /** Event time in epoch milliseconds, if the producer set one. */
   readonly eventTime: number | undefined;
   /** Redeliveries that consumers requested on Shared or Key_Shared, otherwise 0. A crash or reconnect is not counted, and may reset it. */
   readonly redeliveryCount: number;
-  /** How the payload is encrypted; undefined for one that is not, or that was decrypted. */
+  /** Encryption metadata. Undefined if the payload is unencrypted or has been decrypted. */
   readonly encryptionContext: EncryptionContextJson | undefined;
 }
 
-/** A message of an encrypted batch, or the payload of a message by itself, after decryption. */
+/** A decrypted message, either standalone or from a batch. */
 export interface DecryptedMessage {
   readonly payload: Uint8Array;
   readonly key?: string | undefined;
   readonly properties?: Readonly<Record<string, string>> | undefined;
-  /** Milliseconds since 1970. */
+  /** Epoch milliseconds. */
   readonly eventTime?: number | undefined;
 }
 
-/** A batch that was decrypted here. The service knows it as a single message. */
+/** A batch decrypted by this client. The service treats it as a single message. */
 export interface Batch {
   readonly messageId: string;
   readonly size: number;
@@ -53,14 +53,14 @@ export interface Batch {
   readonly unacknowledged: Set<number>;
 }
 
-/** What came in one piece, under one id: a message, or an encrypted batch. */
+/** One delivery from the service: a message or an encrypted batch. */
 export class Arrival {
   readonly delivery: DeliveryJson;
-  /** Number of the session that it came in. */
+  /** Identifies the session that delivered it. */
   readonly epoch: number;
   /** Set once it has been decrypted into several messages. */
   batch: Batch | undefined;
-  /** Whether the application has any of it. */
+  /** Whether the application has received any of its messages. */
   isTaken = false;
 
   constructor(delivery: DeliveryJson, epoch: number) {
@@ -105,7 +105,7 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get data(): Uint8Array {
     this.#data ??= this.#decrypted?.payload ?? fromBase64(this.arrival.delivery.payload);
-    if (this.#data === undefined) throw new InvalidMessageError("the payload is no base64", { topic: this.topic });
+    if (this.#data === undefined) throw new InvalidMessageError("invalid base64 payload", { topic: this.topic });
     return this.#data;
   }
 
@@ -138,7 +138,7 @@ export class ReceivedMessage<T> implements Message<T> {
     try {
       return this.#schema.decode(this.data);
     } catch (cause) {
-      throw new SchemaSerializationError("the schema could not decode the payload", { topic: this.topic, cause });
+      throw new SchemaSerializationError("failed to decode the payload", { topic: this.topic, cause });
     }
   }
 }

@@ -12,7 +12,7 @@ import { Arrival, type Message, ReceivedMessage } from "./message.ts";
 import { DecompressionError } from "./message-decryptor.ts";
 import { MessageQueue, type ReceiveOptions } from "./message-queue.ts";
 
-/** Opens the session of a consumer. Rejects with the typed error of the last attempt, or the signal's reason. */
+/** Rejects with the last attempt's error or the abort reason. */
 export async function openConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   environment: SessionEnvironment,
@@ -44,7 +44,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   readonly #acknowledger: Acknowledger = new Acknowledger((text) => this.session.send(text));
   /** Messages taken since the last permit. */
   #taken = 0;
-  /** Settles when all that came before is decrypted. */
+  /** Serializes decryption to preserve order. */
   #decrypting: Promise<void> = Promise.resolve();
   #unsubscribing: Deferred<never> | undefined;
   #messagesReceived = 0;
@@ -106,11 +106,11 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
 
   async unsubscribe(): Promise<void> {
     if (!this.session.send(formatConsumerCommand({ kind: "unsubscribe" }))) {
-      throw this.#isOver ? this.session.endError : new NotConnectedError("there is no session now", this.errorContext);
+      throw this.#isOver ? this.session.endError : new NotConnectedError("not connected", this.errorContext);
     }
     const refused = new Deferred<never>();
     this.#unsubscribing = refused;
-    // It has no answer of its own; the one to the next question shows that the session has survived it.
+    // Unsubscribe has no response. A response to the next request shows that it succeeded.
     await Promise.race([this.#endOfTopic.ask(), refused.promise]);
     await this.close();
   }
@@ -155,9 +155,9 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
 
   onDisconnected(): void {
     this.#acknowledger.onDisconnected();
-    // They come again, with ids that the next session can acknowledge.
+    // The messages are redelivered with ids that the next session can acknowledge.
     if (this.#options.redelivers) this.#queue.clear();
-    const reason = "the service ended the session instead of deleting the subscription: others may consume from it";
+    const reason = "failed to unsubscribe: the subscription may have other consumers";
     this.#unsubscribing?.reject(new NotAllowedError(reason, this.errorContext));
   }
 
@@ -187,8 +187,8 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     }
     try {
       const messages = await decryption.decrypt(fromBase64(payload) ?? new Uint8Array(), encryptionContext);
-      // Nobody could acknowledge it, and its permit would be lost.
-      if (messages.length === 0) throw new CryptoError("there is no message in it");
+      // An empty batch could never be acknowledged and would leak its permit.
+      if (messages.length === 0) throw new CryptoError("the batch is empty");
       if (messages.length > 1) this.#acknowledger.trackBatch(arrival, messages.length);
       this.#deliver(messages.map((message, index) => new ReceivedMessage(arrival, this.topic, schema, message, index)));
     } catch (cause) {
@@ -196,7 +196,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     }
   }
 
-  /** Hands over what was decrypted, unless it comes again since its session has ended meanwhile. */
+  /** Enqueues messages, unless their session ended during decryption and they will be redelivered. */
   #deliver(messages: readonly ReceivedMessage<T>[]): void {
     for (const message of messages) {
       if (message.arrival.epoch === this.#acknowledger.epoch || !this.#options.redelivers) this.#queue.push(message);
@@ -213,7 +213,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     const isAcknowledged = cryptoFailureAction === "DISCARD" && !(cause instanceof DecompressionError);
     if (isAcknowledged) this.#acknowledger.answer("acknowledge", message);
     this.#countPlace(arrival);
-    const error = new CryptoError("the message could not be decrypted", { ...this.errorContext, cause });
+    const error = new CryptoError("failed to decrypt the message", { ...this.errorContext, cause });
     this.#emitter.emit("unreadableMessage", { messageId: message.messageId, error, isAcknowledged });
   }
 
@@ -222,7 +222,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     this.#countPlace(arrival);
   }
 
-  /** What came in one piece took one permit, however many messages it holds. */
+  /** A delivery uses one permit, however many messages it holds. */
   #countPlace(arrival: Arrival): void {
     const isGone = this.#options.redelivers && arrival.epoch !== this.#acknowledger.epoch;
     if (arrival.isTaken || isGone) return;
@@ -231,7 +231,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     this.#givePermits();
   }
 
-  /** Asks for as many messages as were taken, once it is half the queue: not for each one. */
+  /** Sends permits in bulk, once half the queue has been consumed. */
   #givePermits(): void {
     const { usesPermits, receiverQueueSize } = this.#options;
     if (!usesPermits || this.#taken < Math.max(1, receiverQueueSize >> 1)) return;

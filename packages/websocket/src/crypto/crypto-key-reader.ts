@@ -1,25 +1,25 @@
-/** A key as a reader gives it. */
+/** A key returned by a key reader. */
 export interface EncryptionKeyInfo {
-  /** An RSA key in PEM: a public one as SPKI (`BEGIN PUBLIC KEY`), a private one as PKCS#8 (`BEGIN PRIVATE KEY`). */
+  /** A PEM-encoded RSA key: SPKI (`BEGIN PUBLIC KEY`) or PKCS#8 (`BEGIN PRIVATE KEY`). */
   readonly key: string | Uint8Array;
   /**
-   * What is to be known of a public key when its private key is looked for, such as its version. It goes with each message,
-   * readable for everybody, and comes back to {@link PrivateKeyReader.getPrivateKey}.
+   * Helps locate the matching private key, e.g. by version. Sent unencrypted with each message and passed to {@link
+   * PrivateKeyReader.getPrivateKey}.
    */
   readonly metadata?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What a reader answers: a key, or undefined where it has none of that name; at once or later. */
+/** A key reader's result, optionally as a promise. Undefined means the key was not found. */
 export type EncryptionKeyAnswer = EncryptionKeyInfo | undefined | Promise<EncryptionKeyInfo | undefined>;
 
-/** Where public keys are. A CryptoKeyReader of `@pulsewire/client` is one. */
+/** Supplies public keys. Compatible with CryptoKeyReader from `@pulsewire/client`. */
 export interface PublicKeyReader {
-  /** @param metadata empty */
+  /** @param metadata always empty */
   getPublicKey(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyAnswer;
 }
 
-/** Where private keys are. A CryptoKeyReader of `@pulsewire/client` is one. */
+/** Supplies private keys. Compatible with CryptoKeyReader from `@pulsewire/client`. */
 export interface PrivateKeyReader {
-  /** @param metadata as it was given with the public key */
+  /** @param metadata the public key's metadata */
   getPrivateKey(keyName: string, metadata: Readonly<Record<string, string>>): EncryptionKeyAnswer;
 }

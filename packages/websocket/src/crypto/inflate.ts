@@ -5,7 +5,7 @@ const MAX_RATIO = 1032;
 /** Java ends a stream with an empty block (a sync flush) instead of a final block and a checksum. */
 const EMPTY_BLOCK = [0, 0, 0, 0xff, 0xff];
 
-/** The part of the host's streams that is used. */
+/** The subset of DecompressionStream used here. */
 interface InflateStream {
   readonly readable: {
     getReader(): { read(): Promise<{ readonly done: boolean; readonly value?: Uint8Array }>; cancel(): Promise<void> };
@@ -17,7 +17,7 @@ interface StreamHost {
   readonly DecompressionStream: new (format: "deflate") => InflateStream;
 }
 
-/** Decompresses ZLIB with the host's own decoder, never to more than the size that was told. */
+/** Decompresses ZLIB with the runtime's decoder, limited to the declared size. */
 export async function inflate(data: Uint8Array, uncompressedSize: number): Promise<Uint8Array> {
   if (uncompressedSize > data.length * MAX_RATIO)
     throw new CryptoError(`${data.length} bytes cannot decompress to ${uncompressedSize}`);
@@ -36,11 +36,11 @@ export async function inflate(data: Uint8Array, uncompressedSize: number): Promi
     if (done || value === undefined) break;
     if (size + value.length > uncompressedSize) {
       await reader.cancel();
-      throw new CryptoError(`the message is larger than the ${uncompressedSize} bytes it is said to have`);
+      throw new CryptoError(`the decompressed message exceeds its declared size of ${uncompressedSize} bytes`);
     }
     result.set(value, size);
     size += value.length;
   }
   if (size === uncompressedSize) return result;
-  throw new CryptoError(`the message has ${size} bytes instead of ${uncompressedSize}`);
+  throw new CryptoError(`expected ${uncompressedSize} decompressed bytes, got ${size}`);
 }

@@ -7,37 +7,34 @@ import { inflate } from "./inflate.ts";
 import { splitBatch } from "./split-batch.ts";
 import { type HostKey, importDataKey, importPrivateKey, unseal, unwrapKey } from "./web-crypto.ts";
 
-/** With what messages are decrypted. */
+/** Options for {@link MessageDecryption}. */
 export interface MessageDecryptionOptions {
-  /** Where the private keys are. Asked once for each data key. */
+  /** Supplies private keys. Called once per data key. */
   readonly cryptoKeyReader: PrivateKeyReader;
-  /**
-   * Decompresses what a producer compressed before it encrypted, for the formats that no host has: LZ4, ZSTD and SNAPPY.
-   * ZLIB is built in. Default none: such messages cannot be read.
-   */
+  /** Decompresses decrypted payloads. Required for LZ4, ZSTD and SNAPPY; ZLIB is built in. Default none. */
   readonly decompress?:
     | ((compressionType: string, data: Uint8Array, uncompressedSize: number) => Uint8Array | Promise<Uint8Array>)
     | undefined;
 }
 
-/** Data keys that are kept; producers renew theirs every few hours. */
+/** Cache size. Producers rotate their data keys every few hours. */
 const MAX_DATA_KEYS = 100;
 const MAX_DECOMPRESSED_BYTES = 256 * 1024 * 1024;
 
-/** Decrypts the messages of a consumer, whichever Pulsar client encrypted them with an RSA key. */
+/** Decrypts messages that any Pulsar client encrypted with an RSA key. */
 export class MessageDecryption implements MessageDecryptor {
   readonly #options: MessageDecryptionOptions;
-  /** By their wrapped form. */
+  /** Keyed by the wrapped key. */
   readonly #dataKeys: Map<string, Promise<HostKey>> = new Map();
 
   constructor(options: MessageDecryptionOptions) {
     this.#options = options;
   }
 
-  /** @throws CryptoError without a private key that fits, for changed bytes, and for a compression that is not known */
+  /** @throws CryptoError if no private key matches, the payload was modified or the compression is unsupported */
   async decrypt(payload: Uint8Array, context: EncryptionContextJson): Promise<readonly DecryptedMessage[]> {
     const iv = fromBase64(context.param);
-    if (iv === undefined) throw new CryptoError("the initialisation vector is no base64");
+    if (iv === undefined) throw new CryptoError("invalid base64 initialization vector");
     const plain = await unseal(await this.#dataKey(context), iv, payload);
     const data = await this.#decompress(plain, context).catch((cause: unknown) => {
       throw new DecompressionError(cause instanceof Error ? cause.message : String(cause), { cause });
@@ -53,7 +50,7 @@ export class MessageDecryption implements MessageDecryptor {
       if (info === undefined) continue;
       const key = unwrap(info.key, keyValue);
       this.#dataKeys.set(keyValue, key);
-      // One that failed is asked for again: its private key may have been replaced by then.
+      // Failures are not cached, because the private key may be replaced.
       key.catch(() => this.#dataKeys.delete(keyValue));
       for (const oldest of this.#dataKeys.keys()) {
         if (this.#dataKeys.size <= MAX_DATA_KEYS) break;
@@ -61,7 +58,7 @@ export class MessageDecryption implements MessageDecryptor {
       }
       return await key;
     }
-    throw new CryptoError(`there is no private key for ${Object.keys(keys).join(", ")}`);
+    throw new CryptoError(`no private key found for ${Object.keys(keys).join(", ")}`);
   }
 
   async #decompress(data: Uint8Array, context: EncryptionContextJson): Promise<Uint8Array> {
@@ -74,12 +71,12 @@ export class MessageDecryption implements MessageDecryptor {
     const { decompress } = this.#options;
     if (decompress !== undefined) return await decompress(compressionType, data, uncompressedMessageSize);
     if (compressionType === "ZLIB") return await inflate(data, uncompressedMessageSize);
-    throw new CryptoError(`the message is compressed with ${compressionType}: give a decompress function`);
+    throw new CryptoError(`${compressionType} compression requires the decompress option`);
   }
 }
 
 async function unwrap(pem: string | Uint8Array, keyValue: string): Promise<HostKey> {
   const wrapped = fromBase64(keyValue);
-  if (wrapped === undefined) throw new CryptoError("the wrapped data key is no base64");
+  if (wrapped === undefined) throw new CryptoError("invalid base64 data key");
   return await importDataKey(await unwrapKey(await importPrivateKey(pem), wrapped));
 }

@@ -4,11 +4,11 @@ import type { EncryptedPayload, MessageEncryptor } from "../producer/message-enc
 import type { PublicKeyReader } from "./crypto-key-reader.ts";
 import { type HostKey, importDataKey, importPublicKey, randomBytes, seal, wrapKey } from "./web-crypto.ts";
 
-/** For whom messages are encrypted. */
+/** Options for {@link MessageEncryption}. */
 export interface MessageEncryptionOptions {
-  /** Name of the key, under which readers look for the private one. */
+  /** Key name, which consumers use to look up the private key. */
   readonly keyName: string;
-  /** Where the public key is. Asked once. */
+  /** Supplies the public key. Called once. */
   readonly cryptoKeyReader: PublicKeyReader;
 }
 
@@ -17,13 +17,13 @@ const DATA_KEY_BYTES = 32;
 
 interface DataKey {
   readonly key: HostKey;
-  /** As the service wants it in the address of a session. */
+  /** Value of the `encryptionKeys` query parameter. */
   readonly parameter: string;
 }
 
 /**
- * Encrypts the messages of a producer, end to end: the service and the broker see neither payloads nor keys. Every Pulsar
- * client with the private key reads them. One key pair at a time: Apache Pulsar 4.0.7 forgets all names but the last.
+ * Encrypts messages end to end, hiding payloads and encryption keys from the service and broker. Any Pulsar client with
+ * the private key can read them. Supports one key pair, because Apache Pulsar 4.0.7 keeps only the last key name.
  */
 export class MessageEncryption implements MessageEncryptor {
   readonly #options: MessageEncryptionOptions;
@@ -33,7 +33,7 @@ export class MessageEncryption implements MessageEncryptor {
     this.#options = options;
   }
 
-  /** @throws CryptoError without a public key that can be used, or without WebCrypto */
+  /** @throws CryptoError if the public key is missing or invalid, or WebCrypto is unavailable */
   async encryptionKeys(): Promise<string> {
     return (await this.#key()).parameter;
   }
@@ -42,12 +42,12 @@ export class MessageEncryption implements MessageEncryptor {
     return await seal((await this.#key()).key, payload);
   }
 
-  /** One data key for the life of this object: a message that is sent again must fit the session that it is sent in. */
+  /** The data key is never rotated, because resent messages must match the new session's key. */
   #key(): Promise<DataKey> {
     if (this.#dataKey !== undefined) return this.#dataKey;
     const created = this.#create();
     this.#dataKey = created;
-    // No message has been encrypted with it: the next session may find the public key.
+    // Nothing has been encrypted yet, so the next session can retry.
     created.catch(() => {
       this.#dataKey = undefined;
     });
@@ -64,7 +64,7 @@ export class MessageEncryption implements MessageEncryptor {
       const parameter = toBase64(new TextEncoder().encode(JSON.stringify(keys)));
       return { key: await importDataKey(bytes), parameter };
     } catch (cause) {
-      throw new CryptoError(`messages cannot be encrypted for ${JSON.stringify(keyName)}`, { cause });
+      throw new CryptoError(`failed to set up encryption with key ${JSON.stringify(keyName)}`, { cause });
     }
   }
 }

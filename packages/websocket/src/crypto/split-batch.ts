@@ -2,7 +2,6 @@ import { checkDecodedSize, HEAP_BYTES } from "@pulsewire/protocol/websocket";
 import type { DecryptedMessage } from "../consumer/message.ts";
 import { CryptoError } from "../errors.ts";
 
-/** A place in protobuf bytes. */
 interface Cursor {
   readonly bytes: Uint8Array;
   pos: number;
@@ -12,15 +11,9 @@ interface Cursor {
 const decoder = new TextDecoder();
 
 /**
- * Takes a decrypted batch apart:
+ * Splits a decrypted batch. Each message is a 4-byte metadata size, a SingleMessageMetadata and the payload.
  *
- * | size | meaning |
- * | --- | --- |
- * | 4 | size of the metadata, once a message |
- * | n | SingleMessageMetadata |
- * | n | payload |
- *
- * @throws CryptoError where it does not hold that many messages
+ * @throws CryptoError if the batch has fewer than `count` messages
  */
 export function splitBatch(bytes: Uint8Array, count: number): readonly DecryptedMessage[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -44,7 +37,7 @@ export function splitBatch(bytes: Uint8Array, count: number): readonly Decrypted
 
 type SingleMetadata = Omit<DecryptedMessage, "payload"> & { readonly payloadSize: number };
 
-/** The fields that the WebSocket API tells of a message; the others are passed over. */
+/** Reads the fields that the WebSocket API exposes and skips the rest. */
 function readSingleMetadata(cursor: Cursor): SingleMetadata {
   const properties: Record<string, string> = {};
   let key: string | undefined;
@@ -65,7 +58,7 @@ function readSingleMetadata(cursor: Cursor): SingleMetadata {
   return { properties, key, eventTime, payloadSize };
 }
 
-/** Key and value of a KeyValue. */
+/** Reads a protobuf KeyValue. */
 function readTexts(cursor: Cursor): string[] {
   const texts: string[] = [];
   while (cursor.pos < cursor.end) {
@@ -90,7 +83,7 @@ function readBytes(cursor: Cursor): Cursor {
   return { bytes: cursor.bytes, pos, end };
 }
 
-/** Exact up to 2^53, which is far beyond every size and time. */
+/** Exact up to 2^53, which covers all sizes and timestamps. */
 function readVarint(cursor: Cursor): number {
   let value = 0;
   for (let scale = 1; cursor.pos < cursor.end && scale < 2 ** 70; scale *= 128) {

@@ -1,13 +1,10 @@
 import { fromBase64, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError } from "../errors.ts";
 
-/**
- * What stands for a message id: its text in the WebSocket API, as messages and receipts have it, or a MessageId of
- * `@pulsewire/protocol` or `@pulsewire/client`.
- */
+/** A base64 id from a message or receipt, or a MessageId from `@pulsewire/protocol` or `@pulsewire/client`. */
 export type MessageIdLike = string | { toBase64(): string };
 
-/** The text of an id; undefined for anything else. */
+/** Returns the base64 id, or undefined if the value is not an id. */
 export function toMessageIdText(value: unknown): string | undefined {
   const text =
     typeof value === "object" && value !== null && "toBase64" in value && typeof value.toBase64 === "function"
@@ -16,15 +13,15 @@ export function toMessageIdText(value: unknown): string | undefined {
   return typeof text === "string" && text !== "" && fromBase64(text) !== undefined ? text : undefined;
 }
 
-/** Where a message is: ledger, entry, place in its batch, -1 for none; and the partition, -1 for none. */
+/** A message's position. The batch index and partition are -1 if absent. */
 export interface Place {
   readonly order: readonly [ledger: bigint, entry: bigint, batchIndex: bigint];
   readonly partition: number;
 }
 
 /**
- * Reads the first fields of a MessageIdData, all of them numbers: ledger, entry, partition and batch index. What follows
- * does not change the place.
+ * Reads the leading varint fields of a MessageIdData: ledger, entry, partition and batch index. Later fields do not
+ * affect the position.
  *
  * @throws InvalidMessageError
  */
@@ -45,7 +42,7 @@ export function readPlace(text: string): Place {
   }
   const [, ledger, entry, partition = -1n, batchIndex = -1n] = fields;
   if (ledger === undefined || entry === undefined)
-    throw new InvalidMessageError(`${JSON.stringify(text)} is no message id`);
+    throw new InvalidMessageError(`invalid message id ${JSON.stringify(text)}`);
   return { order: [ledger, entry, batchIndex], partition: Number(partition) };
 }
 
@@ -65,13 +62,13 @@ export function withBatchIndex(text: string, batchIndex: number, batchSize: numb
   return toBase64(Uint8Array.from(bytes));
 }
 
-/** Whether a message was stored in a partition; undefined for the id that the service gives to a copy, which it did not store. */
+/** Whether the id belongs to a partition. Undefined for a deduplicated message, which was not stored. */
 export function isInPartition(text: string): boolean | undefined {
   const { order, partition } = readPlace(text);
   return order[0] < 0n ? undefined : partition >= 0;
 }
 
-/** Whether a message comes after another one of its partition. */
+/** Compares two positions in the same partition. */
 export function isAfter({ order }: Place, { order: other }: Place): boolean {
   const differs = order.findIndex((part, index) => part !== other[index]);
   return differs >= 0 && (order[differs] ?? 0n) > (other[differs] ?? 0n);

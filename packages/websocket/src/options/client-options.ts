@@ -5,45 +5,44 @@ import { LONGEST_MS } from "../util/clock.ts";
 import { type Logger, safeLogger } from "../util/logger.ts";
 import { OptionReader } from "./option-reader.ts";
 
-/** Options of a client. Durations are milliseconds. */
+/** Client options. Durations are in milliseconds. */
 export interface ClientOptions {
   /**
-   * `ws://host:8080` or `wss://host:8443`: the address to which `/ws/v2/...` is added. It may have a path, for a service
-   * behind a proxy.
+   * Base URL to which `/ws/v2/...` is appended, e.g. `ws://host:8080` or `wss://host:8443`. May include a path if the
+   * service is behind a proxy.
    */
   readonly serviceUrl: string;
-  /** Token, e.g. a JSON web token, or a function that gives the present one, called for each session. Default none. */
+  /** A token such as a JWT, or a function that returns one for each connection. Default none. */
   readonly token?: TokenSource | undefined;
   /**
-   * Sends the token in the address instead of a header. Default false in Node; browsers cannot do otherwise. Services
-   * write addresses into their logs.
+   * Sends the token in the URL instead of a header, where it may appear in server logs. Default false in Node, always
+   * true in browsers.
    */
   readonly sendsTokenInQuery?: boolean | undefined;
-  /** Headers for the upgrade requests, e.g. for a proxy. Not in browsers. Default none. */
+  /** Headers for upgrade requests, e.g. for a proxy. Unsupported in browsers. Default none. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
-  /** TLS settings for a `wss://` address. Not in browsers. Default: Node's certificates, host name verified. */
+  /** TLS options for `wss://`. Unsupported in browsers. Defaults to Node's CAs with hostname verification. */
   readonly tls?: TlsOptions | undefined;
-  /** For making a producer, consumer or reader, with all attempts. Default 30 000, at least 1. */
+  /** Timeout for creating a producer, consumer or reader, including retries. Default 30 000, minimum 1. */
   readonly operationTimeoutMs?: number | undefined;
   /**
-   * For one attempt to open a session, which the service answers once it has the producer, consumer or reader. Default
-   * 30 000, at least 1.
+   * Timeout for one connection attempt, including the time the service takes to create the producer, consumer or
+   * reader. Default 30 000, minimum 1.
    */
   readonly connectionTimeoutMs?: number | undefined;
   /**
-   * Between signs of life that the service is asked for; one silent for another such interval is given up. Default 30 000,
-   * at least 1. The service itself ends sessions that are idle for 5 minutes.
+   * Ping interval. The connection is dropped if nothing arrives within the next interval. Default 30 000, minimum 1.
+   * The service closes sessions that are idle for 5 minutes.
    */
   readonly keepAliveIntervalMs?: number | undefined;
-  /** Delays between attempts to connect. */
+  /** Reconnect backoff. */
   readonly backoff?: Partial<BackoffOptions> | undefined;
-  /** Where log lines go. Default nowhere. */
+  /** A logger, e.g. `console`. Nothing is logged by default. */
   readonly logger?: Logger | undefined;
 }
 
-/** The options of a client with every default filled in. */
 export interface ResolvedClientOptions {
-  /** Without a slash at its end. */
+  /** Has no trailing slash. */
   readonly baseUrl: string;
   readonly token: TokenSource | undefined;
   readonly sendsTokenInQuery: boolean;
@@ -56,18 +55,18 @@ export interface ResolvedClientOptions {
   readonly logger: Logger;
 }
 
-const BROWSER = "left out in a browser, which cannot do that";
+const BROWSER = "omitted in a browser";
 
-/** Fills in defaults. @throws InvalidConfigurationError that lists every option that cannot be used */
+/** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveClientOptions(given: ClientOptions, platform: SocketPlatform): ResolvedClientOptions {
   const { hasHeaders } = platform;
   const options = new OptionReader("client options", given);
   const durationMs = (name: string, byDefault: number): number => options.integer(name, byDefault, 1, LONGEST_MS);
   const resolved: ResolvedClientOptions = {
     baseUrl: readServiceUrl(options),
-    token: options.value("token", undefined, isTokenSource, "a text that is not blank, or a function"),
+    token: options.value("token", undefined, isTokenSource, "a non-empty string or a function"),
     sendsTokenInQuery: options.boolean("sendsTokenInQuery", !hasHeaders),
-    headers: options.value("headers", {}, isTexts, "an object whose values are texts"),
+    headers: options.value("headers", {}, isTexts, "an object with string values"),
     tls: platform.readTls(options.nested("tls")),
     operationTimeoutMs: durationMs("operationTimeoutMs", 30_000),
     connectionTimeoutMs: durationMs("connectionTimeoutMs", 30_000),
@@ -77,14 +76,14 @@ export function resolveClientOptions(given: ClientOptions, platform: SocketPlatf
   };
   if (!hasHeaders) {
     for (const name of ["headers", "tls"]) if (options.has(name)) options.problem(name, BROWSER);
-    if (!resolved.sendsTokenInQuery) options.problem("sendsTokenInQuery", "true in a browser, which sends no headers");
+    if (!resolved.sendsTokenInQuery) options.problem("sendsTokenInQuery", "true in a browser");
   }
   options.finish();
   return Object.freeze(resolved);
 }
 
 function readServiceUrl(options: OptionReader): string {
-  const expected = "an address such as ws://host:8080, without parameters";
+  const expected = "a URL such as ws://host:8080, without a query";
   const url = options.requiredText("serviceUrl");
   if (url !== "" && !isServiceUrl(url)) options.problem("serviceUrl", expected);
   return url.replace(/\/+$/, "");
@@ -92,7 +91,7 @@ function readServiceUrl(options: OptionReader): string {
 
 function isServiceUrl(text: string): boolean {
   try {
-    // URL knows which hosts and ports cannot be.
+    // `URL` validates the host and port.
     return /^wss?:\/\/[^/?#\s]+(\/[^?#\s]*)?$/i.test(text) && new URL(text).host !== "";
   } catch {
     return false;

@@ -1,15 +1,15 @@
-import { InvalidConfigurationError, type OptionProblem } from "../errors.ts";
+import { InvalidConfigurationError, type OptionProblem, UNKNOWN_OPTION } from "../errors.ts";
 
 type OptionValues = Readonly<Record<string, unknown>>;
 
 const LONGEST_SHOWN = 60;
-// Options whose text no message may show.
+// Values of matching options are redacted in errors.
 const SECRET = /token|header|passphrase|key|secret/i;
 
 /**
- * Reads the options of one factory by name, with defaults, and collects everything that is wrong with them. Each method
- * returns a usable value whatever was given; {@link OptionReader.finish} then throws one InvalidConfigurationError that
- * lists all problems. Options nobody read are problems too: they are likely misspelt.
+ * Reads options, applies defaults and collects problems. Each method returns a usable value even for invalid input, and
+ * {@link OptionReader.finish} throws one error listing every problem. Options that were never read are reported as
+ * unknown.
  */
 export class OptionReader {
   readonly #subject: string;
@@ -18,7 +18,7 @@ export class OptionReader {
   readonly #read: Set<string> = new Set();
   readonly #problems: OptionProblem[];
 
-  /** @param subject what the options are of, for the message: `client options` */
+  /** @param subject used in the error message, e.g. `client options` */
   constructor(subject: string, options: unknown, prefix = "", problems: OptionProblem[] = []) {
     this.#subject = subject;
     this.#prefix = prefix;
@@ -29,7 +29,7 @@ export class OptionReader {
     }
   }
 
-  /** Anything that a guard accepts; the fallback when absent. */
+  /** Reads a value that passes `isValid`, or returns the fallback. */
   value<T, F>(name: string, fallback: F, isValid: (value: unknown) => value is T, expected: string): T | F {
     this.#read.add(name);
     const value = this.#options[name];
@@ -39,71 +39,66 @@ export class OptionReader {
     return fallback;
   }
 
-  /** An integer of a range. */
   integer<F extends number | undefined>(name: string, fallback: F, min: number, max = 0x7fffffff): number | F {
     const isValid = (value: unknown): value is number =>
       Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max;
     return this.value(name, fallback, isValid, `an integer from ${min} to ${max}`);
   }
 
-  /** True or false. */
   boolean(name: string, fallback: boolean): boolean {
     return this.value(name, fallback, (value) => typeof value === "boolean", "true or false");
   }
 
-  /** Text that is not blank; undefined when absent. */
+  /** Reads an optional string, which must not be blank. */
   text(name: string): string | undefined {
-    return this.value(name, undefined, isText, "a text that is not blank");
+    return this.value(name, undefined, isText, "a non-empty string");
   }
 
-  /** Text that is not blank and must be there. */
   requiredText(name: string): string {
     const text = this.text(name);
-    if (!this.has(name)) this.problem(name, "a text that is not blank");
+    if (!this.has(name)) this.problem(name, "a non-empty string");
     return text ?? "";
   }
 
-  /** One of a list of words. */
   oneOf<T extends string>(name: string, words: readonly T[], fallback: T): T {
     const isWord = (value: unknown): value is T => words.includes(value as T);
     return this.value(name, fallback, isWord, words.map((word) => JSON.stringify(word)).join(" or "));
   }
 
-  /** An object with the named methods; undefined when absent. */
+  /** Reads an optional object that has the given methods. */
   object<T extends object>(name: string, methods: readonly (keyof T & string)[]): T | undefined {
     const isValid = (value: unknown): value is T =>
       isRecord(value) && methods.every((method) => typeof value[method] === "function");
     return this.value(name, undefined, isValid, `an object with ${methods.join(" and ")}`);
   }
 
-  /** Options inside an option: their names get this one's before them. Empty when absent. */
+  /** Returns a reader for a nested object, which defaults to empty. Problems use dotted names. */
   nested(name: string): OptionReader {
     this.#read.add(name);
     return new OptionReader(this.#subject, this.#options[name] ?? {}, `${this.#prefix}${name}.`, this.#problems);
   }
 
-  /** Whether the option was given. */
   has(name: string): boolean {
     return this.#options[name] !== undefined;
   }
 
-  /** Adds a problem, e.g. of options that do not go together. */
+  /** Records a problem, e.g. conflicting options. */
   problem(name: string, expected: string): void {
     const value = this.#options[name];
-    // One that nobody knows may be a misspelt one of them.
+    // An unknown option may be a misspelled secret.
     const isSecret = typeof value === "string" && (SECRET.test(name) || !this.#read.has(name));
-    const given = isSecret ? `a text of ${value.length} characters` : show(value);
+    const given = isSecret ? `a string of ${value.length} characters` : show(value);
     this.#problems.push({ option: `${this.#prefix}${name}`, given, expected });
   }
 
   /**
-   * To be called after the last option; for nested options too, before the outermost.
+   * Call after reading the last option, on nested readers first.
    *
-   * @throws InvalidConfigurationError when anything was wrong, from the outermost reader only
+   * @throws InvalidConfigurationError from the outermost reader, if there were problems
    */
   finish(): void {
     for (const name of Object.keys(this.#options)) {
-      if (!this.#read.has(name) && this.has(name)) this.problem(name, "left out, there is no such option");
+      if (!this.#read.has(name) && this.has(name)) this.problem(name, UNKNOWN_OPTION);
     }
     if (this.#prefix === "" && this.#problems.length > 0) {
       throw new InvalidConfigurationError(this.#subject, this.#problems);
@@ -119,12 +114,12 @@ function isText(value: unknown): value is string {
   return typeof value === "string" && value.trim() !== "";
 }
 
-/** A value as text for a message, without ever throwing: only scalars are shown whole. */
+/** Describes a value for an error message, hiding object contents. Never throws. */
 export function show(value: unknown): string {
   if (typeof value === "string") {
     return JSON.stringify(value.length > LONGEST_SHOWN ? `${value.slice(0, LONGEST_SHOWN)}…` : value);
   }
-  if (Array.isArray(value)) return `an array of ${value.length}`;
+  if (Array.isArray(value)) return `an array of length ${value.length}`;
   if (typeof value === "function" || typeof value === "symbol") return `a ${typeof value}`;
   return typeof value === "object" && value !== null ? "an object" : String(value);
 }

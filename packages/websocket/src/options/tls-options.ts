@@ -1,9 +1,9 @@
 import type { TlsOptions } from "../socket/socket.ts";
 import type { OptionReader } from "./option-reader.ts";
 
-const PEM = "a text or Uint8Array in PEM form";
+const PEM = "a PEM-encoded string or Uint8Array";
 
-/** Reads the option `tls`, for hosts where it has an effect. Its own file: browsers need not load it. */
+/** In a separate module to keep it out of the browser bundle. */
 export function readTlsOptions(tls: OptionReader): TlsOptions {
   const resolved: TlsOptions = {
     ca: tls.value("ca", undefined, isPemList, `${PEM}, or an array of them`),
@@ -15,7 +15,7 @@ export function readTlsOptions(tls: OptionReader): TlsOptions {
     allowInsecureConnection: tls.boolean("allowInsecureConnection", false),
   };
   if (tls.has("cert") !== tls.has("key")) {
-    tls.problem(tls.has("cert") ? "key" : "cert", "given together with the other of cert and key");
+    tls.problem(tls.has("cert") ? "key" : "cert", "set (cert and key are required together)");
   }
   tls.finish();
   return resolved;

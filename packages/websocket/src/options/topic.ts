@@ -1,18 +1,17 @@
 import { type EndpointTopic, endpointTopicName } from "@pulsewire/protocol/websocket";
 import type { OptionReader } from "./option-reader.ts";
 
-/** A topic by its full name, and in the form of the addresses of the WebSocket API. */
+/** A topic's full name and its WebSocket path components. */
 export interface Topic {
   readonly name: string;
   readonly endpoint: EndpointTopic;
-  /** Whether it is a partition of another topic. */
   readonly isPartition: boolean;
 }
 
-/** What Pulsar takes as the name of a tenant, a cluster or a namespace. */
+/** A valid tenant, cluster or namespace name. */
 const ENTITY = /^[-=:.\w]+$/;
 
-/** Reads the option `topic`, a short or a full name; adds a problem where it is none. */
+/** Reads the `topic` option and records a problem if it is invalid. */
 export function readTopic(options: OptionReader): Topic {
   const text = options.requiredText("topic");
   const topic = parseTopic(text);
@@ -22,7 +21,10 @@ export function readTopic(options: OptionReader): Topic {
   );
 }
 
-/** Reads `topic`, `tenant/namespace/topic` or a full name, also of the old form with a cluster; undefined for no name. */
+/**
+ * Parses `topic`, `tenant/namespace/topic` or a full name, including the legacy form with a cluster. Returns undefined
+ * if invalid.
+ */
 export function parseTopic(text: string): Topic | undefined {
   const [, domain = "persistent", path = text] = /^(.*?):\/\/(.*)$/s.exec(text) ?? [];
   const isFull = path !== text;

@@ -1,13 +1,13 @@
-/** An encrypted payload, and what its reader needs besides the key. */
+/** An encrypted payload and its initialization vector. */
 export interface EncryptedPayload {
   readonly payload: Uint8Array;
-  /** The initialisation vector. */
+  /** The initialization vector. */
   readonly param: Uint8Array;
 }
 
-/** Encrypts the messages of a producer: see MessageEncryption. */
+/** Encrypts a producer's messages. Implemented by MessageEncryption. */
 export interface MessageEncryptor {
-  /** The data key, wrapped for its readers, as the parameter `encryptionKeys` carries it. One call for each session. */
+  /** Returns the wrapped data key for the `encryptionKeys` query parameter. Called once per session. */
   encryptionKeys(): Promise<string>;
   encrypt(payload: Uint8Array): Promise<EncryptedPayload>;
 }

@@ -1,26 +1,26 @@
-/** What a producer publishes. Only `value` is required. */
+/** A message to publish. Only `value` is required. */
 export interface ProducerMessage<T> {
-  /** The value, encoded by the producer's schema. The WebSocket API cannot publish a message without one. */
+  /** The value, encoded by the producer's schema. The WebSocket API does not support null values. */
   readonly value: T;
-  /** Decides the partition, what compaction keeps and the order in Key_Shared. */
+  /** Used for partition routing, compaction and Key_Shared ordering. */
   readonly key?: string | undefined;
-  /** Names with values, both text, that travel with the message. */
+  /** Application-defined string properties. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
-  /** When what the message tells of happened: milliseconds since 1970 or a Date. */
+  /** Time at which the event occurred, as epoch milliseconds or a Date. */
   readonly eventTime?: number | Date | undefined;
-  /** Not before this time: milliseconds since 1970 or a Date. Only Shared and Key_Shared subscriptions honour it. */
+  /** Earliest delivery time, as epoch milliseconds or a Date. Applies to Shared and Key_Shared subscriptions only. */
   readonly deliverAt?: number | Date | undefined;
-  /** Not before so many milliseconds after the service got the message. Not together with `deliverAt`. */
+  /** Delivery delay, measured from when the service receives the message. Incompatible with `deliverAt`. */
   readonly deliverAfterMs?: number | undefined;
-  /** The clusters that get this message, instead of those that the namespace names. */
+  /** Overrides the namespace's replication clusters for this message. */
   readonly replicationClusters?: readonly string[] | undefined;
 }
 
-/** How one `send()` waits. */
+/** Options for `send()` and `flush()`. */
 export interface SendOptions {
   /**
-   * Gives up: a message that still waits for room is withdrawn and never sent. One that was accepted already is beyond
-   * recall: the promise rejects with the signal's reason, yet the message may reach the topic.
+   * Rejects the call with the abort reason. A message blocked on a full queue is never sent, but one that is already
+   * queued may still be published.
    */
   readonly signal?: AbortSignal | undefined;
 }

@@ -5,44 +5,40 @@ import type { Schema } from "../schema/schema.ts";
 import type { EncryptedPayload } from "./message-encryptor.ts";
 import type { ProducerMessage } from "./producer-message.ts";
 
-/** A publish without what only the producer can add. */
+/** Publish fields other than those the producer adds. */
 export type PublishFields = Omit<PublishJson, "payload" | "context" | "encryptionParam">;
 
-/**
- * Encodes a value.
- *
- * @throws InvalidMessageError without a value; SchemaSerializationError when the schema refuses it
- */
+/** @throws InvalidMessageError for null or undefined, SchemaSerializationError if encoding fails */
 export function encodeValue<T>(value: T, schema: Schema<T>): Uint8Array {
-  if (value === undefined || value === null) throw invalid("value", value, "a value");
+  if (value === undefined || value === null) throw invalid("value", value, "set");
   let payload: Uint8Array;
   try {
     payload = schema.encode(value);
   } catch (error) {
     if (PulsarError.isPulsarError(error)) throw error;
-    throw new SchemaSerializationError("the schema could not encode the value", { cause: error });
+    throw new SchemaSerializationError("failed to encode the value", { cause: error });
   }
   if (payload instanceof Uint8Array) return payload;
-  throw new SchemaSerializationError(`the schema gave ${typeof payload} instead of bytes`);
+  throw new SchemaSerializationError(`the schema must return bytes, got ${typeof payload}`);
 }
 
 /**
- * Checks all else of a message. The service answers what it cannot parse without saying which publish it means, and ends
- * the session for a null: none of that may ever be sent.
+ * Validates every field except the value. This must happen locally: the service's parse errors do not identify the
+ * message, and a null closes the session.
  *
  * @throws InvalidMessageError naming the field
  */
 export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   const { key, properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
-  if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a text");
+  if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a string");
   if (properties !== undefined) checkProperties(properties);
   if (replicationClusters !== undefined && !isTexts(replicationClusters)) {
-    throw invalid("replicationClusters", replicationClusters, "a list of cluster names");
+    throw invalid("replicationClusters", replicationClusters, "an array of cluster names");
   }
   if (deliverAfterMs !== undefined) {
-    if (deliverAt !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "absent beside deliverAt");
+    if (deliverAt !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "omitted when deliverAt is set");
     if (!(deliverAfterMs >= 0 && deliverAfterMs <= Number.MAX_SAFE_INTEGER)) {
-      throw invalid("deliverAfterMs", deliverAfterMs, "a number of milliseconds from 0");
+      throw invalid("deliverAfterMs", deliverAfterMs, "a number of at least 0");
     }
   }
   return {
@@ -55,7 +51,6 @@ export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   };
 }
 
-/** The fields that carry an encrypted payload. */
 export function encryptedFields({
   payload,
   param,
@@ -68,7 +63,7 @@ function checkProperties(properties: Readonly<Record<string, string>>): void {
     throw invalid("properties", properties, "an object");
   }
   for (const name of Object.keys(properties)) {
-    if (typeof properties[name] !== "string") throw invalid(`properties.${name}`, properties[name], "a text");
+    if (typeof properties[name] !== "string") throw invalid(`properties.${name}`, properties[name], "a string");
   }
 }
 
@@ -76,13 +71,13 @@ function isTexts(value: unknown): boolean {
   return Array.isArray(value) && value.every((text) => typeof text === "string");
 }
 
-/** Latest time that the service can write and read: the end of the year 9999. */
+/** The latest time the service supports: the end of the year 9999. */
 const LATEST_MS = 253_402_300_799_999;
 
 function toMs(field: string, value: number | Date): number {
   const ms = value instanceof Date ? value.getTime() : value;
   if (typeof ms === "number" && ms >= 0 && ms <= LATEST_MS) return Math.floor(ms);
-  throw invalid(field, value, "milliseconds since 1970 or a valid Date");
+  throw invalid(field, value, "epoch milliseconds or a valid Date");
 }
 
 function invalid(field: string, given: unknown, expected: string): InvalidMessageError {

@@ -2,19 +2,18 @@ import { ProducerQueueIsFullError, type PulsarError } from "../errors.ts";
 import type { Clock, Timer } from "../util/clock.ts";
 import { Deferred } from "../util/deferred.ts";
 
-/** A message between `send()` and its reply. */
+/** A message awaiting its receipt. */
 export class OutgoingMessage {
-  /** Names it in the reply: a number that counts the messages of a producer. */
+  /** A per-producer counter that the receipt echoes. */
   readonly context: string;
   readonly text: string;
-  /** Moment, on the monotonic clock, at which its promise rejects. */
+  /** Send deadline on the monotonic clock. */
   readonly deadline: number;
   readonly outcome: Deferred<string> = new Deferred();
-  /** Sequence id that the service gives it, where that is known. */
+  /** Sequence id that the service assigns, if known. */
   sequenceId: bigint | undefined;
-  /** Whether it has been on its way once. */
   wasSent = false;
-  /** Whether its promise has settled without a reply. */
+  /** True if its promise was rejected before a receipt arrived. */
   isGivenUp = false;
 
   constructor(context: string, text: string, deadline: number) {
@@ -24,26 +23,24 @@ export class OutgoingMessage {
   }
 }
 
-/** How much may be in a {@link SendWindow}, and what happens to the rest. */
 export interface SendWindowLimits {
   readonly maxPendingMessages: number;
   readonly maxPendingBytes: number;
   readonly blockIfQueueFull: boolean;
 }
 
-/** What a {@link SendWindow} tells its producer. */
 export interface SendWindowEvents {
-  /** The message has its place: it is to be sent now, or with the next session. */
+  /** The message entered the window. Send it now or after reconnecting. */
   readonly onAdmitted: (message: OutgoingMessage) => void;
-  /** What to reject with when a message's time is up. */
+  /** Creates the error for a message that timed out. */
   readonly onTimeout: () => PulsarError;
-  /** Whether a message without reply must keep its place when its promise rejects, since its sequence id was used. */
+  /** Keeps abandoned messages in the window once sent, because they have used a sequence id. */
   readonly keepsPlaces: boolean;
 }
 
 /**
- * The messages of a producer without a reply, in the order of their `send()`, and behind them those that wait for room.
- * Both are bounded in time by one timer, which stands at the oldest.
+ * A producer's pending messages in send order, followed by those blocked on a full queue. One timer tracks the oldest
+ * deadline.
  */
 export class SendWindow {
   readonly #limits: SendWindowLimits;
@@ -61,7 +58,7 @@ export class SendWindow {
     this.#clock = clock;
   }
 
-  /** Those with a place, oldest first. */
+  /** Oldest first. */
   get pending(): ReadonlyMap<string, OutgoingMessage> {
     return this.#pending;
   }
@@ -74,37 +71,37 @@ export class SendWindow {
     return this.#waiting.size;
   }
 
-  /** Resolves when every message up to a context has settled, however it did. */
+  /** Resolves when every message up to context `last` has settled. */
   async settled(last: number): Promise<void> {
     const messages = [...this.#pending.values(), ...this.#waiting].filter(({ context }) => Number(context) <= last);
     await Promise.allSettled(messages.map(({ outcome }) => outcome.promise));
   }
 
-  /** Takes a message in, or rejects it when there is no room and nobody may wait. */
+  /** Adds a message. If the window is full, blocks or rejects it according to `blockIfQueueFull`. */
   add(message: OutgoingMessage): void {
     if (this.#closedWith !== undefined) {
-      // It was still being encrypted.
+      // Closed while the message was being encrypted.
       message.outcome.reject(this.#closedWith);
       return;
     }
     if (this.#waiting.size === 0 && this.#fits(message)) this.#admit(message);
     else if (this.#limits.blockIfQueueFull) this.#waiting.add(message);
     else {
-      const reason = "maxPendingMessages or maxPendingBytes wait for their replies already";
+      const reason = "maxPendingMessages or maxPendingBytes exceeded";
       message.outcome.reject(new ProducerQueueIsFullError(reason));
       return;
     }
     if (this.#timer === undefined) this.#watch(message.deadline);
   }
 
-  /** Event: the reply to a message came. Gives its place to the next; undefined for one that is not here. */
+  /** Removes the message for a receipt and frees its slot. Returns undefined for an unknown context. */
   take(context: string): OutgoingMessage | undefined {
     const message = this.#pending.get(context);
     if (message !== undefined) this.#leave(message);
     return message;
   }
 
-  /** Rejects one message. One with a place may have reached the topic. */
+  /** Rejects one message. If it was already in the window, it may have been published. */
   giveUp(message: OutgoingMessage, error: unknown): void {
     message.outcome.reject(error);
     message.isGivenUp = true;
@@ -113,7 +110,7 @@ export class SendWindow {
     else if (this.#pending.has(message.context)) this.#leave(message);
   }
 
-  /** Rejects every message, now and later, and stops the timer. */
+  /** Rejects pending and future messages, and stops the timer. */
   close(error: PulsarError): void {
     this.#closedWith ??= error;
     this.#clock.clearTimeout(this.#timer);
@@ -157,14 +154,14 @@ export class SendWindow {
     this.#timer = this.#clock.setTimeout(() => this.#expire(), waitMs);
   }
 
-  /** Messages have their deadlines in the order in which they stand. */
+  /** Relies on deadlines increasing in queue order. */
   #expire(): void {
     this.#timer = undefined;
     const now = this.#clock.monotonicNow();
     const open = [...this.#pending.values(), ...this.#waiting].filter(({ isGivenUp }) => !isGivenUp);
     const next = open.find(({ deadline }) => deadline > now);
     if (next !== undefined) this.#watch(next.deadline);
-    // The last first: whoever waits must not get the place of one before it, only to be given up as well.
+    // Newest first, so that an expired message is not admitted into a slot that was just freed.
     const late = next === undefined ? open : open.slice(0, open.indexOf(next));
     for (const message of late.reverse()) this.giveUp(message, this.#events.onTimeout());
   }

@@ -22,10 +22,10 @@ import { encodeValue, encryptedFields, toPublishFields } from "./publish-fields.
 import { OutgoingMessage, SendWindow } from "./send-window.ts";
 import { textSizeBytes } from "./text-size.ts";
 
-/** Context of a publish without payload: refused with code 7, which is a sign of life that changes nothing. */
+/** A heartbeat is a publish without a payload, which the service harmlessly rejects with code 7. */
 const HEARTBEAT = "heartbeat";
 
-/** Opens the session of a producer. Rejects with the typed error of the last attempt, or the signal's reason. */
+/** Rejects with the last attempt's error or the abort reason. */
 export async function openProducer<T>(
   options: ResolvedProducerOptions<T>,
   environment: SessionEnvironment,
@@ -49,11 +49,11 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly #emitter: TypedEmitter<ProducerEvents>;
   readonly #window: SendWindow;
   #nextContext = 1;
-  /** Sequence id of the next message; undefined when the service counts from where only it knows. */
+  /** Undefined if the service chooses the initial sequence id. */
   #nextSequenceId: bigint | undefined;
-  /** Whether the topic has partitions, each of which the service counts by itself; undefined until an id tells. */
+  /** The service numbers each partition separately. Undefined until a receipt shows whether there are any. */
   #hasPartitions: boolean | undefined;
-  /** Settles when all that is being encrypted is in the window. */
+  /** Settles when every message being encrypted has been added to the window. */
   #sealing: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
   #messagesSent = 0;
@@ -73,7 +73,10 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
       options,
       {
         onAdmitted: (message) => this.#transmit(message),
-        onTimeout: () => this.#failed(new TimeoutError("no reply within sendTimeoutMs", this.errorContext)),
+        onTimeout: () =>
+          this.#failed(
+            new TimeoutError(`timed out after ${options.sendTimeoutMs} ms waiting for a receipt`, this.errorContext),
+          ),
         keepsPlaces: this.#nextSequenceId !== undefined,
       },
       environment.clock,
@@ -111,7 +114,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
         return this.#add(new OutgoingMessage(context, text, deadline), signal);
       }
       const sent = new Deferred<string>();
-      // Its own copy: the caller may reuse the buffer before it is encrypted.
+      // Copied because the caller may reuse the buffer before it is encrypted.
       const sealed = encryption.encrypt(payload.slice());
       sealed.catch(() => {});
       this.#sealing = (this.#sealing ?? Promise.resolve())
@@ -153,8 +156,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   async path(): Promise<string> {
     const [first] = this.#window.pending.values();
-    // The service counts anew from here: what is sent again gets its number again. Not with partitions: there another message may have
-    // been stored under that number, and this one would be dropped as its copy.
+    // Rewinds so that resent messages keep their sequence ids. That is unsafe with partitions, where another message
+    // may already have the id and this one would be dropped as a duplicate.
     const hasPartitions = this.#hasPartitions ?? this.#options.messageRoutingMode === "RoundRobinPartition";
     if (first?.sequenceId !== undefined && !hasPartitions) this.#nextSequenceId = first.sequenceId;
     const last = this.#nextSequenceId === undefined ? undefined : this.#nextSequenceId - 1n;
@@ -173,14 +176,14 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     const receipt = parseReceipt(text);
     if (receipt.context === HEARTBEAT) return;
     if (receipt.kind === "error" && receipt.message.includes("AlreadyClosedException")) {
-      // The session outlived its producer at the broker, and would answer so for ever.
+      // The service's own producer is closed, so every publish on this session would fail.
       this.session.reconnect(new NotConnectedError(receipt.message, this.errorContext));
       return;
     }
     const message = receipt.context === undefined ? undefined : this.#window.take(receipt.context);
     if (message === undefined) {
-      // Never guessed by the order: its own timeout ends the wait of whoever it was for.
-      this.#environment.options.logger.warn("a reply that belongs to no message", { ...this.errorContext, text });
+      // Never match receipts by order. The affected message will time out instead.
+      this.#environment.options.logger.warn("receipt for an unknown message", { ...this.errorContext, text });
       return;
     }
     if (receipt.kind === "error") this.#refuse(message, receipt);
@@ -189,7 +192,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   onDisconnected(error: PulsarError): void {
     if (error.closeCode !== 1009) return;
-    // Sent again it would end each session anew. The service does not say which one it was: the longest.
+    // Resending an oversized message would close every session. The service does not identify it, so fail the largest.
     const [first, ...others] = this.#window.pending.values();
     if (first === undefined) return;
     const longest = others.reduce((most, each) => (each.text.length > most.text.length ? each : most), first);
@@ -212,7 +215,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
   #add(message: OutgoingMessage, signal: AbortSignal | undefined): Promise<string> {
     const { promise } = message.outcome;
     if (signal?.aborted) {
-      // While it was being encrypted.
+      // Aborted during encryption.
       message.outcome.reject(signal.reason);
       return promise;
     }
@@ -249,7 +252,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     const ErrorClass = errorClassOf(message) ?? UnknownServerError;
     const context = { ...this.errorContext, apiErrorCode: code, serverError: exceptionIn(message) };
     outcome.reject(
-      this.#failed(new ErrorClass(`the service refused the message with code ${code}: ${message}`, context)),
+      this.#failed(new ErrorClass(`the service rejected the message with code ${code}: ${message}`, context)),
     );
   }
 
@@ -266,7 +269,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   async #close(): Promise<void> {
     const { clock, options } = this.#environment;
-    // Messages have timeouts of their own, unless they were told to wait for ever.
+    // Without a send timeout, draining needs its own limit.
     const timer =
       this.#options.sendTimeoutMs === 0
         ? clock.setTimeout(() => this.#window.close(this.#endError()), options.operationTimeoutMs)

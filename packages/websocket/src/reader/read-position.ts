@@ -6,17 +6,17 @@ interface Read {
 }
 
 /**
- * How far a reader has come, so that its next session begins there.
+ * Tracks where a reader resumes after a reconnect.
  *
- * Of a partitioned topic the service begins only at the first message or behind the last one. Then a reader from the first
- * begins anew and passes over what it has read; one from the last cannot go on, once it has read something.
+ * On a partitioned topic, the service can only start at `earliest` or `latest`. An `earliest` reader restarts and skips
+ * what it has read. A `latest` reader cannot resume once it has read a message.
  */
 export class ReadPosition {
   readonly #start: string;
-  /** Last message read of each partition, -1 for a topic without. */
+  /** Last message read, by partition (-1 if not partitioned). */
   readonly #read: Map<number, Read> = new Map();
 
-  /** @param start `earliest`, `latest` or the text of an id */
+  /** @param start `earliest`, `latest` or a base64 id */
   constructor(start: string) {
     this.#start = start;
   }
@@ -25,20 +25,19 @@ export class ReadPosition {
     return this.#read.size === 0;
   }
 
-  /** Event: a message was read. */
   reached(messageId: string): void {
     const place = readPlace(messageId);
     this.#read.set(place.partition, { messageId, place });
   }
 
-  /** Whether a message was read before. @throws InvalidMessageError for an id that is none */
+  /** Whether the message was already read. @throws InvalidMessageError for an invalid id */
   hasPassed(messageId: string): boolean {
     const place = readPlace(messageId);
     const last = this.#read.get(place.partition);
     return last !== undefined && !isAfter(place, last.place);
   }
 
-  /** Where the next session begins; undefined when there is no such place. */
+  /** Returns the next session's start position, or undefined if the reader cannot resume. */
   next(isPartition: boolean): string | undefined {
     const [last] = this.#read.values();
     if (last === undefined) return this.#start;

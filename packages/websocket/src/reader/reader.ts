@@ -3,40 +3,40 @@ import type { ReceiveOptions } from "../consumer/message-queue.ts";
 import type { SessionState, StateChange } from "../session/session.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 
-/** Events of a reader. */
+/** Events emitted by a reader. */
 export interface ReaderEvents {
   readonly stateChange: StateChange;
 }
 
 /**
- * Reads a topic from a place of its own choice, without a subscription that outlives it. After the loss of its session it
- * goes on behind the last message it handed out.
+ * Reads a topic from a chosen position, without a durable subscription. On reconnect it resumes after the last message
+ * it returned.
  *
- * An async iterable: `for await (const message of reader)` reads on and waits at the end of the topic until the reader is
- * closed; leaving the loop does not close it.
+ * `for await (const message of reader)` waits for new messages until the reader closes. Leaving the loop does not close
+ * it.
  */
 export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
-  /** Full name of the topic. */
+  /** Full topic name. */
   readonly topic: string;
-  /** The name given in the options; the service does not tell the one that it gives. */
+  /** The configured name. The service does not report generated names. */
   readonly name: string | undefined;
   readonly state: SessionState;
 
   /**
-   * The next message. Rejects with TimeoutError, the reason of the signal, AlreadyClosedError, or the error the reader
-   * failed with.
+   * Reads the next message. Rejects with TimeoutError, the abort reason, AlreadyClosedError or the reader's fatal
+   * error.
    */
   readNext(options?: ReceiveOptions): Promise<Message<T>>;
 
-  /** Messages until the reader is closed, or the signal is aborted; then the loop ends, without an error. */
+  /** Iterates over messages. Ends without an error when the reader closes or the signal aborts. */
   messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>>;
 
-  /** Whether the topic is terminated and everything in it was delivered. Waits for a session if need be. */
+  /** Whether the topic is terminated and every message has been delivered. Waits for a connection. */
   isEndOfTopic(options?: ReceiveOptions): Promise<boolean>;
 
-  /** Closes the reader. Reads that wait reject with AlreadyClosedError. May be called again. Never rejects. */
+  /** Closes the reader, failing pending reads with AlreadyClosedError. Idempotent. Never rejects. */
   close(): Promise<void>;
 
-  /** Adds a listener; the returned function removes it. Listeners run after the change is complete. */
+  /** Adds a listener and returns a function that removes it. Listeners run asynchronously. */
   on<K extends keyof ReaderEvents>(name: K, listener: Listener<ReaderEvents[K]>): () => void;
 }

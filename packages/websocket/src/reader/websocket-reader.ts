@@ -10,7 +10,7 @@ import { ReadPosition } from "./read-position.ts";
 import type { Reader, ReaderEvents } from "./reader.ts";
 import { formatReaderPath, type ResolvedReaderOptions } from "./reader-options.ts";
 
-/** Opens the session of a reader. Rejects with the typed error of the last attempt, or the signal's reason. */
+/** Rejects with the last attempt's error or the abort reason. */
 export async function openReader<T>(
   options: ResolvedReaderOptions<T>,
   environment: SessionEnvironment,
@@ -32,7 +32,7 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   readonly #queue: MessageQueue<ReceivedMessage<T>>;
   readonly #position: ReadPosition;
   readonly #endOfTopic: EndOfTopicRequests;
-  /** Counts the sessions: only what came in the present one has a place in its window. */
+  /** Identifies the current session. Only its messages occupy the service's window. */
   #epoch = 0;
 
   constructor(options: ResolvedReaderOptions<T>, environment: SessionEnvironment) {
@@ -81,11 +81,10 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
 
   path(): string {
     const { topic } = this.#options;
-    // Messages that are not stored have no place to go back to.
+    // A non-persistent topic has no position to resume from.
     const after = this.#isStored ? this.#position.next(topic.isPartition) : "latest";
     if (after !== undefined) return formatReaderPath(this.#options, after);
-    const reason =
-      "a reader of a partitioned topic that began at its end cannot go on: read each partition by its own name";
+    const reason = 'cannot resume a partitioned topic started at "latest": use one reader per partition';
     throw new NotSupportedError(reason, this.errorContext);
   }
 
@@ -114,8 +113,8 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   onDisconnected(): void {
     this.#epoch += 1;
     if (!this.#isStored) return;
-    // They come again. Where nothing was read, the first of them tells where the next session is to begin, and stays until it is
-    // taken, however many sessions that lasts.
+    // Queued messages are redelivered. If nothing has been read yet, the first one anchors the resume position and
+    // stays queued across sessions until it is read.
     const first = this.#queue.peek();
     const stays = first !== undefined && (this.#position.isAtStart || this.#position.hasPassed(first.messageId));
     this.#queue.clear(stays ? 1 : 0);
@@ -139,7 +138,7 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
     return this.#options.topic.endpoint.domain === "persistent";
   }
 
-  /** The service counts what it gets as an acknowledgement; the topic's position does not depend on it. */
+  /** Acknowledges for flow control only. The read position is unaffected. */
   #freePlace({ arrival }: ReceivedMessage<T>): void {
     if (arrival.epoch !== this.#epoch) return;
     this.session.send(formatConsumerCommand({ kind: "acknowledge", messageId: arrival.delivery.messageId }));

@@ -2,18 +2,18 @@ import { parseBoundedJson, type Schema as SchemaOf } from "@pulsewire/protocol/w
 import type { OptionReader } from "../options/option-reader.ts";
 
 /**
- * How values become payloads and payloads become values. Those of `@pulsewire/client` fit as they are, except for those that
- * put a part of the value into the key. The WebSocket API tells the broker nothing of them.
+ * Converts between values and payloads. Schemas from `@pulsewire/client` work unless they store part of the value in
+ * the key. The WebSocket API does not register schemas with the broker.
  */
 export type Schema<T> = SchemaOf<T>;
 
-/** The built-in schemas: a value where there is nothing to choose, e.g. `Schema.string`, else a function. */
+/** The built-in schemas. Those without parameters are constants, e.g. `Schema.string`. */
 export interface BuiltInSchemas {
-  /** Payloads as they are. The default. */
+  /** Raw bytes. The default. */
   readonly bytes: Schema<Uint8Array>;
-  /** Text in UTF-8. */
+  /** UTF-8 strings. */
   readonly string: Schema<string>;
-  /** Values as JSON text; their type is the caller's word and is not checked. */
+  /** JSON. Values are not validated against `T`. */
   json<T>(): Schema<T>;
 }
 
@@ -49,9 +49,8 @@ function json<T>(): Schema<T> {
 /** The built-in schemas, e.g. `Schema.string`. */
 export const Schema: BuiltInSchemas = { bytes, string, json };
 
-/** Reads the option `schema`; raw bytes by default. */
 export function readSchema<T>(options: OptionReader): Schema<T> {
-  const expected = "a Schema whose values are payloads alone";
+  const expected = "a Schema that does not use the message key";
   return options.value("schema", Schema.bytes as Schema<never> as Schema<T>, isSchema<T>, expected);
 }
 

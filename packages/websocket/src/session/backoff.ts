@@ -1,19 +1,19 @@
-/** How delays between attempts grow. */
+/** Exponential backoff settings. */
 export interface BackoffOptions {
-  /** Milliseconds before the second attempt. Default 100, at least 1. */
+  /** Milliseconds before the first retry. Default 100, minimum 1. */
   readonly initialMs: number;
-  /** Milliseconds that no delay exceeds. Default 60 000, at least initialMs. */
+  /** Maximum delay in milliseconds. Default 60 000, minimum `initialMs`. */
   readonly maxMs: number;
-  /** Milliseconds that no delay exceeds while no connection can be made at all. Default 2000, at most maxMs. */
+  /** Maximum delay in milliseconds while the service is unreachable. Default 2000, at most `maxMs`. */
   readonly unreachableMaxMs: number;
-  /** Failures in a row after which a producer, consumer or reader fails with the last error; 0 for any number. Default 0. */
+  /** Consecutive failures before a producer, consumer or reader fails with the last error. Default 0 (unlimited). */
   readonly maxReconnects: number;
 }
 
-/** Most browsers of a service that comes back would come at once without it. */
+/** Avoids a thundering herd when the service recovers. */
 const JITTER = 0.2;
 
-/** Delays that double from the initial to the maximum, each shortened by up to a fifth. */
+/** Exponential backoff. Jitter shortens each delay by up to 20%. */
 export class Backoff {
   readonly #options: BackoffOptions;
   readonly #random: () => number;
@@ -26,12 +26,12 @@ export class Backoff {
     this.#nextMs = options.initialMs;
   }
 
-  /** Delays given since the start or the last reset. */
+  /** Retries since the last reset. */
   get count(): number {
     return this.#count;
   }
 
-  /** Milliseconds to wait now; the next call gives about twice as much. */
+  /** Returns the next delay in milliseconds. */
   next(isUnreachable: boolean): number {
     const { maxMs, unreachableMaxMs } = this.#options;
     const ms = Math.min(this.#nextMs, isUnreachable ? unreachableMaxMs : maxMs);
@@ -40,7 +40,6 @@ export class Backoff {
     return ms - Math.floor(ms * JITTER * this.#random());
   }
 
-  /** Starts over from the initial delay. */
   reset(): void {
     this.#count = 0;
     this.#nextMs = this.#options.initialMs;

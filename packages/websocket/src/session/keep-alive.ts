@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "../util/clock.ts";
 
-/** Notices a peer that has fallen silent: asks after each quiet interval, and gives up after one more. */
+/** Pings at each interval and reports a dead peer if nothing arrives before the next. */
 export class KeepAlive {
   readonly #clock: Clock;
   readonly #intervalMs: number;
@@ -17,7 +17,7 @@ export class KeepAlive {
     this.#wait();
   }
 
-  /** Event: something came from the peer. */
+  /** Call on any data from the peer. */
   heard(): void {
     this.#hasHeard = true;
   }

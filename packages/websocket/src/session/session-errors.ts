@@ -21,12 +21,11 @@ import {
 } from "../errors.ts";
 import type { SocketEnd } from "../socket/socket.ts";
 
-/** What a session is for. */
 export type SessionKind = "producer" | "consumer" | "reader";
 
 type ErrorClass = new (message: string, context: PulsarErrorContext) => PulsarError;
 
-/** Exceptions that say more than the status or the code they come with. */
+/** Exceptions that are more specific than their HTTP status or error code. */
 const BY_EXCEPTION: readonly (readonly [pattern: RegExp, error: ErrorClass])[] = [
   [/TopicTerminatedException/, TopicTerminatedError],
   [/Topic(Backlog)?QuotaExceeded|ProducerBlockedQuotaExceeded/, ProducerBlockedQuotaExceededError],
@@ -51,7 +50,7 @@ const BY_STATUS: Readonly<Record<number, ErrorClass>> = {
   504: TimeoutError,
 };
 
-/** The error for the end of a socket, or for one that never opened. */
+/** Returns the error for a socket that closed or failed to open. */
 export function errorOfEnd(
   end: SocketEnd,
   kind: SessionKind,
@@ -64,8 +63,8 @@ export function errorOfEnd(
       ? [end.error.message, { ...context, cause: end.error }]
       : [end.reason === "" ? `closed with code ${end.code}` : end.reason, { ...context, closeCode: end.code }];
   return wasOpen
-    ? new NotConnectedError(`the session has ended: ${why}`, details)
-    : new ConnectError(`no session could be opened: ${why}`, details);
+    ? new NotConnectedError(`connection lost: ${why}`, details)
+    : new ConnectError(`failed to connect: ${why}`, details);
 }
 
 function errorOfRefusal(
@@ -76,19 +75,19 @@ function errorOfRefusal(
   const busy = kind === "producer" ? ProducerBusyError : ConsumerBusyError;
   const known = status === 401 || status === 403 ? undefined : errorClassOf(reason);
   const Refusal = known ?? (status === 409 ? busy : (BY_STATUS[status] ?? UnknownServerError));
-  return new Refusal(`the service refused the ${kind} with status ${status}: ${reason}`, {
+  return new Refusal(`the service rejected the ${kind} with status ${status}: ${reason}`, {
     ...context,
     httpStatus: status,
     serverError: exceptionIn(reason),
   });
 }
 
-/** The error that a text of the service names, if any. */
+/** Maps a service error message to an error class, if recognized. */
 export function errorClassOf(text: string): ErrorClass | undefined {
   return BY_EXCEPTION.find(([pattern]) => pattern.test(text))?.[1];
 }
 
-/** Simple name of the Java exception that a text begins with or quotes. */
+/** Extracts the simple name of a Java exception from an error message. */
 export function exceptionIn(text: string): string | undefined {
   return /\b(?:[a-z]\w*\.)+(?:\w+\$)?(\w+(?:Exception|Error))\b/.exec(text)?.[1];
 }
@@ -104,7 +103,7 @@ const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set([
   "INCOMPATIBLE_SCHEMA",
 ]);
 
-/** Whether a failed attempt ends the session: what time does not heal, except what only a first attempt can believe. */
+/** Whether an error fails the session permanently. Some errors are only fatal before the first connection. */
 export function isFinal(error: PulsarError, isFirst: boolean): boolean {
   return !error.retryable && (isFirst || !RETRIED_ONCE_CONNECTED.has(error.code));
 }

@@ -15,35 +15,34 @@ import type { SessionEnvironment } from "./session-environment.ts";
 import { errorOfEnd, isFinal, type SessionKind } from "./session-errors.ts";
 import { createSocketRequest } from "./socket-request.ts";
 
-/** Public states of a producer, consumer or reader. */
+/** The state of a producer, consumer or reader. */
 export type SessionState = "connecting" | "ready" | "reconnecting" | "closing" | "closed" | "failed";
 
-/** A change of that state. */
+/** Payload of the `stateChange` event. */
 export interface StateChange {
   readonly state: SessionState;
-  /** Why, for `reconnecting` and `failed`. */
+  /** The cause, for `reconnecting` and `failed`. */
   readonly error?: PulsarError | undefined;
 }
 
-/** What a producer, consumer or reader does for its session. None of these may call users' code synchronously. */
+/** Callbacks implemented by a session's owner. They must not call user code synchronously. */
 export interface SessionLink {
   readonly kind: SessionKind;
   readonly errorContext: PulsarErrorContext;
-  /** Path and parameters of the next attempt. */
+  /** Returns the path and query for the next attempt. */
   path(): string | Promise<string>;
-  /** A text that the service answers and that changes nothing, for hosts that cannot ping. */
+  /** Returns a request with no side effects, for runtimes that cannot ping. */
   heartbeat(): string;
-  /** The session is ready as of this call. */
   onReady(): void;
-  /** @throws anything for a text that the service would not send: the session is opened anew */
+  /** @throws on a protocol violation, which triggers a reconnect */
   onText(text: string): void;
-  /** The session was ready and is not any more; it reconnects by itself. */
+  /** A ready session disconnected. It reconnects automatically. */
   onDisconnected(error: PulsarError): void;
-  /** Told of every change, right after it. */
+  /** Called synchronously after each state change. */
   onStateChange(change: StateChange): void;
 }
 
-/** One try to open a socket, and the socket that came of it. */
+/** One connection attempt and its socket. */
 interface Attempt {
   timer: Timer | undefined;
   socket: Socket | undefined;
@@ -57,12 +56,12 @@ type State =
   | { readonly kind: "closed" }
   | { readonly kind: "failed"; readonly error: PulsarError };
 
-/** How long a goodbye may take before the connection is dropped. */
+/** Time allowed for the close handshake before the socket is terminated. */
 const CLOSE_TIMEOUT_MS = 5000;
 
 /**
- * Keeps one producer, consumer or reader connected: opens a socket, notices its loss, backs off, tries again, until it is
- * closed or fails for good. Events of a socket that is no longer the current one are ignored.
+ * Keeps a producer, consumer or reader connected, reconnecting with backoff until it closes or fails permanently.
+ * Events from stale sockets are ignored.
  */
 export class Session {
   readonly #link: SessionLink;
@@ -86,15 +85,15 @@ export class Session {
     return this.#state.kind;
   }
 
-  /** What calls are refused with once the session is over. */
+  /** The error for calls made after the session has ended. */
   get endError(): PulsarError {
     if (this.#state.kind === "failed") return this.#state.error;
     return new AlreadyClosedError(`the ${this.#link.kind} is closed`, this.#link.errorContext);
   }
 
   /**
-   * Connects for the first time, to be called once. Errors that may pass are retried until the operation timeout and then
-   * reported as they were last; final ones reject at once. A rejected session is failed, an aborted one closed.
+   * Makes the first connection. Call once. Retries transient errors until the operation timeout, then rejects with the
+   * last one. Fatal errors reject immediately. An error fails the session; an abort closes it.
    */
   open(signal?: AbortSignal): Promise<void> {
     if (signal?.aborted) {
@@ -118,19 +117,19 @@ export class Session {
     return promise;
   }
 
-  /** Sends a text if the session is ready; says whether it is. */
+  /** Returns false without sending if the session is not ready. */
   send(text: string): boolean {
     if (this.#state.kind !== "ready") return false;
     this.#state.attempt.socket?.send(text);
     return true;
   }
 
-  /** Event: the service has done what the session is for. A loss after that begins with the shortest delay. */
+  /** Call after a successful publish or delivery. The next reconnect then uses the initial delay. */
   served(): void {
     this.#hasServed = true;
   }
 
-  /** Gives the present socket up and opens another one. */
+  /** Drops the current socket and opens a new one. */
   reconnect(error: PulsarError): void {
     if (this.#state.kind === "ready") this.#lose(this.#state.attempt, error);
   }
@@ -144,7 +143,7 @@ export class Session {
     this.#opening.reject(error);
   }
 
-  /** Ends the session: what was sent before still goes out. Never rejects. */
+  /** Closes the session after flushing earlier writes. Never rejects. */
   close(): Promise<void> {
     const state = this.#state;
     switch (state.kind) {
@@ -175,7 +174,7 @@ export class Session {
     this.#lastDelayMs = delayMs;
     this.#hasServed = false;
     this.#enter({ kind, attempt }, this.#lastError);
-    // No socket may be open now, and a process that waits for its service to come back must not end.
+    // There may be no open socket, so this timer must keep the process alive.
     if (delayMs > 0) attempt.timer = this.#environment.clock.setTimeout(() => this.#dial(attempt), delayMs, true);
     else this.#dial(attempt);
   }
@@ -183,7 +182,13 @@ export class Session {
   #dial(attempt: Attempt): void {
     const { clock, options, platform } = this.#environment;
     const onTimeout = (): void => {
-      this.#lose(attempt, new TimeoutError("no session within the time allowed", this.#link.errorContext));
+      this.#lose(
+        attempt,
+        new TimeoutError(
+          `timed out after ${options.connectionTimeoutMs} ms waiting for a connection`,
+          this.#link.errorContext,
+        ),
+      );
     };
     attempt.timer = clock.setTimeout(onTimeout, options.connectionTimeoutMs, true);
     const open = async (): Promise<void> => {
@@ -198,7 +203,7 @@ export class Session {
     };
     open().catch((error: unknown) => {
       const isTyped = PulsarError.isPulsarError(error);
-      this.#lose(attempt, isTyped ? error : this.#unknown("no session could be opened", error));
+      this.#lose(attempt, isTyped ? error : this.#unknown("failed to connect", error));
     });
   }
 
@@ -211,7 +216,7 @@ export class Session {
       else socket.ping();
     };
     const onSilent = (): void => {
-      this.#lose(attempt, new NotConnectedError("the service has fallen silent", this.#link.errorContext));
+      this.#lose(attempt, new NotConnectedError("keep-alive timed out", this.#link.errorContext));
     };
     const keepAlive = new KeepAlive(clock, options.keepAliveIntervalMs, ask, onSilent);
     this.#hasBeenReady = true;
@@ -226,8 +231,8 @@ export class Session {
     try {
       this.#link.onText(text);
     } catch (error) {
-      // Never the error itself: one about a value would be final.
-      this.#lose(attempt, this.#unknown("the service broke the protocol", error));
+      // Wrapped because the original error may be non-retryable.
+      this.#lose(attempt, this.#unknown("invalid response from the service", error));
     }
   }
 
@@ -246,7 +251,7 @@ export class Session {
     this.#lose(attempt, errorOfEnd(end, this.#link.kind, state.kind === "ready", this.#link.errorContext));
   }
 
-  /** The attempt, or the session that came of it, is over: fails for good or begins the next one. */
+  /** Handles a failed attempt or lost connection by retrying or failing permanently. */
   #lose(attempt: Attempt, error: PulsarError): void {
     const state = this.#state;
     if (!this.#isCurrent(attempt) || state.kind === "closing") return;
@@ -256,7 +261,7 @@ export class Session {
     options.logger[level]("disconnected", { ...this.#link.errorContext, code: error.code, error: error.message });
     this.#lastError = error;
     if (state.kind === "ready") {
-      // A service that only accepts and closes, again and again, must not see the shortest delay each time.
+      // Keeps backing off if the service repeatedly accepts and then closes.
       if (this.#hasServed || clock.monotonicNow() - state.since >= this.#lastDelayMs) this.#backoff.reset();
       this.#link.onDisconnected(error);
     }
@@ -273,7 +278,11 @@ export class Session {
 
   #onLate(): void {
     const { errorContext } = this.#link;
-    this.fail(this.#lastError ?? new TimeoutError("no session within the time allowed", errorContext));
+    const { operationTimeoutMs } = this.#environment.options;
+    this.fail(
+      this.#lastError ??
+        new TimeoutError(`timed out after ${operationTimeoutMs} ms waiting for a connection`, errorContext),
+    );
   }
 
   #isCurrent(attempt: Attempt): boolean {
@@ -284,7 +293,7 @@ export class Session {
     return new UnknownServerError(`${what}: ${String(cause)}`, { ...this.#link.errorContext, cause });
   }
 
-  /** The one place where the state changes: undoes the timers of the former one. */
+  /** All state changes go through here, which clears the previous state's timers. */
   #enter(next: State, error?: PulsarError): void {
     const former = this.#state;
     if ("attempt" in former) this.#environment.clock.clearTimeout(former.attempt.timer);

@@ -3,15 +3,15 @@ import type { ResolvedClientOptions } from "../options/client-options.ts";
 import type { SocketRequest } from "../socket/socket.ts";
 
 /**
- * A token, or a function that gives the present one. It is called for each session that is opened, also anew. White space
- * around a token, such as the line break at the end of its file, is left out.
+ * A token, or a function that returns one on each connect and reconnect. Surrounding whitespace, such as a file's
+ * trailing newline, is trimmed.
  */
 export type TokenSource = string | (() => string | Promise<string>);
 
 /**
- * Adds address, credentials and headers to the path of a session.
+ * Builds the upgrade request's URL, credentials and headers.
  *
- * @throws AuthenticationError when the token cannot be had
+ * @throws AuthenticationError if no token can be obtained
  */
 export async function createSocketRequest(path: string, options: ResolvedClientOptions): Promise<SocketRequest> {
   const { baseUrl, tls, headers, sendsTokenInQuery } = options;
@@ -28,8 +28,8 @@ async function presentToken(source: TokenSource | undefined): Promise<string | u
   try {
     token = await source();
   } catch (cause) {
-    throw new AuthenticationError("the token could not be obtained", { cause });
+    throw new AuthenticationError("failed to get the token", { cause });
   }
   if (typeof token === "string" && token.trim() !== "") return token.trim();
-  throw new AuthenticationError("the token must be a text of at least one character");
+  throw new AuthenticationError("token must be a non-empty string");
 }

@@ -1,6 +1,6 @@
 import type { Socket, SocketEvents, SocketPlatform, SocketRequest } from "./socket.ts";
 
-/** The part of a browser's WebSocket that is used. */
+/** The subset of the browser's WebSocket used here. */
 interface NativeSocket {
   readonly readyState: number;
   onopen: (() => void) | null;
@@ -16,12 +16,12 @@ interface NativeHost {
 
 const OPEN = 1;
 
-/** The browser's own sockets: no headers, no pings, and of every refusal only that there was one. */
+/** Native browser sockets, which have no headers, pings or upgrade error details. */
 export const browserSockets: SocketPlatform = { hasHeaders: false, readTls: () => ({}), open: openBrowserSocket };
 
 function openBrowserSocket({ url }: SocketRequest, events: SocketEvents): Socket {
   const { WebSocket } = globalThis as unknown as NativeHost;
-  if (WebSocket === undefined) throw new Error("this host has no WebSocket");
+  if (WebSocket === undefined) throw new Error("WebSocket is not available");
   const socket = new WebSocket(url);
   const end = (code: number, reason: string): void => {
     if (socket.onclose === null) return;
@@ -40,9 +40,9 @@ function openBrowserSocket({ url }: SocketRequest, events: SocketEvents): Socket
     ping: undefined,
     close: () => socket.close(1000),
     terminate: () => {
-      // A browser cannot drop a connection: it says goodbye to a peer that may be dead, and nobody waits for that.
+      // Browsers cannot terminate a socket, so start the close handshake without waiting for a possibly dead peer.
       socket.close(1000);
-      queueMicrotask(() => end(1006, "given up"));
+      queueMicrotask(() => end(1006, "terminated"));
     },
   };
 }

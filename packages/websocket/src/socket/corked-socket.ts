@@ -1,12 +1,12 @@
 import type { Writable } from "node:stream";
 
-// Taken when the package is loaded: a test that fakes timers later means those of its own code.
+// Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTick = process.nextTick.bind(process);
 
-/** Bytes that leave without waiting for the rest: the peer works on them while more is made. */
+/** Flush threshold, so that the peer can start processing while more is written. */
 const PIECE_BYTES = 16_384;
 
-/** Has what is written to a socket within a turn of the event loop leave in few pieces: each of them costs a system call. */
+/** Coalesces writes within a tick to save system calls. */
 export class CorkedSocket {
   readonly #socket: Writable;
   #isCorked = false;
@@ -16,7 +16,7 @@ export class CorkedSocket {
     this.#socket = socket;
   }
 
-  /** To be called before each write, with about its length. */
+  /** Call before each write with its approximate size. */
   cork(bytes: number): void {
     if (!this.#isCorked) {
       this.#isCorked = true;

@@ -6,10 +6,10 @@ import { CorkedSocket } from "./corked-socket.ts";
 import { refusalReason } from "./refusal-reason.ts";
 import type { Socket, SocketEnd, SocketEvents, SocketPlatform, SocketRequest, TlsOptions } from "./socket.ts";
 
-/** An error page says its reason within the first lines. */
+/** The reason appears near the top of an error page. */
 const MAX_REFUSAL_BYTES = 65_536;
 
-/** Sockets of Node, Bun and Deno, by the package `ws`. */
+/** Sockets for Node, Bun and Deno, based on `ws`. */
 export const nodeSockets: SocketPlatform = { hasHeaders: true, readTls: readTlsOptions, open: openNodeSocket };
 
 function openNodeSocket({ url, headers, tls }: SocketRequest, events: SocketEvents): Socket {
@@ -18,7 +18,7 @@ function openNodeSocket({ url, headers, tls }: SocketRequest, events: SocketEven
   let refusal: SocketEnd | undefined;
   let connection: CorkedSocket | undefined;
   socket.on("upgrade", (response: { readonly socket: Writable | null }) => {
-    // Bun does not show it.
+    // Bun does not expose the socket.
     if (response.socket !== null) connection = new CorkedSocket(response.socket);
   });
   socket.on("open", () => events.onOpen());
@@ -36,7 +36,7 @@ function openNodeSocket({ url, headers, tls }: SocketRequest, events: SocketEven
     });
   });
   socket.on("close", (code, reason) => {
-    // 1006 stands for a connection that ended without a goodbye: then the error, if any, says more.
+    // 1006 means there was no close handshake, so the socket error is more informative.
     const isSilent = code === 1006 && lastError !== undefined;
     const end: SocketEnd = isSilent
       ? { kind: "failed", error: lastError as Error }
@@ -64,7 +64,7 @@ async function readRefusal(response: IncomingMessage): Promise<SocketEnd> {
       if (page.length > MAX_REFUSAL_BYTES) break;
     }
   } catch {
-    // The status is known, which is what counts.
+    // The status alone is enough.
   }
   return { kind: "refused", status: response.statusCode ?? 0, reason: refusalReason(page, response.statusMessage) };
 }
@@ -83,7 +83,7 @@ function tlsSettings(tls: TlsOptions): ClientOptions {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
-/** Node takes bytes only as a Buffer. */
+/** Node requires a Buffer rather than a Uint8Array. */
 function pemOf(pem: TlsOptions["ca"]): string | Buffer | (string | Buffer)[] | undefined {
   if (pem === undefined || typeof pem === "string") return pem;
   if (pem instanceof Uint8Array) return Buffer.from(pem);

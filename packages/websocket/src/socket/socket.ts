@@ -1,24 +1,23 @@
 import type { OptionReader } from "../options/option-reader.ts";
 
-/** TLS settings for a `wss://` address, in Node. Browsers use their own. */
+/** TLS options for `wss://` in Node. Browsers manage TLS themselves. */
 export interface TlsOptions {
-  /** Certificates to trust, in PEM form, in place of Node's own list. */
+  /** PEM-encoded CA certificates that replace Node's defaults. */
   readonly ca?: string | Uint8Array | readonly (string | Uint8Array)[] | undefined;
-  /** Certificate of the client, in PEM form, with `key`. */
+  /** PEM-encoded client certificate. Requires `key`. */
   readonly cert?: string | Uint8Array | undefined;
-  /** Its private key, in PEM form. */
+  /** PEM-encoded private key for `cert`. */
   readonly key?: string | Uint8Array | undefined;
-  /** Passphrase of `key`. */
+  /** Passphrase for `key`. */
   readonly passphrase?: string | undefined;
-  /** Name that is asked for and expected in the service's certificate. Default the host of the address. */
+  /** Server name for SNI and certificate verification. Defaults to the URL's host. */
   readonly servername?: string | undefined;
-  /** Whether the certificate must be for the host. Default true. */
+  /** Verifies that the certificate matches the hostname. Default true. */
   readonly hostnameVerification?: boolean | undefined;
-  /** Default false. True accepts any certificate: for tests only. */
+  /** Accepts any certificate. For tests only. Default false. */
   readonly allowInsecureConnection?: boolean | undefined;
 }
 
-/** What a socket is opened with. */
 export interface SocketRequest {
   readonly url: string;
   /** Empty in browsers, which cannot send any. */
@@ -28,39 +27,38 @@ export interface SocketRequest {
 
 /** How a socket ended, or why it never opened. */
 export type SocketEnd =
-  /** The service answered the upgrade with another HTTP status; the reason is that of its error page. */
+  /** The service rejected the upgrade. The reason comes from its error page. */
   | { readonly kind: "refused"; readonly status: number; readonly reason: string }
-  /** No connection, or one that broke. */
+  /** A network error. */
   | { readonly kind: "failed"; readonly error: Error }
   | { readonly kind: "closed"; readonly code: number; readonly reason: string };
 
-/** What a socket tells of. Nothing comes after `onEnd`, which comes once. */
+/** `onEnd` fires exactly once and is the last event. */
 export interface SocketEvents {
   onOpen(): void;
   onText(text: string): void;
-  /** The peer answered a ping. */
   onPong(): void;
   onEnd(end: SocketEnd): void;
 }
 
-/** One WebSocket of any host. */
+/** A runtime-independent WebSocket. */
 export interface Socket {
-  /** Sends a text message; without effect once the socket is closing. */
+  /** Sends a text frame. Does nothing once the socket is closing. */
   send(text: string): void;
-  /** Asks for a sign of life; undefined where the host cannot. */
+  /** Undefined if the runtime cannot send pings. */
   readonly ping: (() => void) | undefined;
-  /** Sends what was given to {@link send}, says goodbye and waits for the answer. */
+  /** Flushes pending writes and performs the close handshake. */
   close(): void;
-  /** Drops the connection at once. */
+  /** Drops the connection immediately. */
   terminate(): void;
 }
 
-/** What differs between Node and browsers. */
+/** Abstracts the differences between Node and browsers. */
 export interface SocketPlatform {
-  /** Whether headers and TLS settings have an effect. */
+  /** Whether headers and TLS options are supported. */
   readonly hasHeaders: boolean;
-  /** Reads the option `tls`; nothing where it has no effect. */
+  /** Reads the `tls` option. Returns an empty object if unsupported. */
   readTls(tls: OptionReader): TlsOptions;
-  /** Begins to open a socket; its events come later, never from inside this call. */
+  /** Starts connecting. Events never fire synchronously. */
   open(request: SocketRequest, events: SocketEvents): Socket;
 }

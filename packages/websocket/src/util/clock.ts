@@ -1,25 +1,24 @@
 import { callAfterReading, clearTimeout, monotonicNow, setTimeout } from "./timers.ts";
 
-/** A pending timer of a {@link Clock}; opaque to its holder. */
+/** An opaque {@link Clock} timer handle. */
 export type Timer = object;
 
-/** Time as this package sees it. Passed in everywhere, so that tests move it by hand. */
+/** Injected so that tests can control time. */
 export interface Clock {
-  /** Milliseconds since some fixed moment, never going back. */
+  /** In milliseconds. */
   monotonicNow(): number;
   /**
-   * Calls `fn` once after `ms` milliseconds, at most 2^31 - 1. What has come by then is read first: an answer that is there in
-   * time must not count as missing because the program was busy with something else.
+   * Calls `fn` after `ms` milliseconds (at most 2^31 - 1). Pending I/O runs first, so that a blocked event loop does
+   * not time out a response that has already arrived.
    *
-   * @param keepsProcess a process must not end before that, default false: e.g. the wait before the next attempt to
-   *   connect, when no socket is open
+   * @param keepsProcess keeps the process alive, e.g. between reconnect attempts. Default false.
    */
   setTimeout(fn: () => void, ms: number, keepsProcess?: boolean): Timer;
-  /** Forgets a timer; harmless when it has fired or is undefined. */
+  /** Does nothing if the timer has fired or is undefined. */
   clearTimeout(timer: Timer | undefined): void;
 }
 
-/** The longest that a timer of any host can wait, about 25 days. */
+/** Maximum timer delay, about 25 days. */
 export const LONGEST_MS = 2_147_483_647;
 
 interface SystemTimer {
@@ -27,16 +26,15 @@ interface SystemTimer {
   isForgotten: boolean;
 }
 
-/** The computer's own clock. */
 export const systemClock: Clock = {
   monotonicNow,
   setTimeout: (fn, ms, keepsProcess = false) => {
     const call = (): void => {
       if (!timer.isForgotten) fn();
     };
-    // Every host takes a longer time for none at all.
+    // A longer delay overflows and fires immediately.
     const timeout = setTimeout(() => callAfterReading(call), Math.min(ms, LONGEST_MS));
-    // Browsers give a number, and have no process to keep.
+    // Browsers return a number, which has no `unref`.
     if (!keepsProcess) (timeout as { readonly unref?: () => void }).unref?.();
     const timer: SystemTimer = { timeout, isForgotten: false };
     return timer;

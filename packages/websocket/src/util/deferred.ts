@@ -1,4 +1,4 @@
-/** A promise with its settling functions outside. Settling twice is harmless, and nobody needs to observe a rejection. */
+/** An externally settled promise. Can be settled twice, and never causes an unhandled rejection. */
 export class Deferred<T> {
   readonly promise: Promise<T>;
   resolve: (value: T) => void = unset;
@@ -13,10 +13,10 @@ export class Deferred<T> {
   }
 }
 
-// The constructor of Promise runs its function before it returns, so this is never called.
+// Never called, because the Promise executor runs synchronously.
 function unset(): void {}
 
-/** A promise that is rejected from the start and that nobody needs to observe: misuse must not end the process. */
+/** Returns a rejected promise that does not crash the process if it is not awaited. */
 export function rejected(error: unknown): Promise<never> {
   const promise = Promise.reject<never>(error as Error);
   promise.catch(() => {});

@@ -1,7 +1,7 @@
-/** Named values that go with a log line. */
+/** Structured fields for a log entry. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** Where log lines go. `console` fits as it is. What it throws is dropped. */
+/** A logger, such as `console`. Errors that it throws are ignored. */
 export interface Logger {
   debug(message: string, fields?: LogFields): void;
   info(message: string, fields?: LogFields): void;
@@ -9,7 +9,7 @@ export interface Logger {
   error(message: string, fields?: LogFields): void;
 }
 
-/** A logger that a failure of the given one does not leave, and that is silent where none is given. */
+/** Wraps an optional logger so that logging never throws. */
 export function safeLogger(logger: Logger | undefined): Logger {
   const guarded =
     (level: keyof Logger) =>

@@ -1,17 +1,14 @@
 import type { Clock } from "./clock.ts";
 
-/** How long and how patiently to wait. */
+/** Cancellation and timeout options. */
 export interface WaitOptions {
-  /** Gives up when aborted, rejecting with the signal's reason. */
+  /** Rejects the call with the abort reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Gives up after so many milliseconds; for ever without it. */
+  /** Timeout in milliseconds. Waits forever by default. */
   readonly timeoutMs?: number | undefined;
 }
 
-/**
- * Calls `giveUp` once when the signal is aborted, with its reason, or when the time is up, with what `onTimeout` makes.
- * The returned function ends the watch.
- */
+/** Calls `cancel` once, with the abort reason or the error from `onTimeout`. Returns a cleanup function. */
 export function watchPatience(
   { signal, timeoutMs }: WaitOptions,
   clock: Clock,

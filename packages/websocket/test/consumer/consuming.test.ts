@@ -33,7 +33,7 @@ function delivery(entryId: number, fields: object = {}): object {
 const permits = ({ received }: FakeSession): unknown[] =>
   received.flatMap(({ type, permitMessages }) => (type === "permit" ? [permitMessages] : []));
 
-it("hands out messages with everything that the service tells", async () => {
+it("exposes every field of a delivered message", async () => {
   const { session, consumer } = await start();
   await session.say(
     delivery(3, { key: "k", properties: { a: "1" }, eventTime: "2026-12-01T12:00:00+02:00", redeliveryCount: 2 }),
@@ -53,7 +53,7 @@ it("hands out messages with everything that the service tells", async () => {
   expect(Buffer.from(message.data).toString()).toBe("m-3");
 });
 
-it("acknowledges messages once, and ids as they are given", async () => {
+it("acknowledges each message once and passes ids through", async () => {
   const { session, consumer } = await start();
   for (const entry of [1, 2]) await session.say(delivery(entry));
   const [first, second] = [await consumer.receive(), await consumer.receive()];
@@ -69,7 +69,7 @@ it("acknowledges messages once, and ids as they are given", async () => {
   await expect(consumer.acknowledge(5 as never)).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
-it("hands out a message whose payload is no base64, which can be acknowledged but not read", async () => {
+it("can acknowledge but not read a message with an invalid base64 payload", async () => {
   const { session, consumer } = await start();
   await session.say(delivery(1, { payload: "no base64!" }));
   const message = await consumer.receive();
@@ -79,7 +79,7 @@ it("hands out a message whose payload is no base64, which can be acknowledged bu
   expect(session.received).toEqual([{ messageId: idOf(1) }]);
 });
 
-it("drops and counts acknowledgements of a session that is over, and hands out what comes again", async () => {
+it("drops and counts stale acknowledgements, then receives the redelivered messages", async () => {
   const { service, session, consumer } = await start();
   for (const entry of [1, 2]) await session.say(delivery(entry));
   const former = await consumer.receive();
@@ -97,7 +97,7 @@ it("drops and counts acknowledgements of a session that is over, and hands out w
   expect([again.value, next.received]).toEqual(["m-1", [{ messageId: idOf(1) }]]);
 });
 
-it("asks for messages as they are taken in pull mode, not for each one", async () => {
+it("sends permits in bulk in pull mode", async () => {
   const { session, consumer } = await start({ pullMode: true, receiverQueueSize: 4 });
   expect(permits(session)).toEqual([4]);
   for (const entry of [1, 2, 3, 4]) await session.say(delivery(entry));
@@ -105,14 +105,14 @@ it("asks for messages as they are taken in pull mode, not for each one", async (
   expect(permits(session)).toEqual([4, 2, 2]);
 });
 
-it("asks for messages again after a reconnect", async () => {
+it("resends permits after a reconnect", async () => {
   const { service, session, consumer } = await start({ pullMode: true, receiverQueueSize: 10 });
   for (const entry of [1, 2, 3]) await session.say(delivery(entry));
   await consumer.receive();
   expect(permits(await service.reconnect())).toEqual([10]);
 });
 
-it("keeps getting messages though none is acknowledged in time", async () => {
+it("keeps receiving without acknowledgements when ackTimeoutMs is set", async () => {
   const { session, consumer } = await start({ ackTimeoutMs: 1000, receiverQueueSize: 2, subscriptionType: "Shared" });
   expect(session.parameters).toMatchObject({ pullMode: "true", ackTimeoutMillis: "1000", receiverQueueSize: "2" });
   for (let entry = 1; entry <= 10; entry++) {
@@ -122,7 +122,7 @@ it("keeps getting messages though none is acknowledged in time", async () => {
   expect(permits(session).reduce<number>((sum, count) => sum + Number(count), 0)).toBe(12);
 });
 
-it("asks for more also when a decrypted message turns out to hold none", async () => {
+it("returns the permit for an empty decrypted batch", async () => {
   const decryption = { decrypt: async () => [] };
   const { session, consumer } = await start({ receiverQueueSize: 1, decryption, cryptoFailureAction: "DISCARD" });
   const encryptionContext = { keys: {}, param: "", batchSize: 0 };
@@ -131,7 +131,7 @@ it("asks for more also when a decrypted message turns out to hold none", async (
   await consumer.close();
 });
 
-it("keeps what would not come again: messages of a topic that stores none", async () => {
+it("keeps queued non-persistent messages across a reconnect", async () => {
   const { service, session, consumer } = await start({ receiverQueueSize: 4 }, "non-persistent://public/default/t");
   for (const entry of [1, 2, 3]) await session.say(delivery(entry));
   const next = await service.reconnect();
@@ -143,7 +143,7 @@ it("keeps what would not come again: messages of a topic that stores none", asyn
   expect(permits(next)).toEqual([2, 2]);
 });
 
-it("ends a receive by its time or its signal, and loses no message by that", async () => {
+it("loses no message when a receive times out or is aborted", async () => {
   const { service, session, consumer } = await start();
   const late = expect(consumer.receive({ timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
   const abort = new AbortController();
@@ -155,7 +155,7 @@ it("ends a receive by its time or its signal, and loses no message by that", asy
   expect((await consumer.receive({ timeoutMs: 0 })).value).toBe("m-1");
 });
 
-it("is iterated over until it is closed, or its signal aborted", async () => {
+it("iterates until closed or aborted", async () => {
   const { session, consumer } = await start();
   for (const entry of [1, 2]) await session.say(delivery(entry));
   const values: string[] = [];
@@ -174,7 +174,7 @@ it("is iterated over until it is closed, or its signal aborted", async () => {
   await expect(consumer.receive()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
 });
 
-it("asks for the end of the topic, also after a reconnect", async () => {
+it("resends isEndOfTopic after a reconnect", async () => {
   const { service, session, consumer } = await start();
   const first = consumer.isEndOfTopic();
   const second = consumer.isEndOfTopic();
@@ -189,7 +189,7 @@ it("asks for the end of the topic, also after a reconnect", async () => {
   await third;
 });
 
-it("deletes its subscription and closes, or tells that the service ended the session instead", async () => {
+it("unsubscribes and closes, or rejects if the service ends the session", async () => {
   const { service, session, consumer } = await start();
   const refused = expect(consumer.unsubscribe()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
   expect(session.received).toEqual([{ type: "unsubscribe" }, { type: "isEndOfTopic" }]);

@@ -14,7 +14,7 @@ const cryptoKeyReader = {
   getPrivateKey: () => ({ key: keys.privateKey }),
 };
 
-it("encrypts every message of a session, in order, and hands them out decrypted, in order", async () => {
+it("preserves order through encryption and decryption", async () => {
   const service = new FakeService();
   const client = service.client();
   const encryption = new MessageEncryption({ keyName: "k", cryptoKeyReader });

@@ -23,7 +23,7 @@ const keys = generateKeyPairSync("rsa", {
   privateKeyEncoding: { type: "pkcs8", format: "pem" },
 });
 
-it.each(readdirSync(folder))("reads what the C++ client has encrypted: %s", async (file) => {
+it.each(readdirSync(folder))("decrypts messages from the C++ client: %s", async (file) => {
   const vector = JSON.parse(readFileSync(new URL(file, folder), "utf8")) as Vector;
   const decryption = new MessageDecryption(reading(vector.privateKeyPkcs8Pem));
   const { payload, encryptionContext } = vector.message;
@@ -46,7 +46,7 @@ async function encrypt(value: Uint8Array, options: Partial<EncryptionContextJson
   return { payload, context: { keys: names, param: Buffer.from(param).toString("base64"), ...options } };
 }
 
-it("reads what it has encrypted, and asks for each key once", async () => {
+it("decrypts its own messages and looks up each key once", async () => {
   const { payload, context } = await encrypt(Buffer.from("secret"));
   const asked: unknown[] = [];
   const decryption = new MessageDecryption({
@@ -63,14 +63,14 @@ it("reads what it has encrypted, and asks for each key once", async () => {
   expect(asked).toEqual([["k", { v: "1" }]]);
 });
 
-it("looks for a public key again that could not be had", async () => {
+it("retries a failed public key lookup", async () => {
   const found = [undefined, { key: keys.publicKey }];
   const encryption = new MessageEncryption({ keyName: "k", cryptoKeyReader: { getPublicKey: () => found.shift() } });
   await expect(encryption.encryptionKeys()).rejects.toMatchObject({ code: "CRYPTO" });
   expect(await encryption.encryptionKeys()).not.toBe("");
 });
 
-it("refuses without a key, with another one, and for changed bytes", async () => {
+it("rejects a missing key, a wrong key and a modified payload", async () => {
   const { payload, context } = await encrypt(Buffer.from("secret"));
   const without = new MessageDecryption(reading(undefined));
   await expect(without.decrypt(payload, context)).rejects.toMatchObject({ code: "CRYPTO" });
@@ -82,7 +82,7 @@ it("refuses without a key, with another one, and for changed bytes", async () =>
   await expect(wrong.encryptionKeys()).rejects.toMatchObject({ code: "CRYPTO" });
 });
 
-it("decompresses ZLIB by itself and the others by the function given, never beyond the size told", async () => {
+it("decompresses ZLIB natively, enforcing the declared size, and other codecs with decompress", async () => {
   const value = Buffer.from("a".repeat(10_000));
   const decryption = new MessageDecryption(reading(keys.privateKey));
   const sizes = { compressionType: "ZLIB", uncompressedMessageSize: value.length };
@@ -104,7 +104,7 @@ it("decompresses ZLIB by itself and the others by the function given, never beyo
   expect(text((await helped.decrypt(zlib.payload, lz4))[0]?.payload ?? Buffer.of())).toBe("LZ4 10000");
 });
 
-it("refuses a batch that does not hold what it says", async () => {
+it("rejects a malformed batch", async () => {
   const decryption = new MessageDecryption(reading(keys.privateKey));
   for (const bytes of [[], [0, 0, 0, 9, 1], [0, 0, 0, 2, 0x18, 5, 1], [0, 0, 0, 1, 0x80], [0, 0, 0, 2, 0x1f, 1]]) {
     const { payload, context } = await encrypt(Buffer.from(bytes), { batchSize: 1 });

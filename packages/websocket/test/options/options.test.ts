@@ -19,8 +19,8 @@ function problems(resolve: () => unknown): string[] {
 
 const query = (path: string): URLSearchParams => new URL(path, "ws://h").searchParams;
 
-describe("every parameter of the API has an option", () => {
-  it("of producers", () => {
+describe("maps options to every API parameter", () => {
+  it("for producers", () => {
     const options = resolveProducerOptions({
       topic: "t",
       name: "p",
@@ -50,7 +50,7 @@ describe("every parameter of the API has an option", () => {
     });
   });
 
-  it("of consumers", () => {
+  it("for consumers", () => {
     const { path } = resolveConsumerOptions({
       topic: "non-persistent://t/n/a+b",
       subscription: "s/1",
@@ -83,7 +83,7 @@ describe("every parameter of the API has an option", () => {
     });
   });
 
-  it("of consumers of several topics", () => {
+  it("for multi-topic consumers", () => {
     const list = resolveConsumerOptions({ topics: ["a", "persistent://t/n/b"], subscription: "s" }).path;
     expect(list).toMatch(/^\/ws\/v3\/consumer\/s\?/);
     expect(query(list).get("topics")).toBe("a,persistent://t/n/b");
@@ -93,7 +93,7 @@ describe("every parameter of the API has an option", () => {
     );
   });
 
-  it("of readers", () => {
+  it("for readers", () => {
     const options = resolveReaderOptions({
       topic: "t",
       readerName: "r",
@@ -109,8 +109,8 @@ describe("every parameter of the API has an option", () => {
   });
 });
 
-describe("all options that cannot be used are named at once", () => {
-  it("of a client", () => {
+describe("reports all invalid options together", () => {
+  it("for a client", () => {
     const wrong = {
       serviceUrl: "http://h",
       token: "",
@@ -130,13 +130,13 @@ describe("all options that cannot be used are named at once", () => {
   });
 
   it.each(["ws://h:99999", "ws://a:b:c", "ws://[::1", "ws://h?a=b", "ws://"])(
-    "of a client: the address %s",
+    "for a client with serviceUrl %s",
     (serviceUrl) => {
       expect(problems(() => resolveClientOptions({ serviceUrl }, nodeSockets))).toEqual(["serviceUrl"]);
     },
   );
 
-  it("of a client in a browser", () => {
+  it("for a client in a browser", () => {
     const wrong = { serviceUrl: "wss://h", headers: {}, tls: {}, sendsTokenInQuery: false };
     expect(problems(() => resolveClientOptions(wrong, browserSockets))).toEqual([
       "headers",
@@ -145,7 +145,7 @@ describe("all options that cannot be used are named at once", () => {
     ]);
   });
 
-  it("of a producer", () => {
+  it("for a producer", () => {
     const wrong = {
       topic: "a/b",
       name: " ",
@@ -165,7 +165,7 @@ describe("all options that cannot be used are named at once", () => {
     expect([...named].toSorted()).toEqual(Object.keys(wrong).toSorted());
   });
 
-  it("of a consumer", () => {
+  it("for a consumer", () => {
     const wrong = {
       topic: "t",
       topics: ["a,b"],
@@ -188,7 +188,7 @@ describe("all options that cannot be used are named at once", () => {
     expect([...named].toSorted()).toEqual([...Object.keys(others), "deadLetterPolicy.maxRedeliverCount"].toSorted());
   });
 
-  it("of a reader", () => {
+  it("for a reader", () => {
     const wrong = {
       topic: "",
       readerName: "",
@@ -199,9 +199,9 @@ describe("all options that cannot be used are named at once", () => {
     expect(problems(() => resolveReaderOptions(wrong as never)).toSorted()).toEqual(Object.keys(wrong).toSorted());
   });
 
-  it("without telling a secret", () => {
+  it("without revealing secrets", () => {
     const wrong = { serviceUrl: "ws://h", tokn: "s3cret", token: 5, tls: { key: "", passphrase: " s3cret " } };
-    expect(() => resolveClientOptions(wrong as never, nodeSockets)).toThrow(/tokn must be left out/);
+    expect(() => resolveClientOptions(wrong as never, nodeSockets)).toThrow(/unknown option "tokn"/);
     expect(() => resolveClientOptions(wrong as never, nodeSockets)).not.toThrow(/s3cret/);
   });
 });

@@ -6,18 +6,18 @@ it.each([
   ["a/b/c", "persistent://a/b/c"],
   ["non-persistent://a/b/c d+%2F", "non-persistent://a/b/c d+%2F"],
   ["persistent://tenant/cluster/namespace/with/slash", "persistent://tenant/cluster/namespace/with/slash"],
-])("%s is %s", (text, name) => {
+])("parses %s as %s", (text, name) => {
   expect(parseTopic(text)?.name).toBe(name);
 });
 
 it.each(["", "a/b", "a/b/c/d", "durable://a/b/c", "persistent://a/b", "persistent://a b/c/d", "persistent://a/b/"])(
-  "%j is no topic",
+  "rejects %j",
   (text) => {
     expect(parseTopic(text)).toBeUndefined();
   },
 );
 
-it("tells partitions", () => {
+it("detects partition names", () => {
   expect(parseTopic("t-partition-3")?.isPartition).toBe(true);
   expect(parseTopic("t-partition-x")?.isPartition).toBe(false);
 });

@@ -4,7 +4,7 @@ import type { ProducerMessage } from "../../src/producer/producer-message.ts";
 import { encodeValue, toPublishFields } from "../../src/producer/publish-fields.ts";
 import { Schema } from "../../src/schema/schema.ts";
 
-it("carries every field in the form that the service reads", () => {
+it("encodes every field in the service's format", () => {
   const fields = toPublishFields({
     value: "a",
     key: "",
@@ -23,7 +23,7 @@ it("carries every field in the form that the service reads", () => {
   });
 });
 
-describe("what the service could not answer, or would end the session for, is refused", () => {
+describe("validation before sending", () => {
   const wrong: readonly (readonly [string, Record<string, unknown>])[] = [
     ["key", { key: new Uint8Array() }],
     ["properties", { properties: null }],
@@ -39,7 +39,7 @@ describe("what the service could not answer, or would end the session for, is re
     ["deliverAfterMs", { deliverAfterMs: 5, deliverAt: 5 }],
   ];
 
-  it.each(wrong)("%s of %o", (field, message) => {
+  it.each(wrong)("rejects %s in %o", (field, message) => {
     const refused = expect.objectContaining({
       code: "INVALID_MESSAGE",
       message: expect.stringMatching(new RegExp(`^${field.replace(".", "\\.")} must be `)) as string,
@@ -47,11 +47,11 @@ describe("what the service could not answer, or would end the session for, is re
     expect(() => toPublishFields({ value: "a", ...message } as ProducerMessage<string>)).toThrow(refused);
   });
 
-  it("no value", () => {
-    expect(() => encodeValue(null as never, Schema.string)).toThrow("value must be a value, got null");
+  it("rejects a null value", () => {
+    expect(() => encodeValue(null as never, Schema.string)).toThrow("value must be set, got null");
   });
 
-  it("a value that its schema does not take", () => {
+  it("rejects a value that the schema cannot encode", () => {
     const refused = expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }) as Error;
     expect(() => encodeValue(5 as never, Schema.string)).toThrow(refused);
     const wrongSchema = { info: undefined, encode: () => "text" as never, decode: () => "" };

@@ -30,7 +30,7 @@ const ok = (message: Record<string, unknown> | undefined): object => ({
 
 const text = (message: Record<string, unknown>): string => Buffer.from(String(message["payload"]), "base64").toString();
 
-it("matches replies by their context: of 100 messages only the refused one rejects, whatever the order", async () => {
+it("matches out-of-order receipts by context and rejects only the failed message", async () => {
   const { session, producer } = await start();
   const outcomes = Promise.allSettled(Array.from({ length: 100 }, (_, i) => producer.send({ value: `m-${i}` })));
   await reactions();
@@ -52,7 +52,7 @@ it("matches replies by their context: of 100 messages only the refused one rejec
   });
 });
 
-it("gives a reply without context to nobody", async () => {
+it("ignores a receipt without a context", async () => {
   const { session, producer } = await start();
   const sending = producer.send({ value: "a" });
   await session.say({ result: "send-error:3", errorMsg: "cannot parse", errorCode: 0, schemaVersion: 0 });
@@ -65,7 +65,7 @@ it.each([
   ["TopicTerminatedException: Topic was terminated", "TOPIC_TERMINATED", false],
   ["ProducerQueueIsFullError: Producer send queue is full", "PRODUCER_QUEUE_IS_FULL", true],
   ["TimeoutException: The producer x can not send", "TIMEOUT", true],
-])("tells what the service's exception means: %s", async (exception, code, retryable) => {
+])("maps the service exception %s", async (exception, code, retryable) => {
   const { session, producer } = await start();
   const sending = expect(producer.send({ value: "a" })).rejects.toMatchObject({ code, retryable, apiErrorCode: 8 });
   await session.say({
@@ -76,7 +76,7 @@ it.each([
   await sending;
 });
 
-it("sends again what has no reply, in order and before new messages", async () => {
+it("resends pending messages in order before new ones", async () => {
   const { service, session, producer } = await start();
   const sends = ["a", "b", "c"].map((value) => producer.send({ value }));
   await session.say(ok(session.received[1]));
@@ -93,7 +93,7 @@ it("sends again what has no reply, in order and before new messages", async () =
   expect(producer.statistics()).toMatchObject({ totalMsgsSent: 5, totalMsgsResent: 2 });
 });
 
-it("begins each session behind the last number that was used, when it knows the first", async () => {
+it("continues sequence ids across sessions when initialSequenceId is set", async () => {
   const { service, session, producer } = await start({ name: "p", initialSequenceId: 41 });
   expect(session.parameters).toMatchObject({ producerName: "p", initialSequenceId: "41" });
   const sends = ["a", "b", "c"].map((value) => producer.send({ value }));
@@ -105,7 +105,7 @@ it("begins each session behind the last number that was used, when it knows the 
   expect((await service.reconnect()).parameters).toMatchObject({ initialSequenceId: "44" });
 });
 
-it("gives no number twice on a topic with partitions: another one may have stored a message under it", async () => {
+it("never reuses a sequence id on a partitioned topic", async () => {
   const { service, session, producer } = await start({ name: "p", initialSequenceId: -1 });
   const sends = ["a", "b"].map((value) => producer.send({ value }));
   await reactions();
@@ -118,7 +118,7 @@ it("gives no number twice on a topic with partitions: another one may have store
   await Promise.all(sends);
 });
 
-it("keeps the number of a message whose time is up, so that no later one gets it", async () => {
+it("does not reassign the sequence id of a timed-out message", async () => {
   const { service, producer } = await start({ name: "p", initialSequenceId: -1, sendTimeoutMs: 1000 });
   const late = expect(producer.send({ value: "a" })).rejects.toMatchObject({ code: "TIMEOUT" });
   await service.clock.advance(1000);
@@ -131,7 +131,7 @@ it("keeps the number of a message whose time is up, so that no later one gets it
   await sending;
 });
 
-it("opens another session when this one has outlived its producer at the broker", async () => {
+it("reconnects when the service's producer has closed", async () => {
   const { service, session, producer } = await start();
   const sending = producer.send({ value: "a" });
   const errorMsg = "org.apache.pulsar.client.api.PulsarClientException$AlreadyClosedException: Producer already closed";
@@ -143,7 +143,7 @@ it("opens another session when this one has outlived its producer at the broker"
   await sending;
 });
 
-it("lets no more messages out than maxPendingMessages, and the others in their order", async () => {
+it("blocks at maxPendingMessages and preserves order", async () => {
   const { session, producer } = await start({ maxPendingMessages: 2 });
   const sends = ["a", "b", "c", "d"].map((value) => producer.send({ value }));
   await reactions();
@@ -154,7 +154,7 @@ it("lets no more messages out than maxPendingMessages, and the others in their o
   await Promise.all(sends);
 });
 
-it("lets no more bytes out than maxPendingBytes, but always one message", async () => {
+it("blocks at maxPendingBytes but always allows one message", async () => {
   const { session, producer } = await start({ maxPendingBytes: 300 });
   const sends = ["x".repeat(300), "b", "c"].map((value) => producer.send({ value }));
   await reactions();
@@ -165,7 +165,7 @@ it("lets no more bytes out than maxPendingBytes, but always one message", async 
   await Promise.all(sends);
 });
 
-it("refuses what has no room when told not to wait", async () => {
+it("rejects on a full queue when blockIfQueueFull is false", async () => {
   const { session, producer } = await start({ maxPendingMessages: 1, blockIfQueueFull: false });
   const sending = producer.send({ value: "a" });
   await expect(producer.send({ value: "b" })).rejects.toMatchObject({ code: "PRODUCER_QUEUE_IS_FULL" });
@@ -173,7 +173,7 @@ it("refuses what has no room when told not to wait", async () => {
   await sending;
 });
 
-it("bounds the time of every message, and never sends one that waited too long", async () => {
+it("times out pending and blocked messages, and never sends an expired one", async () => {
   const { service, session, producer } = await start({ maxPendingMessages: 1, sendTimeoutMs: 1000 });
   const first = expect(producer.send({ value: "a" })).rejects.toMatchObject({ code: "TIMEOUT" });
   const second = expect(producer.send({ value: "b" })).rejects.toMatchObject({ code: "TIMEOUT" });
@@ -186,7 +186,7 @@ it("bounds the time of every message, and never sends one that waited too long",
   await third;
 });
 
-it("withdraws a message that waits when its signal is aborted", async () => {
+it("cancels a blocked send on abort", async () => {
   const { session, producer } = await start({ maxPendingMessages: 1 });
   const abort = new AbortController();
   const first = producer.send({ value: "a" });
@@ -200,14 +200,14 @@ it("withdraws a message that waits when its signal is aborted", async () => {
   expect(session.received.map(text)).toEqual(["a", "c"]);
 });
 
-it("refuses a message that the service would end the session for", async () => {
+it("rejects a message that exceeds maxTextFrameSizeBytes", async () => {
   const { session, producer } = await start({ maxTextFrameSizeBytes: 200 });
   await expect(producer.send({ value: "x".repeat(200) })).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
   await expect(producer.send({ value: "x", key: "ü".repeat(90) })).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG" });
   expect(session.received).toHaveLength(0);
 });
 
-it("gives up only the longest message when the service's limit is lower than told", async () => {
+it("fails only the largest message when the service's limit is lower than configured", async () => {
   const { service, session, producer } = await start();
   const [a, b, c] = ["a", "b".repeat(5000), "c"].map((value) => producer.send({ value }));
   const tooBig = expect(b).rejects.toMatchObject({ code: "MESSAGE_TOO_BIG", closeCode: 1009 });
@@ -221,7 +221,7 @@ it("gives up only the longest message when the service's limit is lower than tol
   await Promise.all([a, c]);
 });
 
-it("flushes: waits for what was sent before, also when it fails, and not for more", async () => {
+it("flush waits only for earlier sends, including failed ones", async () => {
   const { session, producer } = await start();
   const first = expect(producer.send({ value: "a" })).rejects.toMatchObject({ apiErrorCode: 7 });
   let isFlushed = false;
@@ -238,7 +238,7 @@ it("flushes: waits for what was sent before, also when it fails, and not for mor
   await second;
 });
 
-it("closes after the replies have come, and lets no more in", async () => {
+it("close waits for receipts and rejects new sends", async () => {
   const { service, session, producer } = await start();
   const sending = producer.send({ value: "a" });
   const closing = producer.close();
@@ -250,7 +250,7 @@ it("closes after the replies have come, and lets no more in", async () => {
   expect([session.end, producer.state, service.clock.pendingTimers]).toEqual(["closed by the client", "closed", 0]);
 });
 
-it("closes at once without draining", async () => {
+it("closes immediately with drain: false", async () => {
   const { service, producer } = await start({ sendTimeoutMs: 0 });
   const sending = expect(producer.send({ value: "a" })).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   await producer.close({ drain: false });
@@ -258,7 +258,7 @@ it("closes at once without draining", async () => {
   expect(service.clock.pendingTimers).toBe(0);
 });
 
-it("rejects what was still being encrypted when the producer ended", async () => {
+it("rejects a send if the producer closes during encryption", async () => {
   const sealed = new Deferred<EncryptedPayload>();
   const encryption = { encryptionKeys: async () => "e30=", encrypt: () => sealed.promise };
   const { session, producer } = await start({ sendTimeoutMs: 0, encryption });
@@ -269,7 +269,7 @@ it("rejects what was still being encrypted when the producer ended", async () =>
   expect(session.received).toEqual([]);
 });
 
-it("withdraws a message that is still being encrypted when its signal is aborted", async () => {
+it("cancels a send that is aborted during encryption", async () => {
   const sealed = new Deferred<EncryptedPayload>();
   const encryption = { encryptionKeys: async () => "e30=", encrypt: () => sealed.promise };
   const { session, producer } = await start({ encryption });

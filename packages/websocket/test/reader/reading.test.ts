@@ -33,7 +33,7 @@ async function readAll(reader: Reader<string>): Promise<string[]> {
   return values;
 }
 
-it("begins where it is told", async () => {
+it("starts at startMessageId", async () => {
   for (const [id, messageId] of [
     [MessageId.earliest, "earliest"],
     [MessageId.latest, "latest"],
@@ -43,7 +43,7 @@ it("begins where it is told", async () => {
   }
 });
 
-it("tells the service of each message that is taken, since that makes room for the next", async () => {
+it("acknowledges each message on read for flow control", async () => {
   const { session, reader } = await start();
   await session.say(delivery(idOf(1)));
   expect(session.received).toEqual([]);
@@ -51,7 +51,7 @@ it("tells the service of each message that is taken, since that makes room for t
   expect(session.received).toEqual([{ messageId: idOf(1).toBase64() }]);
 });
 
-it("goes on behind the last message that it handed out", async () => {
+it("resumes after the last message read", async () => {
   const { service, session, reader } = await start();
   for (const entry of [1, 2, 3]) await session.say(delivery(idOf(entry)));
   expect((await reader.readNext()).value).toBe("1:1:-1");
@@ -61,7 +61,7 @@ it("goes on behind the last message that it handed out", async () => {
   expect(await readAll(reader)).toEqual(["1:2:-1", "1:3:-1", "1:4:-1"]);
 });
 
-it("loses nothing that had arrived when it began at the end and nothing was taken yet", async () => {
+it("loses no unread messages on reconnect after starting at latest", async () => {
   const { service, session, reader } = await start("latest");
   for (const entry of [7, 8]) await session.say(delivery(idOf(entry)));
   const next = await service.reconnect();
@@ -71,7 +71,7 @@ it("loses nothing that had arrived when it began at the end and nothing was take
   expect(next.received).toEqual([{ messageId: idOf(8).toBase64() }]);
 });
 
-it("keeps the first message for whoever takes it late, however many sessions are lost before", async () => {
+it("keeps the first unread message across repeated reconnects", async () => {
   const { service, session, reader } = await start("latest");
   await session.say(delivery(idOf(7)));
   for (let loss = 0; loss < 3; loss++) {
@@ -82,7 +82,7 @@ it("keeps the first message for whoever takes it late, however many sessions are
   expect(await readAll(reader)).toEqual(["1:7:-1", "1:8:-1"]);
 });
 
-it("opens another session when the service sends an id that is none", async () => {
+it("reconnects after receiving an invalid message id", async () => {
   const { service, session, reader } = await start();
   await session.say({ ...delivery(idOf(1)), messageId: "AAAA" });
   expect(reader.state).toBe("reconnecting");
@@ -93,7 +93,7 @@ it("opens another session when the service sends an id that is none", async () =
   expect(await readAll(reader)).toEqual(["1:1:-1"]);
 });
 
-it("reads a partitioned topic from its beginning again after a reconnect, and passes over what it has read", async () => {
+it("restarts a partitioned topic on reconnect and skips messages already read", async () => {
   const { service, session, reader } = await start();
   for (const id of [idOf(1, 0), idOf(1, 1), idOf(2, 0)]) await session.say(delivery(id));
   await reader.readNext();
@@ -105,7 +105,7 @@ it("reads a partitioned topic from its beginning again after a reconnect, and pa
   expect(await readAll(reader)).toEqual(["1:1:2", "1:2:0", "1:2:1"]);
 });
 
-it("fails instead of leaving a gap where it cannot go on: at the end of a partitioned topic", async () => {
+it("fails on reconnect instead of skipping messages of a partitioned topic started at latest", async () => {
   const { service, session, reader } = await start("latest");
   await session.say(delivery(idOf(1, 0)));
   await reader.readNext();
@@ -115,7 +115,7 @@ it("fails instead of leaving a gap where it cannot go on: at the end of a partit
   await expect(reader.readNext()).rejects.toMatchObject({ code: "NOT_SUPPORTED" });
 });
 
-it("goes on in a partition that it reads by its own name", async () => {
+it("resumes when reading a single partition", async () => {
   const { service, session, reader } = await start("latest", "orders-partition-3");
   await session.say(delivery(idOf(1, 3)));
   await reader.readNext();

@@ -5,7 +5,7 @@ import { reactions } from "../util/manual-clock.ts";
 
 const topic = "orders";
 
-it("sends the token as a header, and asks for it anew for each session", async () => {
+it("sends the token in a header and refreshes it for each session", async () => {
   const service = new FakeService();
   let count = 0;
   const client = service.client({ token: async () => `t${++count}`, headers: { "X-Tenant": "a" } });
@@ -15,20 +15,20 @@ it("sends the token as a header, and asks for it anew for each session", async (
   expect((await service.reconnect()).request.headers).toMatchObject({ Authorization: "Bearer t2" });
 });
 
-it.each(["t\n", () => " t\r\n"])("leaves out the white space around a token, as a file has it", async (token) => {
+it.each(["t\n", () => " t\r\n"])("trims whitespace around a token", async (token) => {
   const service = new FakeService();
   await service.accepted(service.client({ token }).createProducer({ topic }));
   expect(service.sessions[0]?.request.headers).toEqual({ Authorization: "Bearer t" });
 });
 
-it("sends the token in the address from a browser", async () => {
+it("sends the token in the query string in a browser", async () => {
   const service = new FakeService(true);
   await service.accepted(service.client({ token: "a+b/c=" }).createProducer({ topic }));
   expect(service.sessions[0]?.request.headers).toEqual({});
   expect(service.sessions[0]?.parameters).toMatchObject({ token: "a+b/c=" });
 });
 
-it("keeps the path of the service's address", async () => {
+it("preserves the path of serviceUrl", async () => {
   const service = new FakeService();
   await service.accepted(service.client({ serviceUrl: "wss://proxy/pulsar/" }).createProducer({ topic: "t/n/a b" }));
   expect(service.sessions[0]?.url.pathname).toBe("/pulsar/ws/v2/producer/persistent/t/n/a%20b");
@@ -41,7 +41,7 @@ it.each([
   [404, "TOPIC_NOT_FOUND"],
   [409, "PRODUCER_BUSY"],
   [412, "NOT_ALLOWED"],
-])("rejects at once when the service refuses with %i", async (status, code) => {
+])("fails immediately on status %i", async (status, code) => {
   const service = new FakeService();
   const making = service.client().createProducer({ topic });
   const refused = expect(making).rejects.toMatchObject({ code, httpStatus: status, retryable: false });
@@ -58,7 +58,7 @@ it.each([
   [502, "SERVICE_NOT_READY"],
   [503, "SERVICE_NOT_READY"],
   [504, "TIMEOUT"],
-])("tries again for the operation timeout when the service refuses with %i", async (status, code) => {
+])("retries status %i until the operation timeout", async (status, code) => {
   const service = new FakeService();
   const making = service.client({ operationTimeoutMs: 1000 }).createProducer({ topic });
   const refused = expect(making).rejects.toMatchObject({ code, httpStatus: status, retryable: true });
@@ -76,7 +76,7 @@ it.each([
 it.each([
   ["TopicTerminatedException: Topic was already terminated", "TOPIC_TERMINATED"],
   ["BrokerServiceException$TopicBacklogQuotaExceededException: Cannot create", "PRODUCER_BLOCKED_QUOTA_EXCEEDED"],
-])("tells why a topic cannot be served: %s", async (reason, code) => {
+])("maps the exception in a 503 response: %s", async (reason, code) => {
   const service = new FakeService();
   const making = service.client({ operationTimeoutMs: 1 }).createProducer({ topic });
   const refused = expect(making).rejects.toMatchObject({ code });
@@ -85,7 +85,7 @@ it.each([
   await refused;
 });
 
-it("retries what was final at first, once it has been connected: it may meet its own ghost", async () => {
+it("retries 409 and 401 on reconnect, since the broker may still hold the old session", async () => {
   const service = new FakeService();
   const producer = await service.accepted(service.client().createProducer({ topic, name: "p" }));
   await (await service.next()).finish();
@@ -99,7 +99,7 @@ it("retries what was final at first, once it has been connected: it may meet its
   expect(producer.state).toBe("ready");
 });
 
-it("fails for good when its permission is gone", async () => {
+it("fails permanently when the topic is deleted", async () => {
   const service = new FakeService();
   const producer = await service.accepted(service.client().createProducer({ topic }));
   const changes: StateChange[] = [];
@@ -142,7 +142,7 @@ it("gives up after maxReconnects failures in a row", async () => {
   expect(producer.state).toBe("failed");
 });
 
-it("waits longer each time, and no longer than 2 s while nobody answers at all", async () => {
+it("backs off exponentially, up to 2 s while the service is unreachable", async () => {
   const service = new FakeService();
   await service.accepted(service.client().createProducer({ topic }));
   const waits: number[] = [];
@@ -156,7 +156,7 @@ it("waits longer each time, and no longer than 2 s while nobody answers at all",
   expect(waits).toEqual([100, 200, 400, 800, 1600, 2000, 2000]);
 });
 
-it("pings, and drops a service that has fallen silent", async () => {
+it("reconnects when pings go unanswered", async () => {
   const service = new FakeService();
   const producer = await service.accepted(service.client({ keepAliveIntervalMs: 1000 }).createProducer({ topic }));
   const session = await service.next();
@@ -170,7 +170,7 @@ it("pings, and drops a service that has fallen silent", async () => {
   expect(producer.state).toBe("reconnecting");
 });
 
-it("asks for a sign of life where it cannot ping, and drops a service that does not answer", async () => {
+it("sends heartbeats in a browser and reconnects when they go unanswered", async () => {
   const service = new FakeService(true);
   const client = service.client({ keepAliveIntervalMs: 1000 });
   const producer = await service.accepted(client.createProducer({ topic }));
@@ -186,7 +186,7 @@ it("asks for a sign of life where it cannot ping, and drops a service that does 
   expect(producer.statistics()).toMatchObject({ totalSendFailed: 0 });
 });
 
-it("gives up a service that never answers the upgrade", async () => {
+it("times out when the upgrade gets no response", async () => {
   const service = new FakeService();
   const making = service.client({ connectionTimeoutMs: 500, operationTimeoutMs: 800 }).createProducer({ topic });
   const refused = expect(making).rejects.toMatchObject({ code: "TIMEOUT" });
@@ -198,7 +198,7 @@ it("gives up a service that never answers the upgrade", async () => {
   expect(service.clock.pendingTimers).toBe(0);
 });
 
-it("opens the session anew when the service says what it never would", async () => {
+it("reconnects after a malformed frame", async () => {
   const service = new FakeService();
   const consumer = await service.accepted(service.client().subscribe({ topic, subscription: "s" }));
   for (const nonsense of ["{", "[]", "{}", '{"messageId":5}', '{"messageId":"CAA=","payload":7}']) {
@@ -209,7 +209,7 @@ it("opens the session anew when the service says what it never would", async () 
   }
 });
 
-it("ignores what a former session still says", async () => {
+it("ignores events from a previous session", async () => {
   const service = new FakeService();
   const consumer = await service.accepted(service.client().subscribe({ topic, subscription: "s" }));
   const [former] = service.sessions;
@@ -219,7 +219,7 @@ it("ignores what a former session still says", async () => {
   expect([consumer.state, consumer.statistics().msgNumInReceiverQueue]).toEqual(["ready", 0]);
 });
 
-it("is given up by a signal, before and while it opens", async () => {
+it("can be aborted before and while connecting", async () => {
   const service = new FakeService();
   const client = service.client();
   const reason = new Error("changed my mind");
@@ -235,7 +235,7 @@ it("is given up by a signal, before and while it opens", async () => {
   expect(service.clock.pendingTimers).toBe(0);
 });
 
-it("fails when the token cannot be had, and tries again once it was connected", async () => {
+it("fails on a token error at first connect but retries on reconnect", async () => {
   const service = new FakeService();
   let isThere = false;
   const token = (): string => {
@@ -273,7 +273,7 @@ it("closes in every state and leaves no timer", async () => {
   await client.close();
 });
 
-it("drops the connection when its goodbye is not answered", async () => {
+it("terminates the socket when the close handshake times out", async () => {
   const service = new FakeService();
   const reader = await service.accepted(service.client().createReader({ topic }));
   const session = await service.next();

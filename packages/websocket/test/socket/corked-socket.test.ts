@@ -2,7 +2,7 @@ import { Writable } from "node:stream";
 import { expect, it } from "vitest";
 import { CorkedSocket } from "../../src/socket/corked-socket.ts";
 
-/** A socket that remembers how many texts left in each piece. */
+/** Records the number of chunks in each write. */
 function recordingSocket(): { readonly socket: Writable; readonly pieces: number[] } {
   const pieces: number[] = [];
   const socket = new Writable({
@@ -14,7 +14,7 @@ function recordingSocket(): { readonly socket: Writable; readonly pieces: number
   return { socket, pieces };
 }
 
-it("has what is written in one turn leave together, and large amounts in pieces", async () => {
+it("coalesces writes within a tick and flushes large ones early", async () => {
   const { socket, pieces } = recordingSocket();
   const corked = new CorkedSocket(socket);
   const write = (length: number): void => {

@@ -18,7 +18,7 @@ async function listen(server: Server): Promise<string> {
   return `ws://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** A peer that gets a bare socket. */
+/** Starts a raw TCP server. */
 async function startPeer(onSocket: (socket: Socket) => void): Promise<string> {
   return await listen(
     createServer((socket) => {
@@ -35,7 +35,7 @@ function connect(serviceUrl: string, operationTimeoutMs = 300): PulsarWebSocketC
   return client;
 }
 
-it("tells the reason that stands in the service's error page", async () => {
+it("reports the reason from the service's error page", async () => {
   const server = createHttpServer();
   const page = `<html><body><h2>HTTP ERROR 409</h2><table><tr><th>URI:</th><td>/ws/v2</td></tr>
     <tr><th>MESSAGE:</th><td>Failed to create producer/consumer: {&quot;errorMsg&quot;:&quot;Exclusive consumer&quot;}</td></tr></table></body></html>`;
@@ -51,9 +51,9 @@ it("tells the reason that stands in the service's error page", async () => {
 });
 
 it.each([
-  ["never answers", () => {}],
-  ["hangs up at once", (socket: Socket) => socket.destroy()],
-  ["breaks off its answer", (socket: Socket) => socket.once("data", () => socket.end("HTTP/1.1 101 Swit"))],
+  ["never responds", () => {}],
+  ["disconnects immediately", (socket: Socket) => socket.destroy()],
+  ["truncates its response", (socket: Socket) => socket.once("data", () => socket.end("HTTP/1.1 101 Swit"))],
   ["speaks another protocol", (socket: Socket) => socket.end(Buffer.alloc(64, 0xff))],
   [
     "accepts with a wrong key",
@@ -63,7 +63,7 @@ it.each([
       );
     },
   ],
-])("gives up a peer that %s when its time is up", async (_, onSocket) => {
+])("fails after the operation timeout when the peer %s", async (_, onSocket) => {
   const client = connect(await startPeer(onSocket));
   await expect(client.createProducer({ topic: "t" })).rejects.toMatchObject({
     code: expect.stringMatching(/^(CONNECT|TIMEOUT)$/) as string,
@@ -71,13 +71,13 @@ it.each([
   });
 });
 
-it("gives up an address where nobody listens when its time is up", async () => {
+it("fails after the operation timeout when nothing is listening", async () => {
   const url = await startPeer(() => {});
   await closing.shift()?.();
   await expect(connect(url).createProducer({ topic: "t" })).rejects.toMatchObject({ code: "CONNECT", retryable: true });
 });
 
-it("passes over binary messages, and answers the close of the service by coming back", async () => {
+it("ignores binary frames and reconnects when the service closes", async () => {
   const server = createHttpServer();
   const service = new WebSocketServer({ server });
   closing.push(() => service.close());
@@ -86,7 +86,7 @@ it("passes over binary messages, and answers the close of the service by coming 
     socket.send(Buffer.from("{"));
     socket.on("message", (data: Buffer) => {
       texts.push(data.toString());
-      // The first time it goes away instead of answering.
+      // Closes instead of responding to the first message.
       if (texts.length === 1) socket.close(1001, "idle");
       else
         socket.send(

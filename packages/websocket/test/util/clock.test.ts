@@ -13,7 +13,7 @@ function beBusy(): void {
   while (performance.now() < until);
 }
 
-it.each([Number.POSITIVE_INFINITY, 3_000_000_000])("%d ms are a long time, not none", async (ms) => {
+it.each([Number.POSITIVE_INFINITY, 3_000_000_000])("does not overflow on a delay of %d ms", async (ms) => {
   vi.useFakeTimers();
   vi.resetModules();
   const { systemClock: faked } = await import("../../src/util/clock.ts");
@@ -23,14 +23,14 @@ it.each([Number.POSITIVE_INFINITY, 3_000_000_000])("%d ms are a long time, not n
   expect(onTimeout).not.toHaveBeenCalled();
 });
 
-it("goes on when a test fakes timers", async () => {
+it("is unaffected by fake timers", async () => {
   vi.useFakeTimers();
   const startedAtMs = systemClock.monotonicNow();
   await new Promise<void>((resolve) => void systemClock.setTimeout(resolve, 5, true));
   expect(systemClock.monotonicNow()).toBeGreaterThan(startedAtMs);
 });
 
-it("calls when what has come meanwhile was read, however long the process was busy", async () => {
+it("processes pending I/O before firing a timer after a blocked event loop", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const client = connect((server.address() as AddressInfo).port, "127.0.0.1");
@@ -55,7 +55,7 @@ it("calls when what has come meanwhile was read, however long the process was bu
   expect(events).toEqual(["data", "timer"]);
 });
 
-it.each(["Node", "a browser"])("forgets a timer in %s, also between its time and its call", async (host) => {
+it.each(["Node", "a browser"])("clears a timer in %s that has expired but not yet run", async (host) => {
   if (host === "a browser") vi.stubGlobal("setImmediate", undefined);
   vi.resetModules();
   const { systemClock: clock } = await import("../../src/util/clock.ts");
@@ -63,7 +63,7 @@ it.each(["Node", "a browser"])("forgets a timer in %s, also between its time and
   const timer = clock.setTimeout(() => called.push("forgotten"), 1);
   await new Promise<void>((resolve) => {
     setTimeout(resolve, 1);
-    // Both are due then, and fire one right after the other.
+    // Makes both timers due, so they fire back to back.
     beBusy();
   });
   clock.clearTimeout(timer);

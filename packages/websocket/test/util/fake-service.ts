@@ -10,10 +10,10 @@ import type {
 } from "../../src/socket/socket.ts";
 import { ManualClock, reactions } from "./manual-clock.ts";
 
-/** The service's end of one socket, which does only what a test says. */
+/** The service side of a socket, driven by the test. */
 export class FakeSession implements Socket {
   readonly request: SocketRequest;
-  /** What the client has sent, parsed. */
+  /** Parsed frames sent by the client. */
   readonly received: Record<string, unknown>[] = [];
   readonly ping: (() => void) | undefined;
   pings = 0;
@@ -52,7 +52,6 @@ export class FakeSession implements Socket {
     queueMicrotask(() => this.#events.onEnd({ kind: "closed", code: 1006, reason: "" }));
   }
 
-  /** Lets the session open. */
   async accept(): Promise<void> {
     this.#events.onOpen();
     await reactions();
@@ -78,13 +77,13 @@ export class FakeSession implements Socket {
   }
 }
 
-/** A service without a network, beside a clock that stands still. */
+/** An in-memory service with a manual clock. */
 export class FakeService implements SocketPlatform {
   readonly clock = new ManualClock();
   readonly sessions: FakeSession[] = [];
   readonly hasHeaders: boolean;
 
-  /** @param isBrowser the client's host can neither send headers nor ping */
+  /** @param isBrowser disables headers and pings */
   constructor(isBrowser = false) {
     this.hasHeaders = !isBrowser;
   }
@@ -99,11 +98,11 @@ export class FakeService implements SocketPlatform {
     return session;
   }
 
-  /** The newest session, once the client has begun to open it. */
+  /** Returns the latest session after pending promises have run. */
   async next(): Promise<FakeSession> {
     await reactions();
     const session = this.sessions.at(-1);
-    if (session === undefined) throw new Error("the client has opened no session");
+    if (session === undefined) throw new Error("the client has not opened a session");
     return session;
   }
 
@@ -112,11 +111,11 @@ export class FakeService implements SocketPlatform {
     return new WebSocketClient({ serviceUrl: "ws://service:8080", ...options }, this, { clock, random: () => 0 });
   }
 
-  /** Waits for something that is being made, while its session is let in. */
+  /** Accepts the next session and awaits the resource being created. */
   async accepted<T>(making: Promise<T>): Promise<T> {
     making.catch(() => {});
     const count = this.sessions.length;
-    // Keys are made on other threads.
+    // WebCrypto prepares keys off the main thread.
     for (const end = performance.now() + 10_000; this.sessions.length === count && performance.now() < end; )
       await reactions();
     const session = await this.next();
@@ -124,7 +123,7 @@ export class FakeService implements SocketPlatform {
     return await making;
   }
 
-  /** Ends the newest session, and lets the client in again. */
+  /** Drops the latest session and accepts the reconnect. */
   async reconnect(): Promise<FakeSession> {
     await (await this.next()).finish();
     await this.clock.advance(100);

@@ -5,7 +5,7 @@ interface ManualTimer {
   readonly at: number;
 }
 
-/** A clock that stands still until a test moves it. */
+/** A clock that only moves when the test advances it. */
 export class ManualClock implements Clock {
   #nowMs = 1000;
   readonly #timers = new Set<ManualTimer>();
@@ -24,12 +24,11 @@ export class ManualClock implements Clock {
     this.#timers.delete(timer as ManualTimer);
   }
 
-  /** Timers that have not fired. */
   get pendingTimers(): number {
     return this.#timers.size;
   }
 
-  /** Moves time on, fires what is due in order, and lets every promise that is settled by it run its reactions. */
+  /** Advances time, firing due timers in order and flushing promises after each. */
   async advance(ms: number): Promise<void> {
     const target = this.#nowMs + ms;
     await reactions();
@@ -45,7 +44,7 @@ export class ManualClock implements Clock {
   }
 }
 
-/** Resolves after all reactions of promises that are settled now, and of those that they settle. */
+/** Resolves once the microtask queue is empty. */
 export function reactions(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
