@@ -4,9 +4,9 @@ import { Availability } from "./broker/availability.ts";
 import { ProducerPools } from "./broker/producer-pools.ts";
 import type { RouteProducerOptions } from "./broker/route-producers.ts";
 import { createLiveness, createReadiness } from "./health/health-routes.ts";
-import { createErrorHandler } from "./http/answer.ts";
+import { createErrorHandler } from "./http/handlers.ts";
 import { createMiddleware } from "./middleware.ts";
-import { checkOptions, integerFrom, OBJECT, TEXT } from "./options/check-options.ts";
+import { checkOptions, integerFrom, OBJECT, STRING } from "./options/check-options.ts";
 import type { PublishOptions } from "./publish/publish-options.ts";
 import { createPublishRoute } from "./publish/publish-route.ts";
 import type { PullOptions } from "./pull/pull-options.ts";
@@ -93,7 +93,7 @@ const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error:
 /** Sets up Pulsar for an Express application. Connects on first use. @throws InvalidConfigurationError */
 export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   checkOptions("createPulsar options", options, {
-    serviceUrl: options?.client === undefined ? { ...TEXT, isRequired: true } : NOT_WITH_CLIENT,
+    serviceUrl: options?.client === undefined ? { ...STRING, isRequired: true } : NOT_WITH_CLIENT,
     clientOptions: options?.client === undefined ? OBJECT : NOT_WITH_CLIENT,
     client: OBJECT,
     producer: OBJECT,
@@ -120,9 +120,9 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
 
   let closing: Promise<void> | undefined;
   const close = async (timeoutMs: number): Promise<void> => {
-    const over = new AbortController();
-    const timer = setTimeout(() => over.abort(), timeoutMs);
-    const { signal } = over;
+    const deadline = new AbortController();
+    const timer = setTimeout(() => deadline.abort(), timeoutMs);
+    const { signal } = deadline;
     await untilAborted(lifecycle.end(timeoutMs), signal);
     if (options.client === undefined) await client.close({ signal });
     else await untilAborted(producers.close(signal), signal);

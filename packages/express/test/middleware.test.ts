@@ -2,11 +2,11 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import type { InvalidConfigurationError } from "@pulsewire/client";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { createPulsar } from "../src/index.ts";
-import { EXPRESSES, pulsarFor, read, serve } from "./serve.ts";
+import { EXPRESS_VERSIONS, pulsarFor, read, serve } from "./serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
+describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   it("provides request.pulsar and closes its readers when the response ends", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
@@ -51,7 +51,7 @@ describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
 
 it("evicts idle producers at maxTopics", async () => {
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, maxTopics: 2 });
-  const app = EXPRESSES[0]?.framework();
+  const app = EXPRESS_VERSIONS[0]?.framework();
   if (app === undefined) throw new Error("no Express version to test");
   app.use(pulsar.middleware());
   app.get("/:topic", async (request, response) => {

@@ -7,7 +7,7 @@ import express4 from "express-4";
 import { afterEach } from "vitest";
 import { createPulsar, type ExpressPulsar, type ExpressPulsarOptions } from "../src/index.ts";
 
-export const EXPRESSES: readonly { readonly version: string; readonly framework: typeof express }[] = [
+export const EXPRESS_VERSIONS: readonly { readonly version: string; readonly framework: typeof express }[] = [
   { version: "5", framework: express },
   { version: "4", framework: express4 as unknown as typeof express },
 ];
@@ -23,14 +23,14 @@ afterEach(async () => {
 });
 
 /** Registers a cleanup. Cleanups run after the test in reverse order. */
-export function afterwards(end: () => unknown): void {
+export function addCleanup(end: () => unknown): void {
   ending.push(end);
 }
 
 /** Uses long timeouts to tolerate slow machines. Closes after the test. */
 export function pulsarFor(options: ExpressPulsarOptions): ExpressPulsar {
   const pulsar = createPulsar({ connectTimeoutMs: 30_000, attachTimeoutMs: 30_000, ...options });
-  afterwards(() => pulsar.close({ timeoutMs: 100 }));
+  addCleanup(() => pulsar.close({ timeoutMs: 100 }));
   return pulsar;
 }
 
@@ -39,7 +39,7 @@ export async function serve(app: Express): Promise<Served> {
   const server = createServer(app);
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  afterwards(() => {
+  addCleanup(() => {
     server.close();
     server.closeAllConnections();
   });

@@ -1,12 +1,12 @@
 import type { OptionProblem } from "@pulsewire/client";
 
 /** Records a problem if the option is invalid. */
-export type Check = (isRight: boolean, option: string, given: unknown, expected: string) => void;
+export type Check = (isValid: boolean, option: string, given: unknown, expected: string) => void;
 
 /** @param where prefix for option names, e.g. `orders: ` */
 export function checkInto(problems: OptionProblem[], where: string = ""): Check {
-  return (isRight, option, given, expected) => {
-    if (!isRight) problems.push({ option: `${where}${option}`, given: show(given), expected });
+  return (isValid, option, given, expected) => {
+    if (!isValid) problems.push({ option: `${where}${option}`, given: show(given), expected });
   };
 }
 
@@ -21,7 +21,7 @@ export function unknownOptions(options: object, names: object): string[] {
 const SERIALIZERS: readonly string[] = ["serializer", "deserializer"];
 
 /** Rejects unknown options. The compiler cannot, because Nest leaves a custom client's options untyped. */
-export function checkOutermostNames(check: Check, options: object, names: object): void {
+export function checkTopLevelNames(check: Check, options: object, names: object): void {
   for (const name of unknownOptions(options, names)) {
     const reason = SERIALIZERS.includes(name) ? "use a schema instead" : "unknown option";
     check(false, name, (options as Readonly<Record<string, unknown>>)[name], `omitted (${reason})`);

@@ -4,7 +4,7 @@ import type { Producer, ProducerOptions, PulsarClient } from "@pulsewire/client"
 export type ProducerSettings = Omit<ProducerOptions<unknown>, "topic">;
 
 interface Entry {
-  readonly made: Promise<Producer<unknown>>;
+  readonly created: Promise<Producer<unknown>>;
   /** Undefined until created. */
   producer: Producer<unknown> | undefined;
   users: number;
@@ -32,7 +32,7 @@ export class Producers {
     const entry = this.#entry(topic);
     entry.users += 1;
     try {
-      return await action(await entry.made);
+      return await action(await entry.created);
     } finally {
       entry.users -= 1;
       this.#closeUnused();
@@ -50,16 +50,16 @@ export class Producers {
     const known = this.#entries.get(topic);
     this.#entries.delete(topic);
     // A new producer may succeed, e.g. after the topic was deleted.
-    const isOver = known?.producer?.state === "failed" || known?.producer?.state === "closed";
-    const entry = known === undefined || isOver ? this.#make(topic) : known;
+    const isUnusable = known?.producer?.state === "failed" || known?.producer?.state === "closed";
+    const entry = known === undefined || isUnusable ? this.#create(topic) : known;
     this.#entries.set(topic, entry);
     return entry;
   }
 
-  #make(topic: string): Entry {
-    const made = this.#client.createProducer({ ...this.#settingsOf(topic), topic });
-    const entry: Entry = { made, producer: undefined, users: 0 };
-    made.then(
+  #create(topic: string): Entry {
+    const created = this.#client.createProducer({ ...this.#settingsOf(topic), topic });
+    const entry: Entry = { created, producer: undefined, users: 0 };
+    created.then(
       (producer) => {
         entry.producer = producer;
       },
@@ -82,8 +82,8 @@ export class Producers {
 }
 
 /** Closing only fails if the producer was never created or is already closed. */
-async function closeQuietly({ made }: Entry): Promise<void> {
+async function closeQuietly({ created }: Entry): Promise<void> {
   try {
-    await (await made).close();
+    await (await created).close();
   } catch {}
 }

@@ -14,7 +14,7 @@ import {
 import { usePulsar } from "../src/testing/index.ts";
 
 const pulsar = usePulsar({ beforeAll, afterAll });
-const soon = { minDelayMs: 100, maxDelayMs: 100 };
+const shortBackoff = { minDelayMs: 100, maxDelayMs: 100 };
 
 interface FailingService {
   readonly app: INestMicroservice;
@@ -27,7 +27,7 @@ interface FailingService {
 async function startFailing(
   topic: string,
   options: PulsarHandlerOptions,
-  ofServer: Partial<PulsarServerOptions> = {},
+  serverOptions: Partial<PulsarServerOptions> = {},
 ): Promise<FailingService> {
   const calls: unknown[] = [];
 
@@ -41,14 +41,14 @@ async function startFailing(
   }
   @Module({ imports: [PulsarModule.forRoot({ client: pulsar.client })], controllers: [Orders] })
   class AppModule {}
-  const server = new PulsarServer({ client: pulsar.client, subscription: "s", ...ofServer });
+  const server = new PulsarServer({ client: pulsar.client, subscription: "s", ...serverOptions });
   const app = await NestFactory.createMicroservice(AppModule, { strategy: server, logger: false });
   await app.listen();
   return { app, server, calls };
 }
 
 it("redelivers a message until its dead letter is stored", async () => {
-  const { app, server } = await startFailing("orders", { retry: { ...soon, maxAttempts: 1 } });
+  const { app, server } = await startFailing("orders", { retry: { ...shortBackoff, maxAttempts: 1 } });
   const refusal = pulsar.broker.faults.incoming("PRODUCER", { topic: "orders-s-DLQ" }).refuse("AuthorizationError");
   const exhausted = new Promise((resolve) => server.on("exhausted", resolve));
   await pulsar.emit("orders", 7);
@@ -61,7 +61,7 @@ it("redelivers a message until its dead letter is stored", async () => {
 });
 
 it("discards a message after its last attempt with onExhausted: ack", async () => {
-  const retry = { ...soon, maxAttempts: 2, onExhausted: "ack" } as const;
+  const retry = { ...shortBackoff, maxAttempts: 2, onExhausted: "ack" } as const;
   const { app, calls } = await startFailing("metrics", { deadLetter: false, retry });
   await pulsar.emit("metrics", 1);
   await pulsar.waitUntilHandled("metrics");
@@ -73,21 +73,21 @@ it("dead-letters unhandled messages, or discards them with unhandled: ack", asyn
   const filter = { property: "type", equals: "created" };
   const paid = new PulsarRecord(1, { properties: { type: "paid" } });
   const strict = await startFailing("events", { filter });
-  const careless = await startFailing("noise", { filter, unhandled: "ack" });
+  const lenient = await startFailing("noise", { filter, unhandled: "ack" });
   for (const topic of ["events", "noise"]) {
     await pulsar.emit(topic, paid);
     await pulsar.waitUntilHandled(topic);
   }
-  const letters = await pulsar.deadLetters("events", "s");
-  expect(letters.map(({ properties }) => properties["pw-reason"])).toEqual(["no handler matches this message"]);
+  const deadLetters = await pulsar.deadLetters("events", "s");
+  expect(deadLetters.map(({ properties }) => properties["pw-reason"])).toEqual(["no handler matches this message"]);
   expect(await pulsar.deadLetters("noise", "s")).toEqual([]);
-  expect([...strict.calls, ...careless.calls]).toEqual([]);
+  expect([...strict.calls, ...lenient.calls]).toEqual([]);
   await strict.app.close();
-  await careless.app.close();
+  await lenient.app.close();
 });
 
 it("leaves messages to other instances with unhandled: nack until attempts run out", async () => {
-  const retry = { ...soon, maxAttempts: 1000 };
+  const retry = { ...shortBackoff, maxAttempts: 1000 };
   const of = (type: string) => ({ filter: { property: "type", equals: type }, unhandled: "nack" }) as const;
   const old = await startFailing("changes", { ...of("created"), retry });
   const refused = new Promise((resolve) => old.server.on("failed", resolve));
@@ -95,7 +95,7 @@ it("leaves messages to other instances with unhandled: nack until attempts run o
   expect(await refused).toMatchObject({ reason: "no handler matches this message", attempt: 1 });
   await old.app.close();
 
-  const next = await startFailing("changes", { ...of("paid"), retry: { ...soon, maxAttempts: 1 } });
+  const next = await startFailing("changes", { ...of("paid"), retry: { ...shortBackoff, maxAttempts: 1 } });
   await pulsar.waitUntilHandled("changes");
   expect([old.calls, next.calls]).toEqual([[], [1]]);
   await pulsar.emit("changes", new PulsarRecord(2, { properties: { type: "refunded" } }));
@@ -106,8 +106,12 @@ it("leaves messages to other instances with unhandled: nack until attempts run o
 });
 
 it("merges a handler's retry and deadLetter options with the server's", async () => {
-  const ofServer = { retry: { maxAttempts: 2 }, deadLetter: { topic: "unpaid" } };
-  const { app, calls } = await startFailing("bills", { retry: soon, deadLetter: { topic: undefined } }, ofServer);
+  const serverOptions = { retry: { maxAttempts: 2 }, deadLetter: { topic: "unpaid" } };
+  const { app, calls } = await startFailing(
+    "bills",
+    { retry: shortBackoff, deadLetter: { topic: undefined } },
+    serverOptions,
+  );
   await pulsar.emit("bills", 7);
   await pulsar.waitUntilHandled("bills");
   expect(calls).toEqual([7, 7]);
@@ -120,7 +124,7 @@ it("settles from the handler's outcome when explicit settlement fails", async ()
 
   @Controller()
   class Orders {
-    @PulsarEvent("returns", { retry: { ...soon, maxAttempts: 2 } })
+    @PulsarEvent("returns", { retry: { ...shortBackoff, maxAttempts: 2 } })
     async store(@Ctx() context: PulsarContext): Promise<void> {
       calls += 1;
       // Rejects because the retry mode is not retryTopic.
@@ -142,7 +146,9 @@ it("settles from the handler's outcome when explicit settlement fails", async ()
 it("falls back to a nack when publishing to the retry topic fails", async () => {
   const producers = { topic: "parcels-s-RETRY", times: Number.POSITIVE_INFINITY };
   const refusal = pulsar.broker.faults.incoming("PRODUCER", producers).refuse("AuthorizationError");
-  const { app, calls } = await startFailing("parcels", { retry: { ...soon, mode: "retryTopic", maxAttempts: 3 } });
+  const { app, calls } = await startFailing("parcels", {
+    retry: { ...shortBackoff, mode: "retryTopic", maxAttempts: 3 },
+  });
   await pulsar.emit("parcels", 7);
   await pulsar.waitUntilHandled("parcels");
   expect(calls).toEqual([7, 7, 7]);

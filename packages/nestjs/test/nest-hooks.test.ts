@@ -41,8 +41,8 @@ it("dead-letters validation failures immediately and wraps each call in Nest's h
   const proxy = new PulsarClientProxy({ client });
   await firstValueFrom(proxy.emitBatch(topic, ["one", 2, 3]));
   await pulsar.topics.get(topic).waitForBacklog("s", 0);
-  const [letter, ...others] = await pulsar.topics.get(`${topic}-s-DLQ`).messages();
-  expect([letter?.text, letter?.properties["pw-reason"], others]).toEqual(['"one"', "a number, please", []]);
+  const [deadLetter, ...others] = await pulsar.topics.get(`${topic}-s-DLQ`).messages();
+  expect([deadLetter?.text, deadLetter?.properties["pw-reason"], others]).toEqual(['"one"', "a number, please", []]);
   expect([...instances.values()]).toEqual([2, 3]);
   expect(hooks).toEqual(["start", "end", "start", "end", "start", "end"]);
   await proxy.close();
@@ -82,8 +82,8 @@ it("counts a hook failure as an attempt", async () => {
   const proxy = new PulsarClientProxy({ client });
   await firstValueFrom(proxy.emitBatch(topic, [1, 2]));
   await pulsar.topics.get(topic).waitForBacklog("s", 0);
-  const letters = await pulsar.topics.get(`${topic}-s-DLQ`).messages();
-  expect([calls, letters.map(({ text, properties }) => [text, properties["pw-reason"]])]).toEqual([
+  const deadLetters = await pulsar.topics.get(`${topic}-s-DLQ`).messages();
+  expect([calls, deadLetters.map(({ text, properties }) => [text, properties["pw-reason"]])]).toEqual([
     1,
     [["2", "no span"]],
   ]);

@@ -89,11 +89,11 @@ it("supports useClass and useExisting", async () => {
   }
   @Injectable()
   class Connections implements PulsarConnectionFactory {
-    static made = 0;
+    static created = 0;
     readonly #configuration: Configuration;
 
     constructor(@Inject(Configuration) configuration: Configuration) {
-      Connections.made += 1;
+      Connections.created += 1;
       this.#configuration = configuration;
     }
 
@@ -113,7 +113,7 @@ it("supports useClass and useExisting", async () => {
   class AppModule {}
 
   const app = await NestFactory.createApplicationContext(AppModule, { logger: false });
-  expect(Connections.made).toBe(2);
+  expect(Connections.created).toBe(2);
   const health = app.get(PulsarHealthIndicator);
   const up = { pulsar: { status: "up" } };
   expect([await health.isHealthy(), await health.isHealthy("pulsar", { connection: "eu" })]).toEqual([up, up]);

@@ -35,18 +35,18 @@ async function createService(
 
 it("fails or retries without a broker, depending on the startup option", async () => {
   const refusal = pulsar.faults.refuseLookups({ times: Number.POSITIVE_INFINITY });
-  const impatient = await createService(pulsar.topic());
-  await expect(impatient.app.listen()).rejects.toMatchObject({ retryable: true });
-  await impatient.app.close();
+  const failing = await createService(pulsar.topic());
+  await expect(failing.app.listen()).rejects.toMatchObject({ retryable: true });
+  await failing.app.close();
 
   const lines: string[] = [];
   const log = (line: unknown): void => void lines.push(String(line));
-  const patient = await createService(pulsar.topic(), { startup: "retry" }, { log, error: log, warn: log });
-  const listening = patient.app.listen();
+  const retrying = await createService(pulsar.topic(), { startup: "retry" }, { log, error: log, warn: log });
+  const listening = retrying.app.listen();
   await expect.poll(() => lines.join("\n"), { timeout: 20_000 }).toContain("not connected yet");
   refusal.remove();
   await listening;
-  await patient.app.close();
+  await retrying.app.close();
 });
 
 it("emits consumerFailed when a consumer fails permanently", async () => {

@@ -49,23 +49,23 @@ it("reports readiness and liveness to @nestjs/terminus", async () => {
   app.connectMicroservice({ strategy: server });
   await app.startAllMicroservices();
   await app.listen(0, "127.0.0.1");
-  const ask = async (what: string): Promise<unknown[]> => {
+  const probe = async (what: string): Promise<unknown[]> => {
     const response = await fetch(`${await app.getUrl()}/health/${what}`);
     const { status, error } = (await response.json()) as { status: string; error: Record<string, unknown> };
     return [response.status, status, error["pulsar"] ?? "nothing wrong"];
   };
-  expect(await ask("ready")).toEqual([200, "ok", "nothing wrong"]);
-  expect(await ask("live")).toEqual([200, "ok", "nothing wrong"]);
+  expect(await probe("ready")).toEqual([200, "ok", "nothing wrong"]);
+  expect(await probe("live")).toEqual([200, "ok", "nothing wrong"]);
 
   // A broker outage fails readiness but must not trigger a restart.
   const refusal = pulsar.broker.faults.refuseLookups({ times: Number.POSITIVE_INFINITY });
-  const away = new Promise<void>((resolve) => {
+  const reconnecting = new Promise<void>((resolve) => {
     server.status.subscribe((state) => state === "reconnecting" && resolve());
   });
   pulsar.broker.faults.dropConnections();
-  await away;
-  expect(await ask("ready")).toEqual([503, "error", { status: "down", problems: expect.any(Array) as unknown }]);
-  expect(await ask("live")).toEqual([200, "ok", "nothing wrong"]);
+  await reconnecting;
+  expect(await probe("ready")).toEqual([503, "error", { status: "down", problems: expect.any(Array) as unknown }]);
+  expect(await probe("live")).toEqual([200, "ok", "nothing wrong"]);
 
   // The topic was deleted, so the consumer cannot recover.
   const deleted = pulsar.broker.faults.incoming("SUBSCRIBE").refuse("TopicNotFound");
@@ -73,7 +73,7 @@ it("reports readiness and liveness to @nestjs/terminus", async () => {
   refusal.remove();
   await failed;
   const problem = "persistent://public/default/orders, billing: failed";
-  expect(await ask("live")).toEqual([503, "error", { status: "down", problems: [problem] }]);
+  expect(await probe("live")).toEqual([503, "error", { status: "down", problems: [problem] }]);
   deleted.remove();
   await app.close();
 });

@@ -66,8 +66,8 @@ it("dead-letters with a readable reason for any thrown value", async () => {
   const app = await start(Orders);
   for (const kind of Object.keys(THROWN)) await pulsar.emit("orders", kind);
   await pulsar.waitUntilHandled("orders");
-  const letters = await pulsar.deadLetters("orders", "s");
-  const reasons = letters.map(({ text, properties }) => [JSON.parse(text), properties["pw-reason"]]);
+  const deadLetters = await pulsar.deadLetters("orders", "s");
+  const reasons = deadLetters.map(({ text, properties }) => [JSON.parse(text), properties["pw-reason"]]);
   expect(Object.fromEntries(reasons)).toEqual(
     Object.fromEntries(Object.entries(THROWN).map(([kind, [, reason]]) => [kind, reason])),
   );

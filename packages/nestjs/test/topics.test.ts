@@ -75,9 +75,9 @@ it("resolves short topics, patterns and dead letter topics in the configured nam
   const namespace = "public/shop";
   const { webServiceUrl } = pulsar.broker;
   expect((await fetch(`${webServiceUrl}/admin/v2/namespaces/${namespace}`, { method: "PUT" })).ok).toBe(true);
-  let learn: ((letter: unknown) => void) | undefined;
-  const learnt = new Promise((resolve) => {
-    learn = resolve;
+  let onDeadLetter: ((deadLetter: unknown) => void) | undefined;
+  const received = new Promise((resolve) => {
+    onDeadLetter = resolve;
   });
 
   @Controller()
@@ -88,8 +88,8 @@ it("resolves short topics, patterns and dead letter topics in the configured nam
     }
 
     @PulsarEvent("letters", { subscriptionInitialPosition: "Earliest" })
-    learn(@Payload() letter: unknown, @Ctx() context: PulsarContext): void {
-      learn?.([letter, context.getTopic()]);
+    onDeadLetter(@Payload() deadLetter: unknown, @Ctx() context: PulsarContext): void {
+      onDeadLetter?.([deadLetter, context.getTopic()]);
     }
   }
   @Module({ controllers: [Stock] })
@@ -100,7 +100,7 @@ it("resolves short topics, patterns and dead letter topics in the configured nam
   const strategy = new PulsarServer({ client: pulsar.client, subscription: "s", namespace });
   const app = await NestFactory.createMicroservice(AppModule, { strategy, logger: false });
   await app.listen();
-  expect(await learnt).toEqual([7, "persistent://public/shop/letters"]);
+  expect(await received).toEqual([7, "persistent://public/shop/letters"]);
   await proxy.close();
   await app.close();
 });

@@ -34,7 +34,7 @@ interface Closable {
 export class WebSocketClient implements AsyncDisposable {
   readonly #environment: SessionEnvironment;
   readonly #closables: Set<Closable> = new Set();
-  readonly #making: Set<Promise<unknown>> = new Set();
+  readonly #creating: Set<Promise<unknown>> = new Set();
   /** Cancels pending creations when the client closes. */
   readonly #closing: AbortController = new AbortController();
   #closed: Promise<void> | undefined;
@@ -55,21 +55,21 @@ export class WebSocketClient implements AsyncDisposable {
    * timeout. Rejects with a PulsarError, such as InvalidConfigurationError.
    */
   createProducer<T = Uint8Array>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
-    return this.#make(call, async (signal) =>
+    return this.#create(call, async (signal) =>
       openProducer(await loaded(resolveProducerOptions(options)), this.#environment, signal),
     );
   }
 
   /** Subscribes to a topic, a list of topics or a pattern. Retries and rejects like `createProducer`. */
   subscribe<T = Uint8Array>(options: ConsumerOptions<T>, call: CallOptions = {}): Promise<Consumer<T>> {
-    return this.#make(call, async (signal) =>
+    return this.#create(call, async (signal) =>
       openConsumer(await loaded(resolveConsumerOptions(options)), this.#environment, signal),
     );
   }
 
   /** Creates a reader. Retries and rejects like `createProducer`. */
   createReader<T = Uint8Array>(options: ReaderOptions<T>, call: CallOptions = {}): Promise<Reader<T>> {
-    return this.#make(call, async (signal) =>
+    return this.#create(call, async (signal) =>
       openReader(await loaded(resolveReaderOptions(options)), this.#environment, signal),
     );
   }
@@ -91,27 +91,27 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   async #close(options: CloseProducerOptions): Promise<void> {
-    await Promise.allSettled([...this.#making, ...[...this.#closables].map((closable) => closable.close(options))]);
+    await Promise.allSettled([...this.#creating, ...[...this.#closables].map((closable) => closable.close(options))]);
   }
 
   /** Creates and tracks a resource. Cancels if the client closes or the caller aborts first. */
-  async #make<C extends Closable>({ signal }: CallOptions, make: (signal: AbortSignal) => Promise<C>): Promise<C> {
+  async #create<C extends Closable>({ signal }: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
     const closing = this.#closing.signal;
     closing.throwIfAborted();
-    const making = make(AbortSignal.any(signal === undefined ? [closing] : [closing, signal]));
-    this.#making.add(making);
+    const creating = create(AbortSignal.any(signal === undefined ? [closing] : [closing, signal]));
+    this.#creating.add(creating);
     try {
-      const made = await making;
-      this.#closables.add(made);
-      made.on("stateChange", ({ state }) => {
-        if (state === "closed" || state === "failed") this.#closables.delete(made);
+      const created = await creating;
+      this.#closables.add(created);
+      created.on("stateChange", ({ state }) => {
+        if (state === "closed" || state === "failed") this.#closables.delete(created);
       });
       // The client closed during creation.
-      if (closing.aborted) await made.close();
+      if (closing.aborted) await created.close();
       closing.throwIfAborted();
-      return made;
+      return created;
     } finally {
-      this.#making.delete(making);
+      this.#creating.delete(creating);
     }
   }
 }

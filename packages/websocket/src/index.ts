@@ -1,4 +1,4 @@
 // Entry point for Node, Bun and Deno.
 
-export * from "./every-host.ts";
 export { PulsarWebSocketClient } from "./pulsar-websocket-client.ts";
+export * from "./shared-exports.ts";

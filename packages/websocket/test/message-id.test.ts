@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { MessageId } from "../src/index.ts";
-import { isAfter, readPlace, toMessageIdText } from "../src/message-id/message-id-text.ts";
+import { isAfter, readPosition, toMessageIdText } from "../src/message-id/message-id-text.ts";
 import { resolveReaderOptions } from "../src/reader/reader-options.ts";
 
 const ids = [
@@ -15,17 +15,17 @@ const ids = [
 it("orders base64 ids the same way as MessageId", () => {
   for (const one of ids) {
     for (const other of ids) {
-      const places = [readPlace(one.toBase64()), readPlace(other.toBase64())] as const;
+      const positions = [readPosition(one.toBase64()), readPosition(other.toBase64())] as const;
       const pair = [one, other].join(" ");
-      expect([pair, isAfter(...places)]).toEqual([pair, one.isAfter(other)]);
+      expect([pair, isAfter(...positions)]).toEqual([pair, one.isAfter(other)]);
     }
   }
-  expect(readPlace(MessageId.of({ ledgerId: 1, entryId: 2, partitionIndex: 3 }).toBase64()).partition).toBe(3);
+  expect(readPosition(MessageId.of({ ledgerId: 1, entryId: 2, partitionIndex: 3 }).toBase64()).partition).toBe(3);
 });
 
 it("rejects invalid ids", () => {
   for (const text of ["", "AAAA", "CAE=", "////", "!"]) {
-    expect(() => readPlace(text)).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE" }) as Error);
+    expect(() => readPosition(text)).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE" }) as Error);
   }
   expect([5, null, "", "!", {}, { toBase64: () => 5 }].map(toMessageIdText)).toEqual(Array(6).fill(undefined));
 });

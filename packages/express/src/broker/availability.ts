@@ -17,7 +17,7 @@ export class Availability {
   readonly #stopListening: readonly (() => void)[];
   #connections = 0;
   /** Requests fail fast until this `performance.now()` time. */
-  #awayUntil = 0;
+  #unreachableUntil = 0;
 
   constructor(client: PulsarClient, options: AvailabilityOptions) {
     this.#options = options;
@@ -26,7 +26,7 @@ export class Availability {
     this.#stopListening = [
       client.on("connected", () => {
         this.#connections += 1;
-        this.#awayUntil = 0;
+        this.#unreachableUntil = 0;
       }),
       // A client supplied by the user may lose a connection that was never counted.
       client.on("disconnected", () => {
@@ -40,8 +40,8 @@ export class Availability {
   }
 
   /** True if the brokers are known to be unreachable. */
-  get isAway(): boolean {
-    return this.#connections === 0 && performance.now() < this.#awayUntil;
+  get isUnreachable(): boolean {
+    return this.#connections === 0 && performance.now() < this.#unreachableUntil;
   }
 
   /**
@@ -51,21 +51,21 @@ export class Availability {
    * @param create must reject when its signal aborts
    * @param gone aborts when the caller stops waiting
    */
-  async attach<T>(make: (signal: AbortSignal) => Promise<T>, gone?: AbortSignal): Promise<T> {
-    if (this.isAway) throw unavailable();
+  async attach<T>(create: (signal: AbortSignal) => Promise<T>, gone?: AbortSignal): Promise<T> {
+    if (this.isUnreachable) throw unavailable();
     const { connectTimeoutMs, attachTimeoutMs } = this.#options;
     const deadline = new AbortController();
     const onGone = (): void => deadline.abort(gone?.reason);
     const connect = setTimeout(() => {
       if (this.#connections > 0) return;
-      this.#awayUntil = performance.now() + connectTimeoutMs;
+      this.#unreachableUntil = performance.now() + connectTimeoutMs;
       deadline.abort(unavailable());
     }, connectTimeoutMs);
     const attach = setTimeout(() => deadline.abort(unavailable()), attachTimeoutMs);
     gone?.addEventListener("abort", onGone);
     if (gone?.aborted) onGone();
     try {
-      return await make(deadline.signal);
+      return await create(deadline.signal);
     } catch (error) {
       // To the caller, an unresponsive broker is the same as an unreachable one.
       throw PulsarError.isPulsarError(error) && error.code === "TIMEOUT" ? unavailable() : error;

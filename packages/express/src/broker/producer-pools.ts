@@ -4,7 +4,7 @@ import { Publisher } from "./publisher.ts";
 import { RouteProducers, type RouteProducersOptions } from "./route-producers.ts";
 
 /** Route options that require dedicated producers. */
-export interface OwnProducers {
+export interface ProducerOverrides {
   readonly schema?: Schema<unknown> | undefined;
   readonly name?: string | undefined;
 }
@@ -40,7 +40,7 @@ export class ProducerPools {
   }
 
   /** Returns the shared publisher, or a dedicated one if a schema or name is set. */
-  publisherWith({ schema, name }: OwnProducers): Publisher<unknown> {
+  publisherWith({ schema, name }: ProducerOverrides): Publisher<unknown> {
     if (schema === undefined && name === undefined) return this.publisher;
     const own = new RouteProducers<unknown>(this.#availability, this.#options, (producer, signal) =>
       this.#client.createProducer({ ...producer, schema, name }, { signal }),

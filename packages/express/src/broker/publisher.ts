@@ -60,7 +60,7 @@ export class Publisher<T = Uint8Array> {
   async #attached(topic: string, deadline: AbortSignal | undefined): Promise<Producer<T>> {
     try {
       const producer = this.#producers.get(topic);
-      return await (deadline === undefined ? producer : inTime(producer, deadline));
+      return await (deadline === undefined ? producer : withDeadline(producer, deadline));
     } catch (error) {
       throw problemOf(error) ?? error;
     }
@@ -68,10 +68,10 @@ export class Publisher<T = Uint8Array> {
 }
 
 /** Rejects with a 503 HttpProblem if the deadline passes before the producer is ready. */
-function inTime<P>(making: P | Promise<P>, deadline: AbortSignal): Promise<P> {
+function withDeadline<P>(creating: P | Promise<P>, deadline: AbortSignal): Promise<P> {
   return new Promise((resolve, reject) => {
     deadline.addEventListener("abort", () => reject(unavailable()), { once: true });
-    Promise.resolve(making).then(resolve, reject);
+    Promise.resolve(creating).then(resolve, reject);
   });
 }
 

@@ -3,24 +3,24 @@ import { tooMany } from "../http/problem-of.ts";
 
 /** A topic's shared producer, which may still be connecting. */
 export class RouteProducer<T> {
-  readonly #making: Promise<Producer<T>>;
+  readonly #creating: Promise<Producer<T>>;
   readonly #maxWaiting: number;
   #producer: Producer<T> | undefined;
   #waiting = 0;
-  #lostAt: number | undefined;
+  #disconnectedAt: number | undefined;
 
   /** @param maxWaiting maximum number of requests, each holding a message, that may wait for the producer */
-  constructor(making: Promise<Producer<T>>, maxWaiting: number) {
+  constructor(creating: Promise<Producer<T>>, maxWaiting: number) {
     this.#maxWaiting = maxWaiting;
-    this.#making = making.then((producer) => {
+    this.#creating = creating.then((producer) => {
       this.#producer = producer;
       producer.on("stateChange", ({ state }) => {
-        this.#lostAt = state === "reconnecting" ? (this.#lostAt ?? performance.now()) : undefined;
+        this.#disconnectedAt = state === "reconnecting" ? (this.#disconnectedAt ?? performance.now()) : undefined;
       });
       return producer;
     });
     // Avoids an unhandled rejection. Each waiting request gets the error through its own promise.
-    this.#making.catch(() => {});
+    this.#creating.catch(() => {});
   }
 
   get state(): Producer<T>["state"] {
@@ -28,8 +28,8 @@ export class RouteProducer<T> {
   }
 
   /** Time since the producer disconnected, or 0 while connected. */
-  get lostForMs(): number {
-    return this.#lostAt === undefined ? 0 : performance.now() - this.#lostAt;
+  get disconnectedMs(): number {
+    return this.#disconnectedAt === undefined ? 0 : performance.now() - this.#disconnectedAt;
   }
 
   get isIdle(): boolean {
@@ -41,7 +41,7 @@ export class RouteProducer<T> {
     if (this.#producer !== undefined) return this.#producer;
     if (this.#waiting >= this.#maxWaiting) throw tooMany(429, "Too many messages are pending.");
     this.#waiting += 1;
-    return this.#making.finally(() => {
+    return this.#creating.finally(() => {
       this.#waiting -= 1;
     });
   }
@@ -49,7 +49,7 @@ export class RouteProducer<T> {
   /** Waits for the producer and closes it, flushing until the signal aborts. Never rejects. */
   async close(signal?: AbortSignal): Promise<void> {
     try {
-      await (await this.#making).close({ signal });
+      await (await this.#creating).close({ signal });
     } catch {
       // The producer was never created, or the flush failed.
     }

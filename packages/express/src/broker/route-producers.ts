@@ -44,18 +44,21 @@ export class RouteProducers<T = Uint8Array> {
    */
   get(topic: string): Producer<T> | Promise<Producer<T>> {
     const known = this.#producers.get(topic);
-    if (known === undefined) return this.#make(topic).get();
+    if (known === undefined) return this.#add(topic).get();
     if (known.state === "failed" || known.state === "closed") {
       this.#producers.delete(topic);
-      return this.#make(topic).get();
+      return this.#add(topic).get();
     }
     if (topic !== this.#lastTopic) {
       this.#producers.delete(topic);
       this.#producers.set(topic, known);
       this.#lastTopic = topic;
     }
-    const { lostForMs } = known;
-    if (lostForMs > 0 && (this.#availability.connections === 0 || lostForMs > this.#options.connectTimeoutMs)) {
+    const { disconnectedMs } = known;
+    if (
+      disconnectedMs > 0 &&
+      (this.#availability.connections === 0 || disconnectedMs > this.#options.connectTimeoutMs)
+    ) {
       throw unavailable();
     }
     return known.get();
@@ -68,21 +71,21 @@ export class RouteProducers<T = Uint8Array> {
     await Promise.all(producers.map((producer) => producer.close(signal)));
   }
 
-  #make(topic: string): RouteProducer<T> {
-    if (this.#producers.size >= this.#options.maxTopics) this.#makeRoom();
+  #add(topic: string): RouteProducer<T> {
+    if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
-    const making = this.#availability.attach((signal) => this.#create(options, signal));
-    const producer = new RouteProducer(making, options.maxPendingMessages);
+    const creating = this.#availability.attach((signal) => this.#create(options, signal));
+    const producer = new RouteProducer(creating, options.maxPendingMessages);
     this.#producers.set(topic, producer);
     this.#lastTopic = topic;
     // Lets the next request retry. This one gets the error through its own promise.
-    making.catch(() => {
+    creating.catch(() => {
       if (this.#producers.get(topic) === producer) this.#producers.delete(topic);
     });
     return producer;
   }
 
-  #makeRoom(): void {
+  #evictIdle(): void {
     const idle = [...this.#producers].find(([, producer]) => producer.isIdle);
     if (idle === undefined) throw tooMany(503, "Too many topics are in use.");
     const [topic, producer] = idle;

@@ -1,7 +1,7 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
 import { HttpProblem } from "../http/http-problem.ts";
 
-const LONGEST = 255;
+const MAX_NAME_LENGTH = 255;
 /** Control and format characters (including bidi overrides), whitespace and URL metacharacters. */
 const UNSAFE = /[\p{C}\p{Z}%\\?#]/u;
 const SCOPE = /^[-=:.\w]+$/;
@@ -15,7 +15,7 @@ const PARTITION = /-partition-\d+$/;
  * @throws HttpProblem 400
  */
 export function fullTopicName(text: unknown): string {
-  if (typeof text !== "string" || text.length === 0 || text.length > LONGEST) throw invalid();
+  if (typeof text !== "string" || text.length === 0 || text.length > MAX_NAME_LENGTH) throw invalid();
   const schemeEnd = text.indexOf("://");
   const domain = schemeEnd < 0 ? "persistent" : text.slice(0, schemeEnd);
   const parts = (schemeEnd < 0 ? text : text.slice(schemeEnd + 3)).split("/");

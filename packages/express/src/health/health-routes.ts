@@ -43,7 +43,7 @@ function readinessOf({ client, availability, producers, lifecycle }: HealthSourc
   const { states } = producers;
   // A failed producer (e.g. on a terminated topic) must not block traffic, because only a new request replaces it.
   const isAttached = [...states.values()].every((state) => state !== "reconnecting");
-  const isReady = client.state === "open" && lifecycle.phase === "open" && !availability.isAway && isAttached;
+  const isReady = client.state === "open" && lifecycle.phase === "open" && !availability.isUnreachable && isAttached;
   return {
     status: isReady ? "ready" : "not ready",
     phase: lifecycle.phase,

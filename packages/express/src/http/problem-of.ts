@@ -5,14 +5,14 @@ import { HttpProblem } from "./http-problem.ts";
 const RETRY_LATER = { "Retry-After": "1" } as const;
 const CLOSE = { ...RETRY_LATER, Connection: "close" } as const;
 
-type Answer = readonly [status: number, detail: string, headers?: Readonly<Record<string, string>>];
+type ProblemTemplate = readonly [status: number, detail: string, headers?: Readonly<Record<string, string>>];
 
-const AWAY: Answer = [503, "The message service is unavailable.", RETRY_LATER];
-const REFUSED: Answer = [502, "The message service rejected this server's connection."];
-const FULL: Answer = [429, "Too many messages are pending.", RETRY_LATER];
+const UNAVAILABLE: ProblemTemplate = [503, "The message service is unavailable.", RETRY_LATER];
+const REFUSED: ProblemTemplate = [502, "The message service rejected this server's connection."];
+const FULL: ProblemTemplate = [429, "Too many messages are pending.", RETRY_LATER];
 
 /** Codes not listed here are treated as programming errors. */
-const ANSWERS: Readonly<Partial<Record<PulsarErrorCode, Answer>>> = {
+const PROBLEMS: Readonly<Partial<Record<PulsarErrorCode, ProblemTemplate>>> = {
   INVALID_TOPIC_NAME: [400, "Invalid topic name."],
   AUTHORIZATION: [403, "The message service denied the operation."],
   NOT_ALLOWED: [403, "The message service denied the operation."],
@@ -31,13 +31,13 @@ const ANSWERS: Readonly<Partial<Record<PulsarErrorCode, Answer>>> = {
   AUTHENTICATION: REFUSED,
   TLS: REFUSED,
   PRODUCER_BLOCKED_QUOTA_EXCEEDED: [503, "The topic is full.", RETRY_LATER],
-  TOO_MANY_REQUESTS: AWAY,
-  CONNECT: AWAY,
-  NOT_CONNECTED: AWAY,
-  LOOKUP: AWAY,
-  SERVICE_NOT_READY: AWAY,
-  BROKER_METADATA: AWAY,
-  BROKER_PERSISTENCE: AWAY,
+  TOO_MANY_REQUESTS: UNAVAILABLE,
+  CONNECT: UNAVAILABLE,
+  NOT_CONNECTED: UNAVAILABLE,
+  LOOKUP: UNAVAILABLE,
+  SERVICE_NOT_READY: UNAVAILABLE,
+  BROKER_METADATA: UNAVAILABLE,
+  BROKER_PERSISTENCE: UNAVAILABLE,
   ALREADY_CLOSED: [503, "The server is shutting down.", CLOSE],
   TIMEOUT: [504, "The message service timed out."],
 };
@@ -46,15 +46,15 @@ const ANSWERS: Readonly<Partial<Record<PulsarErrorCode, Answer>>> = {
 export function problemOf(error: unknown, members?: Readonly<Record<string, unknown>>): HttpProblem | undefined {
   if (HttpProblem.isHttpProblem(error)) return error;
   if (!PulsarError.isPulsarError(error)) return undefined;
-  const answer = ANSWERS[error.code];
-  if (answer === undefined) return undefined;
-  const [status, detail, headers] = answer;
+  const template = PROBLEMS[error.code];
+  if (template === undefined) return undefined;
+  const [status, detail, headers] = template;
   return new HttpProblem(status, error.code, detail, { headers, members, cause: error });
 }
 
 /** No broker is reachable. Nothing was sent. */
 export function unavailable(): HttpProblem {
-  const [status, detail, headers] = AWAY;
+  const [status, detail, headers] = UNAVAILABLE;
   return new HttpProblem(status, "CONNECT", detail, { headers });
 }
 

@@ -10,21 +10,21 @@ export interface OptionRule {
 }
 
 /** Maximum timer delay. */
-const LARGEST = 2 ** 31 - 1;
-const LONGEST_SHOWN = 60;
+const MAX_INTEGER = 2 ** 31 - 1;
+const MAX_SHOWN_LENGTH = 60;
 
 export const FUNCTION: OptionRule = { expected: "a function", accepts: (value) => typeof value === "function" };
 export const OBJECT: OptionRule = {
   expected: "an object",
   accepts: (value) => typeof value === "object" && value !== null,
 };
-export const TEXT: OptionRule = {
+export const STRING: OptionRule = {
   expected: "a non-empty string",
   accepts: (value) => typeof value === "string" && value !== "",
 };
-export const TEXTS: OptionRule = {
+export const STRINGS: OptionRule = {
   expected: "an array of non-empty strings",
-  accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts),
+  accepts: (value) => Array.isArray(value) && value.every(STRING.accepts),
 };
 
 export function either(one: OptionRule, other: OptionRule): OptionRule {
@@ -36,8 +36,8 @@ export function either(one: OptionRule, other: OptionRule): OptionRule {
 
 export function integerFrom(min: number): OptionRule {
   return {
-    expected: `an integer from ${min} to ${LARGEST}`,
-    accepts: (value) => Number.isInteger(value) && (value as number) >= min && (value as number) <= LARGEST,
+    expected: `an integer from ${min} to ${MAX_INTEGER}`,
+    accepts: (value) => Number.isInteger(value) && (value as number) >= min && (value as number) <= MAX_INTEGER,
   };
 }
 
@@ -65,7 +65,7 @@ export function checkOptions<T extends object>(
 ): void {
   if (!OBJECT.accepts(options)) {
     throw new InvalidConfigurationError(subject, [
-      { option: "options", given: shown(options), expected: OBJECT.expected },
+      { option: "options", given: describeValue(options), expected: OBJECT.expected },
     ]);
   }
   const problems: OptionProblem[] = [];
@@ -73,7 +73,11 @@ export function checkOptions<T extends object>(
   for (const [option, { expected, accepts, isRequired = false, isSecret = false }] of byName) {
     const value: unknown = Reflect.get(options, option);
     if (value === undefined ? isRequired : !accepts(value)) {
-      problems.push({ option, given: isSecret && value !== undefined ? "a redacted value" : shown(value), expected });
+      problems.push({
+        option,
+        given: isSecret && value !== undefined ? "a redacted value" : describeValue(value),
+        expected,
+      });
     }
   }
   for (const option of Object.keys(options)) {
@@ -82,8 +86,8 @@ export function checkOptions<T extends object>(
   if (problems.length > 0) throw new InvalidConfigurationError(subject, problems);
 }
 
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === "function") return "a function";
   if (typeof value === "object" && value !== null) return "an object";
-  return String(typeof value === "string" ? JSON.stringify(value.slice(0, LONGEST_SHOWN)) : value);
+  return String(typeof value === "string" ? JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH)) : value);
 }

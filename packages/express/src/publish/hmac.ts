@@ -1,6 +1,6 @@
 import { createHmac, getHashes, timingSafeEqual } from "node:crypto";
 import type { Request } from "express";
-import { checkOptions, type OptionRule, oneOf, required, TEXT } from "../options/check-options.ts";
+import { checkOptions, type OptionRule, oneOf, required, STRING } from "../options/check-options.ts";
 
 /** Describes how a webhook is signed. */
 export interface HmacOptions {
@@ -21,7 +21,7 @@ const SECRETS: OptionRule = {
   expected: "a non-empty string or Uint8Array, or an array of them",
   accepts: (value) => {
     const secrets: readonly unknown[] = Array.isArray(value) ? value : [value];
-    const isSecret = (each: unknown): boolean => (each instanceof Uint8Array ? each.length > 0 : TEXT.accepts(each));
+    const isSecret = (each: unknown): boolean => (each instanceof Uint8Array ? each.length > 0 : STRING.accepts(each));
     return secrets.length > 0 && secrets.every(isSecret);
   },
 };
@@ -33,10 +33,10 @@ const SECRETS: OptionRule = {
  */
 export function hmac(options: HmacOptions): (request: Request, rawBody: Buffer) => boolean {
   checkOptions("hmac options", options, {
-    header: required(TEXT),
+    header: required(STRING),
     secret: { ...required(SECRETS), isSecret: true },
     algorithm: oneOf(...getHashes()),
-    prefix: TEXT,
+    prefix: STRING,
     encoding: oneOf("hex", "base64"),
   });
   const { header, secret, algorithm = "sha256", prefix = "", encoding = "hex" } = options;
@@ -44,8 +44,8 @@ export function hmac(options: HmacOptions): (request: Request, rawBody: Buffer) 
   return (request, rawBody) => {
     const given = Buffer.from(request.get(header) ?? "");
     return secrets.some((each) => {
-      const right = Buffer.from(`${prefix}${createHmac(algorithm, each).update(rawBody).digest(encoding)}`);
-      return given.length === right.length && timingSafeEqual(given, right);
+      const expected = Buffer.from(`${prefix}${createHmac(algorithm, each).update(rawBody).digest(encoding)}`);
+      return given.length === expected.length && timingSafeEqual(given, expected);
     });
   };
 }

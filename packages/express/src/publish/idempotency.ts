@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import type { Logger } from "@pulsewire/client";
 import type { PublishResult } from "../broker/publisher.ts";
 import { HttpProblem } from "../http/http-problem.ts";
-import { checkOptions, integerFrom, OBJECT, TEXT } from "../options/check-options.ts";
+import { checkOptions, integerFrom, OBJECT, STRING } from "../options/check-options.ts";
 import { MemoryIdempotencyStore } from "./memory-idempotency-store.ts";
-import { renewed } from "./renewed.ts";
+import { withRenewal } from "./with-renewal.ts";
 
 /** The stored state of an idempotent request. */
 export interface IdempotencyRecord {
@@ -56,7 +56,7 @@ export class Idempotency {
   /** @throws InvalidConfigurationError */
   constructor(options: IdempotencyOptions, logger: Logger) {
     checkOptions("idempotency options", options, {
-      header: TEXT,
+      header: STRING,
       store: OBJECT,
       ttlMs: integerFrom(1),
       leaseMs: integerFrom(1),
@@ -88,9 +88,9 @@ export class Idempotency {
     let result: PublishResult;
     try {
       const renew = (): Promise<void> => this.#store.set(name, { fingerprint }, this.#leaseMs);
-      result = await renewed(publish, renew, this.#leaseMs / 3);
+      result = await withRenewal(publish, renew, this.#leaseMs / 3);
     } catch (error) {
-      await this.#free(name, topic);
+      await this.#release(name, topic);
       throw error;
     }
     try {
@@ -103,7 +103,7 @@ export class Idempotency {
   }
 
   /** Never rejects, so that the publish error is not masked. On failure the key expires with its lease. */
-  async #free(name: string, topic: string): Promise<void> {
+  async #release(name: string, topic: string): Promise<void> {
     try {
       await this.#store.delete(name);
     } catch (error) {

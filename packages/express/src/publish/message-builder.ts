@@ -18,7 +18,7 @@ export function messageBuilder(
 ): (request: Request) => MessageOptions | Promise<MessageOptions> {
   const others = idempotencyHeader === undefined ? propagate : [...propagate, idempotencyHeader];
   const headers = ["content-type", ...others.map((header) => header.toLowerCase())];
-  const carried = (request: Request): Record<string, string> =>
+  const headerProperties = (request: Request): Record<string, string> =>
     Object.fromEntries(
       headers.flatMap((header) => {
         const value = request.get(header);
@@ -27,10 +27,10 @@ export function messageBuilder(
     );
   // Synchronous fast path: most routes set none of these.
   const isPlain = [key, properties, eventTime, deliverAfterMs, sequenceId].every((source) => source === undefined);
-  if (isPlain) return (request) => ({ properties: carried(request) });
+  if (isPlain) return (request) => ({ properties: headerProperties(request) });
   return async (request) => ({
     key: await key?.(request),
-    properties: { ...carried(request), ...(await properties?.(request)) },
+    properties: { ...headerProperties(request), ...(await properties?.(request)) },
     eventTime: await eventTime?.(request),
     deliverAfterMs: await deliverAfterMs?.(request),
     sequenceId: await sequenceId?.(request),

@@ -11,8 +11,8 @@ import {
   type OptionRule,
   oneOf,
   required,
-  TEXT,
-  TEXTS,
+  STRING,
+  STRINGS,
 } from "../options/check-options.ts";
 import type { IdempotencyOptions } from "./idempotency.ts";
 import type { Validator } from "./validation.ts";
@@ -104,8 +104,8 @@ const NOT_WITH_NONE = { expected: 'omitted when wait is "none"', accepts: () => 
 export function checkPublishOptions(options: PublishOptions): void {
   const withReceipt = (rule: OptionRule): OptionRule => (options?.wait === "none" ? NOT_WITH_NONE : rule);
   checkOptions("publish options", options, {
-    topic: required(either(TEXT, FUNCTION)),
-    allowTopics: TEXTS,
+    topic: required(either(STRING, FUNCTION)),
+    allowTopics: STRINGS,
     authorize: FUNCTION,
     verify: FUNCTION,
     body: either(oneOf("json", "raw"), FUNCTION),
@@ -117,8 +117,8 @@ export function checkPublishOptions(options: PublishOptions): void {
     eventTime: FUNCTION,
     deliverAfterMs: FUNCTION,
     sequenceId: FUNCTION,
-    producerName: TEXT,
-    propagate: TEXTS,
+    producerName: STRING,
+    propagate: STRINGS,
     maxBytes: integerFrom(1),
     wait: oneOf("receipt", "none"),
     status: oneOf(200, 202),

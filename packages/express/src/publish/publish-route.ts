@@ -1,9 +1,9 @@
 import type { Logger } from "@pulsewire/client";
 import type { Request, RequestHandler, Response } from "express";
 import { topicChooser } from "../broker/chosen-topic.ts";
-import type { OwnProducers } from "../broker/producer-pools.ts";
+import type { ProducerOverrides } from "../broker/producer-pools.ts";
 import type { MessageOptions, Publisher, PublishResult } from "../broker/publisher.ts";
-import { handle } from "../http/answer.ts";
+import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { Idempotency } from "./idempotency.ts";
@@ -14,7 +14,7 @@ import { parsedBody, rawBody } from "./request-body.ts";
 import { validated } from "./validation.ts";
 
 export interface PublishParts {
-  readonly publisherWith: (own: OwnProducers) => Publisher<unknown>;
+  readonly publisherWith: (own: ProducerOverrides) => Publisher<unknown>;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
 }
@@ -50,7 +50,7 @@ class PublishRoute {
     try {
       result = await this.#publish(request, response);
     } catch (error) {
-      this.#tell(error, request);
+      this.#reportError(error, request);
       throw error;
     }
     if (result === undefined) return;
@@ -69,7 +69,7 @@ class PublishRoute {
     const message = await this.#buildMessage(request);
     const publish = (): Promise<PublishResult> => this.#publisher.publish(topic, value, message, { timeoutMs });
     if (wait === "none") {
-      publish().catch((error: unknown) => this.#tell(error, request));
+      publish().catch((error: unknown) => this.#reportError(error, request));
       response.status(status).json({ topic });
       return undefined;
     }
@@ -103,11 +103,11 @@ class PublishRoute {
     return bytes ?? new Uint8Array();
   }
 
-  #tell(error: unknown, request: Request): void {
+  #reportError(error: unknown, request: Request): void {
     const { logger } = this.#parts;
     if (!HttpProblem.isHttpProblem(error)) logger.error("publish route failed", { error });
     else if (error.status >= 500 || error.code === "BODY_NOT_READ") logger.warn(error.message, { error: error.cause });
-    const tell = async (): Promise<void> => this.#options.onError?.(error, request);
-    tell().catch((thrown: unknown) => logger.error("onError threw", { error: thrown }));
+    const notify = async (): Promise<void> => this.#options.onError?.(error, request);
+    notify().catch((thrown: unknown) => logger.error("onError threw", { error: thrown }));
   }
 }

@@ -4,7 +4,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 /** Settles a pulled message. */
 export interface Leased {
   readonly acknowledge: () => Promise<void>;
-  readonly giveBack: () => void;
+  readonly nack: () => void;
 }
 
 interface Lease extends Leased {
@@ -29,7 +29,7 @@ export class Leases {
    * @throws HttpProblem 410, without changing anything, if another process issued one of the ids
    */
   take(ackIds: readonly string[]): ReadonlyMap<string, Leased> {
-    this.#requireOurs(ackIds);
+    this.#checkIssuer(ackIds);
     const taken = new Map<string, Leased>();
     for (const ackId of ackIds) {
       const lease = this.#leases.get(ackId);
@@ -43,7 +43,7 @@ export class Leases {
 
   /** Resets the deadlines and returns the ids that had not expired. @throws HttpProblem 410, like `take` */
   extend(ackIds: readonly string[], deadlineMs: number): readonly string[] {
-    this.#requireOurs(ackIds);
+    this.#checkIssuer(ackIds);
     return ackIds.filter((ackId) => {
       const lease = this.#leases.get(ackId);
       if (lease === undefined) return false;
@@ -61,11 +61,11 @@ export class Leases {
 
   #expireAfter(ackId: string, deadlineMs: number): NodeJS.Timeout {
     return setTimeout(() => {
-      for (const leased of this.take([ackId]).values()) leased.giveBack();
+      for (const leased of this.take([ackId]).values()) leased.nack();
     }, deadlineMs).unref();
   }
 
-  #requireOurs(ackIds: readonly string[]): void {
+  #checkIssuer(ackIds: readonly string[]): void {
     if (ackIds.every((ackId) => ackId.startsWith(`${this.#process}.`))) return;
     throw new HttpProblem(410, "UNKNOWN_ACK_ID", "One of these ack ids was issued by another process.");
   }

@@ -2,7 +2,7 @@ import type { SubscriptionInitialPosition } from "@pulsewire/client";
 import type { Request } from "express";
 import { configuredTopic } from "../broker/topic-name.ts";
 import type { Decision } from "../http/authorization.ts";
-import { checkOptions, FUNCTION, integerFrom, OBJECT, oneOf, required, TEXT } from "../options/check-options.ts";
+import { checkOptions, FUNCTION, integerFrom, OBJECT, oneOf, required, STRING } from "../options/check-options.ts";
 
 /** A Shared subscription that callers may pull from. */
 export interface PullSubscription {
@@ -39,18 +39,18 @@ export type ResolvedPullOptions = {
 };
 
 /** These would collide with the other routes. */
-const TAKEN = ["ack", "nack", "modifyAckDeadline"];
+const RESERVED_NAMES = ["ack", "nack", "modifyAckDeadline"];
 
 /** @throws InvalidConfigurationError */
 export function resolvePullOptions(options: PullOptions): ResolvedPullOptions {
   const count = Array.isArray(options?.allow) ? options.allow.length : 0;
   checkOptions("pull options", options, {
     allow: required({
-      expected: `an array of subscriptions with unique names other than ${TAKEN.join(", ")}`,
+      expected: `an array of subscriptions with unique names other than ${RESERVED_NAMES.join(", ")}`,
       accepts: (value) =>
         Array.isArray(value) &&
         value.every(OBJECT.accepts) &&
-        new Set([...namesOf(value), ...TAKEN]).size === count + 3,
+        new Set([...namesOf(value), ...RESERVED_NAMES]).size === count + 3,
     }),
     authorize: FUNCTION,
     ackDeadlineMs: integerFrom(1),
@@ -60,8 +60,8 @@ export function resolvePullOptions(options: PullOptions): ResolvedPullOptions {
   });
   for (const subscription of options.allow) {
     checkOptions("pull subscription", subscription, {
-      topic: required(TEXT),
-      subscription: required(TEXT),
+      topic: required(STRING),
+      subscription: required(STRING),
       subscriptionInitialPosition: oneOf("Latest", "Earliest"),
     });
   }

@@ -1,7 +1,7 @@
 import type { Message } from "@pulsewire/client";
 import type { Request, RequestHandler, Response } from "express";
-import { handle } from "../http/answer.ts";
 import { requireAllowed } from "../http/authorization.ts";
+import { handle } from "../http/handlers.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import { parsedBody } from "../publish/request-body.ts";
@@ -12,7 +12,7 @@ import { PulledSubscription, type PulledSubscriptionParts } from "./pulled-subsc
 
 export type PullParts = Omit<PulledSubscriptionParts, "options"> & { readonly lifecycle: Lifecycle };
 
-const MOST_MESSAGES = 100;
+const MAX_MESSAGES = 100;
 
 /**
  * Serves `POST /SUBSCRIPTION`, `/ack`, `/nack` and `/modifyAckDeadline` under `app.use("/pull", ...)`.
@@ -69,18 +69,18 @@ class PullRoute {
     }
     const { authorize, ackDeadlineMs, maxWaitMs } = this.#options;
     if (authorize !== undefined) requireAllowed(await authorize(request, allowed));
-    const max = numberOf(request.query["max"], "max", { byDefault: 10, from: 1, to: MOST_MESSAGES });
-    const waitMs = numberOf(request.query["waitMs"], "waitMs", { byDefault: 0, from: 0, to: maxWaitMs });
+    const max = numberOf(request.query["max"], "max", { fallback: 10, from: 1, to: MAX_MESSAGES });
+    const waitMs = numberOf(request.query["waitMs"], "waitMs", { fallback: 0, from: 0, to: maxWaitMs });
     const gone = new AbortController();
     whenClosed(response, () => gone.abort());
     const messages = await subscription.pull(max, waitMs, AbortSignal.any([gone.signal, this.#ending.signal]));
     if (gone.signal.aborted) {
-      for (const message of messages) subscription.giveBack(message);
+      for (const message of messages) subscription.nack(message);
       return;
     }
     const lease = (message: Message<Uint8Array>): string => {
       const acknowledge = (): Promise<void> => subscription.acknowledge(message);
-      return this.#leases.add({ acknowledge, giveBack: () => subscription.giveBack(message) }, ackDeadlineMs);
+      return this.#leases.add({ acknowledge, nack: () => subscription.nack(message) }, ackDeadlineMs);
     };
     response.json({ messages: messages.map((message) => ({ ackId: lease(message), ...toJson(message) })) });
   }
@@ -89,14 +89,14 @@ class PullRoute {
     const ackIds = ackIdsOf(request);
     const taken = this.#leases.take(ackIds);
     if (isDone) await Promise.all([...taken.values()].map(({ acknowledge }) => acknowledge()));
-    else for (const { giveBack } of taken.values()) giveBack();
+    else for (const { nack } of taken.values()) nack();
     response.json({ expired: ackIds.filter((ackId) => !taken.has(ackId)) });
   }
 
   #extend(request: Request, response: Response): Promise<void> {
     const ackIds = ackIdsOf(request);
     const given: unknown = Reflect.get(Object(parsedBody(request)), "ackDeadlineMs");
-    const deadlineMs = numberOf(String(given), "ackDeadlineMs", { byDefault: 0, from: 1, to: 3_600_000 });
+    const deadlineMs = numberOf(String(given), "ackDeadlineMs", { fallback: 0, from: 1, to: 3_600_000 });
     const extended = this.#leases.extend(ackIds, deadlineMs);
     response.json({ expired: ackIds.filter((ackId) => !extended.includes(ackId)) });
     return Promise.resolve();
@@ -130,13 +130,13 @@ function ackIdsOf(request: Request): readonly string[] {
 }
 
 interface NumberRange {
-  readonly byDefault: number;
+  readonly fallback: number;
   readonly from: number;
   readonly to: number;
 }
 
-function numberOf(given: unknown, name: string, { byDefault, from, to }: NumberRange): number {
-  if (given === undefined) return byDefault;
+function numberOf(given: unknown, name: string, { fallback, from, to }: NumberRange): number {
+  if (given === undefined) return fallback;
   const value = typeof given === "string" && /^\d{1,9}$/.test(given) ? Number(given) : Number.NaN;
   if (value >= from && value <= to) return value;
   throw new HttpProblem(400, "INVALID_PARAMETER", `${name} must be an integer from ${from} to ${to}.`);

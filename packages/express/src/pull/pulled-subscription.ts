@@ -49,7 +49,7 @@ export class PulledSubscription {
       return messages;
     } finally {
       this.#pulling -= 1;
-      this.#restWhenIdle();
+      this.#scheduleIdleClose();
     }
   }
 
@@ -59,14 +59,14 @@ export class PulledSubscription {
     try {
       await (await this.#consumer)?.acknowledge(message);
     } finally {
-      this.#restWhenIdle();
+      this.#scheduleIdleClose();
     }
   }
 
-  giveBack(message: Message<Uint8Array>): void {
+  nack(message: Message<Uint8Array>): void {
     this.#unacknowledged -= 1;
     this.#consumer?.then((consumer) => consumer.negativeAcknowledge(message)).catch(() => {});
-    this.#restWhenIdle();
+    this.#scheduleIdleClose();
   }
 
   /** Closes the consumer. Never rejects. */
@@ -99,7 +99,7 @@ export class PulledSubscription {
     return opening;
   }
 
-  #restWhenIdle(): void {
+  #scheduleIdleClose(): void {
     clearTimeout(this.#idle);
     if (this.#pulling > 0 || this.#unacknowledged > 0 || this.#consumer === undefined) return;
     this.#idle = setTimeout(() => void this.close(), this.#parts.options.idleMs).unref();

@@ -4,7 +4,7 @@ import type { Http2SecureServer, Http2Server, ServerHttp2Session } from "node:ht
 import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "@pulsewire/client";
-import { checkOptions, integerFrom, TEXTS } from "../options/check-options.ts";
+import { checkOptions, integerFrom, STRINGS } from "../options/check-options.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 
 /** Options for `gracefulShutdown`. */
@@ -45,7 +45,7 @@ export function prepareShutdown(
   { lifecycle, logger, close }: ShutdownParts,
 ): () => Promise<void> {
   checkOptions("gracefulShutdown options", options, {
-    signals: TEXTS,
+    signals: STRINGS,
     timeoutMs: integerFrom(1),
     lameDuckMs: integerFrom(0),
   });
@@ -102,7 +102,7 @@ function closeServer(server: HttpServer, { sockets, sessions }: Connections, tim
       // Node does not count a browser's unused preconnect socket as idle.
       for (const socket of sockets) if (socket.bytesRead === 0) socket.destroy();
     }, SWEEP_MS);
-    const cut = setTimeout(() => {
+    const forceClose = setTimeout(() => {
       if ("closeAllConnections" in server) server.closeAllConnections();
       for (const session of sessions) session.destroy();
       // `closeAllConnections` skips upgraded sockets, but `close` waits for them.
@@ -111,7 +111,7 @@ function closeServer(server: HttpServer, { sockets, sessions }: Connections, tim
     // Ignores the error, which only means that the server was not listening.
     server.close(() => {
       clearInterval(sweep);
-      clearTimeout(cut);
+      clearTimeout(forceClose);
       resolve();
     });
   });

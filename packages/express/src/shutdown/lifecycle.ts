@@ -1,7 +1,7 @@
 import { shuttingDown } from "../http/problem-of.ts";
 
 /** A long-lived resource, such as a stream, long poll or gateway. */
-export interface Endable {
+export interface Resource {
   /** Closes gracefully. Never rejects. */
   end(timeoutMs: number): Promise<void>;
 }
@@ -11,7 +11,7 @@ export type LifecyclePhase = "open" | "leaving" | "closing";
 
 /** Tracks the shutdown phase and the resources to close. */
 export class Lifecycle {
-  readonly #endables: Set<Endable> = new Set();
+  readonly #resources: Set<Resource> = new Set();
   #phase: LifecyclePhase = "open";
 
   get phase(): LifecyclePhase {
@@ -25,7 +25,7 @@ export class Lifecycle {
   /** Rejects new requests and closes long-lived resources. In-flight requests continue. */
   async end(timeoutMs: number): Promise<void> {
     this.#phase = "closing";
-    await Promise.all([...this.#endables].map((endable) => endable.end(timeoutMs)));
+    await Promise.all([...this.#resources].map((resource) => resource.end(timeoutMs)));
   }
 
   /** Call only when a request arrives. @throws HttpProblem 503 in the `closing` phase */
@@ -34,8 +34,8 @@ export class Lifecycle {
   }
 
   /** Registers a resource to close on shutdown. Returns a function that unregisters it. */
-  add(endable: Endable): () => void {
-    this.#endables.add(endable);
-    return () => this.#endables.delete(endable);
+  add(resource: Resource): () => void {
+    this.#resources.add(resource);
+    return () => this.#resources.delete(resource);
   }
 }

@@ -65,14 +65,14 @@ async function findStart(start: StreamStart, { client, topics, signal }: OpenRea
     );
   }
   // Each topic has at least one partition, so this can fail before any lookup.
-  positions.requireRoom(unknown.length);
+  positions.checkCapacity(unknown.length);
   const partitions = (
     await Promise.all(unknown.map((topic) => client.getPartitionsForTopic(topic, { signal })))
   ).flat();
-  positions.requireRoom(partitions.length);
+  positions.checkCapacity(partitions.length);
   if (start.from === "earliest") positions.goToEarliest(partitions);
   else if (start.from !== "latest") positions.goToTime(Date.parse(start.from), partitions);
-  else positions.goBehind(await lastIdsOf(unknown, client, signal));
+  else positions.goAfter(await lastIdsOf(unknown, client, signal));
   return positions;
 }
 

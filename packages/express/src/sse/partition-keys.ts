@@ -25,7 +25,7 @@ export class PartitionKeys {
   }
 
   /** Whether the key belongs to the topic. */
-  isOf(key: string, topic: string): boolean {
+  belongsTo(key: string, topic: string): boolean {
     return this.#hashes.size === 1 || key.startsWith(`${this.#hashes.get(topic)}~`);
   }
 

@@ -4,12 +4,12 @@ import type { PartitionKeys } from "./partition-keys.ts";
 
 /** A position in one partition: after a message, before the first message, or at a publish time. */
 type Position =
-  | { readonly kind: "behind"; readonly ledger: bigint; readonly entry: bigint; readonly batchIndex: number }
+  | { readonly kind: "after"; readonly ledger: bigint; readonly entry: bigint; readonly batchIndex: number }
   | { readonly kind: "earliest" }
   | { readonly kind: "time"; readonly publishTime: number };
 
 /** Keeps `Last-Event-ID` within common header size limits. */
-const MOST_PARTITIONS = 200;
+const MAX_PARTITIONS = 200;
 const PART = /^(?:([\da-f]{10})~)?(\d{1,9})\.(?:(e)|t(\d{1,15})|(\d{1,19})\.(\d{1,19})\.(-1|\d{1,9}))$/;
 const EARLIEST: Position = { kind: "earliest" };
 
@@ -35,8 +35,8 @@ export class Positions {
 
   /** Ignores positions in other topics. @throws HttpProblem 400 for an invalid event id */
   static parse(text: string, keys: PartitionKeys): Positions {
-    const parts = text.split("_", MOST_PARTITIONS + 1).map((part) => PART.exec(part));
-    if (parts.length > MOST_PARTITIONS || parts.includes(null)) {
+    const parts = text.split("_", MAX_PARTITIONS + 1).map((part) => PART.exec(part));
+    if (parts.length > MAX_PARTITIONS || parts.includes(null)) {
       throw new HttpProblem(400, "INVALID_EVENT_ID", "Invalid event id.");
     }
     const positions = parts.flatMap((part) => {
@@ -48,14 +48,14 @@ export class Positions {
   }
 
   /** @throws HttpProblem 501 if an event id cannot hold this many more partitions */
-  requireRoom(partitions: number): void {
-    if (this.#positions.size + partitions <= MOST_PARTITIONS) return;
-    throw new HttpProblem(501, "TOO_MANY_PARTITIONS", `A stream is limited to ${MOST_PARTITIONS} partitions.`);
+  checkCapacity(partitions: number): void {
+    if (this.#positions.size + partitions <= MAX_PARTITIONS) return;
+    throw new HttpProblem(501, "TOO_MANY_PARTITIONS", `A stream is limited to ${MAX_PARTITIONS} partitions.`);
   }
 
   /** Whether any partition of the topic has a position. */
   has(topic: string): boolean {
-    return [...this.#positions.keys()].some((key) => this.#keys.isOf(key, topic));
+    return [...this.#positions.keys()].some((key) => this.#keys.belongsTo(key, topic));
   }
 
   goToEarliest(partitions: readonly string[]): void {
@@ -68,8 +68,8 @@ export class Positions {
   }
 
   /** Moves past the ids returned by `getLastMessageIds`, each of which carries its topic. */
-  goBehind(lastIds: readonly MessageId[]): void {
-    for (const id of lastIds) this.#positions.set(this.#keys.of(id.topic ?? ""), positionBehind(id));
+  goAfter(lastIds: readonly MessageId[]): void {
+    for (const id of lastIds) this.#positions.set(this.#keys.of(id.topic ?? ""), positionAfter(id));
   }
 
   /** Whether the reader must seek by timestamp. */
@@ -80,7 +80,7 @@ export class Positions {
   /** Returns the inclusive start id for a partition. See {@link advance}. */
   startOf(partition: string): MessageId | "earliest" {
     const position = this.#positions.get(this.#keys.of(partition)) ?? EARLIEST;
-    if (position.kind !== "behind") return "earliest";
+    if (position.kind !== "after") return "earliest";
     const { ledger: ledgerId, entry: entryId, batchIndex } = position;
     return MessageId.of({ ledgerId, entryId, batchIndex });
   }
@@ -95,8 +95,8 @@ export class Positions {
   advance({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): boolean {
     const key = this.#keys.of(topic);
     const position = this.#positions.get(key);
-    if (position?.kind === "behind" && !isAfter(messageId, position)) return false;
-    this.#positions.set(key, positionBehind(messageId));
+    if (position?.kind === "after" && !isAfter(messageId, position)) return false;
+    this.#positions.set(key, positionAfter(messageId));
     return true;
   }
 
@@ -105,12 +105,12 @@ export class Positions {
   }
 }
 
-function positionBehind({ ledgerId, entryId, batchIndex }: MessageId): Position {
-  return entryId < 0n ? EARLIEST : { kind: "behind", ledger: ledgerId, entry: entryId, batchIndex };
+function positionAfter({ ledgerId, entryId, batchIndex }: MessageId): Position {
+  return entryId < 0n ? EARLIEST : { kind: "after", ledger: ledgerId, entry: entryId, batchIndex };
 }
 
 /** A position without a batch index is past the whole batch. */
-function isAfter(id: MessageId, position: Extract<Position, { kind: "behind" }>): boolean {
+function isAfter(id: MessageId, position: Extract<Position, { kind: "after" }>): boolean {
   if (id.ledgerId !== position.ledger) return id.ledgerId > position.ledger;
   if (id.entryId !== position.entry) return id.entryId > position.entry;
   return position.batchIndex >= 0 && id.batchIndex > position.batchIndex;
@@ -122,7 +122,7 @@ function formatPosition(position: Position): string {
       return "e";
     case "time":
       return `t${position.publishTime}`;
-    case "behind":
+    case "after":
       return `${position.ledger}.${position.entry}.${position.batchIndex}`;
   }
 }
@@ -133,5 +133,5 @@ function readPosition([earliest, time, ledger = "0", entry = "0", batchIndex]: r
 )[]): Position {
   if (earliest !== undefined) return EARLIEST;
   if (time !== undefined) return { kind: "time", publishTime: Number(time) };
-  return { kind: "behind", ledger: BigInt(ledger), entry: BigInt(entry), batchIndex: Number(batchIndex) };
+  return { kind: "after", ledger: BigInt(ledger), entry: BigInt(entry), batchIndex: Number(batchIndex) };
 }

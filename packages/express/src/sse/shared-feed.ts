@@ -25,7 +25,7 @@ export class SharedFeed {
   #bytes = 0;
   /** Id of the event before the first entry. */
   #idBefore: string;
-  #over: { readonly error: unknown } | undefined;
+  #ended: { readonly error: unknown } | undefined;
   /** Clients that are caught up. */
   readonly #waiting: Set<() => void> = new Set();
 
@@ -36,8 +36,8 @@ export class SharedFeed {
     void this.#run();
   }
 
-  get isOver(): boolean {
-    return this.#over !== undefined;
+  get hasEnded(): boolean {
+    return this.#ended !== undefined;
   }
 
   /**
@@ -48,35 +48,35 @@ export class SharedFeed {
    */
   join(id: string | undefined, signal: AbortSignal): StreamFeed | undefined {
     const last = this.#first + this.#entries.length;
-    if (id === undefined || id === this.#feed.id) return this.#place(last, this.#feed.id, signal);
-    if (id === this.#idBefore) return this.#place(this.#first, id, signal);
+    if (id === undefined || id === this.#feed.id) return this.#cursor(last, this.#feed.id, signal);
+    if (id === this.#idBefore) return this.#cursor(this.#first, id, signal);
     const index = this.#entries.findLastIndex((entry) => entry.id === id);
-    return index < 0 ? undefined : this.#place(this.#first + index + 1, id, signal);
+    return index < 0 ? undefined : this.#cursor(this.#first + index + 1, id, signal);
   }
 
   close(): Promise<void> {
     return this.#feed.close();
   }
 
-  #place(from: number, id: string, signal: AbortSignal): StreamFeed {
-    const place = { number: from, id };
+  #cursor(from: number, id: string, signal: AbortSignal): StreamFeed {
+    const cursor = { number: from, id };
     return {
       get id() {
-        return place.id;
+        return cursor.id;
       },
       next: async () => {
         for (;;) {
           signal.throwIfAborted();
-          if (place.number < this.#first) throw FELL_BEHIND;
-          const entry = this.#entries[place.number - this.#first];
+          if (cursor.number < this.#first) throw FELL_BEHIND;
+          const entry = this.#entries[cursor.number - this.#first];
           if (entry !== undefined) {
-            place.number += 1;
-            place.id = entry.id;
+            cursor.number += 1;
+            cursor.id = entry.id;
             return entry.message;
           }
-          if (this.#over?.error !== undefined) throw this.#over.error;
-          if (this.#over !== undefined) return undefined;
-          await this.#arrival(signal);
+          if (this.#ended?.error !== undefined) throw this.#ended.error;
+          if (this.#ended !== undefined) return undefined;
+          await this.#waitForChange(signal);
         }
       },
       close: () => Promise.resolve(),
@@ -88,17 +88,17 @@ export class SharedFeed {
       for (let message = await this.#feed.next(); message !== undefined; message = await this.#feed.next()) {
         this.#entries.push({ id: this.#feed.id, message });
         this.#bytes += message.data.length;
-        this.#forget();
-        this.#tell();
+        this.#trimHistory();
+        this.#wakeWaiters();
       }
-      this.#over = { error: undefined };
+      this.#ended = { error: undefined };
     } catch (error) {
-      this.#over = { error };
+      this.#ended = { error };
     }
-    this.#tell();
+    this.#wakeWaiters();
   }
 
-  #forget(): void {
+  #trimHistory(): void {
     const { maxMessages, maxBytes } = this.#history;
     while (this.#entries.length > maxMessages || (this.#bytes > maxBytes && this.#entries.length > 1)) {
       const oldest = this.#entries.shift();
@@ -110,7 +110,7 @@ export class SharedFeed {
   }
 
   /** Resolves when the feed changes or the signal aborts. */
-  #arrival(signal: AbortSignal): Promise<void> {
+  #waitForChange(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const wake = (): void => {
         this.#waiting.delete(wake);
@@ -122,7 +122,7 @@ export class SharedFeed {
     });
   }
 
-  #tell(): void {
+  #wakeWaiters(): void {
     for (const wake of this.#waiting) wake();
   }
 }

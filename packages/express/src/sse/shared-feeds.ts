@@ -29,17 +29,17 @@ export class SharedFeeds {
     const shared = this.#shared.get(key) ?? this.#share(key, topics);
     shared.users += 1;
     clearTimeout(shared.idle);
-    let place: StreamFeed | undefined;
+    let cursor: StreamFeed | undefined;
     try {
       const feed = await shared.opening;
       signal.throwIfAborted();
-      place = feed.isOver ? undefined : feed.join(id, signal);
-      if (feed.isOver) void this.#forget(key, shared);
+      cursor = feed.hasEnded ? undefined : feed.join(id, signal);
+      if (feed.hasEnded) void this.#closeFeed(key, shared);
     } finally {
-      if (place === undefined) this.#leave(key, shared);
+      if (cursor === undefined) this.#leave(key, shared);
     }
-    if (place === undefined) return undefined;
-    const joined = place;
+    if (cursor === undefined) return undefined;
+    const joined = cursor;
     return {
       get id() {
         return joined.id;
@@ -51,25 +51,25 @@ export class SharedFeeds {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all([...this.#shared].map(([key, shared]) => this.#forget(key, shared)));
+    await Promise.all([...this.#shared].map(([key, shared]) => this.#closeFeed(key, shared)));
   }
 
   #share(key: string, topics: readonly string[]): Shared {
     const opening = this.#open(topics).then((feed) => new SharedFeed(feed, this.#history));
     const shared: Shared = { opening, users: 0, idle: undefined };
     this.#shared.set(key, shared);
-    opening.catch(() => this.#forget(key, shared));
+    opening.catch(() => this.#closeFeed(key, shared));
     return shared;
   }
 
   #leave(key: string, shared: Shared): void {
     shared.users -= 1;
     if (shared.users > 0) return;
-    shared.idle = setTimeout(() => void this.#forget(key, shared), this.#isClosed ? 0 : LINGER_MS);
+    shared.idle = setTimeout(() => void this.#closeFeed(key, shared), this.#isClosed ? 0 : LINGER_MS);
   }
 
   /** Never rejects. */
-  async #forget(key: string, shared: Shared): Promise<void> {
+  async #closeFeed(key: string, shared: Shared): Promise<void> {
     clearTimeout(shared.idle);
     if (this.#shared.get(key) === shared) this.#shared.delete(key);
     try {

@@ -1,7 +1,7 @@
 import type { Message } from "@pulsewire/client";
 import type { Request } from "express";
 import type { Decision } from "../http/authorization.ts";
-import { checkOptions, either, FUNCTION, integerFrom, required, TEXT, TEXTS } from "../options/check-options.ts";
+import { checkOptions, either, FUNCTION, integerFrom, required, STRING, STRINGS } from "../options/check-options.ts";
 import type { SharedHistory } from "./shared-feed.ts";
 
 /** Options for a server-sent events route. Only `topic` is required. */
@@ -59,13 +59,13 @@ export function isStart(from: string): boolean {
 /** @throws InvalidConfigurationError listing every invalid option */
 export function checkSseOptions(options: SseOptions): void {
   checkOptions("sse options", options, {
-    topic: required(either(either(TEXT, TEXTS), FUNCTION)),
-    allowTopics: TEXTS,
+    topic: required(either(either(STRING, STRINGS), FUNCTION)),
+    allowTopics: STRINGS,
     authorize: FUNCTION,
     from: START,
     filter: FUNCTION,
     map: FUNCTION,
-    eventProperty: TEXT,
+    eventProperty: STRING,
     heartbeatMs: integerFrom(1),
     retryMs: integerFrom(0),
     receiverQueueSize: integerFrom(1),

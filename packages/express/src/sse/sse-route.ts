@@ -3,15 +3,15 @@ import { checkDecodedSize } from "@pulsewire/protocol";
 import type { Request, RequestHandler, Response } from "express";
 import type { Availability } from "../broker/availability.ts";
 import { topicsChooser } from "../broker/chosen-topic.ts";
-import { handle } from "../http/answer.ts";
+import { handle } from "../http/handlers.ts";
 import { problemOf, tooMany } from "../http/problem-of.ts";
 import { whenClosed } from "../http/when-closed.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
-import { comeBackLater, isToComeBack } from "./come-back-later.ts";
 import { EndedStreams } from "./ended-streams.ts";
 import { EventResponse } from "./event-response.ts";
 import { formatEvent } from "./event-text.ts";
 import { openReader, type StreamStart } from "./open-reader.ts";
+import { respondRetryLater, shouldRetryLater } from "./retry-later.ts";
 import { FELL_BEHIND, type SharedHistory } from "./shared-feed.ts";
 import { SharedFeeds } from "./shared-feeds.ts";
 import { checkSseOptions, type SseOptions } from "./sse-options.ts";
@@ -43,8 +43,8 @@ export function createSseRoute(options: SseOptions, parts: SseParts, shared?: Sh
       await route.serve(request, response);
     } catch (error) {
       const problem = problemOf(error);
-      if (problem === undefined || !isToComeBack(request, response, problem)) throw error;
-      comeBackLater(request, response, problem, options.retryMs ?? RETRY_MS);
+      if (problem === undefined || !shouldRetryLater(request, response, problem)) throw error;
+      respondRetryLater(request, response, problem, options.retryMs ?? RETRY_MS);
     }
   });
 }
@@ -76,14 +76,14 @@ class SseRoute {
     const ending = new AbortController();
     const onClose = (): void => ending.abort(ENDING);
     whenClosed(response, onClose);
-    const forget = this.#parts.lifecycle.add({ end: () => Promise.resolve(onClose()) });
+    const unregister = this.#parts.lifecycle.add({ end: () => Promise.resolve(onClose()) });
     try {
       await this.#stream(request, response, ending);
     } catch (error) {
       if (error !== ENDING) throw error;
       if (!response.headersSent) this.#parts.lifecycle.requireOpen();
     } finally {
-      forget();
+      unregister();
       this.#connections -= 1;
     }
   }
@@ -172,9 +172,9 @@ function payloadText({ isNull, data }: Message<Uint8Array>): string {
   return isNull ? "null" : data.toString();
 }
 
-function startOf({ headers, query }: Request, byDefault: string): StreamStart {
+function startOf({ headers, query }: Request, fallback: string): StreamStart {
   const id = headers["last-event-id"] ?? query["lastEventId"];
-  if (typeof id === "string" && id !== "") return { kind: "resume", id, from: byDefault };
+  if (typeof id === "string" && id !== "") return { kind: "resume", id, from: fallback };
   const { from } = query;
-  return { kind: "from", from: typeof from === "string" ? from : byDefault };
+  return { kind: "from", from: typeof from === "string" ? from : fallback };
 }

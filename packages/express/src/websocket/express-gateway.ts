@@ -5,7 +5,7 @@ import type { Logger, PulsarClient } from "@pulsewire/client";
 import { type GatewayOptions, type Refusal, type SessionRequest, WebSocketGateway } from "@pulsewire/gateway";
 import { type Decision, requireAllowed } from "../http/authorization.ts";
 import { HttpProblem } from "../http/http-problem.ts";
-import { checkOptions, FUNCTION, integerFrom, TEXTS } from "../options/check-options.ts";
+import { checkOptions, FUNCTION, integerFrom, STRINGS } from "../options/check-options.ts";
 import type { Lifecycle } from "../shutdown/lifecycle.ts";
 import { mappedTarget } from "./mapped-target.ts";
 import { type RequestedSession, requestedSessions } from "./requested-topics.ts";
@@ -76,7 +76,7 @@ export class ExpressGateway {
         path: PATH,
         authorize: FUNCTION,
         mapTopic: FUNCTION,
-        origins: TEXTS,
+        origins: STRINGS,
         maxSessionsPerAddress: integerFrom(1),
         clientAddress: FUNCTION,
       },

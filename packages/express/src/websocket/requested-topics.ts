@@ -25,21 +25,21 @@ export function requestedSessions(endpoint: Endpoint, request: IncomingMessage):
   // Splits the same way as the gateway. `URL` would stop at a `#`.
   const [, ...parameters] = (request.url ?? "/").split("?");
   const query = new URLSearchParams(parameters.join("?"));
-  const isOfSeveral = endpoint.kind === "multi-topic-consumer";
-  const consumed = isOfSeveral
+  const isMultiTopic = endpoint.kind === "multi-topic-consumer";
+  const consumed = isMultiTopic
     ? query.getAll("topics").flatMap((list) => list.split(",").map((topic) => topic.trim()))
     : [nameOf(endpoint)];
-  const isConsumer = isOfSeveral || endpoint.kind === "consumer";
+  const isConsumer = isMultiTopic || endpoint.kind === "consumer";
   const subscription = "subscription" in endpoint ? endpoint.subscription : undefined;
   const named = isConsumer ? query.getAll("deadLetterTopic") : [];
   // Without an explicit name, the client derives a dead letter topic from each topic.
-  const hasLetters = isConsumer && query.has("maxRedeliverCount") && named.length === 0;
-  const letters = hasLetters ? consumed.map((topic) => `${topic}-${subscription}-DLQ`) : named;
+  const usesDefaultDeadLetterTopic = isConsumer && query.has("maxRedeliverCount") && named.length === 0;
+  const deadLetterTopics = usesDefaultDeadLetterTopic ? consumed.map((topic) => `${topic}-${subscription}-DLQ`) : named;
   const session: RequestedSession = {
-    kind: isOfSeveral ? "consumer" : endpoint.kind,
-    topics: [...consumed, ...letters].map((topic) => fullTopicName(topicOf(topic))),
+    kind: isMultiTopic ? "consumer" : endpoint.kind,
+    topics: [...consumed, ...deadLetterTopics].map((topic) => fullTopicName(topicOf(topic))),
     subscription,
-    isOfPattern: isOfSeveral && query.has("topicsPattern"),
+    isOfPattern: isMultiTopic && query.has("topicsPattern"),
   };
   const topics = session.topics.slice(consumed.length);
   const initialSubscriptions = isConsumer ? query.getAll("initialSubscriptionName") : [];

@@ -2,12 +2,12 @@ import type { IncomingMessage } from "node:http";
 
 /** Counts sessions per client, from upgrade to disconnect. */
 export class SessionCounts {
-  readonly #most: number;
+  readonly #max: number;
   readonly #clientOf: (request: IncomingMessage) => string | undefined;
   readonly #counts: Map<string, number> = new Map();
 
-  constructor(most: number, clientOf: (request: IncomingMessage) => string | undefined) {
-    this.#most = most;
+  constructor(max: number, clientOf: (request: IncomingMessage) => string | undefined) {
+    this.#max = max;
     this.#clientOf = clientOf;
   }
 
@@ -15,7 +15,7 @@ export class SessionCounts {
   add(request: IncomingMessage): boolean {
     const client = this.#clientOf(request) ?? "";
     const count = this.#counts.get(client) ?? 0;
-    if (count >= this.#most) return false;
+    if (count >= this.#max) return false;
     this.#counts.set(client, count + 1);
     request.socket.once("close", () => this.#remove(client));
     return true;

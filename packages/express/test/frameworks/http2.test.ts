@@ -13,12 +13,12 @@ import type { AddressInfo } from "node:net";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express, { type Express } from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { afterwards, pulsarFor } from "../serve.ts";
+import { addCleanup, pulsarFor } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
 /** Replaces Express's HTTP/1.1 request and response prototypes with the HTTP/2 ones. */
-function speakHttp2(app: Express): void {
+function enableHttp2(app: Express): void {
   const own = { app: { value: app } };
   const { request, response } = express;
   app.request = Object.create(Http2ServerRequest.prototype, { ...Object.getOwnPropertyDescriptors(request), ...own });
@@ -29,7 +29,7 @@ function speakHttp2(app: Express): void {
 }
 
 /** Sends a request and resolves with the response headers and body stream. */
-async function ask(
+async function sendRequest(
   session: ClientHttp2Session,
   headers: Readonly<Record<string, string>>,
   body?: string,
@@ -45,24 +45,24 @@ it("publishes, streams and shuts down gracefully over HTTP/2", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express();
-  speakHttp2(app);
+  enableHttp2(app);
   app.post("/", express.json(), pulsar.publish({ topic }));
   app.get("/", pulsar.sse({ topic, from: "earliest", map: ({ data }) => data.toString().repeat(100_000) }));
   app.get("/news", pulsar.sse({ topic, from: "earliest" }));
   const server = createServer(app as unknown as Parameters<typeof createServer>[1]).listen(0, "127.0.0.1");
   await once(server, "listening");
   const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-  afterwards(() => session.destroy());
+  addCleanup(() => session.destroy());
   const shutdown = pulsar.gracefulShutdown(server, { signals: [], timeoutMs: 60_000 });
 
   // Express ignores a body without Content-Length.
   const json = { ":method": "POST", "content-type": "application/json", "content-length": "3" };
   for (let sent = 0; sent < 9; sent++) {
-    const { answer, stream } = await ask(session, json, `[${sent}]`);
+    const { answer, stream } = await sendRequest(session, json, `[${sent}]`);
     expect(answer[":status"]).toBe(202);
     stream.resume();
   }
-  const news = await ask(session, { ":path": "/news" });
+  const news = await sendRequest(session, { ":path": "/news" });
   let text = "";
   news.stream.on("data", (chunk: string) => {
     text += chunk;
@@ -70,7 +70,7 @@ it("publishes, streams and shuts down gracefully over HTTP/2", async () => {
   await vi.waitFor(() => expect(text).toContain("data: [8]"), 30_000);
 
   // Cancels mid-event, as browsers do.
-  const stalled = await ask(session, { ":path": "/" });
+  const stalled = await sendRequest(session, { ":path": "/" });
   await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toHaveLength(2), 30_000);
   stalled.stream.close(constants.NGHTTP2_CANCEL);
   await vi.waitFor(() => expect(broker.topics.get(topic).consumers).toHaveLength(1), 30_000);

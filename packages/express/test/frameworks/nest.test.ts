@@ -6,7 +6,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import type { Request } from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { PublishResult } from "../../src/index.ts";
-import { afterwards, post, pulsarFor, read } from "../serve.ts";
+import { addCleanup, post, pulsarFor, read } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -33,7 +33,7 @@ it("works in Nest routes and controllers", async () => {
     }
   }
   const app = await NestFactory.create<NestExpressApplication>(AppModule, { logger: false });
-  afterwards(() => app.close());
+  addCleanup(() => app.close());
   app.useBodyParser("json");
   app.use("/orders", pulsar.publish({ topic }));
   await app.listen(0, "127.0.0.1");

@@ -2,11 +2,11 @@ import type { IncomingMessage } from "node:http";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import supertest from "supertest";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { EXPRESSES, pulsarFor } from "../serve.ts";
+import { EXPRESS_VERSIONS, pulsarFor } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
-describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
+describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   it("serves every route through supertest without calling listen()", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });

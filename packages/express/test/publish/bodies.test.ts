@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from "node:net";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { afterwards, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -15,7 +15,7 @@ it("opens no producer when the request body times out", async () => {
   const server = createServer({ requestTimeout: 200, headersTimeout: 200, connectionsCheckingInterval: 20 }, app);
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  afterwards(() => server.close());
+  addCleanup(() => server.close());
   const socket = connect((server.address() as AddressInfo).port, "127.0.0.1");
   socket.write('POST / HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"slow":');
   const [answer] = (await once(socket, "data")) as [Buffer];

@@ -17,12 +17,12 @@ const never = (): Promise<PublishResult> => new Promise(() => {});
 
 it("releases a key when a crashed process's lease expires", async () => {
   const store = new MemoryIdempotencyStore();
-  const ofTheDead: IdempotencyStore = {
+  const crashedStore: IdempotencyStore = {
     add: (...record) => store.add(...record),
     set: () => Promise.resolve(),
     delete: () => Promise.resolve(),
   };
-  void new Idempotency({ store: ofTheDead }, silent).once("k", "t", payload, never);
+  void new Idempotency({ store: crashedStore }, silent).once("k", "t", payload, never);
   const idempotency = new Idempotency({ store }, silent);
   const again = () => idempotency.once("k", "t", payload, () => Promise.resolve(stored));
   await vi.advanceTimersByTimeAsync(29_999);
@@ -36,9 +36,9 @@ it("releases a key when a crashed process's lease expires", async () => {
 it("reports the publish error even if the store also fails", async () => {
   const store = new MemoryIdempotencyStore();
   vi.spyOn(store, "delete").mockRejectedValue(new Error("the store is away"));
-  const away = new Error("the broker is away");
-  const once = new Idempotency({ store }, silent).once("k", "t", payload, () => Promise.reject(away));
-  await expect(once).rejects.toBe(away);
+  const publishError = new Error("the broker is away");
+  const once = new Idempotency({ store }, silent).once("k", "t", payload, () => Promise.reject(publishError));
+  await expect(once).rejects.toBe(publishError);
 });
 
 it("renews the lease while the request is in progress", async () => {

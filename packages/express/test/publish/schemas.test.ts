@@ -2,7 +2,7 @@ import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient, Schema } from "@pulsewire/client";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { afterwards, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll }, { config: { schemaValidationEnforced: true } });
 const definition = {
@@ -28,13 +28,13 @@ it("publishes records when schema validation is enforced", async () => {
   expect((await post(url, { id: 7, at }, key)).status).toBe(202);
   expect((await post(url, { id: 7, at }, key)).headers.get("idempotent-replayed")).toBe("true");
   expect((await post(url, { id: 8, at }, key)).status).toBe(422);
-  const misfit = await post(url, { id: "seven", at });
-  expect(await read(misfit)).toMatchObject({ status: 422, body: { code: "SCHEMA_SERIALIZATION" } });
+  const mismatch = await post(url, { id: "seven", at });
+  expect(await read(mismatch)).toMatchObject({ status: 422, body: { code: "SCHEMA_SERIALIZATION" } });
   expect(await read(await post(`${url}/bytes`, {}))).toMatchObject({ status: 409 });
   expect(pulsar.client.statistics()).toHaveLength(1);
 
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-  afterwards(() => client.close());
+  addCleanup(() => client.close());
   const reader = await client.createReader({ topic, startMessageId: "earliest", schema });
   expect((await reader.readNext()).value).toEqual({ id: 7, at: new Date(at) });
   expect(await reader.hasMessageAvailable()).toBe(false);

@@ -6,7 +6,7 @@ import { PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { PublishOptions } from "../../src/index.ts";
-import { afterwards, EXPRESSES, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, EXPRESS_VERSIONS, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -21,7 +21,7 @@ async function serveRoute(options: PublishOptions, producer = {}): Promise<strin
   return (await serve(app)).url;
 }
 
-describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
+describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   it("returns 202 with the stored message's id", async () => {
     const topic = broker.topic();
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
@@ -139,8 +139,8 @@ it("returns 403 or 401 unless authorize returns true", async () => {
   const denial = { status: 401, reason: "Who are you?" } as const;
   const denied = await post(await serveRoute({ topic: "t", authorize: () => denial }), {});
   expect(await read(denied)).toMatchObject({ status: 401, body: { detail: "Who are you?" } });
-  const forgetful = (() => undefined) as unknown as () => boolean;
-  expect((await post(await serveRoute({ topic: "t", authorize: forgetful }), {})).status).toBe(403);
+  const returnsNothing = (() => undefined) as unknown as () => boolean;
+  expect((await post(await serveRoute({ topic: "t", authorize: returnsNothing }), {})).status).toBe(403);
 });
 
 it.each([
@@ -229,11 +229,11 @@ it("returns 504 when the producer's send timeout expires", async () => {
 });
 
 it("returns 503 after the connect timeout, then fails fast", async () => {
-  const nobody = createServer().listen(0, "127.0.0.1");
-  await once(nobody, "listening");
-  const { port } = nobody.address() as AddressInfo;
-  nobody.close();
-  await once(nobody, "close");
+  const closedServer = createServer().listen(0, "127.0.0.1");
+  await once(closedServer, "listening");
+  const { port } = closedServer.address() as AddressInfo;
+  closedServer.close();
+  await once(closedServer, "close");
   const pulsar = pulsarFor({ serviceUrl: `pulsar://127.0.0.1:${port}`, connectTimeoutMs: 900 });
   const app = express();
   app.post("/", express.json(), pulsar.publish({ topic: "t" }));
@@ -280,7 +280,7 @@ it("returns 503 with Connection: close after shutdown", async () => {
 
 it("reports duplicates from request.pulsar.publish", async () => {
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-  afterwards(() => client.close());
+  addCleanup(() => client.close());
   const pulsar = pulsarFor({ client });
   const app = express();
   app.use(pulsar.middleware());

@@ -6,7 +6,7 @@ import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { Readiness } from "../../src/index.ts";
-import { afterwards, post, pulsarFor, read, serve } from "../serve.ts";
+import { addCleanup, post, pulsarFor, read, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 
@@ -21,13 +21,13 @@ it("finishes in-flight requests, rejects new ones and closes everything", async 
   expect(await read(await fetch(`${url}/readyz`))).toMatchObject({ status: 200, body: { status: "ready" } });
   const shutdown = pulsar.gracefulShutdown(server, { timeoutMs: 60_000, lameDuckMs: 300 });
   const late = broker.faults.incoming("PRODUCER", { topic }).delay(600);
-  const underWay = post(url, { n: 1 });
+  const inFlight = post(url, { n: 1 });
   await late.hit();
   const done = shutdown();
   expect(shutdown()).toBe(done);
   expect(await read(await fetch(`${url}/readyz`))).toMatchObject({ status: 503, body: { phase: "leaving" } });
   expect((await fetch(`${url}/livez`)).status).toBe(200);
-  expect((await underWay).status).toBe(202);
+  expect((await inFlight).status).toBe(202);
   await done;
   expect(pulsar.client.state).toBe("closed");
   expect(server.listening).toBe(false);
@@ -64,7 +64,7 @@ it("destroys other listeners' upgraded connections after the timeout", async () 
 it("closes within the timeout when producer creation hangs", async () => {
   const topic = broker.topic();
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-  afterwards(() => client.close({ timeoutMs: 100 }));
+  addCleanup(() => client.close({ timeoutMs: 100 }));
   const pulsar = pulsarFor({ client });
   const app = express();
   app.post("/", express.json(), pulsar.publish({ topic }));

@@ -1,4 +1,4 @@
-import { afterwards } from "../serve.ts";
+import { addCleanup } from "../serve.ts";
 
 export interface ReceivedEvent {
   readonly id: string;
@@ -22,7 +22,7 @@ export class EventClient {
 
   static async connect(url: string, lastEventId = ""): Promise<EventClient> {
     const gone = new AbortController();
-    afterwards(() => gone.abort());
+    addCleanup(() => gone.abort());
     const headers: Record<string, string> = lastEventId === "" ? {} : { "Last-Event-ID": lastEventId };
     return new EventClient(await fetch(url, { headers, signal: gone.signal }), gone);
   }

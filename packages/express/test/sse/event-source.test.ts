@@ -7,10 +7,10 @@ import { EventSource } from "eventsource";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import type { ExpressPulsar } from "../../src/index.ts";
-import { afterwards, pulsarFor } from "../serve.ts";
+import { addCleanup, pulsarFor } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
-const PATIENCE = { timeout: 30_000 };
+const WAIT_OPTIONS = { timeout: 30_000 };
 
 interface Application {
   readonly pulsar: ExpressPulsar;
@@ -24,14 +24,14 @@ async function start(topic: string, port = 0): Promise<Application> {
   const app = express().get("/", pulsar.sse({ topic, from: "earliest", retryMs: 10 }));
   const server = createServer(app).listen(port, "127.0.0.1");
   await once(server, "listening");
-  afterwards(() => server.close());
+  addCleanup(() => server.close());
   return { pulsar, server, port: (server.address() as AddressInfo).port };
 }
 
 it("resumes an EventSource across graceful and abrupt restarts, and closes it when the topic ends", async () => {
   const topic = broker.topic();
   const client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-  afterwards(() => client.close());
+  addCleanup(() => client.close());
   const producer = await client.createProducer({ topic });
   let sent = 0;
   const publish = async (count: number): Promise<void> => {
@@ -41,26 +41,26 @@ it("resumes an EventSource across graceful and abrupt restarts, and closes it wh
   let application = await start(topic);
   const { port } = application;
   const source = new EventSource(`http://127.0.0.1:${port}/`);
-  afterwards(() => source.close());
+  addCleanup(() => source.close());
   source.onmessage = ({ data }) => seen.push(Number(data));
   await publish(50);
   for (let restart = 0; restart < 4; restart++) {
-    await vi.waitFor(() => expect(seen.length).toBeGreaterThan(sent - 25), PATIENCE);
-    const underWay = publish(50);
+    await vi.waitFor(() => expect(seen.length).toBeGreaterThan(sent - 25), WAIT_OPTIONS);
+    const inFlight = publish(50);
     if (restart % 2 === 0) await application.pulsar.gracefulShutdown(application.server, { signals: [] })();
     else {
       application.server.close();
       application.server.closeAllConnections();
       await application.pulsar.close({ timeoutMs: 1 });
     }
-    await underWay;
+    await inFlight;
     await publish(10);
     application = await start(topic, port);
   }
-  await vi.waitFor(() => expect(seen).toHaveLength(sent), PATIENCE);
+  await vi.waitFor(() => expect(seen).toHaveLength(sent), WAIT_OPTIONS);
   expect(seen).toEqual(Array.from({ length: sent }, (_, index) => index));
   await producer.close();
   await fetch(`${broker.webServiceUrl}/admin/v2/${topic.replace("://", "/")}/terminate`, { method: "POST" });
-  await vi.waitFor(() => expect(source.readyState).toBe(EventSource.CLOSED), PATIENCE);
+  await vi.waitFor(() => expect(source.readyState).toBe(EventSource.CLOSED), WAIT_OPTIONS);
   expect(seen).toHaveLength(sent);
 });

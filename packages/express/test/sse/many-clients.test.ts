@@ -5,10 +5,10 @@ import { runInNewContext } from "node:vm";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { afterwards, pulsarFor, serve } from "../serve.ts";
+import { addCleanup, pulsarFor, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
-const PATIENCE = { timeout: 50_000, interval: 100 };
+const WAIT_OPTIONS = { timeout: 50_000, interval: 100 };
 const CLIENTS = 1000;
 const MESSAGES = 40;
 
@@ -44,7 +44,7 @@ it.each(["a reader each", "one reader"] as const)(
     const texts = new Map<Socket, string>();
     const open = async (index: number): Promise<Socket> => {
       const socket = connect(port, "127.0.0.1");
-      afterwards(() => socket.destroy());
+      addCleanup(() => socket.destroy());
       socket.on("error", () => {});
       await once(socket, "connect");
       socket.write("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -65,7 +65,7 @@ it.each(["a reader each", "one reader"] as const)(
     }
     await vi.waitFor(() => {
       for (const text of texts.values()) expect(text.split("<").length - 1).toBe(MESSAGES);
-    }, PATIENCE);
+    }, WAIT_OPTIONS);
     const order = Array.from({ length: MESSAGES }, (_, index) => String(index));
     for (const text of texts.values()) {
       expect(Array.from(text.matchAll(/<(\d+)/g), ([, value]) => value)).toEqual(order);
@@ -79,7 +79,7 @@ it.each(["a reader each", "one reader"] as const)(
       expect(broker.topics.get(topic).consumers).toEqual([]);
       expect(pulsar.client.statistics()).toEqual([]);
       expect(openHandles()).toBeLessThanOrEqual(handles);
-    }, PATIENCE);
-    await vi.waitFor(() => expect(usedMemory() - memory).toBeLessThan(30), PATIENCE);
+    }, WAIT_OPTIONS);
+    await vi.waitFor(() => expect(usedMemory() - memory).toBeLessThan(30), WAIT_OPTIONS);
   },
 );

@@ -7,11 +7,11 @@ import compression from "compression";
 import express from "express";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { ExpressPulsar, SseOptions } from "../../src/index.ts";
-import { afterwards, EXPRESSES, pulsarFor, type Served, serve } from "../serve.ts";
+import { addCleanup, EXPRESS_VERSIONS, pulsarFor, type Served, serve } from "../serve.ts";
 import { EventClient } from "./event-client.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
-const PATIENCE = { timeout: 30_000 };
+const WAIT_OPTIONS = { timeout: 30_000 };
 
 interface ServedStream extends Served {
   readonly pulsar: ExpressPulsar;
@@ -39,11 +39,11 @@ const admin = (topic: string, method: string, path: string, body?: string): Prom
   });
 
 /** Requests the stream and never reads the response. */
-async function askAndReadNothing(server: Server): Promise<Socket> {
+async function connectStalledClient(server: Server): Promise<Socket> {
   const address = server.address();
   if (typeof address !== "object" || address === null) throw new Error("the server is not listening");
   const socket = connect(address.port, "127.0.0.1");
-  afterwards(() => socket.destroy());
+  addCleanup(() => socket.destroy());
   socket.on("error", () => {});
   await once(socket, "connect");
   socket.pause();
@@ -52,9 +52,9 @@ async function askAndReadNothing(server: Server): Promise<Socket> {
 }
 
 const noReaders = (topic: string): Promise<void> =>
-  vi.waitFor(() => expect(broker.topics.get(topic).consumers).toEqual([]), PATIENCE);
+  vi.waitFor(() => expect(broker.topics.get(topic).consumers).toEqual([]), WAIT_OPTIONS);
 
-describe.each(EXPRESSES)("with Express $version", ({ framework }) => {
+describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   it.each([false, true])("streams published messages (compression: %s)", async (compress) => {
     const topic = broker.topic();
     const { url } = await serveStream({ topic, eventProperty: "type" }, framework, compress);
@@ -79,7 +79,7 @@ it("resumes every partition without gaps or duplicates", async () => {
   let client = await EventClient.connect(url);
   // No event has arrived yet, so the client resumes from the initial id.
   const first = client.next();
-  await vi.waitFor(() => expect(client.lastEventId).not.toBe(""), PATIENCE);
+  await vi.waitFor(() => expect(client.lastEventId).not.toBe(""), WAIT_OPTIONS);
   client.close();
   await expect(first).rejects.toThrow();
   const values = Array.from({ length: 60 }, (_, index) => `m${index}`);
@@ -150,8 +150,8 @@ it("applies backpressure and disconnects a stalled client", async () => {
   const map = vi.fn(() => large);
   const { server } = await serveStream({ topic, from: "earliest", map, maxStalledMs: 2000 });
   await publish(topic, ...Array.from({ length: 900 }, () => "m"));
-  await askAndReadNothing(server);
-  await vi.waitFor(() => expect(map).toHaveBeenCalled(), PATIENCE);
+  await connectStalledClient(server);
+  await vi.waitFor(() => expect(map).toHaveBeenCalled(), WAIT_OPTIONS);
   await noReaders(topic);
   // Only as much of the 90 MB as fits in the socket buffers.
   expect(map.mock.calls.length).toBeLessThan(300);
@@ -168,14 +168,14 @@ it("bounds memory for a stalled client regardless of the backlog", async () => {
       .statistics()
       .map(({ statistics: of }) => ("totalMsgsReceived" in of ? of.totalMsgsReceived + of.msgNumInReceiverQueue : 0))
       .reduce((sum, each) => sum + each, 0);
-  await askAndReadNothing(server);
-  await vi.waitFor(() => expect(fetched()).toBeGreaterThan(0), { ...PATIENCE, interval: 5 });
-  let most = 0;
+  await connectStalledClient(server);
+  await vi.waitFor(() => expect(fetched()).toBeGreaterThan(0), { ...WAIT_OPTIONS, interval: 5 });
+  let max = 0;
   await vi.waitFor(() => {
-    most = Math.max(most, fetched());
+    max = Math.max(max, fetched());
     expect(pulsar.client.statistics()).toEqual([]);
-  }, PATIENCE);
-  expect(most).toBeLessThan(30);
+  }, WAIT_OPTIONS);
+  expect(max).toBeLessThan(30);
 });
 
 it("closes readers when clients disconnect, even during setup", async () => {
@@ -192,7 +192,7 @@ it("closes readers when clients disconnect, even during setup", async () => {
   });
   await Promise.all(clients);
   await noReaders(topic);
-  await vi.waitFor(() => expect(pulsar.client.statistics()).toEqual([]), PATIENCE);
+  await vi.waitFor(() => expect(pulsar.client.statistics()).toEqual([]), WAIT_OPTIONS);
 });
 
 it("shares one reader and replays missed messages on reconnect", async () => {
@@ -240,11 +240,11 @@ it("returns 503 above maxConnections and ends streams on shutdown", async () => 
 it("closes pipelined streams when their connection closes", async () => {
   const topic = broker.topic();
   const { server, pulsar } = await serveStream({ topic, from: "earliest" });
-  const socket = await askAndReadNothing(server);
+  const socket = await connectStalledClient(server);
   socket.write("GET / HTTP/1.1\r\nHost: x\r\n\r\n");
-  await vi.waitUntil(() => pulsar.client.statistics().length === 2, PATIENCE);
+  await vi.waitUntil(() => pulsar.client.statistics().length === 2, WAIT_OPTIONS);
   socket.destroy();
-  await vi.waitUntil(() => pulsar.client.statistics().length === 0, PATIENCE);
+  await vi.waitUntil(() => pulsar.client.statistics().length === 0, WAIT_OPTIONS);
 });
 
 it("resumes at the failed message when map throws", async () => {

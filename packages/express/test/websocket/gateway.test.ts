@@ -5,7 +5,7 @@ import express from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { ExpressPulsar, WebSocketOptions } from "../../src/index.ts";
-import { afterwards, pulsarFor, type Served, serve } from "../serve.ts";
+import { addCleanup, pulsarFor, type Served, serve } from "../serve.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
 const PRODUCER = "/ws/v2/producer/persistent/public/default";
@@ -21,7 +21,7 @@ async function serveGateway(options: WebSocketOptions): Promise<Served & { reado
 /** Resolves with the open socket, or the HTTP status if the upgrade is rejected. */
 async function open({ url }: Served, path: string): Promise<WebSocket | number | undefined> {
   const webSocket = new WebSocket(`${url.replace("http", "ws")}${path}`);
-  afterwards(() => webSocket.terminate());
+  addCleanup(() => webSocket.terminate());
   webSocket.on("error", () => {});
   return new Promise((resolve) => {
     webSocket.on("open", () => resolve(webSocket));
@@ -30,7 +30,7 @@ async function open({ url }: Served, path: string): Promise<WebSocket | number |
 }
 
 /** Returns the upgrade status (101 on success). Sends the path verbatim, since `URL` would resolve dot segments. */
-async function refusal(
+async function upgradeStatus(
   { url }: Served,
   path: string,
   others: Readonly<Record<string, string>> = {},
@@ -82,13 +82,13 @@ it("authorizes every topic by its canonical name and rejects ambiguous names", a
   });
   expect(await open(served, `${PRODUCER}/open-partition-1`)).toBeInstanceOf(WebSocket);
   expect(authorize.mock.lastCall?.[1].topics).toEqual(["persistent://public/default/open"]);
-  const letters = "maxRedeliverCount=1&deadLetterTopic=secret";
+  const deadLetterQuery = "maxRedeliverCount=1&deadLetterTopic=secret";
   const forbidden = [
     `${PRODUCER}/secret`,
     `${PRODUCER}/%73ecret`,
     `${PRODUCER}/secret-partition-0`,
-    `${CONSUMER}/open/sub?${letters}`,
-    `${CONSUMER}/open/sub?${letters.replace("&", "&deadLetterTopic=open&")}`,
+    `${CONSUMER}/open/sub?${deadLetterQuery}`,
+    `${CONSUMER}/open/sub?${deadLetterQuery.replace("&", "&deadLetterTopic=open&")}`,
     `${CONSUMER}/open/letters?maxRedeliverCount=1`,
     "/ws/v3/consumer/letters?topics=open&maxRedeliverCount=1",
     "/ws/v3/consumer/sub?topics=open,secret",
@@ -107,8 +107,8 @@ it("authorizes every topic by its canonical name and rejects ambiguous names", a
     "a%2Fsecret",
     "se%E2%80%AEcret",
   ];
-  for (const trick of tricks) expect(await refusal(served, `${PRODUCER}/${trick}`), trick).toBe(400);
-  expect(await refusal(served, "/ws/producer/persistent/public/standalone/default/secret")).toBe(400);
+  for (const trick of tricks) expect(await upgradeStatus(served, `${PRODUCER}/${trick}`), trick).toBe(400);
+  expect(await upgradeStatus(served, "/ws/producer/persistent/public/standalone/default/secret")).toBe(400);
 });
 
 it("returns 404 for an upgrade that no listener handles", async () => {
@@ -116,7 +116,7 @@ it("returns 404 for an upgrade that no listener handles", async () => {
   served.server.on("upgrade", () => {});
   // Fake timers would also affect the embedded broker.
   const timers = vi.spyOn(globalThis, "setTimeout");
-  const status = refusal(served, "/nobody");
+  const status = upgradeStatus(served, "/nobody");
   await once(served.server, "upgrade");
   const [onMinute] = timers.mock.calls.findLast(([, delay]) => delay === 60_000) ?? [];
   timers.mockRestore();
@@ -143,7 +143,7 @@ it("applies mapTopic before authorize", async () => {
   };
   const served = await serveGateway({ mapTopic, authorize });
   const open = (path: string, authorization = "Bearer a"): Promise<number | undefined> =>
-    refusal(served, path, { authorization });
+    upgradeStatus(served, path, { authorization });
   expect(await open(`${CONSUMER}/orders/s%2Fub?deadLetterTopic=dead&maxRedeliverCount=1`)).toBe(101);
   expect(await open("/ws/v3/consumer/sub?topics=one,two")).toBe(101);
   expect(await open(`${PRODUCER}/orders-partition-1`)).toBe(101);
@@ -166,7 +166,7 @@ it("limits open sessions per address", async () => {
     clientAddress: ({ headers }) => headers["x-real-ip"]?.toString(),
   });
   const connect = (address: string): Promise<number | undefined> =>
-    refusal(served, `${PRODUCER}/limited`, { "x-real-ip": address });
+    upgradeStatus(served, `${PRODUCER}/limited`, { "x-real-ip": address });
   const first = await open(served, `${PRODUCER}/limited`);
   if (!(first instanceof WebSocket)) throw new Error(`refused with ${first}`);
   expect(await open(served, `${PRODUCER}/limited`)).toBe(429);
@@ -178,7 +178,7 @@ it("limits open sessions per address", async () => {
 it("allows only listed origins and non-browser clients", async () => {
   const served = await serveGateway({ origins: ["https://shop.example"] });
   const connect = (headers: Readonly<Record<string, string>>): Promise<number | undefined> =>
-    refusal(served, `${PRODUCER}/origins`, headers);
+    upgradeStatus(served, `${PRODUCER}/origins`, headers);
   expect(await connect({ Origin: "https://shop.example" })).toBe(101);
   expect(await connect({})).toBe(101);
   for (const origin of ["https://shop.example.evil.test", "http://shop.example", "null"]) {

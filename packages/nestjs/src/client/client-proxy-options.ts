@@ -1,6 +1,6 @@
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
 import type { PulsarConnection } from "../connection.ts";
-import { checkInto, checkOutermostNames, isRecord, type OptionNames } from "../option-checks.ts";
+import { checkInto, checkTopLevelNames, isRecord, type OptionNames } from "../option-checks.ts";
 import type { ProducerSettings } from "../producers.ts";
 import { DEFAULT_NAMESPACE, topicOfPattern } from "../wire/topic-of-pattern.ts";
 
@@ -49,7 +49,7 @@ export function resolveProxyOptions(options: Partial<PulsarClientProxyOptions> =
   const { producer = {}, producers = {}, replyTopic } = options;
   const problems: OptionProblem[] = [];
   const check = checkInto(problems);
-  checkOutermostNames(check, options, NAMES);
+  checkTopLevelNames(check, options, NAMES);
   check(typeof client === "object" && client !== null, "client", client, "client options or a PulsarClient");
   check(/^[^/]+\/[^/]+$/u.test(namespace), "namespace", namespace, "tenant/namespace");
   check(isCount(requestTimeoutMs), "requestTimeoutMs", requestTimeoutMs, "an integer from 1 to 2147483647");
@@ -62,16 +62,14 @@ export function resolveProxyOptions(options: Partial<PulsarClientProxyOptions> =
   if (problems.length > 0 || client === undefined) {
     throw new InvalidConfigurationError("PulsarClientProxy options", problems);
   }
-  const ofTopics = new Map(
-    Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]),
-  );
+  const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
   const settingsOf = (topic: string): ProducerSettings => ({
     blockIfQueueFull: true,
     ...producer,
-    ...ofTopics.get(topic),
+    ...byTopic.get(topic),
   });
   const hasSchema = (topic: string): boolean =>
-    producer.schema !== undefined || ofTopics.get(topic)?.schema !== undefined;
+    producer.schema !== undefined || byTopic.get(topic)?.schema !== undefined;
   return { client, namespace, requestTimeoutMs, maxProducers, replyTopic, settingsOf, hasSchema };
 }
 

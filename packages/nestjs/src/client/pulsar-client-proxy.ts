@@ -16,7 +16,7 @@ import {
   resolveProxyOptions,
 } from "./client-proxy-options.ts";
 import { toRecord } from "./pulsar-record.ts";
-import { type AwaitedRequest, ReplyInbox } from "./reply-inbox.ts";
+import { type AwaitedRequest, ReplyConsumer } from "./reply-consumer.ts";
 
 // Captured at load time so that fake timers in a user's tests do not affect it.
 const nextTurn = promisify(setImmediate);
@@ -37,7 +37,7 @@ interface Open {
   readonly client: PulsarClient;
   readonly isOwned: boolean;
   readonly producers: Producers;
-  readonly inbox: ReplyInbox;
+  readonly replies: ReplyConsumer;
   /** Removes the status listeners. */
   readonly unwatch: () => void;
 }
@@ -74,7 +74,7 @@ export class PulsarClientProxy extends ClientProxy {
     const open = this.#open;
     this.#open = undefined;
     if (open === undefined) return;
-    await open.inbox.close();
+    await open.replies.close();
     await open.producers.close();
     open.unwatch();
     if (open.isOwned) await open.client.close();
@@ -94,7 +94,7 @@ export class PulsarClientProxy extends ClientProxy {
   /** Publishes an event immediately, even without a subscriber. */
   override emit<TResult = PulsarReceipt, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult> {
     const receipt = super.emit<TResult, TInput>(pattern, data);
-    receipt.subscribe({ error: (error: unknown) => this.#onUnpublished(pattern, error) });
+    receipt.subscribe({ error: (error: unknown) => this.#onSendError(pattern, error) });
     return receipt;
   }
 
@@ -104,7 +104,7 @@ export class PulsarClientProxy extends ClientProxy {
       try {
         return await this.dispatchEvent(this.#packetOf(pattern, data));
       } catch (error) {
-        this.#onUnpublished(pattern, error);
+        this.#onSendError(pattern, error);
         throw error;
       }
     };
@@ -122,7 +122,7 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   /** Errors thrown by listeners are only logged. */
-  #onUnpublished(pattern: unknown, error: unknown): void {
+  #onSendError(pattern: unknown, error: unknown): void {
     const topic = this.#nameOf(pattern);
     this.#logger.error(`failed to publish an event to ${topic}: ${reasonOf(error)}`);
     for (const listener of this.#listeners) {
@@ -148,15 +148,15 @@ export class PulsarClientProxy extends ClientProxy {
     let request: AwaitedRequest | undefined;
     try {
       const topic = this.#topicOf(packet.pattern);
-      await open.inbox.open();
+      await open.replies.open();
       if (signal.aborted) return;
       if (this.#open !== open) throw new AlreadyClosedError("the client is closed", { topic });
-      request = open.inbox.expect(topic, requestTimeoutMs, callback);
+      request = open.replies.expect(topic, requestTimeoutMs, callback);
       signal.addEventListener("abort", () => request?.forget(), { once: true });
       await this.#publish(open, packet, topic, {
         [kind]: "req",
         [id]: request.id,
-        [replyTo]: open.inbox.topic,
+        [replyTo]: open.replies.topic,
         [deadline]: String(Date.now() + requestTimeoutMs),
       });
     } catch (error) {
@@ -208,7 +208,7 @@ export class PulsarClientProxy extends ClientProxy {
     const { namespace, maxProducers, settingsOf, replyTopic = `reply-${randomUUID()}` } = this.#options;
     const { client, isOwned } = openConnection(this.#options.client);
     const producers = new Producers(client, maxProducers, settingsOf);
-    const inbox = new ReplyInbox(client, topicOfPattern(replyTopic, namespace));
+    const replies = new ReplyConsumer(client, topicOfPattern(replyTopic, namespace));
     const watched = [
       client.on("connected", () => this._status$.next("connected")),
       client.on("disconnected", () => this._status$.next("disconnected")),
@@ -216,7 +216,7 @@ export class PulsarClientProxy extends ClientProxy {
     const unwatch = (): void => {
       for (const off of watched) off();
     };
-    this.#open = { client, isOwned, producers, inbox, unwatch };
+    this.#open = { client, isOwned, producers, replies, unwatch };
     return this.#open;
   }
 }

@@ -1,6 +1,6 @@
 import type { CallHandler, ExecutionContext, NestInterceptor } from "@nestjs/common";
 import { catchError, type Observable, throwError } from "rxjs";
-import { noteFailure } from "./failure-note.ts";
+import { recordFailure } from "./recorded-failure.ts";
 
 /**
  * Records the original error from a handler or pipe for `nonRetriable`, before Nest's exception filters replace it.
@@ -11,7 +11,7 @@ export class PulsarFailureInterceptor implements NestInterceptor {
     if (context.getType() !== "rpc") return next.handle();
     return next.handle().pipe(
       catchError((error: unknown) => {
-        noteFailure(context.switchToRpc().getContext<unknown>(), error);
+        recordFailure(context.switchToRpc().getContext<unknown>(), error);
         return throwError(() => error);
       }),
     );

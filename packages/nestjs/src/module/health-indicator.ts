@@ -38,14 +38,14 @@ export class PulsarHealthIndicator {
     const client = this.#modules.get<PulsarClient>(getPulsarClientToken(options.connection), { strict: false });
     const consumers = this.#consumers();
     const problems = consumers.filter(({ state }) => state !== "ready").map(describe);
-    const isOfServer = (topic: string, subscription: string | undefined): boolean =>
+    const belongsToServer = (topic: string, subscription: string | undefined): boolean =>
       consumers.some((consumer) => consumer.topic === topic && consumer.subscription === subscription);
     try {
       const { service, topics, attachments } = await client.checkHealth({ timeoutMs: options.timeoutMs });
       if (!service.isHealthy) problems.push(`service: ${service.error?.message}`);
       for (const { topic, isHealthy, error } of topics) if (!isHealthy) problems.push(`${topic}: ${error?.message}`);
       for (const { topic, name, subscription, isHealthy, state } of attachments) {
-        if (!isHealthy && !isOfServer(topic, subscription)) problems.push(`${topic}, ${name}: ${state}`);
+        if (!isHealthy && !belongsToServer(topic, subscription)) problems.push(`${topic}, ${name}: ${state}`);
       }
     } catch (error) {
       problems.push(error instanceof Error ? error.message : String(error));

@@ -46,7 +46,7 @@ export class PulsarModule {
     const providers = features.map((feature) => provide(feature, connection));
     const closer: Provider = {
       provide: FeatureCloser,
-      useFactory: (...made: readonly AsyncDisposable[]) => new FeatureCloser(made),
+      useFactory: (...created: readonly AsyncDisposable[]) => new FeatureCloser(created),
       inject: providers.map((feature) => feature.provide),
     };
     return { module: PulsarModule, providers: [...providers, closer], exports: providers };
@@ -72,14 +72,14 @@ function root(
 }
 
 function provide(feature: PulsarFeature, connection: string | undefined): FactoryProvider {
-  const [provide, make] = makerOf(feature, connection);
-  return { provide, useFactory: make, inject: [getPulsarClientToken(connection)] };
+  const [provide, create] = factoryFor(feature, connection);
+  return { provide, useFactory: create, inject: [getPulsarClientToken(connection)] };
 }
 
-function makerOf(
+function factoryFor(
   feature: PulsarFeature,
   connection: string | undefined,
-): readonly [token: symbol, make: (client: PulsarClient) => Promise<unknown>] {
+): readonly [token: symbol, create: (client: PulsarClient) => Promise<unknown>] {
   if ("producer" in feature) {
     const { producer } = feature;
     return [getProducerToken(producer.topic, connection), (client) => client.createProducer(producer)];

@@ -4,7 +4,7 @@ import { PROPERTIES } from "../wire/properties.ts";
 import { type RunningCall, StoppingError } from "./running-calls.ts";
 
 /** Most reply streams end sooner and never need the cancellation topic. */
-const PATIENCE_MS = 1000;
+const CANCELLABLE_AFTER_MS = 1000;
 
 const NOTHING: Readonly<Record<string, string>> = {};
 
@@ -34,8 +34,8 @@ export class Cancellations {
   }
 
   /** Returns the properties for a non-final reply. */
-  marksOf(requestId: string, call: RunningCall): Readonly<Record<string, string>> {
-    if (performance.now() - call.startedAtMs < PATIENCE_MS) return NOTHING;
+  replyProperties(requestId: string, call: RunningCall): Readonly<Record<string, string>> {
+    if (performance.now() - call.startedAtMs < CANCELLABLE_AFTER_MS) return NOTHING;
     this.#consumer ??= this.#open();
     if (!this.#isOpen) return NOTHING;
     this.#calls.set(requestId, call);

@@ -4,7 +4,7 @@ import type { Registration } from "./plan-consumers.ts";
 
 const BATCH: OptionNames<BatchOptions> = { maxMessages: true, maxWaitMs: true };
 const FILTER: OptionNames<NonNullable<PulsarHandlerOptions["filter"]>> = { property: true, equals: true };
-const LONGEST_WAIT_MS = 2 ** 31 - 1;
+const MAX_INTEGER = 2 ** 31 - 1;
 
 /** Validates per-handler options against the consumer's `ordering`. */
 export function checkHandlers(handlers: readonly Registration[], ordering: string, check: Check): void {
@@ -34,10 +34,10 @@ function checkBatch(batch: unknown, check: Check): void {
   checkNames(check, "batch", batch, BATCH);
   if (!isRecord(batch)) return;
   const { maxMessages, maxWaitMs = 1 } = batch;
-  check(isCount(maxMessages), "batch.maxMessages", maxMessages, `an integer from 1 to ${LONGEST_WAIT_MS}`);
-  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, `an integer from 1 to ${LONGEST_WAIT_MS}`);
+  check(isCount(maxMessages), "batch.maxMessages", maxMessages, `an integer from 1 to ${MAX_INTEGER}`);
+  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, `an integer from 1 to ${MAX_INTEGER}`);
 }
 
 function isCount(value: unknown): boolean {
-  return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= LONGEST_WAIT_MS;
+  return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_INTEGER;
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { type ConsumerOptions, type DeadLetterPolicy, type MessageListener, Schema } from "@pulsewire/client";
-import { deadLetterTopicFor } from "./letter-topics.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
+import { deadLetterTopicFor } from "./retry-topics.ts";
 
 /** The transport counts attempts itself, so the client must never dead-letter automatically. */
 const NEVER = 2 ** 31 - 1;

@@ -2,14 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, ConsumerBusyError, type Message, type PulsarClient, PulsarError } from "@pulsewire/client";
 import { reasonOf } from "../reason-of.ts";
 import { consumerOptionsOf } from "./consumer-options.ts";
-import { deadLetterTopicFor, retryTopicSuffix } from "./letter-topics.ts";
 import { type DispatchServices, MessageDispatch } from "./message-dispatch.ts";
 import { MessageSettlement, type SettlementServices } from "./message-settlement.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ConsumerPlan } from "./plan-consumers.ts";
+import { deadLetterTopicFor, retryTopicSuffix } from "./retry-topics.ts";
 import { RunningCalls, StoppingError } from "./running-calls.ts";
 import { MessageStatistics } from "./statistics/message-statistics.ts";
-import type { ConsumerBooks } from "./statistics/server-metrics.ts";
+import type { ConsumerStatistics } from "./statistics/server-metrics.ts";
 
 export interface ConsumerServices extends DispatchServices {
   readonly client: PulsarClient;
@@ -39,7 +39,7 @@ export class HandlerConsumer {
     this.#dispatch = new MessageDispatch(plan, services, this.#calls, this.#statistics);
   }
 
-  get books(): ConsumerBooks {
+  get statistics(): ConsumerStatistics {
     return { messages: this.#statistics, handlers: this.#dispatch.statistics };
   }
 
@@ -124,17 +124,17 @@ export class HandlerConsumer {
   ): Promise<boolean> {
     const { reports } = this.#services;
     const { retry, deadLetter } = this.#plan.options;
-    if (outcome.kind === "left") {
+    if (outcome.kind === "unsettled") {
       if (!this.#hasWarned) reports.onUnsettled(message);
       this.#hasWarned = true;
       return true;
     }
     const { maxAttempts } = retry;
     reports.onFailed(message, { attempt, maxAttempts, reason: outcome.reason });
-    const isOver = outcome.kind === "hopeless" || attempt >= maxAttempts;
-    if (isOver && (await settlement.tryDeadLetter(outcome.reason))) return true;
-    if (isOver) reports.onExhausted(message, outcome.reason);
-    if (isOver && deadLetter === false && retry.onExhausted === "ack") {
+    const isExhausted = outcome.kind === "fatal" || attempt >= maxAttempts;
+    if (isExhausted && (await settlement.tryDeadLetter(outcome.reason))) return true;
+    if (isExhausted) reports.onExhausted(message, outcome.reason);
+    if (isExhausted && deadLetter === false && retry.onExhausted === "ack") {
       await settlement.ack();
       return true;
     }
@@ -149,7 +149,7 @@ export class HandlerConsumer {
         try {
           await settlement.retryLater(delayMs ?? this.#delayMs(attempt));
         } catch (error) {
-          reports.onUnsettleable(message.topic, error);
+          reports.onSettleFailed(message.topic, error);
           settlement.nack();
         }
         return true;

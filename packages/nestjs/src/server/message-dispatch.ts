@@ -5,10 +5,10 @@ import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
-import { answerRequest } from "./answer-request.ts";
 import type { Cancellations } from "./cancellations.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import { EventBatches } from "./event-batches.ts";
+import { handleRequest } from "./handle-request.ts";
 import { DONE, failureOf, type Outcome, outcomeOf, worstOf } from "./outcome.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 import { runHandler } from "./run-handler.ts";
@@ -36,8 +36,8 @@ export class MessageDispatch {
   readonly #calls: RunningCalls;
   readonly #messages: MessageStatistics;
   readonly #completed: CompletedHandlers = new CompletedHandlers();
-  readonly #ofEvents: Map<EventRegistration, HandlerStatistics>;
-  readonly #ofRequests: HandlerStatistics;
+  readonly #eventStatistics: Map<EventRegistration, HandlerStatistics>;
+  readonly #requestStatistics: HandlerStatistics;
   readonly #batches: Map<EventRegistration, EventBatches> = new Map();
 
   constructor(plan: ConsumerPlan, services: DispatchServices, calls: RunningCalls, messages: MessageStatistics) {
@@ -46,11 +46,14 @@ export class MessageDispatch {
     this.#calls = calls;
     this.#messages = messages;
     const { topic, subscription } = messages;
-    const booksOf = (handler: string | undefined): HandlerStatistics =>
+    const statisticsFor = (handler: string | undefined): HandlerStatistics =>
       new HandlerStatistics({ topic, subscription, handler });
-    this.#ofEvents = new Map(plan.events.map((event) => [event, booksOf(event.name)]));
-    this.#ofRequests = booksOf(plan.request?.name);
-    this.statistics = [...this.#ofEvents.values(), ...(plan.request === undefined ? [] : [this.#ofRequests])];
+    this.#eventStatistics = new Map(plan.events.map((event) => [event, statisticsFor(event.name)]));
+    this.#requestStatistics = statisticsFor(plan.request?.name);
+    this.statistics = [
+      ...this.#eventStatistics.values(),
+      ...(plan.request === undefined ? [] : [this.#requestStatistics]),
+    ];
     for (const event of plan.events) {
       if (event.batch === undefined) continue;
       const handle = this.#call.bind(this, event);
@@ -60,7 +63,7 @@ export class MessageDispatch {
 
   /** Calls every matching handler that has not completed the message. Never rejects. */
   try(message: Message<unknown>, delivery: Omit<PulsarDelivery, "call">): Outcome | Promise<Outcome> {
-    if (message.properties[PROPERTIES.kind] === "req") return this.#answer(message, delivery);
+    if (message.properties[PROPERTIES.kind] === "req") return this.#handleRequest(message, delivery);
     const handlers = this.#plan.events.filter(
       ({ filter }) => filter === undefined || message.properties[filter.property] === filter.equals,
     );
@@ -73,7 +76,7 @@ export class MessageDispatch {
       const reason = `failed to decode the payload: ${reasonOf(error)}`;
       // Retrying cannot help, so without a dead letter topic the `unhandled` policy applies.
       if (deadLetter === false && unhandled === "ack") this.#services.reports.onUnhandled(message, reason);
-      return deadLetter === false && unhandled === "ack" ? DONE : { kind: "hopeless", reason };
+      return deadLetter === false && unhandled === "ack" ? DONE : { kind: "fatal", reason };
     }
     const remaining = this.#completed.remaining(message, handlers);
     const outcomes = remaining.map((handler) =>
@@ -108,7 +111,7 @@ export class MessageDispatch {
     });
   }
 
-  #answer(message: Message<unknown>, delivery: Omit<PulsarDelivery, "call">): Outcome | Promise<Outcome> {
+  #handleRequest(message: Message<unknown>, delivery: Omit<PulsarDelivery, "call">): Outcome | Promise<Outcome> {
     const { request } = this.#plan;
     if (request === undefined) return this.#unhandled(message);
     const deadline = message.properties[PROPERTIES.deadline];
@@ -119,14 +122,14 @@ export class MessageDispatch {
     }
     const { replies, reports, maxPendingReplies, cancellations } = this.#services;
     return this.#withContext(message, delivery, (context, running) =>
-      answerRequest({
+      handleRequest({
         context,
         replies,
         maxPendingReplies,
         cancellations,
         running,
         handle: async (onValue) => {
-          const end = this.#ofRequests.begin();
+          const end = this.#requestStatistics.begin();
           try {
             await runHandler(request.callback, this.#decode(message), context, running, onValue);
             end();
@@ -135,7 +138,7 @@ export class MessageDispatch {
             throw error;
           }
         },
-        onUnanswered: (error) => reports.onUnanswered(message, error),
+        onReplyFailed: (error) => reports.onReplyFailed(message, error),
       }),
     );
   }
@@ -153,7 +156,7 @@ export class MessageDispatch {
     if (ackMode === "manual") {
       const attempt = { attempt: context.getAttempt(), maxAttempts: retry.maxAttempts };
       if ("reason" in outcome) this.#services.reports.onFailed(context.getMessage(), { ...attempt, ...outcome });
-      return { kind: "left" };
+      return { kind: "unsettled" };
     }
     if (outcome.kind === "done") this.#completed.add(context.getMessage(), handler);
     return outcome;
@@ -166,7 +169,7 @@ export class MessageDispatch {
     context: PulsarContext | PulsarBatchContext,
     running: RunningCall,
   ): Promise<Outcome> {
-    const end = this.#ofEvents.get(handler)?.begin();
+    const end = this.#eventStatistics.get(handler)?.begin();
     try {
       await runHandler(handler.callback, data, context, running, () => true);
       end?.();
@@ -186,7 +189,7 @@ export class MessageDispatch {
       case "nack":
         return { kind: "failed", reason, delayMs: undefined };
       case "deadLetter":
-        return { kind: "hopeless", reason };
+        return { kind: "fatal", reason };
     }
   }
 

@@ -1,13 +1,13 @@
 import { type Consumer, type Message, PulsarError } from "@pulsewire/client";
 import type { Settlement } from "../context/pulsar-context.ts";
-import { deadLetterTopicOf } from "./letter-topics.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
+import { deadLetterTopicOf } from "./retry-topics.ts";
 import type { MessageStatistics } from "./statistics/message-statistics.ts";
 
 /** Records why a message was dead-lettered. */
 const REASON_PROPERTY = "pw-reason";
 
-const LONGEST_REASON = 1000;
+const MAX_REASON_LENGTH = 1000;
 
 export interface SettlementEvents {
   onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
@@ -76,7 +76,7 @@ export class MessageSettlement implements Settlement {
     if (options.deadLetter === false || !this.#settle()) return this.#isSettled;
     const message = this.#message;
     try {
-      await consumer.deadLetter(message, { properties: { [REASON_PROPERTY]: reason.slice(0, LONGEST_REASON) } });
+      await consumer.deadLetter(message, { properties: { [REASON_PROPERTY]: reason.slice(0, MAX_REASON_LENGTH) } });
     } catch (error) {
       this.#unsettle();
       events.onDeadLetterFailed(message, error);

@@ -1,4 +1,4 @@
-import { notedFailure } from "../context/failure-note.ts";
+import { recordedFailure } from "../context/recorded-failure.ts";
 import { controlOf } from "../control-exceptions.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
@@ -9,8 +9,8 @@ export type Outcome =
   | { readonly kind: "done" }
   | { readonly kind: "failed"; readonly reason: string; readonly delayMs: number | undefined }
   /** The handler settles the message itself, possibly later. */
-  | { readonly kind: "left" }
-  | { readonly kind: "hopeless"; readonly reason: string };
+  | { readonly kind: "unsettled" }
+  | { readonly kind: "fatal"; readonly reason: string };
 
 export const DONE: Outcome = { kind: "done" };
 
@@ -23,19 +23,19 @@ export function outcomeOf(
   context: object,
   { nonRetriable }: Pick<ResolvedConsumerOptions, "nonRetriable">,
 ): Outcome {
-  const reason = reasonOf(notedFailure(context) ?? error);
+  const reason = reasonOf(recordedFailure(context) ?? error);
   const control = controlOf(error);
   switch (control?.kind) {
     case "skip":
       return DONE;
     case "deadLetter":
-      return { kind: "hopeless", reason };
+      return { kind: "fatal", reason };
     case "retry":
       return { kind: "failed", reason, delayMs: control.delayMs };
     case undefined: {
-      const thrown = notedFailure(context);
-      const isHopeless = reasonOf(error) === FORBIDDEN || nonRetriable.some((type) => thrown instanceof type);
-      return isHopeless ? { kind: "hopeless", reason } : { kind: "failed", reason, delayMs: undefined };
+      const thrown = recordedFailure(context);
+      const isFatal = reasonOf(error) === FORBIDDEN || nonRetriable.some((type) => thrown instanceof type);
+      return isFatal ? { kind: "fatal", reason } : { kind: "failed", reason, delayMs: undefined };
     }
   }
 }
@@ -43,12 +43,12 @@ export function outcomeOf(
 /** Returns the error to record, or undefined if the call was skipped or stopped by shutdown. */
 export function failureOf(error: unknown, context: object): Error | undefined {
   if (controlOf(error)?.kind === "skip" || error instanceof StoppingError) return undefined;
-  const thrown = notedFailure(context) ?? error;
+  const thrown = recordedFailure(context) ?? error;
   return thrown instanceof Error ? thrown : new Error(reasonOf(thrown));
 }
 
 /** Combines several handlers' outcomes: done only if all are done, and retried if any failure is retryable. */
 export function worstOf(outcomes: readonly Outcome[]): Outcome {
   const byKind = (kind: Outcome["kind"]): Outcome | undefined => outcomes.find((outcome) => outcome.kind === kind);
-  return byKind("failed") ?? byKind("hopeless") ?? byKind("left") ?? DONE;
+  return byKind("failed") ?? byKind("fatal") ?? byKind("unsettled") ?? DONE;
 }

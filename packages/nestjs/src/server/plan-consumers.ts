@@ -3,15 +3,15 @@ import type { MessageHandler } from "@nestjs/microservices";
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
 import { checkInto } from "../option-checks.ts";
 import { DEFAULT_NAMESPACE } from "../wire/topic-of-pattern.ts";
-import { isOfPattern } from "../wire/topics-pattern.ts";
+import { matchesPattern } from "../wire/topics-pattern.ts";
 import { checkHandlers } from "./check-handlers.ts";
 import type { PulsarConsumerOptions, PulsarHandlerOptions } from "./handler-options.ts";
-import { isLetterTopic } from "./letter-topics.ts";
 import { mergeOptions } from "./merge-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
+import { isRetryOrDeadLetterTopic } from "./retry-topics.ts";
 
 /** Options that can differ between the handlers of one consumer. */
-const OF_HANDLER: readonly string[] = ["name", "filter", "batch"];
+const PER_HANDLER_OPTIONS: readonly string[] = ["name", "filter", "batch"];
 
 /** A handler discovered by Nest. */
 export interface Registration {
@@ -65,8 +65,8 @@ function checkPatterns(plans: readonly ConsumerPlan[], problems: OptionProblem[]
       ({ topic, options: other }) =>
         typeof topic === "string" &&
         other.subscription === subscription &&
-        isOfPattern(topic, pattern) &&
-        !isLetterTopic(topic, options),
+        matchesPattern(topic, pattern) &&
+        !isRetryOrDeadLetterTopic(topic, options),
     );
     const expected = `different from the one used for ${shared?.topic}, which matches this pattern`;
     checkInto(problems, `${pattern}: `)(shared === undefined, "subscription", subscription, expected);
@@ -82,7 +82,7 @@ function planConsumer(
   const check = checkInto(problems, `${topic}: `);
   const given = new Map<string, unknown>();
   for (const [option, value] of group.flatMap(({ options }) => Object.entries(options))) {
-    if (value === undefined || OF_HANDLER.includes(option)) continue;
+    if (value === undefined || PER_HANDLER_OPTIONS.includes(option)) continue;
     const isSame = !given.has(option) || isDeepStrictEqual(given.get(option), value);
     check(isSame, option, value, "the same for all handlers of the subscription");
     given.set(option, value);

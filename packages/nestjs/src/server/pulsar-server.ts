@@ -66,7 +66,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#replies = new Producers(this.#connection.client, MAX_REPLY_PRODUCERS, () => ({ blockIfQueueFull: true }));
     const { client } = this.#connection;
     this.#cancellations = new Cancellations(client, options.namespace ?? DEFAULT_NAMESPACE, (error) =>
-      this.#reports.onUncancellable(error),
+      this.#reports.onCancellationUnavailable(error),
     );
   }
 
@@ -122,7 +122,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   /** Returns handler metrics. Export them with `new PrometheusMetrics(client, server)`. */
   metrics(): readonly Metric[] {
-    return toMetrics(this.#consumers.map(({ books }) => books));
+    return toMetrics(this.#consumers.map(({ statistics }) => statistics));
   }
 
   /** Returns the underlying `PulsarClient`. */
@@ -172,8 +172,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
         this.#watch(consumer);
         return;
       } catch (error) {
-        const mayPass = PulsarError.isPulsarError(error) && error.retryable;
-        if (this.#options.startup !== "retry" || !mayPass || signal.aborted) throw error;
+        const isRetryable = PulsarError.isPulsarError(error) && error.retryable;
+        if (this.#options.startup !== "retry" || !isRetryable || signal.aborted) throw error;
         this.logger.warn?.(`not connected yet: ${error.message}`);
         await sleep(STARTUP_PAUSE_MS, undefined, { signal });
       }
@@ -186,7 +186,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       if (state === "failed") this.#reports.onConsumerFailed(consumer.topic, subscription, error);
       this.#updateStatus();
     });
-    consumer.on("listenerError", ({ topic, error }) => this.#reports.onUnsettleable(topic, error));
+    consumer.on("listenerError", ({ topic, error }) => this.#reports.onSettleFailed(topic, error));
     consumer.on("topicFailed", ({ topic, error }) => this.#reports.onConsumerFailed(topic, subscription, error));
   }
 

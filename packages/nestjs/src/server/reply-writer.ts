@@ -13,7 +13,7 @@ export class ReplyWriter {
   readonly #producer: Producer<unknown>;
   readonly #id: string;
   readonly #maxPending: number;
-  readonly #marksOfStream: () => Readonly<Record<string, string>>;
+  readonly #streamProperties: () => Readonly<Record<string, string>>;
   #pending = 0;
   #held: Payload | undefined;
   /** Set when a value could not be sent. The caller gets this error as the final reply. */
@@ -24,18 +24,18 @@ export class ReplyWriter {
 
   /**
    * @param maxPending maximum replies awaiting a receipt
-   * @param marksOfStream returns the properties for a non-final reply
+   * @param streamProperties returns the properties for a non-final reply
    */
   constructor(
     producer: Producer<unknown>,
     id: string,
     maxPending: number,
-    marksOfStream: () => Readonly<Record<string, string>>,
+    streamProperties: () => Readonly<Record<string, string>>,
   ) {
     this.#producer = producer;
     this.#id = id;
     this.#maxPending = maxPending;
-    this.#marksOfStream = marksOfStream;
+    this.#streamProperties = streamProperties;
   }
 
   /** Queues a value. Returns false once the stream has failed. */
@@ -91,7 +91,7 @@ export class ReplyWriter {
   #flush(): void {
     const held = this.#held;
     this.#held = undefined;
-    if (held !== undefined) this.#send(held, this.#marksOfStream());
+    if (held !== undefined) this.#send(held, this.#streamProperties());
   }
 
   #send({ value, properties }: Payload, marks: Readonly<Record<string, string>>): void {

@@ -39,7 +39,7 @@ const CHOICES = {
 } as const;
 const MODES: readonly unknown[] = ["nack", "retryTopic", "inline"];
 const WHEN_EXHAUSTED: readonly unknown[] = ["retry", "ack"];
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const RETRY: OptionNames<RetryOptions> = {
   mode: true,
@@ -91,9 +91,9 @@ export function resolveConsumerOptions(
     broadcast: options.broadcast ?? false,
   };
   check(typeof subscription === "string" && subscription !== "", "subscription", subscription, "a non-empty string");
-  const areLettersNamed =
+  const skipsDefaultDeadLetterTopic =
     options.deadLetter === false || (isRecord(options.deadLetter) && options.deadLetter["topic"] !== undefined);
-  const mayHaveSlash = areLettersNamed && resolved.retry.mode !== "retryTopic";
+  const mayHaveSlash = skipsDefaultDeadLetterTopic && resolved.retry.mode !== "retryTopic";
   const expected = "a name without slashes, because it is used in topic names";
   check(mayHaveSlash || !String(subscription).includes("/"), "subscription", subscription, expected);
   for (const [name, choices] of Object.entries(CHOICES)) {
@@ -131,8 +131,8 @@ function withFullName({ topic, ...others }: DeadLetterOptions, namespace: string
 
 function checkNumbers({ concurrency, handlerTimeoutMs, retry }: ResolvedConsumerOptions, check: Check): void {
   const checkNumber = (option: string, value: number, min: number): void => {
-    const isRight = Number.isInteger(value) && value >= min && value <= LONGEST_TIMER_MS;
-    check(isRight, option, value, `an integer from ${min} to ${LONGEST_TIMER_MS}`);
+    const isValid = Number.isInteger(value) && value >= min && value <= MAX_TIMER_MS;
+    check(isValid, option, value, `an integer from ${min} to ${MAX_TIMER_MS}`);
   };
   checkNumber("concurrency", concurrency, 1);
   checkNumber("handlerTimeoutMs", handlerTimeoutMs, 0);

@@ -13,8 +13,8 @@ export class RunningCall {
 
   /** @param timeoutMs 0 for no timeout */
   constructor(timeoutMs: number) {
-    const onTime = (): void => this.abort(new Error(`timed out after ${timeoutMs} ms waiting for the handler`));
-    this.#timer = timeoutMs === 0 ? undefined : setTimeout(onTime, timeoutMs);
+    const onTimeout = (): void => this.abort(new Error(`timed out after ${timeoutMs} ms waiting for the handler`));
+    this.#timer = timeoutMs === 0 ? undefined : setTimeout(onTimeout, timeoutMs);
   }
 
   /** The abort reason, if aborted. */

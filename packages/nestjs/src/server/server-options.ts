@@ -1,6 +1,6 @@
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
 import type { PulsarConnection } from "../connection.ts";
-import { checkInto, checkOutermostNames, type OptionNames } from "../option-checks.ts";
+import { checkInto, checkTopLevelNames, type OptionNames } from "../option-checks.ts";
 import { CONSUMER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
 
 /** Options for {@link PulsarServer}. The consumer options act as defaults for all handlers. */
@@ -36,7 +36,7 @@ export function checkServerOptions(options: PulsarServerOptions): void {
   const { client, namespace, drainTimeoutMs, maxPendingReplies, startup, transportId } = options;
   const problems: OptionProblem[] = [];
   const check = checkInto(problems);
-  checkOutermostNames(check, options, NAMES);
+  checkTopLevelNames(check, options, NAMES);
   check(typeof client === "object" && client !== null, "client", client, "client options or a PulsarClient");
   check(namespace === undefined || /^[^/]+\/[^/]+$/u.test(namespace), "namespace", namespace, "tenant/namespace");
   const isTime = drainTimeoutMs === undefined || (Number.isInteger(drainTimeoutMs) && drainTimeoutMs >= 0);

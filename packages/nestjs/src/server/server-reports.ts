@@ -46,41 +46,43 @@ export class ServerReports implements SettlementEvents {
   }
 
   onFailed(message: Message<unknown>, { attempt, maxAttempts, reason }: FailedAttempt): void {
-    this.#logger.error(`${place(message)}: attempt ${attempt} of ${maxAttempts} failed: ${reason}`);
-    this.#emit("failed", { ...about(message, reason), attempt });
+    this.#logger.error(`${describeMessage(message)}: attempt ${attempt} of ${maxAttempts} failed: ${reason}`);
+    this.#emit("failed", { ...toEvent(message, reason), attempt });
   }
 
   onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
-    this.#logger.warn?.(`${place(message)} was dead-lettered to ${deadLetterTopic}: ${reason}`);
-    this.#emit("deadLetter", { ...about(message, reason), deadLetterTopic });
+    this.#logger.warn?.(`${describeMessage(message)} was dead-lettered to ${deadLetterTopic}: ${reason}`);
+    this.#emit("deadLetter", { ...toEvent(message, reason), deadLetterTopic });
   }
 
   onDeadLetterFailed(message: Message<unknown>, error: unknown): void {
-    this.#logger.error(`${place(message)} could not be dead-lettered and will be retried: ${reasonOf(error)}`);
+    this.#logger.error(
+      `${describeMessage(message)} could not be dead-lettered and will be retried: ${reasonOf(error)}`,
+    );
   }
 
   onExhausted(message: Message<unknown>, reason: string): void {
-    this.#emit("exhausted", about(message, reason));
+    this.#emit("exhausted", toEvent(message, reason));
   }
 
   onUnhandled(message: Message<unknown>, reason: string): void {
-    this.#logger.warn?.(`${place(message)}: ${reason}`);
+    this.#logger.warn?.(`${describeMessage(message)}: ${reason}`);
   }
 
   onUnsettled(message: Message<unknown>): void {
     const advice = "a handler with ackMode manual returned without settling the message and must settle it later";
-    this.#logger.warn?.(`${place(message)}: ${advice} (logged once)`);
+    this.#logger.warn?.(`${describeMessage(message)}: ${advice} (logged once)`);
   }
 
-  onUnanswered(message: Message<unknown>, error: unknown): void {
-    this.#logger.debug?.(`${place(message)}: failed to reply: ${reasonOf(error)}`);
+  onReplyFailed(message: Message<unknown>, error: unknown): void {
+    this.#logger.debug?.(`${describeMessage(message)}: failed to reply: ${reasonOf(error)}`);
   }
 
-  onUncancellable(error: unknown): void {
+  onCancellationUnavailable(error: unknown): void {
     this.#logger.warn?.(`reply stream cancellation is unavailable: ${reasonOf(error)}`);
   }
 
-  onUnsettleable(topic: string, error: unknown): void {
+  onSettleFailed(topic: string, error: unknown): void {
     this.#logger.error(`a message from ${topic} could not be settled and will be redelivered: ${reasonOf(error)}`);
   }
 
@@ -99,10 +101,10 @@ export class ServerReports implements SettlementEvents {
   }
 }
 
-function about({ topic, messageId }: Message<unknown>, reason: string): PulsarMessageEvent {
+function toEvent({ topic, messageId }: Message<unknown>, reason: string): PulsarMessageEvent {
   return { topic, messageId, reason };
 }
 
-function place({ topic, messageId }: Message<unknown>): string {
+function describeMessage({ topic, messageId }: Message<unknown>): string {
   return `${topic} ${messageId.toString()}`;
 }

@@ -1,6 +1,6 @@
 import { type BrokerOptions, EmbeddedBroker, type InspectedMessage } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
-import { deadLetterTopicOf, retryTopicOf } from "../server/letter-topics.ts";
+import { deadLetterTopicOf, retryTopicOf } from "../server/retry-topics.ts";
 import { TestCaller } from "./test-caller.ts";
 
 /** An embedded broker with a client and a Nest client proxy. */
@@ -35,8 +35,8 @@ export class RunningPulsar {
   /** See `PulsarFixture`. */
   async deadLetters(pattern: unknown, subscription: string): Promise<readonly InspectedMessage[]> {
     const { topics } = this.broker;
-    const letters = deadLetterTopicOf(this.caller.topicOf(pattern), subscription);
-    return topics.has(letters) ? topics.get(letters).messages() : [];
+    const topic = deadLetterTopicOf(this.caller.topicOf(pattern), subscription);
+    return topics.has(topic) ? topics.get(topic).messages() : [];
   }
 
   async close(): Promise<void> {

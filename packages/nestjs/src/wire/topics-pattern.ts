@@ -7,7 +7,7 @@ export function fullPattern(pattern: RegExp, namespace: string): RegExp {
 }
 
 /** Matches a full topic name against a pattern the way the client does. */
-export function isOfPattern(topic: string, pattern: RegExp): boolean {
+export function matchesPattern(topic: string, pattern: RegExp): boolean {
   const source = sourceOf(pattern);
   const domain = DOMAIN.exec(source)?.[0] ?? "persistent://";
   return topic.startsWith(domain) && matcherOf(source, pattern.flags).test(topic.replace(DOMAIN, ""));

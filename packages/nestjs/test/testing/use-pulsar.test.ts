@@ -83,8 +83,8 @@ describe("a service under test", () => {
   it("dead-letters an invalid event", async () => {
     await pulsar.emit("orders", { customer: "bob", apples: -1 });
     await pulsar.waitUntilHandled("orders", "billing");
-    const letters = await pulsar.deadLetters("orders", "billing");
-    expect(letters.map(({ text, properties }) => [text, properties["pw-reason"]])).toEqual([
+    const deadLetters = await pulsar.deadLetters("orders", "billing");
+    expect(deadLetters.map(({ text, properties }) => [text, properties["pw-reason"]])).toEqual([
       ['{"customer":"bob","apples":-1}', "no negative apples"],
     ]);
   });

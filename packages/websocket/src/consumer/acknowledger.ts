@@ -1,11 +1,11 @@
 import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError } from "../errors.ts";
-import { type Place, readPlace, toMessageIdText } from "../message-id/message-id-text.ts";
+import { type Position, readPosition, toMessageIdText } from "../message-id/message-id-text.ts";
 import { show } from "../options/option-reader.ts";
 import type { Acknowledgeable } from "./consumer.ts";
 import { type Arrival, type Batch, ReceivedMessage } from "./message.ts";
 
-type Answer = "acknowledge" | "negative-acknowledge";
+type AckType = "acknowledge" | "negative-acknowledge";
 
 /** Bounds the batches that are never completed here, such as those redelivered to another consumer. */
 const MAX_BATCHES = 50_000;
@@ -36,7 +36,7 @@ export class Acknowledger {
   trackBatch(arrival: Arrival, size: number): void {
     const { messageId } = arrival.delivery;
     arrival.batch = { messageId, size, unacknowledged: new Set(Array(size).keys()) };
-    this.#batches.set(entryKey(readPlace(messageId)), arrival.batch);
+    this.#batches.set(entryKey(readPosition(messageId)), arrival.batch);
     for (const oldest of this.#batches.keys()) {
       if (this.#batches.size <= MAX_BATCHES) break;
       this.#batches.delete(oldest);
@@ -44,18 +44,18 @@ export class Acknowledger {
   }
 
   /** @throws InvalidMessageError if an item is not a message or id, after processing the valid ones */
-  answer<T>(kind: Answer, messages: Acknowledgeable<T>): void {
+  settle<T>(kind: AckType, messages: Acknowledgeable<T>): void {
     let invalid: { readonly of: unknown } | undefined;
     for (const message of Array.isArray(messages) ? (messages as readonly unknown[]) : [messages]) {
       const messageId = message instanceof ReceivedMessage ? undefined : toMessageIdText(message);
-      if (message instanceof ReceivedMessage) this.#answerMessage(kind, message);
-      else if (messageId !== undefined) this.#answerId(kind, messageId);
+      if (message instanceof ReceivedMessage) this.#settleMessage(kind, message);
+      else if (messageId !== undefined) this.#settleId(kind, messageId);
       else invalid ??= { of: message };
     }
     if (invalid !== undefined) throw new InvalidMessageError(`expected a message or its id, got ${show(invalid.of)}`);
   }
 
-  #answerMessage(kind: Answer, message: ReceivedMessage<unknown>): void {
+  #settleMessage(kind: AckType, message: ReceivedMessage<unknown>): void {
     const { arrival } = message;
     if (message.isAcknowledged) return;
     if (kind === "acknowledge") {
@@ -66,10 +66,10 @@ export class Acknowledger {
     else this.dropped += 1;
   }
 
-  #answerId(kind: Answer, messageId: string): void {
-    const place = this.#batches.size > 0 ? tryReadPlace(messageId) : undefined;
-    const batch = place && this.#batches.get(entryKey(place));
-    const index = Number(place?.order[2]);
+  #settleId(kind: AckType, messageId: string): void {
+    const position = this.#batches.size > 0 ? tryReadPosition(messageId) : undefined;
+    const batch = position && this.#batches.get(entryKey(position));
+    const index = Number(position?.order[2]);
     if (batch === undefined || index < 0) this.#write(kind, messageId);
     else if (kind !== "acknowledge" || this.#acknowledgeInBatch(batch, index)) this.#write(kind, batch.messageId);
   }
@@ -77,24 +77,24 @@ export class Acknowledger {
   /** Returns true if this was the batch's last unacknowledged message. */
   #acknowledgeInBatch(batch: Batch, index: number): boolean {
     if (!batch.unacknowledged.delete(index) || batch.unacknowledged.size > 0) return false;
-    this.#batches.delete(entryKey(readPlace(batch.messageId)));
+    this.#batches.delete(entryKey(readPosition(batch.messageId)));
     return true;
   }
 
-  #write(kind: Answer, messageId: string): void {
+  #write(kind: AckType, messageId: string): void {
     if (this.#send(formatConsumerCommand({ kind, messageId }))) this.sent += 1;
     else this.dropped += 1;
   }
 }
 
-function entryKey({ order }: Place): string {
+function entryKey({ order }: Position): string {
   return `${order[0]}:${order[1]}`;
 }
 
 /** An unreadable id belongs to no batch; the service rejects it. */
-function tryReadPlace(messageId: string): Place | undefined {
+function tryReadPosition(messageId: string): Position | undefined {
   try {
-    return readPlace(messageId);
+    return readPosition(messageId);
   } catch {
     return undefined;
   }

@@ -3,7 +3,7 @@ import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { parseTopic, readTopic, type Topic } from "../options/topic.ts";
 import { readSchema, type Schema } from "../schema/schema.ts";
-import { LONGEST_MS } from "../util/clock.ts";
+import { MAX_TIMER_MS } from "../util/clock.ts";
 import type { MessageDecryptor } from "./message-decryptor.ts";
 
 /** How the consumers of a subscription share its messages. */
@@ -117,9 +117,9 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
   const { subscriptionType, subscriptionMode, subscriptionInitialPosition, cryptoFailureAction } = CONSUMER_PARAMETERS;
   const options = new OptionReader("consumer options", given);
   const { topic, selection } = readSelection(options);
-  const subscription = options.requiredText("subscription");
+  const subscription = options.requiredString("subscription");
   const mode = options.oneOf("subscriptionMode", subscriptionMode.values, subscriptionMode.default);
-  const ackTimeoutMillis = options.integer("ackTimeoutMs", 0, 0, LONGEST_MS);
+  const ackTimeoutMillis = options.integer("ackTimeoutMs", 0, 0, MAX_TIMER_MS);
   if (ackTimeoutMillis > 0 && ackTimeoutMillis < 1000) options.problem("ackTimeoutMs", "0 or at least 1000");
   const decryption = options.object<MessageDecryptor>("decryption", ["decrypt"]);
   const action = options.oneOf("cryptoFailureAction", cryptoFailureAction.values, cryptoFailureAction.default);
@@ -143,7 +143,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
     priorityLevel: options.integer("priorityLevel", 0, 0),
     ...deadLetterPolicy,
     pullMode: usesPermits,
-    negativeAckRedeliveryDelay: options.integer("negativeAckRedeliveryDelayMs", 60_000, 0, LONGEST_MS),
+    negativeAckRedeliveryDelay: options.integer("negativeAckRedeliveryDelayMs", 60_000, 0, MAX_TIMER_MS),
     // Client-side decryption needs the service to pass encrypted messages through.
     cryptoFailureAction: decryption === undefined ? action : "CONSUME",
   } as const;

@@ -2,9 +2,9 @@ import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { type PulsarError, TimeoutError } from "../errors.ts";
 import type { Clock } from "../util/clock.ts";
 import { Deferred, rejected } from "../util/deferred.ts";
-import { type WaitOptions, watchPatience } from "../util/wait-for.ts";
+import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
-const QUESTION = formatConsumerCommand({ kind: "is-end-of-topic" });
+const REQUEST = formatConsumerCommand({ kind: "is-end-of-topic" });
 
 /** Tracks `isEndOfTopic` requests. Responses arrive in order, and pending requests are resent after a reconnect. */
 export class EndOfTopicRequests {
@@ -12,7 +12,7 @@ export class EndOfTopicRequests {
   readonly #clock: Clock;
   readonly #open: Set<Deferred<boolean>> = new Set();
   /** Requests awaiting a response. Heartbeats are undefined. */
-  #asked: (Deferred<boolean> | undefined)[] = [];
+  #inFlight: (Deferred<boolean> | undefined)[] = [];
   #closedWith: PulsarError | undefined;
 
   constructor(send: (text: string) => boolean, clock: Clock) {
@@ -21,14 +21,14 @@ export class EndOfTopicRequests {
   }
 
   /** Sends a request once connected. Rejects with TimeoutError, the abort reason or the session's final error. */
-  ask({ signal, timeoutMs }: WaitOptions = {}): Promise<boolean> {
+  request({ signal, timeoutMs }: WaitOptions = {}): Promise<boolean> {
     if (this.#closedWith !== undefined) return rejected(this.#closedWith);
     if (signal?.aborted) return rejected(signal.reason);
     const request = new Deferred<boolean>();
     this.#open.add(request);
-    if (this.#send(QUESTION)) this.#asked.push(request);
+    if (this.#send(REQUEST)) this.#inFlight.push(request);
     const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a response`);
-    const stop = watchPatience({ signal, timeoutMs }, this.#clock, onTimeout, request.reject);
+    const stop = onAbortOrTimeout({ signal, timeoutMs }, this.#clock, onTimeout, request.reject);
     const forget = (): void => {
       stop();
       this.#open.delete(request);
@@ -39,16 +39,16 @@ export class EndOfTopicRequests {
 
   /** Returns a request to send as a heartbeat. Its response is ignored. */
   heartbeat(): string {
-    this.#asked.push(undefined);
-    return QUESTION;
+    this.#inFlight.push(undefined);
+    return REQUEST;
   }
 
-  answered(isEnd: boolean): void {
-    this.#asked.shift()?.resolve(isEnd);
+  onResponse(isEnd: boolean): void {
+    this.#inFlight.shift()?.resolve(isEnd);
   }
 
   onReady(): void {
-    this.#asked = [...this.#open].filter(() => this.#send(QUESTION));
+    this.#inFlight = [...this.#open].filter(() => this.#send(REQUEST));
   }
 
   /** Rejects pending and future requests. */

@@ -1,7 +1,7 @@
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { Clock } from "../util/clock.ts";
 import { Deferred, rejected } from "../util/deferred.ts";
-import { type WaitOptions, watchPatience } from "../util/wait-for.ts";
+import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
 /** Options for a receive call. `timeoutMs: 0` polls the queue; without a timeout it waits forever. */
 export type ReceiveOptions = WaitOptions;
@@ -53,7 +53,7 @@ export class MessageQueue<M> {
     this.#waiters.add(waiter);
     if (signal === undefined && timeoutMs === undefined) return waiter.promise;
     const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`);
-    const stop = watchPatience({ signal, timeoutMs }, this.#clock, onTimeout, (error) => {
+    const stop = onAbortOrTimeout({ signal, timeoutMs }, this.#clock, onTimeout, (error) => {
       this.#waiters.delete(waiter);
       waiter.reject(error);
     });

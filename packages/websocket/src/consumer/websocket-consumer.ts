@@ -87,9 +87,9 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   acknowledge(messages: Acknowledgeable<T>): Promise<void> {
-    if (this.#isOver) return rejected(this.session.endError);
+    if (this.#hasEnded) return rejected(this.session.endError);
     try {
-      this.#acknowledger.answer("acknowledge", messages);
+      this.#acknowledger.settle("acknowledge", messages);
       return Promise.resolve();
     } catch (error) {
       return rejected(error);
@@ -97,21 +97,21 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>): void {
-    this.#acknowledger.answer("negative-acknowledge", messages);
+    this.#acknowledger.settle("negative-acknowledge", messages);
   }
 
   isEndOfTopic(options?: ReceiveOptions): Promise<boolean> {
-    return this.#endOfTopic.ask(options);
+    return this.#endOfTopic.request(options);
   }
 
   async unsubscribe(): Promise<void> {
     if (!this.session.send(formatConsumerCommand({ kind: "unsubscribe" }))) {
-      throw this.#isOver ? this.session.endError : new NotConnectedError("not connected", this.errorContext);
+      throw this.#hasEnded ? this.session.endError : new NotConnectedError("not connected", this.errorContext);
     }
     const refused = new Deferred<never>();
     this.#unsubscribing = refused;
     // Unsubscribe has no response. A response to the next request shows that it succeeded.
-    await Promise.race([this.#endOfTopic.ask(), refused.promise]);
+    await Promise.race([this.#endOfTopic.request(), refused.promise]);
     await this.close();
   }
 
@@ -137,17 +137,17 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
 
   onReady(): void {
     this.#taken = this.#options.receiverQueueSize - this.#queue.length;
-    this.#givePermits();
+    this.#sendPermits();
     this.#endOfTopic.onReady();
   }
 
   onText(text: string): void {
     const received = parseSessionMessage(text);
     if (received.kind === "end-of-topic") {
-      this.#endOfTopic.answered(received.endOfTopic);
+      this.#endOfTopic.onResponse(received.endOfTopic);
       return;
     }
-    this.session.served();
+    this.session.resetBackoff();
     const arrival = new Arrival(received.message, this.#acknowledger.epoch);
     if (this.#options.decryption === undefined) this.#queue.push(this.#messageOf(arrival));
     else this.#decrypting = this.#decrypting.then(() => this.#decrypt(arrival));
@@ -162,7 +162,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   }
 
   onStateChange(change: StateChange): void {
-    if (change.state === "closing" || this.#isOver) {
+    if (change.state === "closing" || this.#hasEnded) {
       const error = this.session.endError;
       this.#queue.close(error);
       this.#endOfTopic.close(error);
@@ -170,7 +170,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     this.#emitter.emit("stateChange", change);
   }
 
-  get #isOver(): boolean {
+  get #hasEnded(): boolean {
     return this.state === "closed" || this.state === "failed";
   }
 
@@ -211,28 +211,28 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
       return;
     }
     const isAcknowledged = cryptoFailureAction === "DISCARD" && !(cause instanceof DecompressionError);
-    if (isAcknowledged) this.#acknowledger.answer("acknowledge", message);
-    this.#countPlace(arrival);
+    if (isAcknowledged) this.#acknowledger.settle("acknowledge", message);
+    this.#releasePermit(arrival);
     const error = new CryptoError("failed to decrypt the message", { ...this.errorContext, cause });
     this.#emitter.emit("unreadableMessage", { messageId: message.messageId, error, isAcknowledged });
   }
 
   #onTaken({ arrival }: ReceivedMessage<T>): void {
     this.#messagesReceived += 1;
-    this.#countPlace(arrival);
+    this.#releasePermit(arrival);
   }
 
   /** A delivery uses one permit, however many messages it holds. */
-  #countPlace(arrival: Arrival): void {
-    const isGone = this.#options.redelivers && arrival.epoch !== this.#acknowledger.epoch;
-    if (arrival.isTaken || isGone) return;
+  #releasePermit(arrival: Arrival): void {
+    const isStale = this.#options.redelivers && arrival.epoch !== this.#acknowledger.epoch;
+    if (arrival.isTaken || isStale) return;
     arrival.isTaken = true;
     this.#taken += 1;
-    this.#givePermits();
+    this.#sendPermits();
   }
 
   /** Sends permits in bulk, once half the queue has been consumed. */
-  #givePermits(): void {
+  #sendPermits(): void {
     const { usesPermits, receiverQueueSize } = this.#options;
     if (!usesPermits || this.#taken < Math.max(1, receiverQueueSize >> 1)) return;
     if (this.session.send(formatConsumerCommand({ kind: "permit", permitMessages: this.#taken }))) this.#taken = 0;

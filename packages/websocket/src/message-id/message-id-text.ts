@@ -14,7 +14,7 @@ export function toMessageIdText(value: unknown): string | undefined {
 }
 
 /** A message's position. The batch index and partition are -1 if absent. */
-export interface Place {
+export interface Position {
   readonly order: readonly [ledger: bigint, entry: bigint, batchIndex: bigint];
   readonly partition: number;
 }
@@ -25,7 +25,7 @@ export interface Place {
  *
  * @throws InvalidMessageError
  */
-export function readPlace(text: string): Place {
+export function readPosition(text: string): Position {
   const bytes = fromBase64(text) ?? [];
   const fields: bigint[] = [];
   let number = 0n;
@@ -48,7 +48,7 @@ export function readPlace(text: string): Place {
 
 /** Returns the id of one message of a batch, given the id of the whole entry. */
 export function withBatchIndex(text: string, batchIndex: number, batchSize: number): string {
-  const { order, partition } = readPlace(text);
+  const { order, partition } = readPosition(text);
   // Fields 1 to 6 of MessageIdData; an optional one is omitted when it is -1.
   const fields = [order[0], order[1], partition, batchIndex, -1, batchSize];
   const bytes: number[] = [];
@@ -64,12 +64,12 @@ export function withBatchIndex(text: string, batchIndex: number, batchSize: numb
 
 /** Whether the id belongs to a partition. Undefined for a deduplicated message, which was not stored. */
 export function isInPartition(text: string): boolean | undefined {
-  const { order, partition } = readPlace(text);
+  const { order, partition } = readPosition(text);
   return order[0] < 0n ? undefined : partition >= 0;
 }
 
 /** Compares two positions in the same partition. */
-export function isAfter({ order }: Place, { order: other }: Place): boolean {
+export function isAfter({ order }: Position, { order: other }: Position): boolean {
   const differs = order.findIndex((part, index) => part !== other[index]);
   return differs >= 0 && (order[differs] ?? 0n) > (other[differs] ?? 0n);
 }

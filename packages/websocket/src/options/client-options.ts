@@ -1,7 +1,7 @@
 import type { BackoffOptions } from "../session/backoff.ts";
 import type { TokenSource } from "../session/socket-request.ts";
 import type { SocketPlatform, TlsOptions } from "../socket/socket.ts";
-import { LONGEST_MS } from "../util/clock.ts";
+import { MAX_TIMER_MS } from "../util/clock.ts";
 import { type Logger, safeLogger } from "../util/logger.ts";
 import { OptionReader } from "./option-reader.ts";
 
@@ -61,12 +61,12 @@ const BROWSER = "omitted in a browser";
 export function resolveClientOptions(given: ClientOptions, platform: SocketPlatform): ResolvedClientOptions {
   const { hasHeaders } = platform;
   const options = new OptionReader("client options", given);
-  const durationMs = (name: string, byDefault: number): number => options.integer(name, byDefault, 1, LONGEST_MS);
+  const durationMs = (name: string, fallback: number): number => options.integer(name, fallback, 1, MAX_TIMER_MS);
   const resolved: ResolvedClientOptions = {
     baseUrl: readServiceUrl(options),
     token: options.value("token", undefined, isTokenSource, "a non-empty string or a function"),
     sendsTokenInQuery: options.boolean("sendsTokenInQuery", !hasHeaders),
-    headers: options.value("headers", {}, isTexts, "an object with string values"),
+    headers: options.value("headers", {}, isStringRecord, "an object with string values"),
     tls: platform.readTls(options.nested("tls")),
     operationTimeoutMs: durationMs("operationTimeoutMs", 30_000),
     connectionTimeoutMs: durationMs("connectionTimeoutMs", 30_000),
@@ -84,7 +84,7 @@ export function resolveClientOptions(given: ClientOptions, platform: SocketPlatf
 
 function readServiceUrl(options: OptionReader): string {
   const expected = "a URL such as ws://host:8080, without a query";
-  const url = options.requiredText("serviceUrl");
+  const url = options.requiredString("serviceUrl");
   if (url !== "" && !isServiceUrl(url)) options.problem("serviceUrl", expected);
   return url.replace(/\/+$/, "");
 }
@@ -99,8 +99,8 @@ function isServiceUrl(text: string): boolean {
 }
 
 function readBackoff(backoff: OptionReader): BackoffOptions {
-  const initialMs = backoff.integer("initialMs", 100, 1, LONGEST_MS);
-  const maxMs = backoff.integer("maxMs", Math.max(60_000, initialMs), initialMs, LONGEST_MS);
+  const initialMs = backoff.integer("initialMs", 100, 1, MAX_TIMER_MS);
+  const maxMs = backoff.integer("maxMs", Math.max(60_000, initialMs), initialMs, MAX_TIMER_MS);
   const unreachable = Math.min(maxMs, Math.max(2000, initialMs));
   const unreachableMaxMs = backoff.integer("unreachableMaxMs", unreachable, initialMs, maxMs);
   const maxReconnects = backoff.integer("maxReconnects", 0, 0);
@@ -112,6 +112,6 @@ function isTokenSource(value: unknown): value is TokenSource {
   return typeof value === "function" || (typeof value === "string" && value.trim() !== "");
 }
 
-function isTexts(value: unknown): value is Readonly<Record<string, string>> {
+function isStringRecord(value: unknown): value is Readonly<Record<string, string>> {
   return typeof value === "object" && value !== null && Object.values(value).every((text) => typeof text === "string");
 }

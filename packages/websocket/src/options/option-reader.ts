@@ -2,7 +2,7 @@ import { InvalidConfigurationError, type OptionProblem, UNKNOWN_OPTION } from ".
 
 type OptionValues = Readonly<Record<string, unknown>>;
 
-const LONGEST_SHOWN = 60;
+const MAX_SHOWN_LENGTH = 60;
 // Values of matching options are redacted in errors.
 const SECRET = /token|header|passphrase|key|secret/i;
 
@@ -51,10 +51,10 @@ export class OptionReader {
 
   /** Reads an optional string, which must not be blank. */
   text(name: string): string | undefined {
-    return this.value(name, undefined, isText, "a non-empty string");
+    return this.value(name, undefined, isNonBlankString, "a non-empty string");
   }
 
-  requiredText(name: string): string {
+  requiredString(name: string): string {
     const text = this.text(name);
     if (!this.has(name)) this.problem(name, "a non-empty string");
     return text ?? "";
@@ -110,14 +110,14 @@ function isRecord(value: unknown): value is OptionValues {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function isText(value: unknown): value is string {
+function isNonBlankString(value: unknown): value is string {
   return typeof value === "string" && value.trim() !== "";
 }
 
 /** Describes a value for an error message, hiding object contents. Never throws. */
 export function show(value: unknown): string {
   if (typeof value === "string") {
-    return JSON.stringify(value.length > LONGEST_SHOWN ? `${value.slice(0, LONGEST_SHOWN)}…` : value);
+    return JSON.stringify(value.length > MAX_SHOWN_LENGTH ? `${value.slice(0, MAX_SHOWN_LENGTH)}…` : value);
   }
   if (Array.isArray(value)) return `an array of length ${value.length}`;
   if (typeof value === "function" || typeof value === "symbol") return `a ${typeof value}`;

@@ -13,7 +13,7 @@ const ENTITY = /^[-=:.\w]+$/;
 
 /** Reads the `topic` option and records a problem if it is invalid. */
 export function readTopic(options: OptionReader): Topic {
-  const text = options.requiredText("topic");
+  const text = options.requiredString("topic");
   const topic = parseTopic(text);
   if (topic === undefined && text !== "") options.problem("topic", "topic, tenant/namespace/topic or a full name");
   return (

@@ -3,7 +3,7 @@ import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { readTopic, type Topic } from "../options/topic.ts";
 import { readSchema, type Schema } from "../schema/schema.ts";
-import { LONGEST_MS } from "../util/clock.ts";
+import { MAX_TIMER_MS } from "../util/clock.ts";
 import type { MessageEncryptor } from "./message-encryptor.ts";
 
 /** Partition routing for messages without a key. */
@@ -91,10 +91,10 @@ export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedPr
     topic: readTopic(options),
     name: options.text("name"),
     schema: readSchema<T>(options),
-    sendTimeoutMs: options.integer("sendTimeoutMs", 30_000, 0, LONGEST_MS),
+    sendTimeoutMs: options.integer("sendTimeoutMs", 30_000, 0, MAX_TIMER_MS),
     batchingEnabled: options.boolean("batchingEnabled", false),
     batchingMaxMessages: options.integer("batchingMaxMessages", 1000, 1),
-    batchingMaxPublishDelayMs: options.integer("batchingMaxPublishDelayMs", 1, 1, LONGEST_MS),
+    batchingMaxPublishDelayMs: options.integer("batchingMaxPublishDelayMs", 1, 1, MAX_TIMER_MS),
     maxPendingMessages: options.integer("maxPendingMessages", 1000, 1),
     maxPendingBytes: options.integer("maxPendingBytes", 64 * 1024 * 1024, 1, Number.MAX_SAFE_INTEGER),
     blockIfQueueFull: options.boolean("blockIfQueueFull", true),

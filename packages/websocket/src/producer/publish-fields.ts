@@ -32,7 +32,7 @@ export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
   const { key, properties, eventTime, deliverAt, deliverAfterMs, replicationClusters } = message;
   if (key !== undefined && typeof key !== "string") throw invalid("key", key, "a string");
   if (properties !== undefined) checkProperties(properties);
-  if (replicationClusters !== undefined && !isTexts(replicationClusters)) {
+  if (replicationClusters !== undefined && !isStringArray(replicationClusters)) {
     throw invalid("replicationClusters", replicationClusters, "an array of cluster names");
   }
   if (deliverAfterMs !== undefined) {
@@ -67,7 +67,7 @@ function checkProperties(properties: Readonly<Record<string, string>>): void {
   }
 }
 
-function isTexts(value: unknown): boolean {
+function isStringArray(value: unknown): boolean {
   return Array.isArray(value) && value.every((text) => typeof text === "string");
 }
 

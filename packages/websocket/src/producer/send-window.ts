@@ -14,7 +14,7 @@ export class OutgoingMessage {
   sequenceId: bigint | undefined;
   wasSent = false;
   /** True if its promise was rejected before a receipt arrived. */
-  isGivenUp = false;
+  isCancelled = false;
 
   constructor(context: string, text: string, deadline: number) {
     this.context = context;
@@ -35,7 +35,7 @@ export interface SendWindowEvents {
   /** Creates the error for a message that timed out. */
   readonly onTimeout: () => PulsarError;
   /** Keeps abandoned messages in the window once sent, because they have used a sequence id. */
-  readonly keepsPlaces: boolean;
+  readonly keepsSlots: boolean;
 }
 
 /**
@@ -97,17 +97,17 @@ export class SendWindow {
   /** Removes the message for a receipt and frees its slot. Returns undefined for an unknown context. */
   take(context: string): OutgoingMessage | undefined {
     const message = this.#pending.get(context);
-    if (message !== undefined) this.#leave(message);
+    if (message !== undefined) this.#remove(message);
     return message;
   }
 
   /** Rejects one message. If it was already in the window, it may have been published. */
-  giveUp(message: OutgoingMessage, error: unknown): void {
+  cancel(message: OutgoingMessage, error: unknown): void {
     message.outcome.reject(error);
-    message.isGivenUp = true;
-    if (this.#events.keepsPlaces && message.wasSent) return;
-    if (this.#waiting.delete(message)) this.#serve();
-    else if (this.#pending.has(message.context)) this.#leave(message);
+    message.isCancelled = true;
+    if (this.#events.keepsSlots && message.wasSent) return;
+    if (this.#waiting.delete(message)) this.#admitWaiting();
+    else if (this.#pending.has(message.context)) this.#remove(message);
   }
 
   /** Rejects pending and future messages, and stops the timer. */
@@ -134,13 +134,13 @@ export class SendWindow {
     this.#events.onAdmitted(message);
   }
 
-  #leave(message: OutgoingMessage): void {
+  #remove(message: OutgoingMessage): void {
     this.#pending.delete(message.context);
     this.#pendingBytes -= message.text.length;
-    this.#serve();
+    this.#admitWaiting();
   }
 
-  #serve(): void {
+  #admitWaiting(): void {
     for (const next of this.#waiting) {
       if (!this.#fits(next)) return;
       this.#waiting.delete(next);
@@ -158,11 +158,11 @@ export class SendWindow {
   #expire(): void {
     this.#timer = undefined;
     const now = this.#clock.monotonicNow();
-    const open = [...this.#pending.values(), ...this.#waiting].filter(({ isGivenUp }) => !isGivenUp);
+    const open = [...this.#pending.values(), ...this.#waiting].filter(({ isCancelled }) => !isCancelled);
     const next = open.find(({ deadline }) => deadline > now);
     if (next !== undefined) this.#watch(next.deadline);
     // Newest first, so that an expired message is not admitted into a slot that was just freed.
     const late = next === undefined ? open : open.slice(0, open.indexOf(next));
-    for (const message of late.reverse()) this.giveUp(message, this.#events.onTimeout());
+    for (const message of late.reverse()) this.cancel(message, this.#events.onTimeout());
   }
 }

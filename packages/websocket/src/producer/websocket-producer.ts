@@ -14,7 +14,7 @@ import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
 import { Deferred, rejected } from "../util/deferred.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
-import { watchPatience } from "../util/wait-for.ts";
+import { onAbortOrTimeout } from "../util/wait-for.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerStatistics } from "./producer.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import { formatProducerPath, type ResolvedProducerOptions } from "./producer-options.ts";
@@ -54,7 +54,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
   /** The service numbers each partition separately. Undefined until a receipt shows whether there are any. */
   #hasPartitions: boolean | undefined;
   /** Settles when every message being encrypted has been added to the window. */
-  #sealing: Promise<void> | undefined;
+  #encrypting: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
   #messagesSent = 0;
   #messagesFailed = 0;
@@ -77,7 +77,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
           this.#failed(
             new TimeoutError(`timed out after ${options.sendTimeoutMs} ms waiting for a receipt`, this.errorContext),
           ),
-        keepsPlaces: this.#nextSequenceId !== undefined,
+        keepsSlots: this.#nextSequenceId !== undefined,
       },
       environment.clock,
     );
@@ -117,7 +117,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
       // Copied because the caller may reuse the buffer before it is encrypted.
       const sealed = encryption.encrypt(payload.slice());
       sealed.catch(() => {});
-      this.#sealing = (this.#sealing ?? Promise.resolve())
+      this.#encrypting = (this.#encrypting ?? Promise.resolve())
         .then(async () => {
           const text = formatPublish({ ...encryptedFields(await sealed), context, ...fields });
           this.#add(new OutgoingMessage(context, text, deadline), signal).then(sent.resolve, sent.reject);
@@ -132,7 +132,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
   flush({ signal }: SendOptions = {}): Promise<void> {
     if (signal?.aborted) return rejected(signal.reason);
     const flushed = new Deferred<void>();
-    const stop = watchPatience({ signal }, this.#environment.clock, this.#endError, flushed.reject);
+    const stop = onAbortOrTimeout({ signal }, this.#environment.clock, this.#endError, flushed.reject);
     void this.#settled().then(() => {
       stop();
       flushed.resolve();
@@ -227,8 +227,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     }
     this.#window.add(message);
     if (signal !== undefined) {
-      const giveUp = (error: unknown): void => this.#window.giveUp(message, error);
-      const stop = watchPatience({ signal }, this.#environment.clock, this.#endError, giveUp);
+      const cancel = (error: unknown): void => this.#window.cancel(message, error);
+      const stop = onAbortOrTimeout({ signal }, this.#environment.clock, this.#endError, cancel);
       promise.then(stop, stop);
     }
     return promise;
@@ -241,9 +241,9 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     message.wasSent = true;
   }
 
-  #resolve({ outcome, isGivenUp }: OutgoingMessage, messageId: string): void {
-    this.session.served();
-    if (!isGivenUp) this.#messagesSent += 1;
+  #resolve({ outcome, isCancelled }: OutgoingMessage, messageId: string): void {
+    this.session.resetBackoff();
+    if (!isCancelled) this.#messagesSent += 1;
     outcome.resolve(messageId);
     if (this.#nextSequenceId !== undefined) this.#hasPartitions ??= isInPartition(messageId);
   }
@@ -263,7 +263,7 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   async #settled(): Promise<void> {
     const last = this.#nextContext - 1;
-    await this.#sealing;
+    await this.#encrypting;
     await this.#window.settled(last);
   }
 

@@ -1,8 +1,8 @@
-import { isAfter, type Place, readPlace } from "../message-id/message-id-text.ts";
+import { isAfter, type Position, readPosition } from "../message-id/message-id-text.ts";
 
 interface Read {
   readonly messageId: string;
-  readonly place: Place;
+  readonly position: Position;
 }
 
 /**
@@ -26,22 +26,22 @@ export class ReadPosition {
   }
 
   reached(messageId: string): void {
-    const place = readPlace(messageId);
-    this.#read.set(place.partition, { messageId, place });
+    const position = readPosition(messageId);
+    this.#read.set(position.partition, { messageId, position });
   }
 
   /** Whether the message was already read. @throws InvalidMessageError for an invalid id */
   hasPassed(messageId: string): boolean {
-    const place = readPlace(messageId);
-    const last = this.#read.get(place.partition);
-    return last !== undefined && !isAfter(place, last.place);
+    const position = readPosition(messageId);
+    const last = this.#read.get(position.partition);
+    return last !== undefined && !isAfter(position, last.position);
   }
 
   /** Returns the next session's start position, or undefined if the reader cannot resume. */
   next(isPartition: boolean): string | undefined {
     const [last] = this.#read.values();
     if (last === undefined) return this.#start;
-    if (last.place.partition < 0 || isPartition) return last.messageId;
+    if (last.position.partition < 0 || isPartition) return last.messageId;
     return this.#start === "earliest" ? this.#start : undefined;
   }
 }

@@ -64,7 +64,7 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   }
 
   isEndOfTopic(options?: ReceiveOptions): Promise<boolean> {
-    return this.#endOfTopic.ask(options);
+    return this.#endOfTopic.request(options);
   }
 
   close(): Promise<void> {
@@ -82,7 +82,7 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   path(): string {
     const { topic } = this.#options;
     // A non-persistent topic has no position to resume from.
-    const after = this.#isStored ? this.#position.next(topic.isPartition) : "latest";
+    const after = this.#isPersistent ? this.#position.next(topic.isPartition) : "latest";
     if (after !== undefined) return formatReaderPath(this.#options, after);
     const reason = 'cannot resume a partitioned topic started at "latest": use one reader per partition';
     throw new NotSupportedError(reason, this.errorContext);
@@ -99,20 +99,20 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   onText(text: string): void {
     const received = parseSessionMessage(text);
     if (received.kind === "end-of-topic") {
-      this.#endOfTopic.answered(received.endOfTopic);
+      this.#endOfTopic.onResponse(received.endOfTopic);
       return;
     }
     const arrival = new Arrival(received.message, this.#epoch);
     const message = new ReceivedMessage(arrival, this.topic, this.#options.schema);
-    const isRepeated = this.#isStored && this.#position.hasPassed(message.messageId);
-    this.session.served();
-    if (isRepeated) this.#freePlace(message);
+    const isRepeated = this.#isPersistent && this.#position.hasPassed(message.messageId);
+    this.session.resetBackoff();
+    if (isRepeated) this.#releaseSlot(message);
     else this.#queue.push(message);
   }
 
   onDisconnected(): void {
     this.#epoch += 1;
-    if (!this.#isStored) return;
+    if (!this.#isPersistent) return;
     // Queued messages are redelivered. If nothing has been read yet, the first one anchors the resume position and
     // stays queued across sessions until it is read.
     const first = this.#queue.peek();
@@ -130,16 +130,16 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   }
 
   #onTaken(message: ReceivedMessage<T>): void {
-    if (this.#isStored) this.#position.reached(message.messageId);
-    this.#freePlace(message);
+    if (this.#isPersistent) this.#position.reached(message.messageId);
+    this.#releaseSlot(message);
   }
 
-  get #isStored(): boolean {
+  get #isPersistent(): boolean {
     return this.#options.topic.endpoint.domain === "persistent";
   }
 
   /** Acknowledges for flow control only. The read position is unaffected. */
-  #freePlace({ arrival }: ReceivedMessage<T>): void {
+  #releaseSlot({ arrival }: ReceivedMessage<T>): void {
     if (arrival.epoch !== this.#epoch) return;
     this.session.send(formatConsumerCommand({ kind: "acknowledge", messageId: arrival.delivery.messageId }));
   }

@@ -4,22 +4,22 @@ import type { Clock, Timer } from "../util/clock.ts";
 export class KeepAlive {
   readonly #clock: Clock;
   readonly #intervalMs: number;
-  readonly #ask: () => void;
-  readonly #onSilent: () => void;
+  readonly #ping: () => void;
+  readonly #onTimeout: () => void;
   #timer: Timer | undefined;
-  #hasHeard = true;
+  #isAlive = true;
 
-  constructor(clock: Clock, intervalMs: number, ask: () => void, onSilent: () => void) {
+  constructor(clock: Clock, intervalMs: number, ping: () => void, onTimeout: () => void) {
     this.#clock = clock;
     this.#intervalMs = intervalMs;
-    this.#ask = ask;
-    this.#onSilent = onSilent;
+    this.#ping = ping;
+    this.#onTimeout = onTimeout;
     this.#wait();
   }
 
   /** Call on any data from the peer. */
-  heard(): void {
-    this.#hasHeard = true;
+  onActivity(): void {
+    this.#isAlive = true;
   }
 
   stop(): void {
@@ -28,13 +28,13 @@ export class KeepAlive {
 
   #wait(): void {
     this.#timer = this.#clock.setTimeout(() => {
-      if (!this.#hasHeard) {
-        this.#onSilent();
+      if (!this.#isAlive) {
+        this.#onTimeout();
         return;
       }
-      this.#hasHeard = false;
+      this.#isAlive = false;
       this.#wait();
-      this.#ask();
+      this.#ping();
     }, this.#intervalMs);
   }
 }

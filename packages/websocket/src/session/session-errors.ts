@@ -104,6 +104,6 @@ const RETRIED_ONCE_CONNECTED: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether an error fails the session permanently. Some errors are only fatal before the first connection. */
-export function isFinal(error: PulsarError, isFirst: boolean): boolean {
+export function isFatal(error: PulsarError, isFirst: boolean): boolean {
   return !error.retryable && (isFirst || !RETRIED_ONCE_CONNECTED.has(error.code));
 }

@@ -12,7 +12,7 @@ import { Deferred, rejected } from "../util/deferred.ts";
 import { Backoff } from "./backoff.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
-import { errorOfEnd, isFinal, type SessionKind } from "./session-errors.ts";
+import { errorOfEnd, isFatal, type SessionKind } from "./session-errors.ts";
 import { createSocketRequest } from "./socket-request.ts";
 
 /** The state of a producer, consumer or reader. */
@@ -72,7 +72,7 @@ export class Session {
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
   #lastError: PulsarError | undefined;
   #hasBeenReady = false;
-  #hasServed = false;
+  #shouldResetBackoff = false;
   #lastDelayMs = 0;
 
   constructor(link: SessionLink, environment: SessionEnvironment) {
@@ -102,7 +102,7 @@ export class Session {
     }
     const { clock, options } = this.#environment;
     const { promise } = this.#opening;
-    this.#openingTimer = clock.setTimeout(() => this.#onLate(), options.operationTimeoutMs, true);
+    this.#openingTimer = clock.setTimeout(() => this.#onOpenTimeout(), options.operationTimeoutMs, true);
     const onAbort = (): void => {
       this.#opening.reject(signal?.reason);
       void this.close();
@@ -125,13 +125,13 @@ export class Session {
   }
 
   /** Call after a successful publish or delivery. The next reconnect then uses the initial delay. */
-  served(): void {
-    this.#hasServed = true;
+  resetBackoff(): void {
+    this.#shouldResetBackoff = true;
   }
 
   /** Drops the current socket and opens a new one. */
   reconnect(error: PulsarError): void {
-    if (this.#state.kind === "ready") this.#lose(this.#state.attempt, error);
+    if (this.#state.kind === "ready") this.#onFailure(this.#state.attempt, error);
   }
 
   /** Ends the session with an error. Ignored once it is closing, closed or failed. */
@@ -172,7 +172,7 @@ export class Session {
   #attempt(kind: "connecting" | "reconnecting", delayMs: number): void {
     const attempt: Attempt = { timer: undefined, socket: undefined };
     this.#lastDelayMs = delayMs;
-    this.#hasServed = false;
+    this.#shouldResetBackoff = false;
     this.#enter({ kind, attempt }, this.#lastError);
     // There may be no open socket, so this timer must keep the process alive.
     if (delayMs > 0) attempt.timer = this.#environment.clock.setTimeout(() => this.#dial(attempt), delayMs, true);
@@ -182,7 +182,7 @@ export class Session {
   #dial(attempt: Attempt): void {
     const { clock, options, platform } = this.#environment;
     const onTimeout = (): void => {
-      this.#lose(
+      this.#onFailure(
         attempt,
         new TimeoutError(
           `timed out after ${options.connectionTimeoutMs} ms waiting for a connection`,
@@ -197,28 +197,28 @@ export class Session {
       attempt.socket = platform.open(request, {
         onOpen: () => this.#onOpen(attempt),
         onText: (text) => this.#onText(attempt, text),
-        onPong: () => this.#heard(attempt),
+        onPong: () => this.#onActivity(attempt),
         onEnd: (end) => this.#onEnd(attempt, end),
       });
     };
     open().catch((error: unknown) => {
       const isTyped = PulsarError.isPulsarError(error);
-      this.#lose(attempt, isTyped ? error : this.#unknown("failed to connect", error));
+      this.#onFailure(attempt, isTyped ? error : this.#unknown("failed to connect", error));
     });
   }
 
   #onOpen(attempt: Attempt): void {
     if (!this.#isCurrent(attempt)) return;
     const { clock, options } = this.#environment;
-    const ask = (): void => {
+    const ping = (): void => {
       const { socket } = attempt;
       if (socket?.ping === undefined) socket?.send(this.#link.heartbeat());
       else socket.ping();
     };
-    const onSilent = (): void => {
-      this.#lose(attempt, new NotConnectedError("keep-alive timed out", this.#link.errorContext));
+    const onTimeout = (): void => {
+      this.#onFailure(attempt, new NotConnectedError("keep-alive timed out", this.#link.errorContext));
     };
-    const keepAlive = new KeepAlive(clock, options.keepAliveIntervalMs, ask, onSilent);
+    const keepAlive = new KeepAlive(clock, options.keepAliveIntervalMs, ping, onTimeout);
     this.#hasBeenReady = true;
     this.#enter({ kind: "ready", attempt, keepAlive, since: clock.monotonicNow() });
     this.#link.onReady();
@@ -227,17 +227,17 @@ export class Session {
 
   #onText(attempt: Attempt, text: string): void {
     if (!this.#isCurrent(attempt) || this.#state.kind === "closing") return;
-    this.#heard(attempt);
+    this.#onActivity(attempt);
     try {
       this.#link.onText(text);
     } catch (error) {
       // Wrapped because the original error may be non-retryable.
-      this.#lose(attempt, this.#unknown("invalid response from the service", error));
+      this.#onFailure(attempt, this.#unknown("invalid response from the service", error));
     }
   }
 
-  #heard(attempt: Attempt): void {
-    if (this.#state.kind === "ready" && this.#state.attempt === attempt) this.#state.keepAlive.heard();
+  #onActivity(attempt: Attempt): void {
+    if (this.#state.kind === "ready" && this.#state.attempt === attempt) this.#state.keepAlive.onActivity();
   }
 
   #onEnd(attempt: Attempt, end: SocketEnd): void {
@@ -248,11 +248,11 @@ export class Session {
       state.done.resolve();
       return;
     }
-    this.#lose(attempt, errorOfEnd(end, this.#link.kind, state.kind === "ready", this.#link.errorContext));
+    this.#onFailure(attempt, errorOfEnd(end, this.#link.kind, state.kind === "ready", this.#link.errorContext));
   }
 
   /** Handles a failed attempt or lost connection by retrying or failing permanently. */
-  #lose(attempt: Attempt, error: PulsarError): void {
+  #onFailure(attempt: Attempt, error: PulsarError): void {
     const state = this.#state;
     if (!this.#isCurrent(attempt) || state.kind === "closing") return;
     const { clock, options } = this.#environment;
@@ -262,12 +262,12 @@ export class Session {
     this.#lastError = error;
     if (state.kind === "ready") {
       // Keeps backing off if the service repeatedly accepts and then closes.
-      if (this.#hasServed || clock.monotonicNow() - state.since >= this.#lastDelayMs) this.#backoff.reset();
+      if (this.#shouldResetBackoff || clock.monotonicNow() - state.since >= this.#lastDelayMs) this.#backoff.reset();
       this.#link.onDisconnected(error);
     }
     const { maxReconnects } = options.backoff;
     const isLast = maxReconnects > 0 && this.#hasBeenReady && this.#backoff.count >= maxReconnects;
-    if (isLast || isFinal(error, !this.#hasBeenReady)) {
+    if (isLast || isFatal(error, !this.#hasBeenReady)) {
       this.fail(error);
       return;
     }
@@ -276,7 +276,7 @@ export class Session {
     attempt.socket?.terminate();
   }
 
-  #onLate(): void {
+  #onOpenTimeout(): void {
     const { errorContext } = this.#link;
     const { operationTimeoutMs } = this.#environment.options;
     this.fail(
@@ -295,10 +295,10 @@ export class Session {
 
   /** All state changes go through here, which clears the previous state's timers. */
   #enter(next: State, error?: PulsarError): void {
-    const former = this.#state;
-    if ("attempt" in former) this.#environment.clock.clearTimeout(former.attempt.timer);
-    if (former.kind === "ready") former.keepAlive.stop();
+    const previous = this.#state;
+    if ("attempt" in previous) this.#environment.clock.clearTimeout(previous.attempt.timer);
+    if (previous.kind === "ready") previous.keepAlive.stop();
     this.#state = next;
-    if (next.kind !== former.kind) this.#link.onStateChange({ state: next.kind, error });
+    if (next.kind !== previous.kind) this.#link.onStateChange({ state: next.kind, error });
   }
 }

@@ -15,14 +15,14 @@ export type TokenSource = string | (() => string | Promise<string>);
  */
 export async function createSocketRequest(path: string, options: ResolvedClientOptions): Promise<SocketRequest> {
   const { baseUrl, tls, headers, sendsTokenInQuery } = options;
-  const token = await presentToken(options.token);
+  const token = await resolveToken(options.token);
   const url = `${baseUrl}${path}`;
   if (token === undefined) return { url, headers, tls };
   if (!sendsTokenInQuery) return { url, headers: { ...headers, Authorization: `Bearer ${token}` }, tls };
   return { url: `${url}${path.includes("?") ? "&" : "?"}token=${encodeURIComponent(token)}`, headers, tls };
 }
 
-async function presentToken(source: TokenSource | undefined): Promise<string | undefined> {
+async function resolveToken(source: TokenSource | undefined): Promise<string | undefined> {
   if (typeof source !== "function") return source?.trim();
   let token: unknown;
   try {

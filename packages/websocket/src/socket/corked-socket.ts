@@ -4,7 +4,7 @@ import type { Writable } from "node:stream";
 const nextTick = process.nextTick.bind(process);
 
 /** Flush threshold, so that the peer can start processing while more is written. */
-const PIECE_BYTES = 16_384;
+const FLUSH_BYTES = 16_384;
 
 /** Coalesces writes within a tick to save system calls. */
 export class CorkedSocket {
@@ -22,7 +22,7 @@ export class CorkedSocket {
       this.#isCorked = true;
       this.#socket.cork();
       nextTick(this.#uncork);
-    } else if (this.#bytes >= PIECE_BYTES) {
+    } else if (this.#bytes >= FLUSH_BYTES) {
       this.#socket.uncork();
       this.#socket.cork();
       this.#bytes = 0;

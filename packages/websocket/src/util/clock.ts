@@ -1,4 +1,4 @@
-import { callAfterReading, clearTimeout, monotonicNow, setTimeout } from "./timers.ts";
+import { clearTimeout, monotonicNow, runAfterIo, setTimeout } from "./timers.ts";
 
 /** An opaque {@link Clock} timer handle. */
 export type Timer = object;
@@ -19,30 +19,30 @@ export interface Clock {
 }
 
 /** Maximum timer delay, about 25 days. */
-export const LONGEST_MS = 2_147_483_647;
+export const MAX_TIMER_MS = 2_147_483_647;
 
 interface SystemTimer {
   readonly timeout: ReturnType<typeof setTimeout>;
-  isForgotten: boolean;
+  isCleared: boolean;
 }
 
 export const systemClock: Clock = {
   monotonicNow,
   setTimeout: (fn, ms, keepsProcess = false) => {
     const call = (): void => {
-      if (!timer.isForgotten) fn();
+      if (!timer.isCleared) fn();
     };
     // A longer delay overflows and fires immediately.
-    const timeout = setTimeout(() => callAfterReading(call), Math.min(ms, LONGEST_MS));
+    const timeout = setTimeout(() => runAfterIo(call), Math.min(ms, MAX_TIMER_MS));
     // Browsers return a number, which has no `unref`.
     if (!keepsProcess) (timeout as { readonly unref?: () => void }).unref?.();
-    const timer: SystemTimer = { timeout, isForgotten: false };
+    const timer: SystemTimer = { timeout, isCleared: false };
     return timer;
   },
   clearTimeout: (timer) => {
     if (timer === undefined) return;
     const systemTimer = timer as SystemTimer;
-    systemTimer.isForgotten = true;
+    systemTimer.isCleared = true;
     clearTimeout(systemTimer.timeout);
   },
 };

@@ -8,6 +8,6 @@ export const clearTimeout: typeof globalThis.clearTimeout = globalThis.clearTime
  * Runs `fn` after pending socket reads. Node runs timers before I/O and immediates after it. Browsers have no
  * `setImmediate`, so a second timer yields to queued events.
  */
-export const callAfterReading: (fn: () => void) => unknown =
+export const runAfterIo: (fn: () => void) => unknown =
   (globalThis as { readonly setImmediate?: (fn: () => void) => unknown }).setImmediate ?? ((fn) => setTimeout(fn, 0));
 export const monotonicNow: () => number = performance.now.bind(performance);

@@ -9,11 +9,11 @@ export interface WaitOptions {
 }
 
 /** Calls `cancel` once, with the abort reason or the error from `onTimeout`. Returns a cleanup function. */
-export function watchPatience(
+export function onAbortOrTimeout(
   { signal, timeoutMs }: WaitOptions,
   clock: Clock,
   onTimeout: () => Error,
-  giveUp: (error: unknown) => void,
+  cancel: (error: unknown) => void,
 ): () => void {
   const stop = (): void => {
     clock.clearTimeout(timer);
@@ -21,7 +21,7 @@ export function watchPatience(
   };
   const end = (error: unknown): void => {
     stop();
-    giveUp(error);
+    cancel(error);
   };
   const onAbort = (): void => end(signal?.reason);
   const timer = timeoutMs === undefined ? undefined : clock.setTimeout(() => end(onTimeout()), timeoutMs);

@@ -4,7 +4,7 @@ import type { ConsumerSettings } from "../../src/consumer/consumer-options.ts";
 import { MessageId } from "../../src/index.ts";
 import { Schema } from "../../src/schema/schema.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
-import { reactions } from "../util/manual-clock.ts";
+import { flushPromises } from "../util/manual-clock.ts";
 
 async function start(
   options: Partial<ConsumerSettings<string>> = {},
@@ -35,7 +35,7 @@ const permits = ({ received }: FakeSession): unknown[] =>
 
 it("exposes every field of a delivered message", async () => {
   const { session, consumer } = await start();
-  await session.say(
+  await session.deliver(
     delivery(3, { key: "k", properties: { a: "1" }, eventTime: "2026-12-01T12:00:00+02:00", redeliveryCount: 2 }),
   );
   const message = await consumer.receive();
@@ -55,7 +55,7 @@ it("exposes every field of a delivered message", async () => {
 
 it("acknowledges each message once and passes ids through", async () => {
   const { session, consumer } = await start();
-  for (const entry of [1, 2]) await session.say(delivery(entry));
+  for (const entry of [1, 2]) await session.deliver(delivery(entry));
   const [first, second] = [await consumer.receive(), await consumer.receive()];
   await consumer.acknowledge([first, second, first]);
   await consumer.acknowledge(idOf(9));
@@ -71,7 +71,7 @@ it("acknowledges each message once and passes ids through", async () => {
 
 it("can acknowledge but not read a message with an invalid base64 payload", async () => {
   const { session, consumer } = await start();
-  await session.say(delivery(1, { payload: "no base64!" }));
+  await session.deliver(delivery(1, { payload: "no base64!" }));
   const message = await consumer.receive();
   expect(() => message.data).toThrow(expect.objectContaining({ code: "INVALID_MESSAGE" }));
   expect(() => message.value).toThrow(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
@@ -81,16 +81,16 @@ it("can acknowledge but not read a message with an invalid base64 payload", asyn
 
 it("drops and counts stale acknowledgements, then receives the redelivered messages", async () => {
   const { service, session, consumer } = await start();
-  for (const entry of [1, 2]) await session.say(delivery(entry));
-  const former = await consumer.receive();
+  for (const entry of [1, 2]) await session.deliver(delivery(entry));
+  const previous = await consumer.receive();
   await session.finish();
-  await consumer.acknowledge(former);
+  await consumer.acknowledge(previous);
   expect(consumer.statistics()).toMatchObject({ msgNumInReceiverQueue: 0, totalAcksDropped: 1 });
   await service.clock.advance(100);
   const next = await service.next();
   await next.accept();
-  await consumer.acknowledge([former]);
-  for (const entry of [1, 2]) await next.say(delivery(entry));
+  await consumer.acknowledge([previous]);
+  for (const entry of [1, 2]) await next.deliver(delivery(entry));
   expect(next.received).toEqual([]);
   const again = await consumer.receive();
   await consumer.acknowledge(again);
@@ -100,14 +100,14 @@ it("drops and counts stale acknowledgements, then receives the redelivered messa
 it("sends permits in bulk in pull mode", async () => {
   const { session, consumer } = await start({ pullMode: true, receiverQueueSize: 4 });
   expect(permits(session)).toEqual([4]);
-  for (const entry of [1, 2, 3, 4]) await session.say(delivery(entry));
+  for (const entry of [1, 2, 3, 4]) await session.deliver(delivery(entry));
   for (let count = 0; count < 4; count++) await consumer.receive();
   expect(permits(session)).toEqual([4, 2, 2]);
 });
 
 it("resends permits after a reconnect", async () => {
   const { service, session, consumer } = await start({ pullMode: true, receiverQueueSize: 10 });
-  for (const entry of [1, 2, 3]) await session.say(delivery(entry));
+  for (const entry of [1, 2, 3]) await session.deliver(delivery(entry));
   await consumer.receive();
   expect(permits(await service.reconnect())).toEqual([10]);
 });
@@ -116,7 +116,7 @@ it("keeps receiving without acknowledgements when ackTimeoutMs is set", async ()
   const { session, consumer } = await start({ ackTimeoutMs: 1000, receiverQueueSize: 2, subscriptionType: "Shared" });
   expect(session.parameters).toMatchObject({ pullMode: "true", ackTimeoutMillis: "1000", receiverQueueSize: "2" });
   for (let entry = 1; entry <= 10; entry++) {
-    await session.say(delivery(entry));
+    await session.deliver(delivery(entry));
     await consumer.receive();
   }
   expect(permits(session).reduce<number>((sum, count) => sum + Number(count), 0)).toBe(12);
@@ -126,14 +126,14 @@ it("returns the permit for an empty decrypted batch", async () => {
   const decryption = { decrypt: async () => [] };
   const { session, consumer } = await start({ receiverQueueSize: 1, decryption, cryptoFailureAction: "DISCARD" });
   const encryptionContext = { keys: {}, param: "", batchSize: 0 };
-  await session.say(delivery(1, { encryptionContext }));
+  await session.deliver(delivery(1, { encryptionContext }));
   expect(session.received.slice(1)).toEqual([{ messageId: idOf(1) }, { type: "permit", permitMessages: 1 }]);
   await consumer.close();
 });
 
 it("keeps queued non-persistent messages across a reconnect", async () => {
   const { service, session, consumer } = await start({ receiverQueueSize: 4 }, "non-persistent://public/default/t");
-  for (const entry of [1, 2, 3]) await session.say(delivery(entry));
+  for (const entry of [1, 2, 3]) await session.deliver(delivery(entry));
   const next = await service.reconnect();
   expect(permits(next)).toEqual([]);
   const values = [await consumer.receive(), await consumer.receive(), await consumer.receive()].map(
@@ -151,13 +151,13 @@ it("loses no message when a receive times out or is aborted", async () => {
   abort.abort(new Error("stop"));
   await service.clock.advance(50);
   await Promise.all([late, aborted]);
-  await session.say(delivery(1));
+  await session.deliver(delivery(1));
   expect((await consumer.receive({ timeoutMs: 0 })).value).toBe("m-1");
 });
 
 it("iterates until closed or aborted", async () => {
   const { session, consumer } = await start();
-  for (const entry of [1, 2]) await session.say(delivery(entry));
+  for (const entry of [1, 2]) await session.deliver(delivery(entry));
   const values: string[] = [];
   const abort = new AbortController();
   for await (const { value } of consumer.messages(abort)) {
@@ -167,7 +167,7 @@ it("iterates until closed or aborted", async () => {
   const rest = (async () => {
     for await (const { value } of consumer) values.push(value);
   })();
-  await session.say(delivery(3));
+  await session.deliver(delivery(3));
   await consumer.close();
   await rest;
   expect(values).toEqual(["m-1", "m-2", "m-3"]);
@@ -178,11 +178,11 @@ it("resends isEndOfTopic after a reconnect", async () => {
   const { service, session, consumer } = await start();
   const first = consumer.isEndOfTopic();
   const second = consumer.isEndOfTopic();
-  await session.say({ endOfTopic: false });
+  await session.deliver({ endOfTopic: false });
   expect(await first).toBe(false);
   const next = await service.reconnect();
   expect(next.received).toEqual([{ type: "isEndOfTopic" }]);
-  await next.say({ endOfTopic: true });
+  await next.deliver({ endOfTopic: true });
   expect(await second).toBe(true);
   const third = expect(consumer.isEndOfTopic()).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
   await consumer.close();
@@ -199,10 +199,10 @@ it("unsubscribes and closes, or rejects if the service ends the session", async 
   await service.clock.advance(100);
   const next = await service.next();
   await next.accept();
-  await next.say({ endOfTopic: false });
+  await next.deliver({ endOfTopic: false });
   const unsubscribing = consumer.unsubscribe();
-  await reactions();
-  await next.say({ endOfTopic: false });
+  await flushPromises();
+  await next.deliver({ endOfTopic: false });
   await unsubscribing;
   expect(consumer.state).toBe("closed");
 });

@@ -30,7 +30,8 @@ it("preserves order through encryption and decryption", async () => {
     publishTime: "2026-12-01T10:00:05Z",
     encryptionContext: { keys: names, param: encryptionParam, compressionType: "NONE", batchSize: null },
   }));
-  for (const { context } of publishing.received) await publishing.say({ result: "ok", messageId: "CAoQAjAA", context });
+  for (const { context } of publishing.received)
+    await publishing.deliver({ result: "ok", messageId: "CAoQAjAA", context });
   await Promise.all([...sent, flushed]);
 
   const decryption = new MessageDecryption({ cryptoKeyReader });
@@ -41,7 +42,7 @@ it("preserves order through encryption and decryption", async () => {
   const unreadable: unknown[] = [];
   consumer.on("unreadableMessage", (event) => unreadable.push(event));
   const [first, second, third] = deliveries;
-  for (const delivery of [first, { ...second, payload: "AAAA" }, third]) await consuming.say(delivery);
+  for (const delivery of [first, { ...second, payload: "AAAA" }, third]) await consuming.deliver(delivery);
   expect([(await consumer.receive()).value, (await consumer.receive()).value]).toEqual(["a", "c"]);
   await expect.poll(() => unreadable).toMatchObject([{ error: { code: "CRYPTO" }, isAcknowledged: false }]);
   expect(consuming.received.filter(({ type }) => type === "permit")).toHaveLength(4);

@@ -6,7 +6,7 @@ import type { ProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
 import { Deferred } from "../../src/util/deferred.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
-import { reactions } from "../util/manual-clock.ts";
+import { flushPromises } from "../util/manual-clock.ts";
 
 const messageId = "CAoQAjAA";
 
@@ -33,12 +33,12 @@ const text = (message: Record<string, unknown>): string => Buffer.from(String(me
 it("matches out-of-order receipts by context and rejects only the failed message", async () => {
   const { session, producer } = await start();
   const outcomes = Promise.allSettled(Array.from({ length: 100 }, (_, i) => producer.send({ value: `m-${i}` })));
-  await reactions();
+  await flushPromises();
   const sent = [...session.received];
   expect(sent.map(text)).toEqual(Array.from({ length: 100 }, (_, i) => `m-${i}`));
   const refusal = { result: "send-error:8", errorMsg: "java.lang.IllegalStateException: no", errorCode: 0 };
-  await session.say({ ...refusal, context: sent[7]?.["context"] });
-  for (const message of sent.toReversed()) if (message !== sent[7]) await session.say(ok(message));
+  await session.deliver({ ...refusal, context: sent[7]?.["context"] });
+  for (const message of sent.toReversed()) if (message !== sent[7]) await session.deliver(ok(message));
   const settled = await outcomes;
   expect(settled.flatMap(({ status }, i) => (status === "rejected" ? [i] : []))).toEqual([7]);
   expect(settled[7]).toMatchObject({
@@ -55,9 +55,9 @@ it("matches out-of-order receipts by context and rejects only the failed message
 it("ignores a receipt without a context", async () => {
   const { session, producer } = await start();
   const sending = producer.send({ value: "a" });
-  await session.say({ result: "send-error:3", errorMsg: "cannot parse", errorCode: 0, schemaVersion: 0 });
+  await session.deliver({ result: "send-error:3", errorMsg: "cannot parse", errorCode: 0, schemaVersion: 0 });
   expect(producer.statistics().pendingQueueSize).toBe(1);
-  await session.say(ok(session.received[0]));
+  await session.deliver(ok(session.received[0]));
   expect(await sending).toBe(messageId);
 });
 
@@ -68,7 +68,7 @@ it.each([
 ])("maps the service exception %s", async (exception, code, retryable) => {
   const { session, producer } = await start();
   const sending = expect(producer.send({ value: "a" })).rejects.toMatchObject({ code, retryable, apiErrorCode: 8 });
-  await session.say({
+  await session.deliver({
     result: "send-error:8",
     errorMsg: `org.apache.pulsar.client.api.PulsarClientException$${exception}`,
     context: session.received[0]?.["context"],
@@ -79,16 +79,16 @@ it.each([
 it("resends pending messages in order before new ones", async () => {
   const { service, session, producer } = await start();
   const sends = ["a", "b", "c"].map((value) => producer.send({ value }));
-  await session.say(ok(session.received[1]));
+  await session.deliver(ok(session.received[1]));
   await session.finish();
   sends.push(producer.send({ value: "d" }));
   await service.clock.advance(100);
   const next = await service.next();
   await next.accept();
   sends.push(producer.send({ value: "e" }));
-  await reactions();
+  await flushPromises();
   expect(next.received.map(text)).toEqual(["a", "c", "d", "e"]);
-  for (const message of next.received) await next.say(ok(message));
+  for (const message of next.received) await next.deliver(ok(message));
   await Promise.all(sends);
   expect(producer.statistics()).toMatchObject({ totalMsgsSent: 5, totalMsgsResent: 2 });
 });
@@ -97,10 +97,10 @@ it("continues sequence ids across sessions when initialSequenceId is set", async
   const { service, session, producer } = await start({ name: "p", initialSequenceId: 41 });
   expect(session.parameters).toMatchObject({ producerName: "p", initialSequenceId: "41" });
   const sends = ["a", "b", "c"].map((value) => producer.send({ value }));
-  await session.say(ok(session.received[0]));
+  await session.deliver(ok(session.received[0]));
   const second = await service.reconnect();
   expect(second.parameters).toMatchObject({ initialSequenceId: "42" });
-  for (const message of second.received) await second.say(ok(message));
+  for (const message of second.received) await second.deliver(ok(message));
   await Promise.all(sends);
   expect((await service.reconnect()).parameters).toMatchObject({ initialSequenceId: "44" });
 });
@@ -108,13 +108,13 @@ it("continues sequence ids across sessions when initialSequenceId is set", async
 it("never reuses a sequence id on a partitioned topic", async () => {
   const { service, session, producer } = await start({ name: "p", initialSequenceId: -1 });
   const sends = ["a", "b"].map((value) => producer.send({ value }));
-  await reactions();
+  await flushPromises();
   const inPartition = MessageId.of({ ledgerId: 1, entryId: 0, partitionIndex: 1 }).toBase64();
-  await session.say({ ...ok(session.received[1]), messageId: inPartition });
+  await session.deliver({ ...ok(session.received[1]), messageId: inPartition });
   const next = await service.reconnect();
   expect(next.parameters).toMatchObject({ initialSequenceId: "1" });
   expect(next.received.map(text)).toEqual(["a"]);
-  await next.say(ok(next.received[0]));
+  await next.deliver(ok(next.received[0]));
   await Promise.all(sends);
 });
 
@@ -127,7 +127,7 @@ it("does not reassign the sequence id of a timed-out message", async () => {
   const next = await service.reconnect();
   expect(next.parameters).toMatchObject({ initialSequenceId: "-1" });
   expect(next.received.map(text)).toEqual(["a", "b"]);
-  for (const message of next.received) await next.say(ok(message));
+  for (const message of next.received) await next.deliver(ok(message));
   await sending;
 });
 
@@ -135,21 +135,21 @@ it("reconnects when the service's producer has closed", async () => {
   const { service, session, producer } = await start();
   const sending = producer.send({ value: "a" });
   const errorMsg = "org.apache.pulsar.client.api.PulsarClientException$AlreadyClosedException: Producer already closed";
-  await session.say({ result: "send-error:8", errorMsg, context: session.received[0]?.["context"] });
+  await session.deliver({ result: "send-error:8", errorMsg, context: session.received[0]?.["context"] });
   await service.clock.advance(100);
   const next = await service.next();
   await next.accept();
-  await next.say(ok(next.received[0]));
+  await next.deliver(ok(next.received[0]));
   await sending;
 });
 
 it("blocks at maxPendingMessages and preserves order", async () => {
   const { session, producer } = await start({ maxPendingMessages: 2 });
   const sends = ["a", "b", "c", "d"].map((value) => producer.send({ value }));
-  await reactions();
+  await flushPromises();
   expect(session.received.map(text)).toEqual(["a", "b"]);
   expect(producer.statistics()).toMatchObject({ pendingQueueSize: 2, waitingMessages: 2 });
-  for (let index = 0; index < 4; index++) await session.say(ok(session.received[index]));
+  for (let index = 0; index < 4; index++) await session.deliver(ok(session.received[index]));
   expect(session.received.map(text)).toEqual(["a", "b", "c", "d"]);
   await Promise.all(sends);
 });
@@ -157,11 +157,11 @@ it("blocks at maxPendingMessages and preserves order", async () => {
 it("blocks at maxPendingBytes but always allows one message", async () => {
   const { session, producer } = await start({ maxPendingBytes: 300 });
   const sends = ["x".repeat(300), "b", "c"].map((value) => producer.send({ value }));
-  await reactions();
+  await flushPromises();
   expect(session.received).toHaveLength(1);
-  await session.say(ok(session.received[0]));
+  await session.deliver(ok(session.received[0]));
   expect(session.received).toHaveLength(3);
-  for (const message of session.received.slice(1)) await session.say(ok(message));
+  for (const message of session.received.slice(1)) await session.deliver(ok(message));
   await Promise.all(sends);
 });
 
@@ -169,7 +169,7 @@ it("rejects on a full queue when blockIfQueueFull is false", async () => {
   const { session, producer } = await start({ maxPendingMessages: 1, blockIfQueueFull: false });
   const sending = producer.send({ value: "a" });
   await expect(producer.send({ value: "b" })).rejects.toMatchObject({ code: "PRODUCER_QUEUE_IS_FULL" });
-  await session.say(ok(session.received[0]));
+  await session.deliver(ok(session.received[0]));
   await sending;
 });
 
@@ -182,7 +182,7 @@ it("times out pending and blocked messages, and never sends an expired one", asy
   await service.clock.advance(400);
   await Promise.all([first, second]);
   expect(session.received.map(text)).toEqual(["a", "c"]);
-  await session.say(ok(session.received[1]));
+  await session.deliver(ok(session.received[1]));
   await third;
 });
 
@@ -194,8 +194,8 @@ it("cancels a blocked send on abort", async () => {
   const third = producer.send({ value: "c" });
   abort.abort(new Error("enough"));
   await second;
-  await session.say(ok(session.received[0]));
-  await session.say(ok(session.received[1]));
+  await session.deliver(ok(session.received[0]));
+  await session.deliver(ok(session.received[1]));
   await Promise.all([first, third]);
   expect(session.received.map(text)).toEqual(["a", "c"]);
 });
@@ -217,7 +217,7 @@ it("fails only the largest message when the service's limit is lower than config
   const next = await service.next();
   await next.accept();
   expect(next.received.map(text)).toEqual(["a", "c"]);
-  for (const message of next.received) await next.say(ok(message));
+  for (const message of next.received) await next.deliver(ok(message));
   await Promise.all([a, c]);
 });
 
@@ -229,12 +229,12 @@ it("flush waits only for earlier sends, including failed ones", async () => {
     isFlushed = true;
   });
   const second = producer.send({ value: "b" });
-  await reactions();
+  await flushPromises();
   expect(isFlushed).toBe(false);
-  await session.say({ result: "send-error:7", errorMsg: "no", context: session.received[0]?.["context"] });
+  await session.deliver({ result: "send-error:7", errorMsg: "no", context: session.received[0]?.["context"] });
   await flushing;
   await first;
-  await session.say(ok(session.received[1]));
+  await session.deliver(ok(session.received[1]));
   await second;
 });
 
@@ -243,9 +243,9 @@ it("close waits for receipts and rejects new sends", async () => {
   const sending = producer.send({ value: "a" });
   const closing = producer.close();
   await expect(producer.send({ value: "b" })).rejects.toMatchObject({ code: "ALREADY_CLOSED" });
-  await reactions();
+  await flushPromises();
   expect(session.end).toBe("open");
-  await session.say(ok(session.received[0]));
+  await session.deliver(ok(session.received[0]));
   await Promise.all([sending, closing]);
   expect([session.end, producer.state, service.clock.pendingTimers]).toEqual(["closed by the client", "closed", 0]);
 });

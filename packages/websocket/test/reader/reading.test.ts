@@ -9,8 +9,10 @@ async function start(
   topic = "orders",
 ): Promise<{ service: FakeService; session: FakeSession; reader: Reader<string> }> {
   const service = new FakeService();
-  const making = service.client().createReader({ topic, schema: Schema.string, startMessageId, receiverQueueSize: 10 });
-  const reader = await service.accepted(making);
+  const creating = service
+    .client()
+    .createReader({ topic, schema: Schema.string, startMessageId, receiverQueueSize: 10 });
+  const reader = await service.accepted(creating);
   return { service, session: await service.next(), reader };
 }
 
@@ -45,7 +47,7 @@ it("starts at startMessageId", async () => {
 
 it("acknowledges each message on read for flow control", async () => {
   const { session, reader } = await start();
-  await session.say(delivery(idOf(1)));
+  await session.deliver(delivery(idOf(1)));
   expect(session.received).toEqual([]);
   await reader.readNext();
   expect(session.received).toEqual([{ messageId: idOf(1).toBase64() }]);
@@ -53,61 +55,61 @@ it("acknowledges each message on read for flow control", async () => {
 
 it("resumes after the last message read", async () => {
   const { service, session, reader } = await start();
-  for (const entry of [1, 2, 3]) await session.say(delivery(idOf(entry)));
+  for (const entry of [1, 2, 3]) await session.deliver(delivery(idOf(entry)));
   expect((await reader.readNext()).value).toBe("1:1:-1");
   const next = await service.reconnect();
   expect(next.parameters).toMatchObject({ messageId: idOf(1).toBase64() });
-  for (const entry of [2, 3, 4]) await next.say(delivery(idOf(entry)));
+  for (const entry of [2, 3, 4]) await next.deliver(delivery(idOf(entry)));
   expect(await readAll(reader)).toEqual(["1:2:-1", "1:3:-1", "1:4:-1"]);
 });
 
 it("loses no unread messages on reconnect after starting at latest", async () => {
   const { service, session, reader } = await start("latest");
-  for (const entry of [7, 8]) await session.say(delivery(idOf(entry)));
+  for (const entry of [7, 8]) await session.deliver(delivery(idOf(entry)));
   const next = await service.reconnect();
   expect(next.parameters).toMatchObject({ messageId: idOf(7).toBase64() });
-  await next.say(delivery(idOf(8)));
+  await next.deliver(delivery(idOf(8)));
   expect(await readAll(reader)).toEqual(["1:7:-1", "1:8:-1"]);
   expect(next.received).toEqual([{ messageId: idOf(8).toBase64() }]);
 });
 
 it("keeps the first unread message across repeated reconnects", async () => {
   const { service, session, reader } = await start("latest");
-  await session.say(delivery(idOf(7)));
+  await session.deliver(delivery(idOf(7)));
   for (let loss = 0; loss < 3; loss++) {
     const next = await service.reconnect();
     expect(next.parameters).toMatchObject({ messageId: idOf(7).toBase64() });
-    await next.say(delivery(idOf(8)));
+    await next.deliver(delivery(idOf(8)));
   }
   expect(await readAll(reader)).toEqual(["1:7:-1", "1:8:-1"]);
 });
 
 it("reconnects after receiving an invalid message id", async () => {
   const { service, session, reader } = await start();
-  await session.say({ ...delivery(idOf(1)), messageId: "AAAA" });
+  await session.deliver({ ...delivery(idOf(1)), messageId: "AAAA" });
   expect(reader.state).toBe("reconnecting");
   await service.clock.advance(100);
   const next = await service.next();
   await next.accept();
-  await next.say(delivery(idOf(1)));
+  await next.deliver(delivery(idOf(1)));
   expect(await readAll(reader)).toEqual(["1:1:-1"]);
 });
 
 it("restarts a partitioned topic on reconnect and skips messages already read", async () => {
   const { service, session, reader } = await start();
-  for (const id of [idOf(1, 0), idOf(1, 1), idOf(2, 0)]) await session.say(delivery(id));
+  for (const id of [idOf(1, 0), idOf(1, 1), idOf(2, 0)]) await session.deliver(delivery(id));
   await reader.readNext();
   await reader.readNext();
   const next = await service.reconnect();
   expect(next.parameters).toMatchObject({ messageId: "earliest" });
-  for (const id of [idOf(1, 1), idOf(1, 0), idOf(1, 2), idOf(2, 0), idOf(2, 1)]) await next.say(delivery(id));
+  for (const id of [idOf(1, 1), idOf(1, 0), idOf(1, 2), idOf(2, 0), idOf(2, 1)]) await next.deliver(delivery(id));
   expect(next.received).toHaveLength(2);
   expect(await readAll(reader)).toEqual(["1:1:2", "1:2:0", "1:2:1"]);
 });
 
 it("fails on reconnect instead of skipping messages of a partitioned topic started at latest", async () => {
   const { service, session, reader } = await start("latest");
-  await session.say(delivery(idOf(1, 0)));
+  await session.deliver(delivery(idOf(1, 0)));
   await reader.readNext();
   await session.finish();
   await service.clock.advance(100);
@@ -117,7 +119,7 @@ it("fails on reconnect instead of skipping messages of a partitioned topic start
 
 it("resumes when reading a single partition", async () => {
   const { service, session, reader } = await start("latest", "orders-partition-3");
-  await session.say(delivery(idOf(1, 3)));
+  await session.deliver(delivery(idOf(1, 3)));
   await reader.readNext();
   expect((await service.reconnect()).parameters).toMatchObject({ messageId: idOf(1, 3).toBase64() });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { StateChange } from "../../src/session/session.ts";
 import { FakeService } from "../util/fake-service.ts";
-import { reactions } from "../util/manual-clock.ts";
+import { flushPromises } from "../util/manual-clock.ts";
 
 const topic = "orders";
 
@@ -43,8 +43,8 @@ it.each([
   [412, "NOT_ALLOWED"],
 ])("fails immediately on status %i", async (status, code) => {
   const service = new FakeService();
-  const making = service.client().createProducer({ topic });
-  const refused = expect(making).rejects.toMatchObject({ code, httpStatus: status, retryable: false });
+  const creating = service.client().createProducer({ topic });
+  const refused = expect(creating).rejects.toMatchObject({ code, httpStatus: status, retryable: false });
   await (await service.next()).refuse(status);
   await refused;
   await service.clock.advance(60_000);
@@ -60,8 +60,8 @@ it.each([
   [504, "TIMEOUT"],
 ])("retries status %i until the operation timeout", async (status, code) => {
   const service = new FakeService();
-  const making = service.client({ operationTimeoutMs: 1000 }).createProducer({ topic });
-  const refused = expect(making).rejects.toMatchObject({ code, httpStatus: status, retryable: true });
+  const creating = service.client({ operationTimeoutMs: 1000 }).createProducer({ topic });
+  const refused = expect(creating).rejects.toMatchObject({ code, httpStatus: status, retryable: true });
   for (let attempt = 1; attempt <= 3; attempt++) {
     const session = await service.next();
     expect(service.sessions).toHaveLength(attempt);
@@ -78,8 +78,8 @@ it.each([
   ["BrokerServiceException$TopicBacklogQuotaExceededException: Cannot create", "PRODUCER_BLOCKED_QUOTA_EXCEEDED"],
 ])("maps the exception in a 503 response: %s", async (reason, code) => {
   const service = new FakeService();
-  const making = service.client({ operationTimeoutMs: 1 }).createProducer({ topic });
-  const refused = expect(making).rejects.toMatchObject({ code });
+  const creating = service.client({ operationTimeoutMs: 1 }).createProducer({ topic });
+  const refused = expect(creating).rejects.toMatchObject({ code });
   await (await service.next()).refuse(503, `Failed to create: {"errorMsg":"org.apache.pulsar.${reason}"}`);
   await service.clock.advance(1);
   await refused;
@@ -180,7 +180,7 @@ it("sends heartbeats in a browser and reconnects when they go unanswered", async
   await service.clock.advance(1000);
   expect(publishing.received).toEqual([{ context: "heartbeat" }]);
   expect(consuming.received).toEqual([{ type: "isEndOfTopic" }]);
-  await publishing.say({ result: "send-error:7", errorMsg: "no payload", context: "heartbeat", errorCode: 0 });
+  await publishing.deliver({ result: "send-error:7", errorMsg: "no payload", context: "heartbeat", errorCode: 0 });
   await service.clock.advance(1000);
   expect([producer.state, consumer.state]).toEqual(["ready", "reconnecting"]);
   expect(producer.statistics()).toMatchObject({ totalSendFailed: 0 });
@@ -188,8 +188,8 @@ it("sends heartbeats in a browser and reconnects when they go unanswered", async
 
 it("times out when the upgrade gets no response", async () => {
   const service = new FakeService();
-  const making = service.client({ connectionTimeoutMs: 500, operationTimeoutMs: 800 }).createProducer({ topic });
-  const refused = expect(making).rejects.toMatchObject({ code: "TIMEOUT" });
+  const creating = service.client({ connectionTimeoutMs: 500, operationTimeoutMs: 800 }).createProducer({ topic });
+  const refused = expect(creating).rejects.toMatchObject({ code: "TIMEOUT" });
   const first = await service.next();
   await service.clock.advance(800);
   await refused;
@@ -201,9 +201,9 @@ it("times out when the upgrade gets no response", async () => {
 it("reconnects after a malformed frame", async () => {
   const service = new FakeService();
   const consumer = await service.accepted(service.client().subscribe({ topic, subscription: "s" }));
-  for (const nonsense of ["{", "[]", "{}", '{"messageId":5}', '{"messageId":"CAA=","payload":7}']) {
-    await (await service.next()).say(nonsense);
-    expect([nonsense, consumer.state]).toEqual([nonsense, "reconnecting"]);
+  for (const frame of ["{", "[]", "{}", '{"messageId":5}', '{"messageId":"CAA=","payload":7}']) {
+    await (await service.next()).deliver(frame);
+    expect([frame, consumer.state]).toEqual([frame, "reconnecting"]);
     await service.clock.advance(60_000);
     await (await service.next()).accept();
   }
@@ -212,10 +212,10 @@ it("reconnects after a malformed frame", async () => {
 it("ignores events from a previous session", async () => {
   const service = new FakeService();
   const consumer = await service.accepted(service.client().subscribe({ topic, subscription: "s" }));
-  const [former] = service.sessions;
+  const [previous] = service.sessions;
   await service.reconnect();
-  await former?.say({ messageId: "CAoQAjAA", payload: "", publishTime: "2026-01-01T00:00:00Z" });
-  await former?.finish();
+  await previous?.deliver({ messageId: "CAoQAjAA", payload: "", publishTime: "2026-01-01T00:00:00Z" });
+  await previous?.finish();
   expect([consumer.state, consumer.statistics().msgNumInReceiverQueue]).toEqual(["ready", 0]);
 });
 
@@ -226,8 +226,8 @@ it("can be aborted before and while connecting", async () => {
   await expect(client.createProducer({ topic }, { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
   expect(service.sessions).toHaveLength(0);
   const abort = new AbortController();
-  const making = client.createReader({ topic }, abort);
-  const refused = expect(making).rejects.toBe(reason);
+  const creating = client.createReader({ topic }, abort);
+  const refused = expect(creating).rejects.toBe(reason);
   const session = await service.next();
   abort.abort(reason);
   await refused;
@@ -237,20 +237,20 @@ it("can be aborted before and while connecting", async () => {
 
 it("fails on a token error at first connect but retries on reconnect", async () => {
   const service = new FakeService();
-  let isThere = false;
+  let hasToken = false;
   const token = (): string => {
-    if (!isThere) throw new Error("no token today");
+    if (!hasToken) throw new Error("no token today");
     return "t";
   };
   const client = service.client({ token });
   await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "AUTHENTICATION" });
-  isThere = true;
+  hasToken = true;
   const producer = await service.accepted(client.createProducer({ topic }));
-  isThere = false;
+  hasToken = false;
   await (await service.next()).finish();
   await service.clock.advance(5000);
   expect(producer.state).toBe("reconnecting");
-  isThere = true;
+  hasToken = true;
   await service.clock.advance(10_000);
   await (await service.next()).accept();
   expect(producer.state).toBe("ready");
@@ -283,5 +283,5 @@ it("terminates the socket when the close handshake times out", async () => {
   await service.clock.advance(5000);
   await closed;
   expect([reader.state, session.end, service.clock.pendingTimers]).toEqual(["closed", "dropped by the client", 0]);
-  await reactions();
+  await flushPromises();
 });

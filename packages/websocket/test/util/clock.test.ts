@@ -8,7 +8,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function beBusy(): void {
+function blockEventLoop(): void {
   const until = performance.now() + 20;
   while (performance.now() < until);
 }
@@ -47,7 +47,7 @@ it("processes pending I/O before firing a timer after a blocked event loop", asy
       resolve();
     }, 1);
     peer.write("x");
-    beBusy();
+    blockEventLoop();
   });
   await Promise.all([isRead, isTime]);
   client.destroy();
@@ -64,7 +64,7 @@ it.each(["Node", "a browser"])("clears a timer in %s that has expired but not ye
   await new Promise<void>((resolve) => {
     setTimeout(resolve, 1);
     // Makes both timers due, so they fire back to back.
-    beBusy();
+    blockEventLoop();
   });
   clock.clearTimeout(timer);
   await new Promise<void>((resolve) => void clock.setTimeout(resolve, 5, true));

@@ -8,7 +8,7 @@ import type {
   SocketRequest,
   TlsOptions,
 } from "../../src/socket/socket.ts";
-import { ManualClock, reactions } from "./manual-clock.ts";
+import { flushPromises, ManualClock } from "./manual-clock.ts";
 
 /** The service side of a socket, driven by the test. */
 export class FakeSession implements Socket {
@@ -54,7 +54,7 @@ export class FakeSession implements Socket {
 
   async accept(): Promise<void> {
     this.#events.onOpen();
-    await reactions();
+    await flushPromises();
   }
 
   async refuse(status: number, reason = "no"): Promise<void> {
@@ -64,12 +64,12 @@ export class FakeSession implements Socket {
   /** Ends the session, or the attempt to open it. */
   async finish(end: SocketEnd = { kind: "closed", code: 1006, reason: "" }): Promise<void> {
     this.#events.onEnd(end);
-    await reactions();
+    await flushPromises();
   }
 
-  async say(message: unknown): Promise<void> {
+  async deliver(message: unknown): Promise<void> {
     this.#events.onText(typeof message === "string" ? message : JSON.stringify(message));
-    await reactions();
+    await flushPromises();
   }
 
   pong(): void {
@@ -100,7 +100,7 @@ export class FakeService implements SocketPlatform {
 
   /** Returns the latest session after pending promises have run. */
   async next(): Promise<FakeSession> {
-    await reactions();
+    await flushPromises();
     const session = this.sessions.at(-1);
     if (session === undefined) throw new Error("the client has not opened a session");
     return session;
@@ -112,15 +112,15 @@ export class FakeService implements SocketPlatform {
   }
 
   /** Accepts the next session and awaits the resource being created. */
-  async accepted<T>(making: Promise<T>): Promise<T> {
-    making.catch(() => {});
+  async accepted<T>(creating: Promise<T>): Promise<T> {
+    creating.catch(() => {});
     const count = this.sessions.length;
     // WebCrypto prepares keys off the main thread.
     for (const end = performance.now() + 10_000; this.sessions.length === count && performance.now() < end; )
-      await reactions();
+      await flushPromises();
     const session = await this.next();
     await session.accept();
-    return await making;
+    return await creating;
   }
 
   /** Drops the latest session and accepts the reconnect. */

@@ -31,20 +31,20 @@ export class ManualClock implements Clock {
   /** Advances time, firing due timers in order and flushing promises after each. */
   async advance(ms: number): Promise<void> {
     const target = this.#nowMs + ms;
-    await reactions();
+    await flushPromises();
     for (;;) {
       const due = [...this.#timers].filter((timer) => timer.at <= target).sort((a, b) => a.at - b.at)[0];
       if (due === undefined) break;
       this.#timers.delete(due);
       this.#nowMs = Math.max(this.#nowMs, due.at);
       due.fn();
-      await reactions();
+      await flushPromises();
     }
     this.#nowMs = target;
   }
 }
 
 /** Resolves once the microtask queue is empty. */
-export function reactions(): Promise<void> {
+export function flushPromises(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

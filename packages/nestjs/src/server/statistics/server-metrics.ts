@@ -2,20 +2,20 @@ import type { Metric, MetricLabels, MetricSample } from "@pulsewire/client";
 import { DURATION_BOUNDS, type HandlerStatistics } from "./handler-statistics.ts";
 import type { MessageStatistics } from "./message-statistics.ts";
 
-export interface ConsumerBooks {
+export interface ConsumerStatistics {
   readonly messages: MessageStatistics;
   readonly handlers: readonly HandlerStatistics[];
 }
 
 /** Builds the Prometheus metrics. Releases may add metrics but must never rename one. */
-export function toMetrics(books: readonly ConsumerBooks[]): readonly Metric[] {
-  const ofMessages = (value: (messages: MessageStatistics) => number): MetricSample[] =>
-    books.map(({ messages }) => ({
+export function toMetrics(statistics: readonly ConsumerStatistics[]): readonly Metric[] {
+  const messageSamples = (value: (messages: MessageStatistics) => number): MetricSample[] =>
+    statistics.map(({ messages }) => ({
       labels: { topic: messages.topic, subscription: messages.subscription },
       value: value(messages),
     }));
-  const handlers = books.flatMap((book) => book.handlers);
-  const ofHandlers = (value: (handler: HandlerStatistics) => number): MetricSample[] =>
+  const handlers = statistics.flatMap((consumer) => consumer.handlers);
+  const handlerSamples = (value: (handler: HandlerStatistics) => number): MetricSample[] =>
     handlers.map((handler) => ({ labels: { ...handler.identity }, value: value(handler) }));
   const metric = (type: Metric["type"], name: string, help: string, samples: readonly MetricSample[]): Metric => ({
     name: `pulsar_nestjs_${name}`,
@@ -28,43 +28,43 @@ export function toMetrics(books: readonly ConsumerBooks[]): readonly Metric[] {
       "counter",
       "messages_handled_total",
       "Messages acknowledged.",
-      ofMessages(({ counts }) => counts.handled),
+      messageSamples(({ counts }) => counts.handled),
     ),
     metric(
       "counter",
       "messages_retried_total",
       "Messages scheduled for redelivery after a failure.",
-      ofMessages(({ counts }) => counts.retried),
+      messageSamples(({ counts }) => counts.retried),
     ),
     metric(
       "counter",
       "messages_dead_lettered_total",
       "Messages sent to a dead letter topic.",
-      ofMessages(({ counts }) => counts.deadLettered),
+      messageSamples(({ counts }) => counts.deadLettered),
     ),
     metric(
       "counter",
       "requests_expired_total",
       "Requests skipped because their deadline had passed.",
-      ofMessages(({ expired }) => expired),
+      messageSamples(({ expired }) => expired),
     ),
     metric(
       "gauge",
       "messages_held",
       "Messages received but not yet settled.",
-      ofMessages(({ held }) => held),
+      messageSamples(({ held }) => held),
     ),
     metric(
       "counter",
       "handler_failures_total",
       "Failed handler calls.",
-      ofHandlers(({ failed }) => failed),
+      handlerSamples(({ failed }) => failed),
     ),
     metric(
       "gauge",
       "handler_calls_active",
       "Handler calls in progress.",
-      ofHandlers(({ active }) => active),
+      handlerSamples(({ active }) => active),
     ),
     metric("histogram", "handler_duration_seconds", "Duration of handler calls.", handlers.flatMap(toBuckets)),
   ];

@@ -19,24 +19,24 @@ export interface RequestCall {
   readonly cancellations: Cancellations;
   readonly running: RunningCall;
   /** Called if the replies could not be stored. The caller is gone or will time out. */
-  readonly onUnanswered: (error: unknown) => void;
+  readonly onReplyFailed: (error: unknown) => void;
 }
 
 /**
  * Runs a request handler and replies with its values or error. An error reply also completes the request, unless the
  * handler asks for a retry and has attempts left.
  */
-export async function answerRequest(call: RequestCall): Promise<Outcome> {
-  const { context, replies, maxPendingReplies, cancellations, running, onUnanswered } = call;
+export async function handleRequest(call: RequestCall): Promise<Outcome> {
+  const { context, replies, maxPendingReplies, cancellations, running, onReplyFailed } = call;
   const { [PROPERTIES.id]: id, [PROPERTIES.replyTo]: replyTo } = context.getProperties();
-  if (id === undefined || replyTo === undefined) return { kind: "hopeless", reason: "the request has no reply topic" };
+  if (id === undefined || replyTo === undefined) return { kind: "fatal", reason: "the request has no reply topic" };
   try {
-    const marksOfStream = () => cancellations.marksOf(id, running);
+    const streamProperties = () => cancellations.replyProperties(id, running);
     return await replies.use(replyTo, (producer) =>
-      answer(call, new ReplyWriter(producer, id, maxPendingReplies, marksOfStream)),
+      answer(call, new ReplyWriter(producer, id, maxPendingReplies, streamProperties)),
     );
   } catch (error) {
-    onUnanswered(error);
+    onReplyFailed(error);
     // The caller is gone and its reply topic was deleted.
     if (PulsarError.isPulsarError(error) && error.code === "TOPIC_NOT_FOUND") return DONE;
     return { kind: "failed", reason: `reply topic unavailable: ${reasonOf(error)}`, delayMs: undefined };
@@ -46,7 +46,7 @@ export async function answerRequest(call: RequestCall): Promise<Outcome> {
 }
 
 /** Never rejects. */
-async function answer({ handle, context, onUnanswered }: RequestCall, writer: ReplyWriter): Promise<Outcome> {
+async function answer({ handle, context, onReplyFailed }: RequestCall, writer: ReplyWriter): Promise<Outcome> {
   let answered: Promise<void>;
   try {
     await handle((value) => writer.next(value));
@@ -60,7 +60,7 @@ async function answer({ handle, context, onUnanswered }: RequestCall, writer: Re
     }
     answered = control?.kind === "skip" ? writer.end() : writer.fail(toReply(error));
   }
-  await answered.catch(onUnanswered);
+  await answered.catch(onReplyFailed);
   return DONE;
 }
 

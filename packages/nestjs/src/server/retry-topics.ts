@@ -16,7 +16,7 @@ export function deadLetterTopicOf(topic: string, subscription: string): string {
 }
 
 /** A pattern consumer skips its own retry and dead letter topics, even if they match. */
-export function isLetterTopic(
+export function isRetryOrDeadLetterTopic(
   topic: string,
   options: Pick<ResolvedConsumerOptions, "deadLetter" | "subscription">,
 ): boolean {

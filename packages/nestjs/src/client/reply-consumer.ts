@@ -23,7 +23,7 @@ interface Pending {
  * Consumes one client's reply topic, which is created on the first request. The subscription is non-durable, so a crash
  * leaves only an empty topic that the broker deletes.
  */
-export class ReplyInbox {
+export class ReplyConsumer {
   readonly topic: string;
   readonly #client: PulsarClient;
   readonly #pending: Map<string, Pending> = new Map();

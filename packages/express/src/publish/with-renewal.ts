@@ -2,7 +2,11 @@
  * Calls `renew` periodically while `work` runs, and waits for the last renewal before settling. A failed renewal is
  * ignored, since the next one replaces it.
  */
-export async function renewed<T>(work: () => Promise<T>, renew: () => Promise<void>, intervalMs: number): Promise<T> {
+export async function withRenewal<T>(
+  work: () => Promise<T>,
+  renew: () => Promise<void>,
+  intervalMs: number,
+): Promise<T> {
   let renewing = Promise.resolve();
   const timer = setInterval(() => {
     renewing = renewing.then(renew).catch(() => {});

@@ -4,7 +4,7 @@ import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
 
 /** Sends an RFC 9457 problem details response. */
-export function answerProblem(request: Request, response: Response, problem: HttpProblem): void {
+export function sendProblem(request: Request, response: Response, problem: HttpProblem): void {
   const { status, code, message: detail, headers, members } = problem;
   for (const [name, value] of Object.entries(headers)) {
     // HTTP/2 forbids the Connection header.
@@ -25,7 +25,7 @@ export function handle(run: (request: Request, response: Response) => Promise<vo
     } catch (error) {
       const problem = problemOf(error);
       if (problem === undefined || response.headersSent) next(error);
-      else answerProblem(request, response, problem);
+      else sendProblem(request, response, problem);
     }
   };
 }
@@ -35,6 +35,6 @@ export function createErrorHandler(): ErrorRequestHandler {
   return (error: unknown, request, response, next) => {
     const problem = problemOf(error);
     if (problem === undefined || response.headersSent) next(error);
-    else answerProblem(request, response, problem);
+    else sendProblem(request, response, problem);
   };
 }
