@@ -135,7 +135,7 @@ it("reports an oversized reply after delivering earlier ones", async () => {
   const sizes: number[] = [];
   const answer = lastValueFrom(proxy.send<string>("reports", 1).pipe(tap((report) => sizes.push(report.length))));
   await expect(answer).rejects.toMatchObject({
-    message: expect.stringContaining("failed to send a reply: 6") as unknown,
+    message: expect.stringContaining("failed to send a reply: message size of 6") as unknown,
   });
   expect(sizes).toEqual([5]);
   await proxy.close();
