@@ -165,7 +165,7 @@ describe("a message that cannot be decrypted", () => {
       () => single(0, "x", { dataKey: forAlice }),
       /"alice"/,
     ],
-    ["with a tampered payload", aliceOnly, () => tampered(0, forAlice), /has been changed/],
+    ["with a tampered payload", aliceOnly, () => tampered(0, forAlice), /wrong key or corrupt data/],
   ];
 
   it.each(keyless)(
