@@ -75,7 +75,7 @@ onEachBroker("an idle connection", (behaviour) => {
     await sendAll(producer, numbered(10));
     await producer.close();
     await released;
-    expect(ends[0]).toContain("nobody used the connection");
+    expect(ends[0]).toContain("the connection was idle");
     const again = await client.createProducer({ topic });
     await sendAll(again, numbered(10));
   });

@@ -308,7 +308,9 @@ onEachBroker("a Nest event handler", (behaviour) => {
     }
     await startNestService(context, [Orders]);
     await firstValueFrom(connectNestClient(context).emit(topic, 1));
-    expect((await deadLetterOf(context.connect(), topic)).properties["pw-reason"]).toContain("longer than 100 ms");
+    expect((await deadLetterOf(context.connect(), topic)).properties["pw-reason"]).toContain(
+      "timed out after 100 ms waiting for the handler",
+    );
     expect(aborted).toBe(2);
   });
 

@@ -76,10 +76,13 @@ onEachBroker("a Nest microservice", (behaviour) => {
     };
     await startWith("Exclusive");
     expect(await startWith("Exclusive")).toMatch(
-      new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Exclusive now: .`, "u"),
+      new RegExp(
+        `^CONSUMER_BUSY: subscription service on ${topic} is in use and cannot be joined as Exclusive: .`,
+        "u",
+      ),
     );
     expect(await startWith("Shared")).toMatch(
-      new RegExp(`^CONSUMER_BUSY: the subscription service of ${topic} cannot be used as Shared now: .`, "u"),
+      new RegExp(`^CONSUMER_BUSY: subscription service on ${topic} is in use and cannot be joined as Shared: .`, "u"),
     );
   });
 

@@ -103,7 +103,9 @@ onEachBroker("a Nest request handler", (behaviour) => {
     expect(await ask("text")).toEqual({ status: "error", message: "no such order" });
     expect(await ask("object")).toEqual({ code: 404, what: "order" });
     expect(await ask("any")).toEqual({ status: "error", message: "Internal server error" });
-    expect(await ask("circle")).toMatchObject({ message: expect.stringContaining("cannot be encoded") as unknown });
+    expect(await ask("circle")).toMatchObject({
+      message: expect.stringContaining("failed to encode the reply") as unknown,
+    });
     expect(await ask("x", guarded)).toEqual({ status: "error", message: "Forbidden resource" });
     expect(values).toEqual([]);
     expect(await ask("late")).toEqual({ status: "error", message: "then it broke" });

@@ -60,7 +60,7 @@ export function tokens(behaviour: DeclareBehaviour<OwnBroker>): void {
       });
       await expect(hanging.createProducer({ topic })).rejects.toMatchObject({
         code: "TIMEOUT",
-        message: expect.stringMatching(/no credentials (?:of|for) method token/u),
+        message: expect.stringMatching(/(?:waiting for|failed to get) token credentials/u),
       });
     }
   });
