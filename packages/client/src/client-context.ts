@@ -20,7 +20,7 @@ export interface ClientContext {
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
   /** Rate-limits reconnect attempts across the client. */
-  readonly attemptPace: RateLimiter;
+  readonly reconnectLimiter: RateLimiter;
   readonly operationTimeoutMs: number;
   /** Limits pending payload bytes across all producers. */
   readonly memoryLimiter: Limiter;

@@ -4,7 +4,7 @@ import type { Dialer } from "./connection/dialer.ts";
 import { connectionClosed, connectionOpened } from "./diagnostics/channels.ts";
 import type { ResolvedClientOptions } from "./options/client-options.ts";
 import { ClusterSwitch } from "./service-url/cluster-switch.ts";
-import { createAttemptPace } from "./session/attempt-pace.ts";
+import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
 import { type Clock, type Random, systemClock } from "./util/clock.ts";
 import { Limiter } from "./util/limiter.ts";
 
@@ -71,7 +71,7 @@ export function createClientRuntime(
     random,
     logger,
     backoff,
-    attemptPace: createAttemptPace(clock),
+    reconnectLimiter: createReconnectLimiter(clock),
     operationTimeoutMs,
     memoryLimiter: new Limiter(options.memoryLimitBytes),
     clusterEpoch: () => clusters.epoch,

@@ -29,7 +29,11 @@ export type {
   UnreadableMessage,
   UnsubscribeOptions,
 } from "./consumer/consumer.ts";
-export type { DeadLetterPolicy, LetterProducerOptions } from "./consumer/dead-letter/dead-letter-policy.ts";
+export type {
+  DeadLetterPolicy,
+  DeadLetterProducerOptions,
+  LetterProducerOptions,
+} from "./consumer/dead-letter/dead-letter-policy.ts";
 export type { ConsumerInterceptor } from "./consumer/interception/consumer-interceptor.ts";
 export type { MultiTopicsConsumer, RemoveTopicOptions } from "./consumer/multi-topics/multi-topics-consumer.ts";
 export type {

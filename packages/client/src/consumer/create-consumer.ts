@@ -5,7 +5,7 @@ import { loadSchema } from "../schema/prepare-schema.ts";
 import type { Consumer } from "./consumer.ts";
 import { UNLIMITED_REDELIVERIES } from "./dead-letter/dead-letter-policy.ts";
 import { resolveRetryTopics } from "./dead-letter/retry-topics.ts";
-import { consumerMaker } from "./multi-topics/partition-maker.ts";
+import { consumerFactory } from "./multi-topics/partition-factory.ts";
 import { TopicsConsumer } from "./multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { PartitionConsumer } from "./partition-consumer.ts";
@@ -76,7 +76,7 @@ async function createTopicConsumer<T>(
     return consumer;
   }
   requireQueue(options);
-  const consumer = new TopicsConsumer({ options, context, maker: consumerMaker<T>() });
+  const consumer = new TopicsConsumer({ options, context, factory: consumerFactory<T>() });
   const { attachments } = consumer;
   await consumer.open(() => attachments.addFirst([found], signal));
   return consumer;
@@ -97,7 +97,7 @@ async function createTopicsConsumer<T>(
   const names = topics.map(parseTopic);
   const request = { signal, autoCreate: options.forceTopicCreation };
   const found = await Promise.all(names.map((name) => findPartitions(name, context, request)));
-  const consumer = new TopicsConsumer({ options, context, maker: consumerMaker<T>() });
+  const consumer = new TopicsConsumer({ options, context, factory: consumerFactory<T>() });
   const { attachments } = consumer;
   await consumer.open(() => attachments.addFirst(found, signal));
   return consumer;

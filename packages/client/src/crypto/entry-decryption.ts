@@ -14,7 +14,7 @@ export interface EntryDecryptionOptions {
   /** Undefined without a key reader. */
   readonly dataKeys: DataKeys | undefined;
   readonly cryptoFailureAction: ConsumerCryptoFailureAction;
-  readonly patience: KeyRequestOptions;
+  readonly requestOptions: KeyRequestOptions;
 }
 
 /** The result of a decryption attempt. */
@@ -41,7 +41,7 @@ export class EntryDecryption {
 
   /** @param wrapped the entry's encryption keys, at least one */
   open(entry: Entry, wrapped: readonly EncryptionKeys[]): OpenedEntry {
-    const { dataKeys, patience } = this.#options;
+    const { dataKeys, requestOptions } = this.#options;
     if (dataKeys === undefined) return this.#fail(entry, "no cryptoKeyReader is configured");
     const dataKey = dataKeys.get(wrapped);
     if (dataKey !== undefined) return this.#decrypt(entry, dataKey);
@@ -49,7 +49,7 @@ export class EntryDecryption {
     const failure = this.#failures.get(id);
     if (failure !== undefined) return this.#fail(entry, failure);
     const failures = this.#failures;
-    const until = dataKeys.load(wrapped, patience).then(
+    const until = dataKeys.load(wrapped, requestOptions).then(
       () => {},
       (error: unknown) => {
         failures.set(id, reasonOf(error));

@@ -7,7 +7,7 @@ import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../erro
 import { Session } from "../session/session.ts";
 import type { LatencyHistogram } from "../statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
-import { refused, workOf } from "../transaction/transaction-work.ts";
+import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
 import { Deferred } from "../util/deferred.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { untilAborted } from "../util/until-aborted.ts";
@@ -71,7 +71,7 @@ export class PartitionProducer<T> implements Producer<T> {
 
   constructor({ options, context, partitionIndex, codec, isLazy }: PartitionProducerOptions<T>) {
     const { topic, compressionLevel, encryption } = options;
-    const { clock, logger, random, backoff, attemptPace, operationTimeoutMs, connector, memoryLimiter } = context;
+    const { clock, logger, random, backoff, reconnectLimiter, operationTimeoutMs, connector, memoryLimiter } = context;
     const producerId = context.nextProducerId();
     const chunkMaxBytes = options.chunkingEnabled ? options.chunkMaxMessageSizeBytes : undefined;
     this.topic = topic;
@@ -106,7 +106,7 @@ export class PartitionProducer<T> implements Producer<T> {
       onSendReceipt: (connection, receipt) => {
         if (this.#session.connection !== connection) return;
         const result = this.#pipeline.responses.onSendReceipt(receipt);
-        if (result.kind === "continue") this.#session.served();
+        if (result.kind === "continue") this.#session.resetBackoff();
         this.#handleSendResult(result);
       },
       onSendError: (connection, error) => {
@@ -125,7 +125,7 @@ export class PartitionProducer<T> implements Producer<T> {
       random,
       logger,
       backoff,
-      attemptPace,
+      reconnectLimiter,
       operationTimeoutMs,
     });
   }
@@ -191,7 +191,7 @@ export class PartitionProducer<T> implements Producer<T> {
   }
 
   #send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    if (this.#lifecycle.kind !== "open") return refused(this.#endError(), options?.transaction);
+    if (this.#lifecycle.kind !== "open") return rejectOperation(this.#endError(), options?.transaction);
     let outgoing: OutgoingMessage;
     try {
       options?.signal?.throwIfAborted();
@@ -203,7 +203,7 @@ export class PartitionProducer<T> implements Producer<T> {
       const batcher = this.#options.batcher as MessageBatcher<unknown> | undefined;
       if (batcher !== undefined) outgoing.batchName = batchNameOf(batcher, message);
     } catch (error) {
-      return refused(error, options?.transaction);
+      return rejectOperation(error, options?.transaction);
     }
     const promise = new Promise<MessageId>(this.#capture);
     outgoing.resolve = this.#resolve;

@@ -4,7 +4,7 @@ import { setKeyNames } from "../crypto/producer-encryption.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
 import { PartitionUpdates } from "../partitions/partition-updates.ts";
 import { type ProducerStatistics, sumProducerStatistics } from "../statistics/producer-statistics.ts";
-import { refused } from "../transaction/transaction-work.ts";
+import { rejectOperation } from "../transaction/transaction-work.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
 import { createPartition, openPartitions } from "./open-partitions.ts";
@@ -118,12 +118,12 @@ export class PartitionedProducer<T> implements Producer<T> {
   }
 
   send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
-    if (this.#lifecycle.kind !== "open") return refused(this.#closedError(), options?.transaction);
+    if (this.#lifecycle.kind !== "open") return rejectOperation(this.#closedError(), options?.transaction);
     let partition: number;
     try {
       partition = this.#router(withKey(message, this.#options.schema) as ProducerMessage<T>, this.#topicMetadata);
     } catch (cause) {
-      return refused(this.#routingError("the router failed", cause), options?.transaction);
+      return rejectOperation(this.#routingError("the router failed", cause), options?.transaction);
     }
     const producer = this.#partitions.get(partition) ?? this.#startLazily(partition);
     if (producer === undefined) {
@@ -131,7 +131,7 @@ export class PartitionedProducer<T> implements Producer<T> {
       const error = this.#routingError(
         `the router returned invalid partition ${partition} for a topic with ${numPartitions} partitions`,
       );
-      return refused(error, options?.transaction);
+      return rejectOperation(error, options?.transaction);
     }
     return producer.send(message, options);
   }

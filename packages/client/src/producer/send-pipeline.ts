@@ -149,7 +149,7 @@ export class SendPipeline {
   }
 
   /** Rejects a transaction's messages that are not in flight. `resends` keeps those written to an earlier connection. */
-  giveUp(transaction: TxnIdBits, error: unknown, resends: boolean): void {
+  dropUnsent(transaction: TxnIdBits, error: unknown, resends: boolean): void {
     const isInTransaction = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
     for (const message of this.#flowControl.takeIf(isInTransaction)) message.reject(error);
     for (const { reject, sizeBytes } of this.#held?.takeIf(isInTransaction) ?? []) {

@@ -6,7 +6,7 @@ import type { SendPipeline } from "./send-pipeline.ts";
 export interface TransactionalSendsOptions {
   /** Includes the partition suffix, as the coordinator expects. */
   readonly topic: string;
-  readonly pipeline: Pick<SendPipeline, "submitInTransaction" | "giveUp" | "flush">;
+  readonly pipeline: Pick<SendPipeline, "submitInTransaction" | "dropUnsent" | "flush">;
   readonly blockIfQueueFull: boolean;
 }
 
@@ -32,14 +32,14 @@ export class TransactionalSends {
   /** `resolve` and `reject` must be set. @throws InvalidTransactionStatusError if the transaction has ended */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
     const { topic, pipeline, blockIfQueueFull } = this.#options;
-    if (work.refusal !== undefined) throw work.refusal;
+    if (work.stateError !== undefined) throw work.stateError;
     message.transaction = work.bits;
     work.track(sent);
     work.join(this, () => ({
       flush: () => this.whenDrained(() => pipeline.flush(() => {})),
-      giveUp: (error, resends) => {
+      dropUnsent: (error, resends) => {
         this.#release(work, ({ reject }) => reject(error));
-        pipeline.giveUp(work.bits, error, resends);
+        pipeline.dropUnsent(work.bits, error, resends);
       },
     }));
     const held = this.#held.get(work);

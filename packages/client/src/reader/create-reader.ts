@@ -5,7 +5,7 @@ import { findPartitions, parseTopic, type TopicPartitions } from "../partitions/
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { ConsumerReader } from "./consumer-reader.ts";
 import type { Reader } from "./reader.ts";
-import { readerMaker } from "./reader-maker.ts";
+import { readerFactory } from "./reader-factory.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { validateMultiTopicStart } from "./reader-start.ts";
 
@@ -31,8 +31,8 @@ async function readOne<T>(
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Reader<T>> {
-  const maker = readerMaker(options);
-  const consumer = maker.create(
+  const factory = readerFactory(options);
+  const consumer = factory.create(
     {
       options: toConsumerOptions(options, topic, context, () => reader),
       // The client tracks the reader, not its inner consumer.
@@ -43,7 +43,7 @@ async function readOne<T>(
   );
   const reader: ConsumerReader<T> = new ConsumerReader(consumer);
   try {
-    await maker.open(consumer, signal, false);
+    await factory.open(consumer, signal, false);
     consumer.startListener();
     return reader;
   } catch (error) {
@@ -63,7 +63,7 @@ async function readMany<T>(
   const consumer = new TopicsConsumer({
     options: toConsumerOptions(options, title, context, () => reader),
     context: { ...context, onClosed: () => context.onClosed(reader) },
-    maker: readerMaker(options),
+    factory: readerFactory(options),
   });
   const reader: ConsumerReader<T> = new ConsumerReader(consumer);
   await consumer.open(() => consumer.attachments.addFirst(topics, signal));

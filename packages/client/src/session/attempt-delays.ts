@@ -23,7 +23,7 @@ export class AttemptDelays {
   }
 
   /** Marks the current attachment as healthy, so the next disconnect resets the backoff. */
-  served(): void {
+  resetBackoff(): void {
     this.#hadTraffic = true;
   }
 

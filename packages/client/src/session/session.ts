@@ -31,7 +31,7 @@ export interface SessionOptions {
   readonly logger: Logger;
   readonly backoff: BackoffOptions;
   /** Shared by all sessions of a client. */
-  readonly attemptPace: RateLimiter;
+  readonly reconnectLimiter: RateLimiter;
   /** Applies to open() and to each PRODUCER or SUBSCRIBE. */
   readonly operationTimeoutMs: number;
 }
@@ -141,8 +141,8 @@ export class Session {
   }
 
   /** Call on a receipt or message. It proves that the attachment works, so the next disconnect resets the backoff. */
-  served(): void {
-    this.#delays.served();
+  resetBackoff(): void {
+    this.#delays.resetBackoff();
   }
 
   /** Reconnects if the lost connection was the current one. */
@@ -255,7 +255,7 @@ export class Session {
   }
 
   #schedule(attempt: Attempt): void {
-    const waitMs = this.#state.kind === "reconnecting" ? this.#options.attemptPace.reserve() : 0;
+    const waitMs = this.#state.kind === "reconnecting" ? this.#options.reconnectLimiter.reserve() : 0;
     if (waitMs > 0) attempt.timer = this.#options.clock.setTimeout(() => this.#run(attempt), waitMs, true);
     else this.#run(attempt);
   }

@@ -73,7 +73,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
     return this.#state.kind;
   }
 
-  get refusal(): PulsarError | undefined {
+  get stateError(): PulsarError | undefined {
     return this.#state.kind === "OPEN" ? undefined : this.#invalidStatus("it accepts no more operations");
   }
 
@@ -150,7 +150,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   abandon(error: PulsarError): void {
     this.#abandonedWith = error;
     if (this.#state.kind === "OPEN") this.#abortInBackground("TIME_OUT");
-    else this.#giveUp(error, false);
+    else this.#dropUnsent(error, false);
   }
 
   /** Releases local resources in any state and leaves the rest to the coordinator. */
@@ -246,18 +246,18 @@ export class ClientTransaction implements Transaction, TransactionWork {
     // was lost are resent and confirmed first, but only while the coordinator cannot have aborted by itself.
     const remainingMs = this.#options.startedAtMs + this.#options.timeoutMs - clock.monotonicNow();
     const resends = outcome === "ABORTED" && remainingMs > 0 && this.#abandonedWith === undefined;
-    this.#giveUp(error, resends);
+    this.#dropUnsent(error, resends);
     const timeoutMs = resends ? Math.min(operationTimeoutMs, remainingMs) : operationTimeoutMs;
     await waitFor(this.#operations.settled(), { clock, timeoutMs, onTimeout: () => error }).catch(() => {
       logger.warn("aborting with unconfirmed messages", { transaction: this.id.toString() });
-      this.#giveUp(error, false);
+      this.#dropUnsent(error, false);
     });
     await this.#sendAbort();
     this.#end(outcome);
   }
 
-  #giveUp(error: PulsarError, resends: boolean): void {
-    for (const participant of this.#participants.values()) participant.giveUp?.(error, resends);
+  #dropUnsent(error: PulsarError, resends: boolean): void {
+    for (const participant of this.#participants.values()) participant.dropUnsent?.(error, resends);
   }
 
   async #sendAbort(): Promise<void> {

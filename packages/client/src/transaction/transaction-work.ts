@@ -7,7 +7,7 @@ export interface TransactionParticipant {
   /** Sends buffered work before the commit. */
   flush?(): void;
   /** Drops unsent work, since there will be no commit. With `resends`, messages that lack a receipt are still resent. */
-  giveUp?(error: PulsarError, resends: boolean): void;
+  dropUnsent?(error: PulsarError, resends: boolean): void;
   /** Called once the abort is complete. */
   onAborted?(): void;
 }
@@ -16,7 +16,7 @@ export interface TransactionParticipant {
 export interface TransactionWork {
   readonly bits: TxnIdBits;
   /** The error for new operations, or undefined while the transaction is open. */
-  readonly refusal: PulsarError | undefined;
+  readonly stateError: PulsarError | undefined;
   /** Whether the transaction is open or committing, so its acknowledgements may still take effect. */
   readonly isPending: boolean;
   /** Registers a participant, once per owner. */
@@ -46,7 +46,7 @@ export function workOf(transaction: Transaction, subject: string): TransactionWo
 }
 
 /** Returns a rejected promise for a call that failed early, and prevents its transaction, if any, from committing. */
-export function refused(error: unknown, transaction: Transaction | undefined): Promise<never> {
+export function rejectOperation(error: unknown, transaction: Transaction | undefined): Promise<never> {
   const rejection = Promise.reject<never>(error as Error);
   if (transaction !== undefined && isWork(transaction)) transaction.track(rejection);
   return rejection;

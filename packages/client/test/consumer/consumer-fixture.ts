@@ -8,8 +8,8 @@ import { createReader } from "../../src/reader/create-reader.ts";
 import type { Reader } from "../../src/reader/reader.ts";
 import { resolveReaderOptions, type TopicReaderOptions } from "../../src/reader/reader-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { createAttemptPace } from "../../src/session/attempt-pace.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
+import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeConsumerConnection } from "./fake-consumer-connection.ts";
@@ -33,7 +33,7 @@ export class FakeConsumerBroker {
       random: () => 0,
       logger: silentLogger,
       backoff: DEFAULT_BACKOFF,
-      attemptPace: createAttemptPace(this.clock),
+      reconnectLimiter: createReconnectLimiter(this.clock),
       operationTimeoutMs: 30_000,
       nextConsumerId: () => 1,
       onClosed: () => {

@@ -1,8 +1,8 @@
 import { decodeEntry, encodeSendFrame, type MessageMetadata } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { DataKeys } from "../../src/crypto/data-keys.ts";
+import { DeadLetterEncryption } from "../../src/crypto/dead-letter-encryption.ts";
 import { toSealed } from "../../src/crypto/encryption-context.ts";
-import { LetterEncryption } from "../../src/crypto/letter-encryption.ts";
 import { MemoryCryptoKeyReader } from "../../src/crypto/memory-crypto-key-reader.ts";
 import { createWrappedDataKey, seal } from "../../src/crypto/wrapped-data-key.ts";
 import { systemClock } from "../../src/util/clock.ts";
@@ -23,7 +23,7 @@ describe("a copy of an encrypted message", () => {
     const dataKeys = new DataKeys(new MemoryCryptoKeyReader({ privateKeys: { alice: alice.privateKey } }));
     const dataKey = await createWrappedDataKey(["alice", "bob"], publicKeys, requestOptions, "t");
     const original = seal(dataKey, METADATA, Buffer.from("secret"));
-    const encryption = new LetterEncryption(dataKeys);
+    const encryption = new DeadLetterEncryption(dataKeys);
     const encode = (): Uint8Array => encryption.encodeFrame(SEND, METADATA, Buffer.from("secret"), encryption.original);
     // The data key is not cached yet.
     expect(() => encryption.encryptLike(original, encode)).toThrow(refusal);
@@ -43,7 +43,7 @@ describe("a copy of an encrypted message", () => {
       Buffer.from("b"),
     );
     const original = { metadata: toSealed(metadata, payload.length), payload };
-    const encryption = new LetterEncryption(undefined);
+    const encryption = new DeadLetterEncryption(undefined);
     const encode = (uuid?: string): Uint8Array =>
       encryption.encryptLike(original, () =>
         encryption.encodeFrame(SEND, { ...METADATA, uuid }, payload, encryption.original),

@@ -6,8 +6,8 @@ import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerMessage, SendOptions } from "../../src/producer/producer-message.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { createAttemptPace } from "../../src/session/attempt-pace.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
+import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { Limiter } from "../../src/util/limiter.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
@@ -36,7 +36,7 @@ export class FakeBroker {
       random: () => 0,
       logger: silentLogger,
       backoff: DEFAULT_BACKOFF,
-      attemptPace: createAttemptPace(this.clock),
+      reconnectLimiter: createReconnectLimiter(this.clock),
       operationTimeoutMs: 30_000,
       memoryLimiter: this.memory,
       nextProducerId: () => 1,

@@ -19,7 +19,7 @@ it("holds messages in order until the coordinator has registered the topic", asy
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });
   const { coordinators, transaction } = begin(broker);
-  coordinators.answersItself = false;
+  coordinators.autoRespond = false;
   const sends = sendAll(producer, "abc", transaction);
   sends.push(...sendAll(producer, "p"));
   expect(broker.connection.texts()).toEqual(["p"]);
@@ -179,7 +179,7 @@ it("rejects held messages on a coordinator error or on close", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const [one, two] = [begin(broker), begin(broker)];
-  for (const { coordinators } of [one, two]) coordinators.answersItself = false;
+  for (const { coordinators } of [one, two]) coordinators.autoRespond = false;
   const refused = sendAll(producer, "ab", one.transaction);
   one.coordinators.answer("AuthorizationError");
   expect(await outcomes(refused)).toEqual(["AUTHORIZATION", "AUTHORIZATION"]);
@@ -195,7 +195,7 @@ it("waits for held messages in flush() and close()", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create();
   const { coordinators, transaction } = begin(broker);
-  coordinators.answersItself = false;
+  coordinators.autoRespond = false;
   const [sent] = sendAll(producer, "a", transaction);
   const [flushed, closed] = [producer.flush(), producer.close()];
   expect(await outcome(flushed)).toBe("pending");
@@ -210,7 +210,7 @@ it("does not send a held message whose signal was aborted", async () => {
   const broker = new FakeBroker();
   const producer = await broker.create({ batchingEnabled: false });
   const { coordinators, transaction } = begin(broker);
-  coordinators.answersItself = false;
+  coordinators.autoRespond = false;
   const abort = new AbortController();
   const given = send(producer, { value: "a" }, { transaction, signal: abort.signal });
   void sendAll(producer, "b", transaction);

@@ -1,7 +1,7 @@
 import type { BrokerUrls, Connection } from "../../src/connection/connection.ts";
 import { NotConnectedError, type PulsarError } from "../../src/errors.ts";
-import { createAttemptPace } from "../../src/session/attempt-pace.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
+import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { Session } from "../../src/session/session.ts";
 import type { AttachAttempt, Attachment, SessionStateName, TopicConnector } from "../../src/session/session-types.ts";
 import { Deferred } from "../../src/util/deferred.ts";
@@ -59,7 +59,7 @@ export class SessionFixture implements Attachment, TopicConnector {
       random: () => 0,
       logger: silentLogger,
       backoff: { ...DEFAULT_BACKOFF, maxReconnects: options.maxReconnects },
-      attemptPace: createAttemptPace(this.clock),
+      reconnectLimiter: createReconnectLimiter(this.clock),
       operationTimeoutMs: options.operationTimeoutMs ?? 30_000,
     });
   }

@@ -319,7 +319,7 @@ describe("reconnecting", () => {
       expect(last(fixture.connects).hint).toBe(hint);
       connection = await fixture.becomeReady();
     }
-    fixture.session.served();
+    fixture.session.resetBackoff();
     fixture.session.closedByBroker(connection.asConnection, { kind: "assigned", urls: hint });
     const calls = fixture.connects.length;
     await reactions();
@@ -369,7 +369,7 @@ describe("reconnecting", () => {
     const fixture = new SessionFixture();
     let connection = await fixture.openReady();
     for (let round = 0; round < 5; round++) {
-      fixture.session.served();
+      fixture.session.resetBackoff();
       fixture.lose(connection);
       await fixture.clock.advance(100);
       connection = await fixture.becomeReady();

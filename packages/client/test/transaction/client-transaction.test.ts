@@ -23,7 +23,7 @@ function listen(): string[] {
   const events: string[] = [];
   transaction.join({}, () => ({
     flush: () => events.push("flush"),
-    giveUp: ({ message }) => events.push(message),
+    dropUnsent: ({ message }) => events.push(message),
     onAborted: () => events.push("aborted"),
   }));
   return events;
@@ -52,20 +52,20 @@ describe("commit", () => {
   });
 
   it("can be retried after a transient failure", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     const first = transaction.commit();
     await reactions();
     coordinators.answer("MetadataError");
     expect(await outcome(first)).toBe("BROKER_METADATA");
     expect(transaction.state).toBe("COMMITTING");
     expect(await outcome(transaction.abort())).toBe("TRANSACTION_INVALID_STATUS");
-    coordinators.answersItself = true;
+    coordinators.autoRespond = true;
     await transaction.commit();
     expect([coordinators.calls, transaction.state]).toEqual([["COMMIT", "COMMIT"], "COMMITTED"]);
   });
 
   it("succeeds on TransactionNotFound after an unanswered commit request", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     coordinators.isUncertain = true;
     await clock.advance(30_000);
     const committed = transaction.commit();
@@ -76,7 +76,7 @@ describe("commit", () => {
   });
 
   it("reports an unknown outcome if the transaction may also have timed out", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     coordinators.isUncertain = true;
     const events = listen();
     await clock.advance(30_001);
@@ -100,7 +100,7 @@ describe("commit", () => {
   it.each(["TransactionNotFound", "InvalidTxnStatus"] as const)(
     "reports a timeout when the coordinator returns %s",
     async (answer) => {
-      coordinators.answersItself = false;
+      coordinators.autoRespond = false;
       const events = listen();
       const committed = transaction.commit();
       const failed = outcome(committed);
@@ -145,7 +145,7 @@ describe("abort", () => {
 
   it("stops resending when the coordinator's own timeout is due", async () => {
     const calls: boolean[] = [];
-    transaction.join({}, () => ({ giveUp: (_, resends) => calls.push(resends) }));
+    transaction.join({}, () => ({ dropUnsent: (_, resends) => calls.push(resends) }));
     transaction.track(new Promise(() => {}));
     await clock.advance(59_000);
     const aborted = transaction.abort();
@@ -155,7 +155,7 @@ describe("abort", () => {
   });
 
   it("retries if the coordinator is already aborting", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     const aborted = transaction.abort();
     await reactions();
     coordinators.answer("InvalidTxnStatus");
@@ -169,7 +169,7 @@ describe("abort", () => {
 
 describe("timeout", () => {
   it("aborts the transaction, retrying until the coordinator responds", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     const events = listen();
     await clock.advance(59_999);
     expect(transaction.state).toBe("OPEN");
@@ -191,7 +191,7 @@ describe("timeout", () => {
   });
 
   it("stops retrying when the client closes", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     await clock.advance(60_000);
     transaction.release();
     coordinators.answer("MetadataError");
@@ -200,7 +200,7 @@ describe("timeout", () => {
   });
 
   it("is detected from the coordinator's TransactionNotFound", async () => {
-    coordinators.answersItself = false;
+    coordinators.autoRespond = false;
     const enlisted = transaction.enlistTopic("t") ?? Promise.resolve();
     coordinators.answer("TransactionNotFound");
     expect(await outcome(enlisted)).toBe("TRANSACTION_NOT_FOUND");
@@ -209,12 +209,12 @@ describe("timeout", () => {
 });
 
 it("registers each topic and subscription once, and again after a failure", async () => {
-  coordinators.answersItself = false;
+  coordinators.autoRespond = false;
   const first = transaction.enlistTopic("t");
   expect(transaction.enlistTopic("t")).toBe(first);
   coordinators.answer("MetadataError");
   expect(await outcome(first ?? Promise.resolve())).toBe("BROKER_METADATA");
-  coordinators.answersItself = true;
+  coordinators.autoRespond = true;
   await transaction.enlistTopic("t");
   expect(transaction.enlistTopic("t")).toBeUndefined();
   await transaction.enlistSubscription("t", "s");
@@ -227,7 +227,7 @@ it("aborts on dispose only if still open", async () => {
   await transaction[Symbol.asyncDispose]();
   expect([coordinators.calls, transaction.state]).toEqual([["ABORT"], "ABORTED"]);
   const other = openTransaction(clock, coordinators);
-  coordinators.answersItself = false;
+  coordinators.autoRespond = false;
   const committed = outcome(other.commit());
   const disposed = other[Symbol.asyncDispose]();
   await reactions();

@@ -5,10 +5,10 @@ import { Deferred } from "../../src/util/deferred.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import type { ManualClock } from "../util/manual-clock.ts";
 
-/** Fake coordinators. They respond immediately unless `answersItself` is false. */
+/** Fake coordinators. They respond immediately unless `autoRespond` is false. */
 export class FakeCoordinators {
   readonly calls: string[] = [];
-  answersItself = true;
+  autoRespond = true;
   /** Simulates an earlier END_TXN attempt with an unknown outcome. */
   isUncertain = false;
   #open: Deferred<void>[] = [];
@@ -40,7 +40,7 @@ export class FakeCoordinators {
     this.calls.push(call);
     const asked = new Deferred<void>();
     this.#open.push(asked);
-    if (this.answersItself) this.answer();
+    if (this.autoRespond) this.answer();
     return asked.promise;
   }
 }

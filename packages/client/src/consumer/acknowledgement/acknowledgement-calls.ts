@@ -2,7 +2,7 @@ import type { MessageId } from "@pulsewire/protocol";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../../diagnostics/channels.ts";
 import type { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { refused } from "../../transaction/transaction-work.ts";
+import { rejectOperation } from "../../transaction/transaction-work.ts";
 import type { Acknowledgeable, AcknowledgeOptions, Consumer, NegativeAcknowledgeOptions } from "../consumer.ts";
 import { checkDelay } from "../dead-letter/reconsume-later.ts";
 import type { ConsumerInterception } from "../interception/consumer-interception.ts";
@@ -40,7 +40,7 @@ export class AcknowledgementCalls<T> {
           : transactionalAcks.acknowledge(messages, transaction);
       return this.#notify(messages, acknowledged, false);
     } catch (error) {
-      return unobserved(refused(error, transaction));
+      return unobserved(rejectOperation(error, transaction));
     }
   }
 
@@ -56,7 +56,7 @@ export class AcknowledgementCalls<T> {
           : transactionalAcks.acknowledgeCumulative(message, transaction);
       return this.#notify(message, acknowledged, true);
     } catch (error) {
-      return unobserved(refused(error, transaction));
+      return unobserved(rejectOperation(error, transaction));
     }
   }
 
@@ -77,7 +77,7 @@ export class AcknowledgementCalls<T> {
 
   #rejectIfClosed(options: AcknowledgeOptions | undefined): Promise<never> | undefined {
     const closed = this.#options.closedWith();
-    return closed === undefined ? undefined : unobserved(refused(closed, options?.transaction));
+    return closed === undefined ? undefined : unobserved(rejectOperation(closed, options?.transaction));
   }
 
   #notify(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): Promise<void> {

@@ -47,8 +47,8 @@ export class TransactionalAcks<T> {
   acknowledge(messages: Acknowledgeable<T>, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "acknowledge options");
     const locations = this.#options.acknowledger.transfer(messages);
-    if (locations.length === 0 && work.refusal === undefined) return Promise.resolve();
-    if (work.refusal === undefined) this.#claimAll(work, locations);
+    if (locations.length === 0 && work.stateError === undefined) return Promise.resolve();
+    if (work.stateError === undefined) this.#claimAll(work, locations);
     return this.#acknowledge(work, AckType.Individual, locations);
   }
 
@@ -65,7 +65,7 @@ export class TransactionalAcks<T> {
     }
     // While a cumulative acknowledgement is pending, Apache Pulsar commits no individual ones.
     const entries = individual.flatMap(toPositions);
-    if (work.refusal === undefined) this.#redeliverOnAbort(work, entries);
+    if (work.stateError === undefined) this.#redeliverOnAbort(work, entries);
     else this.#options.redelivery.entries(entries);
     const text =
       "the cumulative acknowledgement would remove a message that was not received; abort the transaction and process the redelivered messages";
@@ -75,12 +75,12 @@ export class TransactionalAcks<T> {
   #acknowledge(work: TransactionWork, ackType: number, locations: readonly MessageLocation[]): Promise<void> {
     const entries = locations.flatMap(toPositions);
     const { topic, subscription, subscriptionType, acks, redelivery } = this.#options;
-    if (work.refusal !== undefined) {
+    if (work.stateError !== undefined) {
       redelivery.entries(entries);
-      return Promise.reject(work.refusal);
+      return Promise.reject(work.stateError);
     }
     // An abort redelivers whole batches, so the broker must know first which of their messages are done.
-    work.join(acks, () => ({ giveUp: () => acks.flush() }));
+    work.join(acks, () => ({ dropUnsent: () => acks.flush() }));
     const request = (messageId: MessageIdData[]): Promise<void> => acks.request({ ackType, messageId, ...work.bits });
     const acknowledge = async (): Promise<void> => {
       try {

@@ -3,7 +3,7 @@ import type { OptionReader } from "../../options/option-reader.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 
 /** Configurable options of the dead letter and retry letter producers. */
-export type LetterProducerOptions = Omit<
+export type DeadLetterProducerOptions = Omit<
   ProducerOptions,
   "topic" | "schema" | "interceptors" | "messageRouter" | "initialSubscriptionName"
 >;
@@ -32,9 +32,9 @@ export interface DeadLetterPolicy {
    */
   readonly initialSubscriptionName?: string | undefined;
   /** Options for the dead letter producer. By default, batching is off and chunking is on. */
-  readonly deadLetterProducer?: LetterProducerOptions | undefined;
+  readonly deadLetterProducer?: DeadLetterProducerOptions | undefined;
   /** Options for the retry letter producer, with the same defaults. */
-  readonly retryLetterProducer?: LetterProducerOptions | undefined;
+  readonly retryLetterProducer?: DeadLetterProducerOptions | undefined;
 }
 
 /** Matches the Java client. */
@@ -88,6 +88,9 @@ function isSameTopic(other: string, name: string): boolean {
   }
 }
 
-function isOptions(value: unknown): value is LetterProducerOptions {
+function isOptions(value: unknown): value is DeadLetterProducerOptions {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
+
+/** @deprecated Use {@link DeadLetterProducerOptions}. */
+export type LetterProducerOptions = DeadLetterProducerOptions;

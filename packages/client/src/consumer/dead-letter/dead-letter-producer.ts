@@ -1,5 +1,5 @@
 import type { DataKeys } from "../../crypto/data-keys.ts";
-import { LetterEncryption } from "../../crypto/letter-encryption.ts";
+import { DeadLetterEncryption } from "../../crypto/dead-letter-encryption.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 import { ReceivedMessage } from "../receiver-queue/received-message.ts";
@@ -20,7 +20,7 @@ export class DeadLetterProducer {
     this.#hasOwnKeys = options.encryptionKeys !== undefined;
     this.#encrypting = new LazyProducer({
       ...settings,
-      encryption: new LetterEncryption(dataKeys),
+      encryption: new DeadLetterEncryption(dataKeys),
       options: {
         ...options,
         name: options.name === undefined ? undefined : `${options.name}-encrypted`,

@@ -1,6 +1,6 @@
 import type { ClientContext } from "../../client-context.ts";
+import type { DeadLetterEncryption } from "../../crypto/dead-letter-encryption.ts";
 import type { OriginalEntry } from "../../crypto/frame-encryption.ts";
-import type { LetterEncryption } from "../../crypto/letter-encryption.ts";
 import { findPartitions, parseTopic } from "../../partitions/topic-partitions.ts";
 import { createProducer } from "../../producer/create-producer.ts";
 import type { Producer } from "../../producer/producer.ts";
@@ -13,7 +13,7 @@ export interface LazyProducerSettings {
   /** Cancels producer creation when the consumer closes or fails. */
   readonly signal: AbortSignal;
   /** Encrypts each copy like its original entry. */
-  readonly encryption?: LetterEncryption | undefined;
+  readonly encryption?: DeadLetterEncryption | undefined;
 }
 
 /** A producer that is created on the first send and recreated after a failure. */

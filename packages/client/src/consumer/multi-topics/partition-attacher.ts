@@ -5,13 +5,13 @@ import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import type { ConsumerSet } from "./consumer-set.ts";
-import { type PartitionMaker, toPartitionOptions } from "./partition-maker.ts";
+import { type PartitionFactory, toPartitionOptions } from "./partition-factory.ts";
 import { openAll } from "./promises.ts";
 
 export interface PartitionAttacherOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
-  readonly maker: PartitionMaker<T>;
+  readonly factory: PartitionFactory<T>;
   /** The user-facing consumer. */
   readonly owner: Consumer<T>;
   /** Receives each consumer once it has subscribed. */
@@ -56,7 +56,7 @@ export class PartitionAttacher<T> {
    * @param isLater whether the partitions were created after the consumer subscribed
    */
   async attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
-    const { maker, set, onFailed } = this.#options;
+    const { factory, set, onFailed } = this.#options;
     this.#requireNew(additions);
     const added = additions.flatMap((addition) =>
       addition.partitions.map((partition) => ({
@@ -67,7 +67,7 @@ export class PartitionAttacher<T> {
     );
     await openAll(
       added.map(({ consumer }) => consumer),
-      (consumer, combinedSignal) => maker.open(consumer, combinedSignal, isLater),
+      (consumer, combinedSignal) => factory.open(consumer, combinedSignal, isLater),
       signal,
     );
     if (signal.aborted) {
@@ -99,8 +99,8 @@ export class PartitionAttacher<T> {
   }
 
   #create(addition: TopicPartitions, partition: TopicPartition, isLater: boolean): PartitionConsumer<T> {
-    const { options, context, maker, owner, onAvailable, emit, onChange, onFailed } = this.#options;
-    const consumer: PartitionConsumer<T> = maker.create(
+    const { options, context, factory, owner, onAvailable, emit, onChange, onFailed } = this.#options;
+    const consumer: PartitionConsumer<T> = factory.create(
       {
         options: toPartitionOptions(options, addition, partition, this.#isPaused),
         // Only the parent consumer is registered with the client.

@@ -8,7 +8,7 @@ import {
   ConsumerStatisticsRecorder,
   sumConsumerStatistics,
 } from "../../statistics/consumer-statistics.ts";
-import { refused } from "../../transaction/transaction-work.ts";
+import { rejectOperation } from "../../transaction/transaction-work.ts";
 import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
 import { untilAborted } from "../../util/until-aborted.ts";
 import type { BrokerConsumerStats } from "../broker-consumer-stats.ts";
@@ -33,14 +33,14 @@ import { rejected, unobserved } from "../rejected.ts";
 import { ConsumerSet } from "./consumer-set.ts";
 import { FanInQueue } from "./fan-in-queue.ts";
 import type { MultiTopicsConsumer, RemoveTopicOptions } from "./multi-topics-consumer.ts";
-import type { PartitionMaker } from "./partition-maker.ts";
+import type { PartitionFactory } from "./partition-factory.ts";
 import { isAnyTrue, settleAll } from "./promises.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
 
 export interface TopicsConsumerOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
   readonly context: ClientContext;
-  readonly maker: PartitionMaker<T>;
+  readonly factory: PartitionFactory<T>;
 }
 
 /** Adds and removes topics in the background. */
@@ -78,7 +78,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     for (const partition of this.#set.all) partition.onWaiting();
   };
 
-  constructor({ options, context, maker }: TopicsConsumerOptions<T>) {
+  constructor({ options, context, factory }: TopicsConsumerOptions<T>) {
     this.topic = options.topic;
     this.subscription = options.subscription;
     this.name = options.consumerName;
@@ -104,7 +104,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     this.attachments = new TopicAttachments({
       options,
       context,
-      maker,
+      factory,
       set: this.#set,
       owner: this,
       onAvailable: (partition) => this.#queue.onAvailable(partition),
@@ -200,23 +200,23 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
     const { closedWith } = this.#queue;
-    if (closedWith !== undefined) return unobserved(refused(closedWith, options?.transaction));
+    if (closedWith !== undefined) return unobserved(rejectOperation(closedWith, options?.transaction));
     try {
       if (!isList(messages)) return this.#set.ownerOf(messages).acknowledge(messages, options);
       const settled = [...this.#set.byOwner(messages)].map(([partition, own]) => partition.acknowledge(own, options));
       return unobserved(settleAll(settled));
     } catch (error) {
-      return unobserved(refused(error, options?.transaction));
+      return unobserved(rejectOperation(error, options?.transaction));
     }
   }
 
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
     const { closedWith } = this.#queue;
-    if (closedWith !== undefined) return unobserved(refused(closedWith, options?.transaction));
+    if (closedWith !== undefined) return unobserved(rejectOperation(closedWith, options?.transaction));
     try {
       return this.#set.ownerOf(message).acknowledgeCumulative(message, options);
     } catch (error) {
-      return unobserved(refused(error, options?.transaction));
+      return unobserved(rejectOperation(error, options?.transaction));
     }
   }
 

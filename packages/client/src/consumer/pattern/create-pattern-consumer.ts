@@ -1,7 +1,7 @@
 import type { ClientContext } from "../../client-context.ts";
 import type { Consumer } from "../consumer.ts";
 import { isDeadLetterOrRetryTopic } from "../dead-letter/dead-letter-policy.ts";
-import { consumerMaker } from "../multi-topics/partition-maker.ts";
+import { consumerFactory } from "../multi-topics/partition-factory.ts";
 import { TopicsConsumer } from "../multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { TopicSelection } from "../options/topic-selection.ts";
@@ -15,7 +15,7 @@ export async function createPatternConsumer<T>(
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Consumer<T>> {
-  const consumer = new TopicsConsumer({ options, context, maker: consumerMaker<T>() });
+  const consumer = new TopicsConsumer({ options, context, factory: consumerFactory<T>() });
   const topics = new PatternTopics(consumer.attachments);
   const { subscription, deadLetterPolicy: policy } = options;
   const { pattern } = selection;

@@ -100,7 +100,7 @@ export class TopicListWatcher implements Attachment {
     return {
       onTopicListUpdate: (update) => {
         if (this.#connection !== connection) return;
-        this.#session.served();
+        this.#session.resetBackoff();
         // An update can arrive together with the response, whose list must be applied first.
         if (this.#session.connection === connection) this.#onUpdate(update);
         else this.#buffered.push(update);

@@ -157,7 +157,7 @@ export class PartitionSubscription<T> {
         discard,
         maxDecompressedSizeBytes: options.maxDecompressedSizeBytes,
         compression: compressionRegistry,
-        decryption: new EntryDecryption({ ...options, patience: { ...context, signal: this.#ended.signal } }),
+        decryption: new EntryDecryption({ ...options, requestOptions: { ...context, signal: this.#ended.signal } }),
         acknowledgesSkipped: isDurable,
         isPersistent,
         acknowledgesTaken: settings.acknowledgesTaken === true,
@@ -304,7 +304,7 @@ export class PartitionSubscription<T> {
       onFailed: (error) => this.#onFailed(error),
       onMessage: (connection, message, buffer, start, end) => {
         if (this.#connection !== connection) return;
-        this.#session.served();
+        this.#session.resetBackoff();
         this.receiverQueue.onMessage(message, buffer, start, end);
       },
       onActiveConsumerChange: (isActive) => {

@@ -11,7 +11,7 @@ import { seal } from "./wrapped-data-key.ts";
  *
  * The producer must have batching disabled.
  */
-export class LetterEncryption implements FrameEncryption {
+export class DeadLetterEncryption implements FrameEncryption {
   /** The overhead is only used to size batches. */
   readonly overheadBytes = 0;
   readonly #dataKeys: DataKeys | undefined;

@@ -1,15 +1,15 @@
 import { TopicName } from "@pulsewire/protocol";
-import type { PartitionMaker } from "../consumer/multi-topics/partition-maker.ts";
+import type { PartitionFactory } from "../consumer/multi-topics/partition-factory.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
 import { type StartPosition, toStartPosition } from "../consumer/position/start-position.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { startIdOf } from "./reader-start.ts";
 
 /** Returns a factory for partition consumers that begin at the reader's start position. */
-export function readerMaker<T>({
+export function readerFactory<T>({
   start,
   startMessageIdInclusive: isInclusive,
-}: ResolvedReaderOptions<T>): PartitionMaker<T> {
+}: ResolvedReaderOptions<T>): PartitionFactory<T> {
   // A start timestamp is applied with a seek before any message is delivered.
   const positionOf = (topic: string): StartPosition =>
     start.kind === "id" ? toStartPosition(startIdOf(start.of, topic), isInclusive) : { kind: "latest" };

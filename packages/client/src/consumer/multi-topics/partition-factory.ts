@@ -3,14 +3,14 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 import { PartitionConsumer, type PartitionConsumerOptions } from "../partition-consumer.ts";
 
 /** Creates and opens partition consumers. Readers supply their own implementation. */
-export interface PartitionMaker<T> {
+export interface PartitionFactory<T> {
   /** @param isLater whether the partition was created after the consumer subscribed */
   create(options: PartitionConsumerOptions<T>, isLater: boolean): PartitionConsumer<T>;
   /** Rejects like {@link PartitionConsumer.open}. The caller must then close the consumer. */
   open(consumer: PartitionConsumer<T>, signal: AbortSignal | undefined, isLater: boolean): Promise<void>;
 }
 
-export function consumerMaker<T>(): PartitionMaker<T> {
+export function consumerFactory<T>(): PartitionFactory<T> {
   return {
     // Everything in a later partition was published after subscribe(). Latest would skip what arrived before its discovery.
     create: (parts, isLater) =>
