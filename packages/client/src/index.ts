@@ -1,14 +1,6 @@
 // Values and schemas
 export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
 export { MessageId } from "@pulsewire/protocol";
-// Authentication
-export type { Authentication, AuthenticationRequest } from "./auth/authentication.ts";
-export { BasicAuthentication, type BasicAuthenticationOptions } from "./auth/basic-authentication.ts";
-export { createAuthentication } from "./auth/create-authentication.ts";
-export { OAuth2Authentication, type OAuth2AuthenticationOptions } from "./auth/oauth2/oauth2-authentication.ts";
-export { TlsAuthentication } from "./auth/tls-authentication.ts";
-export type { TokenSource } from "./auth/token-authentication.ts";
-export { TokenAuthentication } from "./auth/token-authentication.ts";
 export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
 export type { BrokerConsumerStats } from "./consumer/broker-consumer-stats.ts";
@@ -52,27 +44,10 @@ export type { BatchReceivePolicy } from "./consumer/receiving/batch-receive-poli
 export type { MessageListener } from "./consumer/receiving/message-listener.ts";
 export type { RedeliveryBackoff } from "./consumer/redelivery/redelivery-backoff.ts";
 export type { KeySharedPolicy, StickyHashRange } from "./consumer/subscription/key-shared-policy.ts";
-// Encryption
-export type { CryptoKeyReader, EncryptionKeyAnswer, EncryptionKeyInfo } from "./crypto/crypto-key-reader.ts";
-export type { ValueEncryption } from "./crypto/encrypted-value.ts";
-export type { EncryptedDataKey, EncryptionContext } from "./crypto/encryption-context.ts";
-export type { ConsumerCryptoFailureAction } from "./crypto/entry-decryption.ts";
-export { FileCryptoKeyReader } from "./crypto/file-crypto-key-reader.ts";
-export type { KeyCollection } from "./crypto/key-collection.ts";
-export { MemoryCryptoKeyReader } from "./crypto/memory-crypto-key-reader.ts";
-export type { ProducerCryptoFailureAction } from "./crypto/message-encryption.ts";
-export type {
-  AcknowledgedDiagnostics,
-  ConnectionDiagnostics,
-  HandlerDiagnostics,
-  ListenerDiagnostics,
-  LookupDiagnostics,
-  MessageOutcome,
-  ReceiveDiagnostics,
-  ReceivedDiagnostics,
-  SendDiagnostics,
-  SettledDiagnostics,
-} from "./diagnostics/channels.ts";
+export type { CallOptions } from "./core/call-options.ts";
+export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./core/client-options.ts";
+export type { CloseClientOptions } from "./core/close-options.ts";
+export type { TlsOptions } from "./core/tls-options.ts";
 // Errors
 export type { OptionProblem, PulsarErrorCode, PulsarErrorContext } from "./errors.ts";
 export {
@@ -119,18 +94,38 @@ export {
   UnknownServerError,
   UnsupportedVersionError,
 } from "./errors.ts";
+export { AutoClusterFailover, type AutoClusterFailoverOptions } from "./lookup/failover/auto-cluster-failover.ts";
+export {
+  ControlledClusterFailover,
+  type ControlledClusterFailoverOptions,
+} from "./lookup/failover/controlled-cluster-failover.ts";
+export type { ServiceInfo } from "./lookup/failover/service-target.ts";
+export type { ServiceUrlClient, ServiceUrlProvider } from "./lookup/failover/service-url-provider.ts";
+export type { Message } from "./message.ts";
+export type {
+  AcknowledgedDiagnostics,
+  ConnectionDiagnostics,
+  HandlerDiagnostics,
+  ListenerDiagnostics,
+  LookupDiagnostics,
+  MessageOutcome,
+  ReceiveDiagnostics,
+  ReceivedDiagnostics,
+  SendDiagnostics,
+  SettledDiagnostics,
+} from "./monitoring/channels.ts";
 export type {
   AttachmentHealth,
   CheckHealthOptions,
   HealthCheck,
   HealthReport,
   TopicHealth,
-} from "./health/health-report.ts";
-export type { Message } from "./message.ts";
-export type { CallOptions } from "./options/call-options.ts";
-export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./options/client-options.ts";
-export type { CloseClientOptions } from "./options/close-options.ts";
-export type { TlsOptions } from "./options/tls-options.ts";
+} from "./monitoring/health-report.ts";
+export type { Metric, MetricLabels, MetricSample, MetricSource } from "./monitoring/prometheus/exposition.ts";
+export { PrometheusMetrics } from "./monitoring/prometheus/prometheus-metrics.ts";
+export type { ConsumerStatistics } from "./monitoring/statistics/consumer-statistics.ts";
+export type { LatencyPercentiles } from "./monitoring/statistics/latency-histogram.ts";
+export type { ProducerStatistics } from "./monitoring/statistics/producer-statistics.ts";
 // Producing
 export type { MessageBatcher } from "./producer/message-batcher.ts";
 export type { HashingScheme, MessageRouter, MessageRoutingMode, TopicMetadata } from "./producer/message-routing.ts";
@@ -144,8 +139,6 @@ export type {
 export type { ProducerInterceptor } from "./producer/producer-interceptor.ts";
 export type { ProducerMessage, SendOptions } from "./producer/producer-message.ts";
 export type { BatchingType, ProducerAccessModeName, ProducerOptions } from "./producer/producer-options.ts";
-export type { Metric, MetricLabels, MetricSample, MetricSource } from "./prometheus/exposition.ts";
-export { PrometheusMetrics } from "./prometheus/prometheus-metrics.ts";
 // Reading
 export type { Reader, ReaderEvents, ReaderState } from "./reader/reader.ts";
 export type { ReaderListener } from "./reader/reader-listener.ts";
@@ -156,6 +149,13 @@ export type {
   TopicReaderOptions,
 } from "./reader/reader-options.ts";
 export type { ReaderStartFunction, ReaderStartId } from "./reader/reader-start.ts";
+export type {
+  TableChange,
+  TableView,
+  TableViewEvents,
+  UnreadableTableMessage,
+} from "./reader/table-view/table-view.ts";
+export type { TableViewOptions } from "./reader/table-view/table-view-options.ts";
 export type { GenericRecord } from "./schema/auto/generic-record.ts";
 export type { AvroDefinition, AvroJsonValue, AvroTypeDefinition, AvroValue } from "./schema/avro/avro-definition.ts";
 export type { LoadableSchema } from "./schema/avro/avro-schema.ts";
@@ -165,21 +165,29 @@ export type { KeyValue } from "./schema/key-value-schema.ts";
 export type { ProtobufCodec, ProtobufNativeOptions, ProtobufOptions } from "./schema/protobuf/protobuf-schema.ts";
 export type { BuiltInSchemas } from "./schema/schema.ts";
 export { Schema } from "./schema/schema.ts";
-export { AutoClusterFailover, type AutoClusterFailoverOptions } from "./service-url/auto-cluster-failover.ts";
+// Authentication
+export type { Authentication, AuthenticationRequest } from "./security/auth/authentication.ts";
+export { BasicAuthentication, type BasicAuthenticationOptions } from "./security/auth/basic-authentication.ts";
+export { createAuthentication } from "./security/auth/create-authentication.ts";
 export {
-  ControlledClusterFailover,
-  type ControlledClusterFailoverOptions,
-} from "./service-url/controlled-cluster-failover.ts";
-export type { ServiceInfo } from "./service-url/service-target.ts";
-export type { ServiceUrlClient, ServiceUrlProvider } from "./service-url/service-url-provider.ts";
+  OAuth2Authentication,
+  type OAuth2AuthenticationOptions,
+} from "./security/auth/oauth2/oauth2-authentication.ts";
+export { TlsAuthentication } from "./security/auth/tls-authentication.ts";
+export type { TokenSource } from "./security/auth/token-authentication.ts";
+export { TokenAuthentication } from "./security/auth/token-authentication.ts";
+// Encryption
+export type { CryptoKeyReader, EncryptionKeyAnswer, EncryptionKeyInfo } from "./security/crypto/crypto-key-reader.ts";
+export type { ValueEncryption } from "./security/crypto/encrypted-value.ts";
+export type { EncryptedDataKey, EncryptionContext } from "./security/crypto/encryption-context.ts";
+export type { ConsumerCryptoFailureAction } from "./security/crypto/entry-decryption.ts";
+export { FileCryptoKeyReader } from "./security/crypto/file-crypto-key-reader.ts";
+export type { KeyCollection } from "./security/crypto/key-collection.ts";
+export { MemoryCryptoKeyReader } from "./security/crypto/memory-crypto-key-reader.ts";
+export type { ProducerCryptoFailureAction } from "./security/crypto/message-encryption.ts";
+export type { Pem, PemSource } from "./security/tls/pem-source.ts";
+export type { TlsIdentity } from "./security/tls/tls-identity.ts";
 export type { BackoffOptions } from "./session/backoff.ts";
-export type { ConsumerStatistics } from "./statistics/consumer-statistics.ts";
-export type { LatencyPercentiles } from "./statistics/latency-histogram.ts";
-export type { ProducerStatistics } from "./statistics/producer-statistics.ts";
-export type { TableChange, TableView, TableViewEvents, UnreadableTableMessage } from "./table-view/table-view.ts";
-export type { TableViewOptions } from "./table-view/table-view-options.ts";
-export type { Pem, PemSource } from "./tls/pem-source.ts";
-export type { TlsIdentity } from "./tls/tls-identity.ts";
 // Transactions
 export type { Transaction, TransactionOptions, TransactionState } from "./transaction/transaction.ts";
 export type { TransactionId } from "./transaction/transaction-id.ts";

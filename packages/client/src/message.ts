@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { EncryptionContext } from "./crypto/encryption-context.ts";
+import type { EncryptionContext } from "./security/crypto/encryption-context.ts";
 
 /**
  * A message received by a consumer or reader. Fields are decoded lazily.

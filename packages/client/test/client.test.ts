@@ -1,8 +1,8 @@
 import { type Command, MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { PulsarClient, type StatisticsEvent } from "../src/client.ts";
-import type { ClientOptions } from "../src/options/client-options.ts";
-import type { ServiceUrlClient, ServiceUrlProvider } from "../src/service-url/service-url-provider.ts";
+import type { ClientOptions } from "../src/core/client-options.ts";
+import type { ServiceUrlClient, ServiceUrlProvider } from "../src/lookup/failover/service-url-provider.ts";
 import { FakeBroker, type FakePeer } from "./connection/fake-broker.ts";
 import { ManualClock, reactions } from "./util/manual-clock.ts";
 

@@ -1,7 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
+import { fromServerError } from "../src/connection/server-errors.ts";
 import * as errors from "../src/errors.ts";
-import { fromServerError } from "../src/server-errors.ts";
 
 const { PulsarError } = errors;
 const classes = Object.entries(errors).filter(([name, value]) => typeof value === "function" && name !== "PulsarError");

@@ -9,7 +9,6 @@ import {
   type FrameView,
   type Int64,
 } from "@pulsewire/protocol";
-import type { Authentication } from "../auth/authentication.ts";
 import {
   AlreadyClosedError,
   ConnectError,
@@ -19,7 +18,7 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
-import { fromServerError } from "../server-errors.ts";
+import type { Authentication } from "../security/auth/authentication.ts";
 import type { Clock, Timer } from "../util/clock.ts";
 import { Deferred } from "../util/deferred.ts";
 import type { Logger } from "../util/logger.ts";
@@ -37,6 +36,7 @@ import { PendingRequests } from "./pending-requests.ts";
 import { GROUPED_ACK_VERSION, isPlainAck, supports, ungroupAcks, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
+import { fromServerError } from "./server-errors.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 export interface ConnectionOptions {

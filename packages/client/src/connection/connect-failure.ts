@@ -1,5 +1,5 @@
 import { ConnectError, PulsarError, TlsError } from "../errors.ts";
-import { isTlsFailure } from "../tls/tls-failure.ts";
+import { isTlsFailure } from "../security/tls/tls-failure.ts";
 
 /**
  * Wraps a connect failure in a PulsarError.

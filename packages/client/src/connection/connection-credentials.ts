@@ -1,6 +1,6 @@
 import { encodeCommand } from "@pulsewire/protocol";
-import type { Authentication, AuthenticationRequest } from "../auth/authentication.ts";
-import { notifyRejected, requestAuthData } from "../auth/request-credentials.ts";
+import type { Authentication, AuthenticationRequest } from "../security/auth/authentication.ts";
+import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 
 // Brokers send this challenge to restart authentication, regardless of the method.

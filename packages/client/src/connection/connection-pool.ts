@@ -1,5 +1,5 @@
-import type { Authentication } from "../auth/authentication.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
+import type { Authentication } from "../security/auth/authentication.ts";
 import type { Clock, Random, Timer } from "../util/clock.ts";
 import type { Logger } from "../util/logger.ts";
 import { RateLimiter } from "../util/rate-limiter.ts";

@@ -6,10 +6,10 @@ import {
   type FeatureFlags,
 } from "@pulsewire/protocol";
 import { ConnectError, type PulsarError } from "../errors.ts";
-import { fromServerError } from "../server-errors.ts";
 import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 import type { ConnectionCredentials } from "./connection-credentials.ts";
+import { fromServerError } from "./server-errors.ts";
 
 /** Negotiated connection parameters. */
 export interface HandshakeResult {

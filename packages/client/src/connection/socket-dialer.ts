@@ -1,6 +1,6 @@
 import { connect as connectTcp, type OnReadOpts, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
-import type { TlsContext } from "../tls/tls-context.ts";
+import type { TlsContext } from "../security/tls/tls-context.ts";
 import type { HostPort } from "./broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
 

@@ -1,9 +1,9 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { CallOptions } from "../core/call-options.ts";
 import type { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
-import type { CallOptions } from "../options/call-options.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
 import type { SessionStateName } from "../session/session-types.ts";
-import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { Transaction } from "../transaction/transaction.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";

@@ -1,6 +1,6 @@
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
-import { findPartitions, parseTopic } from "../partitions/topic-partitions.ts";
+import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import type { Consumer } from "./consumer.ts";
 import { UNLIMITED_REDELIVERIES } from "./dead-letter/dead-letter-policy.ts";

@@ -1,9 +1,9 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
-import { messageReceived } from "../diagnostics/channels.ts";
+import type { CallOptions } from "../core/call-options.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import type { Message } from "../message.ts";
-import type { CallOptions } from "../options/call-options.ts";
-import { type ConsumerStatistics, ConsumerStatisticsRecorder } from "../statistics/consumer-statistics.ts";
+import { messageReceived } from "../monitoring/channels.ts";
+import { type ConsumerStatistics, ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-statistics.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { untilAborted } from "../util/until-aborted.ts";
 import { AcknowledgementCalls } from "./acknowledgement/acknowledgement-calls.ts";

@@ -9,8 +9,8 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
-import type { HttpResponse } from "../http/http-exchange.ts";
 import { anySignal } from "../util/any-signal.ts";
+import type { HttpResponse } from "../util/http-exchange.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { HttpRequester } from "./http-requester.ts";
 import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";

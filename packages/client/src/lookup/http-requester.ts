@@ -1,11 +1,11 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
-import type { Authentication, AuthenticationRequest } from "../auth/authentication.ts";
-import { notifyRejected, requestHttpHeaders } from "../auth/request-credentials.ts";
 import { ConnectError, LookupError, PulsarError, TlsError } from "../errors.ts";
-import { BodyTooLargeError, exchange, type HttpResponse } from "../http/http-exchange.ts";
-import type { TlsContext } from "../tls/tls-context.ts";
-import { isTlsFailure } from "../tls/tls-failure.ts";
+import type { Authentication, AuthenticationRequest } from "../security/auth/authentication.ts";
+import { notifyRejected, requestHttpHeaders } from "../security/auth/request-credentials.ts";
+import type { TlsContext } from "../security/tls/tls-context.ts";
+import { isTlsFailure } from "../security/tls/tls-failure.ts";
+import { BodyTooLargeError, exchange, type HttpResponse } from "../util/http-exchange.ts";
 
 /** Sends requests to a broker's web service. */
 export interface HttpRequester {

@@ -1,7 +1,7 @@
 import { type BrokerAddress, formatHostPort, isProxied } from "../connection/broker-address.ts";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
-import { type LookupDiagnostics, lookupEnd, lookupStart } from "../diagnostics/channels.ts";
+import { type LookupDiagnostics, lookupEnd, lookupStart } from "../monitoring/channels.ts";
 import type { TopicConnector } from "../session/session-types.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { LookupService } from "./lookup-service.ts";

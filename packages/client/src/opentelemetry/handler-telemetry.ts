@@ -1,5 +1,5 @@
 import { type Attributes, trace } from "@opentelemetry/api";
-import type { HandlerDiagnostics, SettledDiagnostics } from "../diagnostics/channels.ts";
+import type { HandlerDiagnostics, SettledDiagnostics } from "../monitoring/channels.ts";
 import { operationAttributes } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";

@@ -1,7 +1,7 @@
 import type { Attributes } from "@opentelemetry/api";
 import { PulsarError } from "../errors.ts";
+import { splitPartition } from "../lookup/partition-name.ts";
 import type { Message } from "../message.ts";
-import { splitPartition } from "../partitions/partition-name.ts";
 
 /** Used as both the operation name and the operation type in the semantic conventions. */
 export type Operation = "send" | "receive" | "process";

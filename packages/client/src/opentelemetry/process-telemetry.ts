@@ -1,6 +1,6 @@
 import { type Context, context, ROOT_CONTEXT, SpanKind, trace } from "@opentelemetry/api";
-import type { ListenerDiagnostics } from "../diagnostics/channels.ts";
 import type { Message } from "../message.ts";
+import type { ListenerDiagnostics } from "../monitoring/channels.ts";
 import { linksTo, withContextOf } from "./creation-context.ts";
 import { type Actor, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";

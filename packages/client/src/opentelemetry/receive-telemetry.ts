@@ -1,7 +1,7 @@
 import { type Context, context, SpanKind } from "@opentelemetry/api";
-import type { ReceiveDiagnostics } from "../diagnostics/channels.ts";
 import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
+import type { ReceiveDiagnostics } from "../monitoring/channels.ts";
 import { linksTo } from "./creation-context.ts";
 import { type Actor, commonTopic, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";

@@ -1,5 +1,5 @@
 import { context, type Span, SpanKind, trace } from "@opentelemetry/api";
-import type { SendDiagnostics } from "../diagnostics/channels.ts";
+import type { SendDiagnostics } from "../monitoring/channels.ts";
 import { creationSpanOf, injectContext } from "./creation-context.ts";
 import { type Actor, spanAttributes, spanName } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";

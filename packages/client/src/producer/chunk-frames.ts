@@ -1,5 +1,5 @@
 import { chunkUuid, type MessageMetadata, planChunks } from "@pulsewire/protocol";
-import type { FrameEncryption } from "../crypto/frame-encryption.ts";
+import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
 
 export interface ChunkFramesOptions {
   readonly producerId: number;

@@ -1,8 +1,8 @@
 import { type CompressionCodec, compressionRegistry } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
-import { withEncryption } from "../crypto/producer-encryption.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { withProducerSchema } from "../schema/prepare-schema.ts";
+import { withEncryption } from "../security/crypto/producer-encryption.ts";
 import { InterceptedProducer, type MeasuredProducer } from "./intercepted-producer.ts";
 import { PartitionProducer } from "./partition-producer.ts";
 import { PartitionedProducer } from "./partitioned-producer.ts";

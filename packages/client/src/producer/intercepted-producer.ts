@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
+import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { guarded } from "../util/guarded.ts";
 import type { Logger } from "../util/logger.ts";
 import type { Listener } from "../util/typed-emitter.ts";

@@ -1,5 +1,5 @@
 import { type SchemaInfo, schemaInfoToWire } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { retry } from "../session/retry.ts";
 import type { Session } from "../session/session.ts";
 

@@ -1,5 +1,5 @@
 import { type CompressionCodec, TopicName } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { anySignal } from "../util/any-signal.ts";
 import { PartitionProducer, type PartitionProducerOptions } from "./partition-producer.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";

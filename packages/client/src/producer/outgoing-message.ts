@@ -1,8 +1,8 @@
 import type { Int64, KeyValue, KeyValueBytes, MessageId, Schema, SchemaInfo } from "@pulsewire/protocol";
 import { toInt64 } from "@pulsewire/protocol";
-import { type ValueEncryptionFields, valueEncryptionFields } from "../crypto/encrypted-value.ts";
-import type { OriginalEntry } from "../crypto/frame-encryption.ts";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
+import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
+import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import { NO_VERSION } from "./message-schemas.ts";
 import type { ProducerMessage } from "./producer-message.ts";

@@ -1,12 +1,12 @@
 import { type CommandProducerSuccess, type CompressionCodec, type MessageId, toBigInt } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
-import { setKeyNames } from "../crypto/producer-encryption.ts";
-import { type SendDiagnostics, sendEnd, sendStart } from "../diagnostics/channels.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
+import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
+import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
+import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
+import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { Session } from "../session/session.ts";
-import type { LatencyHistogram } from "../statistics/latency-histogram.ts";
-import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
 import { Deferred } from "../util/deferred.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";

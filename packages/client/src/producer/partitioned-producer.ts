@@ -1,9 +1,9 @@
 import type { CompressionCodec, MessageId } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
-import { setKeyNames } from "../crypto/producer-encryption.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
-import { PartitionUpdates } from "../partitions/partition-updates.ts";
-import { type ProducerStatistics, sumProducerStatistics } from "../statistics/producer-statistics.ts";
+import { PartitionUpdates } from "../lookup/partition-updates.ts";
+import { type ProducerStatistics, sumProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
+import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
 import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";

@@ -1,5 +1,5 @@
 import type { Schema } from "@pulsewire/protocol";
-import type { ValueEncryption } from "../crypto/encrypted-value.ts";
+import type { ValueEncryption } from "../security/crypto/encrypted-value.ts";
 import type { Transaction } from "../transaction/transaction.ts";
 
 /** A message to publish. Only `value` is required. */

@@ -1,11 +1,11 @@
 import { COMPRESSION_TYPES, type CompressionType, type Int64, toInt64 } from "@pulsewire/protocol";
-import type { CryptoKeyReader } from "../crypto/crypto-key-reader.ts";
-import { readProducerEncryption } from "../crypto/crypto-options.ts";
-import type { FrameEncryption } from "../crypto/frame-encryption.ts";
-import type { ProducerCryptoFailureAction } from "../crypto/message-encryption.ts";
-import type { ProducerEncryptionOptions } from "../crypto/producer-encryption.ts";
-import { OptionReader } from "../options/option-reader.ts";
+import { OptionReader } from "../core/option-reader.ts";
 import { Schema } from "../schema/schema.ts";
+import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
+import { readProducerEncryption } from "../security/crypto/crypto-options.ts";
+import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
+import type { ProducerCryptoFailureAction } from "../security/crypto/message-encryption.ts";
+import type { ProducerEncryptionOptions } from "../security/crypto/producer-encryption.ts";
 import type { MessageBatcher } from "./message-batcher.ts";
 import type { HashingScheme, MessageRouter, MessageRoutingMode } from "./message-routing.ts";
 import type { ProducerInterceptor } from "./producer-interceptor.ts";

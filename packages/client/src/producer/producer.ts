@@ -1,7 +1,7 @@
 import type { MessageId, Schema } from "@pulsewire/protocol";
 import type { PulsarError } from "../errors.ts";
+import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import type { SessionStateName } from "../session/session-types.ts";
-import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 

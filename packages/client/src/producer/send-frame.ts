@@ -10,9 +10,9 @@ import {
   readPayloadPart,
   verifyChecksum,
 } from "@pulsewire/protocol";
-import type { ValueEncryptionFields } from "../crypto/encrypted-value.ts";
-import type { FrameEncryption } from "../crypto/frame-encryption.ts";
 import { MessageTooBigError } from "../errors.ts";
+import type { ValueEncryptionFields } from "../security/crypto/encrypted-value.ts";
+import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
 import type { Batch } from "./batch-container.ts";
 import { batchMemory } from "./batch-memory.ts";
 import { encodeChunkFrames } from "./chunk-frames.ts";

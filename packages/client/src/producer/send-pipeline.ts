@@ -1,7 +1,7 @@
 import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
 import type { Connection } from "../connection/connection.ts";
 import { InvalidMessageError, PulsarError, type PulsarErrorContext } from "../errors.ts";
-import { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
+import { ProducerStatisticsRecorder } from "../monitoring/statistics/producer-statistics.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import type { Clock, Timer } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";

@@ -1,6 +1,6 @@
 import type { CommandSendError, CommandSendReceipt, MessageId, MessageIdData } from "@pulsewire/protocol";
+import { fromServerError } from "../connection/server-errors.ts";
 import { BrokerPersistenceError, NotConnectedError, type PulsarError, type PulsarErrorContext } from "../errors.ts";
-import { fromServerError } from "../server-errors.ts";
 import { batchMemory } from "./batch-memory.ts";
 import type { PendingQueue } from "./pending-queue.ts";
 import type { PendingWriter } from "./pending-writer.ts";

@@ -1,7 +1,7 @@
-import type { ClientContext } from "../client-context.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
-import { findPartitions, parseTopic, type TopicPartitions } from "../partitions/topic-partitions.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import { findPartitions, parseTopic, type TopicPartitions } from "../lookup/topic-partitions.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { ConsumerReader } from "./consumer-reader.ts";
 import type { Reader } from "./reader.ts";

@@ -5,11 +5,11 @@ import {
 } from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
-import type { CryptoKeyReader } from "../crypto/crypto-key-reader.ts";
-import { readCryptoFailureAction, readCryptoKeyReader } from "../crypto/crypto-options.ts";
-import type { ConsumerCryptoFailureAction } from "../crypto/entry-decryption.ts";
-import { OptionReader } from "../options/option-reader.ts";
+import { OptionReader } from "../core/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
+import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
+import { readCryptoFailureAction, readCryptoKeyReader } from "../security/crypto/crypto-options.ts";
+import type { ConsumerCryptoFailureAction } from "../security/crypto/entry-decryption.ts";
 import type { Random } from "../util/clock.ts";
 import type { ReaderListener } from "./reader-listener.ts";
 import { type ReaderStart, type ReaderStartFunction, type ReaderStartId, readReaderStart } from "./reader-start.ts";

@@ -1,6 +1,6 @@
 import { MessageId } from "@pulsewire/protocol";
+import type { OptionReader } from "../core/option-reader.ts";
 import { InvalidConfigurationError } from "../errors.ts";
-import type { OptionReader } from "../options/option-reader.ts";
 
 /** A reader's start position. */
 export type ReaderStartId = MessageId | "earliest" | "latest";

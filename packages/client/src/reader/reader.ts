@@ -1,8 +1,8 @@
 import type { MessageId } from "@pulsewire/protocol";
 import type { ConsumerEvents, ConsumerState, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
+import type { CallOptions } from "../core/call-options.ts";
 import type { Message } from "../message.ts";
-import type { CallOptions } from "../options/call-options.ts";
-import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
 import type { Listener } from "../util/typed-emitter.ts";
 
 /** The connection state of a reader. */

@@ -1,4 +1,4 @@
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { retry } from "../session/retry.ts";
 import type { Schema } from "./schema.ts";
 

@@ -1,5 +1,5 @@
 import type { SchemaDecoder } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { SchemaSerializationError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";

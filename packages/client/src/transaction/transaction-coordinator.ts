@@ -1,8 +1,8 @@
 import type { CommandBodies } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
 import type { Connection } from "../connection/connection.ts";
 import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { NotAllowedError, PulsarError } from "../errors.ts";
 import { waitFor } from "../util/wait-for.ts";
 

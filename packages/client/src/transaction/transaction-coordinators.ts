@@ -1,7 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { type CommandBodies, TopicName, TxnAction } from "@pulsewire/protocol";
-import type { ClientContext } from "../client-context.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { anySignal } from "../util/any-signal.ts";

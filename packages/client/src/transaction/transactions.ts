@@ -1,6 +1,6 @@
-import type { ClientContext } from "../client-context.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import { OptionReader } from "../core/option-reader.ts";
 import { TransactionNotFoundError } from "../errors.ts";
-import { OptionReader } from "../options/option-reader.ts";
 import { ClientTransaction } from "./client-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction.ts";
 import { type CoordinatorsContext, TransactionCoordinators } from "./transaction-coordinators.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { noAuthentication } from "../../src/auth/authentication.ts";
 import type { BrokerAddress } from "../../src/connection/broker-address.ts";
 import { ConnectionPool } from "../../src/connection/connection-pool.ts";
+import { noAuthentication } from "../../src/security/auth/authentication.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeBroker } from "./fake-broker.ts";

@@ -1,8 +1,8 @@
-import type { ClientContext } from "../../src/client-context.ts";
 import type { Connection } from "../../src/connection/connection.ts";
 import type { TopicConsumerOptions } from "../../src/consumer/options/consumer-options.ts";
 import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
 import { PartitionConsumer } from "../../src/consumer/partition-consumer.ts";
+import type { ClientContext } from "../../src/core/client-context.ts";
 import type { Message } from "../../src/message.ts";
 import { createReader } from "../../src/reader/create-reader.ts";
 import type { Reader } from "../../src/reader/reader.ts";

@@ -9,7 +9,7 @@ import {
   type MessageMetadata,
   type SingleMessageFields,
 } from "@pulsewire/protocol";
-import { seal, type WrappedDataKey } from "../../src/crypto/wrapped-data-key.ts";
+import { seal, type WrappedDataKey } from "../../src/security/crypto/wrapped-data-key.ts";
 
 /** A MESSAGE as a broker sends it. */
 export interface Entry {

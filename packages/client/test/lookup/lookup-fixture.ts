@@ -1,8 +1,8 @@
 import type { Command, CommandBodies } from "@pulsewire/protocol";
-import { noAuthentication } from "../../src/auth/authentication.ts";
 import { ConnectionPool } from "../../src/connection/connection-pool.ts";
 import { BinaryLookup } from "../../src/lookup/binary-lookup.ts";
 import { ServiceHosts } from "../../src/lookup/service-hosts.ts";
+import { noAuthentication } from "../../src/security/auth/authentication.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { Limiter } from "../../src/util/limiter.ts";
 import { silentLogger } from "../../src/util/logger.ts";

@@ -12,8 +12,8 @@ import {
 } from "@pulsewire/protocol";
 import type { BrokerUrls, Connection, ProducerHandler, RequestOptions } from "../../src/connection/connection.ts";
 import type { RequestType, ResponseBody } from "../../src/connection/request-types.ts";
+import { fromServerError } from "../../src/connection/server-errors.ts";
 import { NotConnectedError } from "../../src/errors.ts";
-import { fromServerError } from "../../src/server-errors.ts";
 
 /** A message within a written entry. */
 export interface WrittenMessage {

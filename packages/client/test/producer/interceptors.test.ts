@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClientContext } from "../../src/client-context.ts";
+import type { ClientContext } from "../../src/core/client-context.ts";
 import { createProducer } from "../../src/producer/create-producer.ts";
 import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerInterceptor } from "../../src/producer/producer-interceptor.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClientContext } from "../../src/client-context.ts";
+import type { ClientContext } from "../../src/core/client-context.ts";
 import { createPartitionedProducer } from "../../src/producer/create-producer.ts";
 import type { Producer } from "../../src/producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";

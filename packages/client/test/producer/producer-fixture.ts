@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { ClientContext } from "../../src/client-context.ts";
 import type { Connection } from "../../src/connection/connection.ts";
+import type { ClientContext } from "../../src/core/client-context.ts";
 import { createPartitionProducer } from "../../src/producer/create-producer.ts";
 import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerMessage, SendOptions } from "../../src/producer/producer-message.ts";

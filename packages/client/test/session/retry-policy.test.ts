@@ -1,7 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
+import { fromServerError } from "../../src/connection/server-errors.ts";
 import { TlsError } from "../../src/errors.ts";
-import { fromServerError } from "../../src/server-errors.ts";
 import { isFinal } from "../../src/session/retry-policy.ts";
 
 type Name = keyof typeof ServerError;

@@ -1,8 +1,8 @@
 import { ServerError } from "@pulsewire/protocol";
 import { beforeEach, expect, it } from "vitest";
 import type { Connection } from "../../src/connection/connection.ts";
+import { fromServerError } from "../../src/connection/server-errors.ts";
 import { AlreadyClosedError, NotConnectedError } from "../../src/errors.ts";
-import { fromServerError } from "../../src/server-errors.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { TransactionCoordinators } from "../../src/transaction/transaction-coordinators.ts";
 import { outcome } from "../producer/producer-fixture.ts";

@@ -1,5 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
-import { fromServerError } from "../../src/server-errors.ts";
+import { fromServerError } from "../../src/connection/server-errors.ts";
 import { ClientTransaction } from "../../src/transaction/client-transaction.ts";
 import { Deferred } from "../../src/util/deferred.ts";
 import { silentLogger } from "../../src/util/logger.ts";

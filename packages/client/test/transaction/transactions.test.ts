@@ -1,8 +1,8 @@
 import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import type { Connection } from "../../src/connection/connection.ts";
+import { fromServerError } from "../../src/connection/server-errors.ts";
 import { NotConnectedError } from "../../src/errors.ts";
-import { fromServerError } from "../../src/server-errors.ts";
 import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { Transactions } from "../../src/transaction/transactions.ts";
 import { silentLogger } from "../../src/util/logger.ts";

@@ -1,8 +1,8 @@
 import { pino } from "pino";
 import { describe, expect, it } from "vitest";
 import { PulsarClient } from "../../src/client.ts";
+import { resolveClientOptions } from "../../src/core/client-options.ts";
 import { AuthenticationError } from "../../src/errors.ts";
-import { resolveClientOptions } from "../../src/options/client-options.ts";
 import { adaptPino } from "../../src/util/pino-logger.ts";
 
 /** Creates a real pino logger and captures its output. */

@@ -1,7 +1,7 @@
 import { encodeCommand } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { NotConnectedError, type PulsarErrorContext } from "../../errors.ts";
-import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
+import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
 import type { AckSender } from "./ack-tracker.ts";
 
 export interface AckRequests {

@@ -1,7 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { messageAcknowledged, messageNegativelyAcknowledged } from "../../diagnostics/channels.ts";
 import type { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { messageAcknowledged, messageNegativelyAcknowledged } from "../../monitoring/channels.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
 import type { Acknowledgeable, AcknowledgeOptions, Consumer, NegativeAcknowledgeOptions } from "../consumer.ts";
 import { checkDelay } from "../dead-letter/reconsume-later.ts";

@@ -1,7 +1,7 @@
 import type { Channel } from "node:diagnostics_channel";
 import type { MessageId } from "@pulsewire/protocol";
-import type { AcknowledgedDiagnostics, ReceivedDiagnostics } from "../../diagnostics/channels.ts";
 import type { Message } from "../../message.ts";
+import type { AcknowledgedDiagnostics, ReceivedDiagnostics } from "../../monitoring/channels.ts";
 import type { Acknowledgeable, Consumer } from "../consumer.ts";
 
 export function diagnosedConsumer<T>(

@@ -1,5 +1,5 @@
 import { compareInt64, type Int64, TopicName } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { InvalidMessageError, PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";

@@ -1,11 +1,11 @@
-import type { ClientContext } from "../../client-context.ts";
-import type { DeadLetterEncryption } from "../../crypto/dead-letter-encryption.ts";
-import type { OriginalEntry } from "../../crypto/frame-encryption.ts";
-import { findPartitions, parseTopic } from "../../partitions/topic-partitions.ts";
+import type { ClientContext } from "../../core/client-context.ts";
+import { findPartitions, parseTopic } from "../../lookup/topic-partitions.ts";
 import { createProducer } from "../../producer/create-producer.ts";
 import type { Producer } from "../../producer/producer.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../producer/producer-options.ts";
+import type { DeadLetterEncryption } from "../../security/crypto/dead-letter-encryption.ts";
+import type { OriginalEntry } from "../../security/crypto/frame-encryption.ts";
 
 export interface LazyProducerSettings {
   readonly context: ClientContext;

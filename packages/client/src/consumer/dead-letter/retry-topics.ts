@@ -1,7 +1,7 @@
 import type { TopicName } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { TopicNotFoundError } from "../../errors.ts";
-import { countPartitions } from "../../partitions/topic-partitions.ts";
+import { countPartitions } from "../../lookup/topic-partitions.ts";
 import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
 
 /** Chooses the topics of a consumer with `retryEnable`: the configured name, else an existing legacy topic, else the default. */

@@ -1,6 +1,6 @@
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { NotAllowedError, type PulsarError } from "../../errors.ts";
-import type { TopicPartition, TopicPartitions } from "../../partitions/topic-partitions.ts";
+import type { TopicPartition, TopicPartitions } from "../../lookup/topic-partitions.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";

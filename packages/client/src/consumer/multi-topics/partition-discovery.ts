@@ -1,6 +1,6 @@
-import type { ClientContext } from "../../client-context.ts";
-import { PartitionUpdates } from "../../partitions/partition-updates.ts";
-import { parseTopic, partitionsOf, type TopicPartitions } from "../../partitions/topic-partitions.ts";
+import type { ClientContext } from "../../core/client-context.ts";
+import { PartitionUpdates } from "../../lookup/partition-updates.ts";
+import { parseTopic, partitionsOf, type TopicPartitions } from "../../lookup/topic-partitions.ts";
 
 export interface PartitionDiscoveryOptions {
   readonly intervalMs: number;

@@ -1,4 +1,4 @@
-import type { TopicPartition, TopicPartitions } from "../../partitions/topic-partitions.ts";
+import type { TopicPartition, TopicPartitions } from "../../lookup/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { PartitionConsumer, type PartitionConsumerOptions } from "../partition-consumer.ts";
 

@@ -6,7 +6,7 @@ import {
   parseTopic,
   type TopicPartition,
   type TopicPartitions,
-} from "../../partitions/topic-partitions.ts";
+} from "../../lookup/topic-partitions.ts";
 import { anySignal } from "../../util/any-signal.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { PartitionAttacher, type PartitionAttacherOptions } from "./partition-attacher.ts";

@@ -1,13 +1,13 @@
 import { MessageId } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
+import type { CallOptions } from "../../core/call-options.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { CallOptions } from "../../options/call-options.ts";
 import {
   type ConsumerStatistics,
   ConsumerStatisticsRecorder,
   sumConsumerStatistics,
-} from "../../statistics/consumer-statistics.ts";
+} from "../../monitoring/statistics/consumer-statistics.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
 import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
 import { untilAborted } from "../../util/until-aborted.ts";

@@ -1,6 +1,6 @@
-import type { CryptoKeyReader } from "../../crypto/crypto-key-reader.ts";
-import type { ConsumerCryptoFailureAction } from "../../crypto/entry-decryption.ts";
 import type { Schema } from "../../schema/schema.ts";
+import type { CryptoKeyReader } from "../../security/crypto/crypto-key-reader.ts";
+import type { ConsumerCryptoFailureAction } from "../../security/crypto/entry-decryption.ts";
 import type { DeadLetterPolicy } from "../dead-letter/dead-letter-policy.ts";
 import type { ConsumerInterceptor } from "../interception/consumer-interceptor.ts";
 import type { BatchReceivePolicy } from "../receiving/batch-receive-policy.ts";

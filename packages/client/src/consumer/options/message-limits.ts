@@ -1,4 +1,4 @@
-import type { OptionReader } from "../../options/option-reader.ts";
+import type { OptionReader } from "../../core/option-reader.ts";
 
 /** Limits on compressed and chunked messages, for consumers and readers. */
 export interface MessageLimits {

@@ -1,4 +1,4 @@
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import type { Consumer } from "../consumer.ts";
 import { isDeadLetterOrRetryTopic } from "../dead-letter/dead-letter-policy.ts";
 import { consumerFactory } from "../multi-topics/partition-factory.ts";

@@ -1,5 +1,5 @@
 import { TopicName, topicListHash } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { PulsarError } from "../../errors.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { retry } from "../../session/retry.ts";

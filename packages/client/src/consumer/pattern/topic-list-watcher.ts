@@ -1,6 +1,6 @@
 import type { CommandWatchTopicListSuccess, CommandWatchTopicUpdate } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
 import type { Connection, TopicListHandler } from "../../connection/connection.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import type { PulsarError } from "../../errors.ts";
 import { Session } from "../../session/session.ts";
 import type { AttachAttempt, Attachment, TopicConnector } from "../../session/session-types.ts";

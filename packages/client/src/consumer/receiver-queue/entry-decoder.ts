@@ -11,7 +11,7 @@ import {
   type MessageMetadata,
   ValidationError,
 } from "@pulsewire/protocol";
-import type { EntryDecryption } from "../../crypto/entry-decryption.ts";
+import type { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { StartFilter } from "../position/start-position.ts";

@@ -5,9 +5,9 @@ import {
   type SingleMessageMetadata,
   toBigInt,
 } from "@pulsewire/protocol";
-import { type EncryptionContext, encryptionContextOf } from "../../crypto/encryption-context.ts";
 import { SchemaSerializationError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import { type EncryptionContext, encryptionContextOf } from "../../security/crypto/encryption-context.ts";
 import type { ReceivedEntry } from "./received-entry.ts";
 
 const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});

@@ -1,6 +1,6 @@
 import { type CommandMessage, MessageId, type MessageIdData } from "@pulsewire/protocol";
-import { messageReceived } from "../../diagnostics/channels.ts";
-import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
+import { messageReceived } from "../../monitoring/channels.ts";
+import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
 import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";

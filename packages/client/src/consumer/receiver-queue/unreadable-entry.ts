@@ -9,8 +9,8 @@ import {
   ValidationError,
   verifyChecksum,
 } from "@pulsewire/protocol";
-import type { OpenedEntry } from "../../crypto/entry-decryption.ts";
 import { ChecksumError, CryptoError, InvalidMessageError, type PulsarError } from "../../errors.ts";
+import type { OpenedEntry } from "../../security/crypto/entry-decryption.ts";
 
 export interface UnreadableEntry {
   readonly ledger: Int64;

@@ -1,4 +1,4 @@
-import type { ClientContext } from "../../client-context.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import {
   InvalidConfigurationError,
   NotAllowedError,
@@ -7,7 +7,7 @@ import {
   TimeoutError,
 } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
+import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
 import type { Consumer, ConsumerEvents, ReceiveOptions } from "../consumer.ts";
 import type { ConsumerInterception } from "../interception/consumer-interception.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";

@@ -1,3 +1,4 @@
+import type { Message } from "../../message.ts";
 import {
   type ListenerDiagnostics,
   listenerEnd,
@@ -5,8 +6,7 @@ import {
   type ReceiveDiagnostics,
   receiveEnd,
   receiveStart,
-} from "../../diagnostics/channels.ts";
-import type { Message } from "../../message.ts";
+} from "../../monitoring/channels.ts";
 import { diagnosedConsumer } from "../acknowledgement/acknowledgement-diagnostics.ts";
 import type { Consumer } from "../consumer.ts";
 import type { MessageListener } from "./message-listener.ts";

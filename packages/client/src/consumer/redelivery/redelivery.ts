@@ -1,8 +1,8 @@
 import { encodeCommand } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
 import type { Connection } from "../../connection/connection.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import type { Message } from "../../message.ts";
-import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
+import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import { DeadLetters } from "../dead-letter/dead-letters.ts";
 import { EntryMap } from "../entry-map.ts";

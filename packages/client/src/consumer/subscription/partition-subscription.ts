@@ -1,14 +1,14 @@
 import { setMaxListeners } from "node:events";
 import { compressionRegistry, encodeCommand, MessageId } from "@pulsewire/protocol";
-import type { ClientContext } from "../../client-context.ts";
 import type { Connection } from "../../connection/connection.ts";
-import { EntryDecryption } from "../../crypto/entry-decryption.ts";
+import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
 import { createWriterSchemas } from "../../schema/writer-schemas.ts";
+import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import { Session } from "../../session/session.ts";
 import type { Redirect } from "../../session/session-types.ts";
-import type { ConsumerTotals } from "../../statistics/consumer-statistics.ts";
 import type { TypedEmitter } from "../../util/typed-emitter.ts";
 import { createAckSender } from "../acknowledgement/ack-requests.ts";
 import { AckTracker } from "../acknowledgement/ack-tracker.ts";

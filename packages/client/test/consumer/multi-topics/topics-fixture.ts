@@ -1,9 +1,9 @@
-import type { ClientContext } from "../../../src/client-context.ts";
 import type { Consumer, ConsumerEvents } from "../../../src/consumer/consumer.ts";
 import { createConsumer } from "../../../src/consumer/create-consumer.ts";
 import type { MultiTopicsConsumer } from "../../../src/consumer/multi-topics/multi-topics-consumer.ts";
 import type { ConsumerOptions } from "../../../src/consumer/options/consumer-options.ts";
 import { resolveConsumerOptions } from "../../../src/consumer/options/resolve-consumer-options.ts";
+import type { ClientContext } from "../../../src/core/client-context.ts";
 import { TopicNotFoundError } from "../../../src/errors.ts";
 import type { TopicsOfNamespaceOptions } from "../../../src/lookup/lookup-service.ts";
 import { Schema } from "../../../src/schema/schema.ts";

@@ -1,0 +1,50 @@
+import type { LookupService } from "../lookup/lookup-service.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
+import type { BackoffOptions } from "../session/backoff.ts";
+import type { SessionStateName, TopicConnector } from "../session/session-types.ts";
+import type { Clock, Random } from "../util/clock.ts";
+import type { Limiter } from "../util/limiter.ts";
+import type { Logger } from "../util/logger.ts";
+import type { RateLimiter } from "../util/rate-limiter.ts";
+import type { CallOptions } from "./call-options.ts";
+
+/** Services that a client shares with its producers, consumers and readers. */
+export interface ClientContext {
+  readonly connector: TopicConnector;
+  readonly lookup: LookupService;
+  /** Connects to any broker in the cluster. Undefined while the service URL is HTTP. */
+  readonly serviceConnector: TopicConnector | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly backoff: BackoffOptions;
+  /** Rate-limits reconnect attempts across the client. */
+  readonly reconnectLimiter: RateLimiter;
+  readonly operationTimeoutMs: number;
+  /** Limits pending payload bytes across all producers. */
+  readonly memoryLimiter: Limiter;
+  /** Changes on a cluster switch, because message ids are only meaningful within one cluster. */
+  readonly clusterEpoch?: () => number;
+  /** Unique within the client, and therefore on each connection. */
+  nextProducerId(): number;
+  /** Unique within the client, and therefore on each connection. */
+  nextConsumerId(): number;
+  /** Call when a producer, consumer or reader closes or fails, so that the client stops tracking it. */
+  onClosed(closable: Closable): void;
+}
+
+/** A resource that is closed with its client. */
+export interface Closable {
+  readonly topic: string;
+  readonly name: string;
+  /** Set for consumers. */
+  readonly subscription?: string | undefined;
+  readonly state: SessionStateName;
+  /** @param options.drain whether to flush pending data first; default true */
+  close(options?: CallOptions & { readonly drain?: boolean }): Promise<void>;
+  /** Returns the current interval's statistics and the totals. */
+  statistics(): ProducerStatistics | ConsumerStatistics;
+  /** Starts a new statistics interval. Not part of the public interfaces. */
+  restartStatistics?(): void;
+}

@@ -1,0 +1,66 @@
+import { TopicName } from "@pulsewire/protocol";
+import type { ClientContext } from "../core/client-context.ts";
+import { InvalidTopicNameError } from "../errors.ts";
+import { retry } from "../session/retry.ts";
+
+/** A partition or a non-partitioned topic. */
+export interface TopicPartition {
+  /** Fully qualified name. */
+  readonly topic: string;
+  /** -1 for a non-partitioned topic. */
+  readonly partitionIndex: number;
+}
+
+export interface TopicPartitions {
+  /** Fully qualified name. */
+  readonly topic: string;
+  readonly partitions: readonly TopicPartition[];
+  /** 0 for a non-partitioned topic. */
+  readonly count: number;
+}
+
+export interface FindOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** Whether the broker may auto-create a missing topic. Default true. */
+  readonly autoCreate?: boolean | undefined;
+}
+
+/** @throws InvalidTopicNameError */
+export function parseTopic(topic: string): TopicName {
+  try {
+    return TopicName.parse(topic);
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${reason}`, { topic, cause });
+  }
+}
+
+/** Returns the partition count, or 0 if not partitioned. Retries transient errors until the operation timeout. */
+export function countPartitions(
+  topic: string,
+  context: Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs">,
+  options: FindOptions,
+): Promise<number> {
+  const { lookup, backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
+  const { signal } = options;
+  return retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal });
+}
+
+/** Lists a topic's partitions. Retries like {@link countPartitions}. */
+export async function findPartitions(
+  name: TopicName,
+  context: Parameters<typeof countPartitions>[1],
+  options: FindOptions,
+): Promise<TopicPartitions> {
+  const count = await countPartitions(name.toString(), context, options);
+  return { topic: name.toString(), partitions: partitionsOf(name, count), count };
+}
+
+/** Lists the partitions starting at `from`, or the topic itself if it is not partitioned. */
+export function partitionsOf(name: TopicName, count: number, from = 0): TopicPartition[] {
+  if (count === 0) return [{ topic: name.toString(), partitionIndex: name.partitionIndex }];
+  return Array.from({ length: count - from }, (_, offset) => ({
+    topic: name.partition(from + offset).toString(),
+    partitionIndex: from + offset,
+  }));
+}

@@ -1,0 +1,130 @@
+import type { ClientContext, Closable } from "../core/client-context.ts";
+import { OptionReader } from "../core/option-reader.ts";
+import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
+import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
+import { anySignal } from "../util/any-signal.ts";
+import type { Clock } from "../util/clock.ts";
+import { waitFor } from "../util/wait-for.ts";
+import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
+
+// The topic need not exist, and a lookup does not create it.
+const ANY_TOPIC = "persistent://public/default/health-check";
+/** Errors that a working broker returns for one topic. */
+const TOPIC_ERRORS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TOPIC_NOT_FOUND"] as const);
+// Brokers also return MetadataError for a namespace that the cluster does not serve, which public/default may be.
+const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted|missing local|does not have any)/;
+
+type Context = Pick<ClientContext, "lookup" | "connector" | "clock" | "backoff" | "random" | "operationTimeoutMs">;
+
+/**
+ * Checks the service, topics, producers and consumers concurrently under one deadline.
+ *
+ * @param closables the client's open producers, consumers, readers and table views
+ * @param signal rejects the check with its reason when aborted
+ * @throws InvalidConfigurationError, InvalidTopicNameError
+ */
+export async function checkHealth(
+  given: CheckHealthOptions,
+  closables: readonly Closable[],
+  context: Context,
+  signal: AbortSignal,
+): Promise<HealthReport> {
+  const { timeoutMs, topics } = readOptions(given);
+  const names = topics?.map((topic) => parseTopic(topic));
+  const deadline = new AbortController();
+  const timer = context.clock.setTimeout(
+    () => deadline.abort(new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`)),
+    timeoutMs,
+    true,
+  );
+  const either = anySignal(deadline.signal, signal);
+  try {
+    const [service, checked] = await Promise.all([
+      checkService(context, either),
+      names === undefined
+        ? Promise.all(usedTopics(closables).map((topic) => checkTopic(topic, context, either)))
+        : Promise.all(names.map((name) => checkPartitions(name, context, either))).then((found) => found.flat()),
+    ]);
+    signal.throwIfAborted();
+    const attachments = closables.map(attachmentOf);
+    const isHealthy = [service, ...checked, ...attachments].every((check) => check.isHealthy);
+    return { isHealthy, service, topics: checked, attachments };
+  } finally {
+    context.clock.clearTimeout(timer);
+  }
+}
+
+function readOptions(given: CheckHealthOptions): {
+  readonly timeoutMs: number;
+  readonly topics: readonly string[] | undefined;
+} {
+  const options = new OptionReader("checkHealth options", given);
+  const timeoutMs = options.integer("timeoutMs", { default: 5000, min: 1, max: 2 ** 31 - 1 });
+  const topics = options.value("topics", undefined, isTopicList, "an array of topic names");
+  options.value("signal", undefined, (value): value is AbortSignal => value instanceof AbortSignal, "an AbortSignal");
+  options.finish();
+  return { timeoutMs, topics };
+}
+
+/** Returns the partitions and non-partitioned topics in use. */
+function usedTopics(closables: readonly Closable[]): string[] {
+  const names = closables.flatMap((closable) => {
+    const partitions = [...closable.statistics().partitions.keys()];
+    return partitions.length === 0 && closable.topic.includes("://") ? [closable.topic] : partitions;
+  });
+  return [...new Set(names)];
+}
+
+function checkService({ lookup, clock }: Context, signal: AbortSignal): Promise<HealthCheck> {
+  return measure(clock, signal, () => lookup.lookup(ANY_TOPIC, { signal }).catch(ignoreTopicError));
+}
+
+async function checkPartitions(
+  name: ReturnType<typeof parseTopic>,
+  context: Context,
+  signal: AbortSignal,
+): Promise<readonly TopicHealth[]> {
+  let partitions: readonly string[] = [];
+  const found = await measure(context.clock, signal, async () => {
+    const topic = await findPartitions(name, context, { signal, autoCreate: false });
+    partitions = topic.partitions.map((partition) => partition.topic);
+  });
+  if (!found.isHealthy) return [{ ...found, topic: name.toString(), broker: undefined }];
+  return Promise.all(partitions.map((topic) => checkTopic(topic, context, signal)));
+}
+
+async function checkTopic(topic: string, context: Context, signal: AbortSignal): Promise<TopicHealth> {
+  let broker: string | undefined;
+  const check = await measure(context.clock, signal, async () => {
+    const connection = await context.connector.connect(topic, { signal });
+    broker = connection.remote;
+    // An open socket does not prove that the broker responds.
+    await connection.request("LOOKUP", { topic, authoritative: false }, { topic, signal }).catch(ignoreTopicError);
+  });
+  return { ...check, topic, broker };
+}
+
+function ignoreTopicError(error: unknown): void {
+  if (!PulsarError.isPulsarError(error)) throw error;
+  if (!TOPIC_ERRORS.has(error.code) && !NAMESPACE_NOT_SERVED.test(error.message)) throw error;
+}
+
+function attachmentOf({ topic, name, subscription, state }: Closable): AttachmentHealth {
+  return { topic, name, subscription, isHealthy: state === "ready", state };
+}
+
+async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<unknown>): Promise<HealthCheck> {
+  const startedAt = clock.monotonicNow();
+  const onTimeout = (): TimeoutError => new TimeoutError("the health check timed out");
+  const error = await waitFor(work(), { signal, clock, onTimeout }).then(() => undefined, toPulsarError);
+  return { isHealthy: error === undefined, latencyMs: clock.monotonicNow() - startedAt, error };
+}
+
+function toPulsarError(error: unknown): PulsarError {
+  if (PulsarError.isPulsarError(error)) return error;
+  return new ConnectError("the health check failed", { cause: error });
+}
+
+function isTopicList(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((topic) => typeof topic === "string");
+}

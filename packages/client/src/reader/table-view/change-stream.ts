@@ -1,0 +1,80 @@
+import { Deferred } from "../../util/deferred.ts";
+import type { TableChange } from "./table-view.ts";
+
+type Result<T> = IteratorResult<TableChange<T>, undefined>;
+
+/**
+ * Streams table changes to one iterator. It buffers keys rather than values, so repeated changes to an unread key
+ * collapse into the latest value.
+ */
+export class ChangeStream<T> implements AsyncIterableIterator<TableChange<T>> {
+  readonly #lookUp: (key: string) => T | undefined;
+  readonly #onEnd: (stream: ChangeStream<T>) => void;
+  /** Maps each changed key to whether it existed the last time the iterator could have seen it. */
+  readonly #changed: Map<string, boolean> = new Map();
+  /** Pending `next()` calls. Non-empty only when no changes are buffered. */
+  readonly #waiting: Deferred<Result<T>>[] = [];
+  #isEnded = false;
+  /** The terminal error, cleared once reported. */
+  #failure: { readonly error: unknown } | undefined;
+
+  /** @param onEnd called once when the stream ends */
+  constructor(lookUp: (key: string) => T | undefined, onEnd: (stream: ChangeStream<T>) => void) {
+    this.#lookUp = lookUp;
+    this.#onEnd = onEnd;
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  /** Call when a key is set or removed. */
+  onChange(key: string, existedBefore: boolean, existsNow: boolean): void {
+    const isKnown = this.#changed.get(key) ?? existedBefore;
+    if (!isKnown && !existsNow) {
+      this.#changed.delete(key);
+      return;
+    }
+    const waiting = this.#waiting.shift();
+    if (waiting === undefined) this.#changed.set(key, isKnown);
+    else waiting.resolve({ done: false, value: this.#toChange(key) });
+  }
+
+  next(): Promise<Result<T>> {
+    for (const key of this.#changed.keys()) {
+      this.#changed.delete(key);
+      return Promise.resolve({ done: false, value: this.#toChange(key) });
+    }
+    // The table may fail before the caller awaits this promise.
+    const call = new Deferred<Result<T>>().ignoreRejection();
+    if (this.#isEnded) this.#settle(call);
+    else this.#waiting.push(call);
+    return call.promise;
+  }
+
+  return(): Promise<Result<T>> {
+    this.end();
+    return Promise.resolve({ done: true, value: undefined });
+  }
+
+  /** Ends the stream and settles pending calls. A failure rejects the first pending call, or else the next one. */
+  end(failure?: { readonly error: unknown }): void {
+    if (this.#isEnded) return;
+    this.#isEnded = true;
+    this.#failure = failure;
+    this.#changed.clear();
+    this.#onEnd(this);
+    for (const call of this.#waiting.splice(0)) this.#settle(call);
+  }
+
+  #settle(call: Deferred<Result<T>>): void {
+    const failure = this.#failure;
+    this.#failure = undefined;
+    if (failure === undefined) call.resolve({ done: true, value: undefined });
+    else call.reject(failure.error);
+  }
+
+  #toChange(key: string): TableChange<T> {
+    return { key, value: this.#lookUp(key) ?? null };
+  }
+}

@@ -1,0 +1,88 @@
+import type { MessageId } from "@pulsewire/protocol";
+import { TimeoutError } from "../../errors.ts";
+import type { Message } from "../../message.ts";
+import type { Clock } from "../../util/clock.ts";
+import { Deferred } from "../../util/deferred.ts";
+import { waitFor } from "../../util/wait-for.ts";
+import type { Reader } from "../reader.ts";
+
+export interface ReadProgressOptions {
+  readonly reader: Pick<Reader<unknown>, "topic" | "getLastMessageIds" | "hasMessageAvailable">;
+  readonly clock: Clock;
+  /** Maximum time without progress while messages are available. */
+  readonly timeoutMs: number;
+}
+
+/** Tracks the read position of each partition so that callers can wait to catch up. */
+export class ReadProgress {
+  readonly #options: ReadProgressOptions;
+  /** Last message read, by partition. */
+  readonly #last: Map<string, MessageId> = new Map();
+  #count = 0;
+  #next: Deferred<void> | undefined;
+  #end: { readonly error: unknown } | undefined;
+
+  constructor(options: ReadProgressOptions) {
+    this.#options = options;
+  }
+
+  /** Call after a message has been applied. */
+  onRead({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): void {
+    this.#last.set(topic, messageId);
+    this.#count += 1;
+    this.#next?.resolve();
+    this.#next = undefined;
+  }
+
+  /** Call when reading stops. Current and future waiters reject with the error. */
+  onEnd(error: unknown): void {
+    this.#end ??= { error };
+    this.#next?.reject(error);
+  }
+
+  /** The reason reading stopped, if it has. */
+  get end(): { readonly error: unknown } | undefined {
+    return this.#end;
+  }
+
+  /**
+   * Waits until all existing messages are read. The last message ids are fetched up front, so an active producer cannot
+   * extend the wait. If a last message is compacted away or unreadable, the wait ends when the broker has no more.
+   */
+  async untilCaughtUp(signal: AbortSignal | undefined): Promise<void> {
+    const { reader } = this.#options;
+    const ends = (await this.#wait(reader.getLastMessageIds(), signal)).filter(({ entryId }) => entryId >= 0n);
+    while (!ends.every((end) => this.#hasPassed(end))) {
+      const before = this.#count;
+      const hasMore = await this.#wait(reader.hasMessageAvailable(), signal);
+      if (hasMore && this.#count === before) await this.#untilNext(signal);
+      // Yield so that delivered messages are applied and a burst needs only one check.
+      await this.#yield();
+      if (!hasMore) return;
+    }
+  }
+
+  #hasPassed(end: MessageId): boolean {
+    const last = this.#last.get(end.topic ?? this.#options.reader.topic);
+    return last !== undefined && !last.isBefore(end);
+  }
+
+  #untilNext(signal: AbortSignal | undefined): Promise<void> {
+    if (this.#end !== undefined) throw this.#end.error;
+    this.#next ??= new Deferred<void>().ignoreRejection();
+    return this.#wait(this.#next.promise, signal, this.#options.timeoutMs);
+  }
+
+  #wait<V>(promise: Promise<V>, signal: AbortSignal | undefined, timeoutMs?: number): Promise<V> {
+    const { clock, reader } = this.#options;
+    const onTimeout = (): TimeoutError =>
+      new TimeoutError(`timed out after ${this.#options.timeoutMs} ms waiting for a message from the backlog`, {
+        topic: reader.topic,
+      });
+    return waitFor(promise, { signal, clock, timeoutMs, onTimeout });
+  }
+
+  #yield(): Promise<void> {
+    return new Promise((resolve) => void this.#options.clock.setTimeout(resolve, 0));
+  }
+}

@@ -1,0 +1,199 @@
+import type { ClientContext, Closable } from "../../core/client-context.ts";
+import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
+import type { Message } from "../../message.ts";
+import type { ConsumerStatistics } from "../../monitoring/statistics/consumer-statistics.ts";
+import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
+import type { Reader, ReaderState } from "../reader.ts";
+import { ChangeStream } from "./change-stream.ts";
+import { ReadProgress } from "./read-progress.ts";
+import type { TableChange, TableView, TableViewEvents, UnreadableTableMessage } from "./table-view.ts";
+
+export interface ReaderTableViewOptions<T> {
+  /** Starts at the earliest message. The view owns and closes it. */
+  readonly reader: Reader<T> & Pick<Closable, "restartStatistics">;
+  readonly context: Pick<ClientContext, "clock" | "logger" | "operationTimeoutMs">;
+  readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
+}
+
+/** Applies a reader's messages to a map in order, notifying listeners after each change. */
+export class ReaderTableView<T> implements TableView<T> {
+  readonly topic: string;
+  readonly name: string;
+  readonly #reader: ReaderTableViewOptions<T>["reader"];
+  readonly #context: ReaderTableViewOptions<T>["context"];
+  readonly #entries: Map<string, T> = new Map();
+  readonly #emitter: TypedEmitter<TableViewEvents & { readonly change: TableChange<T> }>;
+  readonly #streams: Set<ChangeStream<T>> = new Set();
+  readonly #progress: ReadProgress;
+
+  constructor({ reader, context, unreadableMessageListener }: ReaderTableViewOptions<T>) {
+    const { clock, logger, operationTimeoutMs: timeoutMs } = context;
+    this.topic = reader.topic;
+    this.name = reader.name;
+    this.#reader = reader;
+    this.#context = context;
+    this.#emitter = new TypedEmitter(logger);
+    this.#progress = new ReadProgress({ reader, clock, timeoutMs });
+    if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);
+    reader.on("stateChange", (event) => this.#emitter.emit("stateChange", event));
+    reader.on("unreadableMessage", ({ messageId, error }) =>
+      this.#emitter.emit("unreadableMessage", { key: undefined, messageId, error }),
+    );
+    void this.#follow();
+  }
+
+  get state(): ReaderState {
+    return this.#reader.state;
+  }
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  get(key: string): T | undefined {
+    return this.#entries.get(key);
+  }
+
+  has(key: string): boolean {
+    return this.#entries.has(key);
+  }
+
+  keys(): MapIterator<string> {
+    return this.#entries.keys();
+  }
+
+  values(): MapIterator<T> {
+    return this.#entries.values();
+  }
+
+  entries(): MapIterator<[string, T]> {
+    return this.#entries.entries();
+  }
+
+  [Symbol.iterator](): MapIterator<[string, T]> {
+    return this.entries();
+  }
+
+  forEach(action: (value: T, key: string, map: ReadonlyMap<string, T>) => void, thisArg?: unknown): void {
+    for (const [key, value] of this.#entries) action.call(thisArg, value, key, this);
+  }
+
+  listen(action: (change: TableChange<T>) => unknown): () => void {
+    // Wrapped so that the same action can be registered twice.
+    return this.#emitter.on("change", (change) => action(change));
+  }
+
+  forEachAndListen(action: (change: TableChange<T>) => unknown): () => void {
+    for (const [key, value] of this.#entries) {
+      const result = action({ key, value });
+      if (result instanceof Promise) result.catch((error: unknown) => this.#onActionFailed(error));
+    }
+    return this.listen(action);
+  }
+
+  changes({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<TableChange<T>> {
+    const onAbort = (): void => stream.end();
+    const stream = new ChangeStream<T>(
+      (key) => this.#entries.get(key),
+      () => {
+        this.#streams.delete(stream);
+        signal?.removeEventListener("abort", onAbort);
+      },
+    );
+    this.#streams.add(stream);
+    signal?.addEventListener("abort", onAbort);
+    const { end } = this.#progress;
+    if (signal?.aborted === true) stream.end();
+    else if (end !== undefined) this.#endStream(stream, end.error);
+    return stream;
+  }
+
+  async refresh({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+    signal?.throwIfAborted();
+    await this.#progress.untilCaughtUp(signal);
+  }
+
+  statistics(): ConsumerStatistics {
+    return this.#reader.statistics();
+  }
+
+  restartStatistics(): void {
+    this.#reader.restartStatistics?.();
+  }
+
+  close(): Promise<void> {
+    return this.#reader.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  on<K extends keyof TableViewEvents>(name: K, listener: Listener<TableViewEvents[K]>): () => void {
+    return this.#emitter.on(name, listener);
+  }
+
+  /** Applies messages until the reader ends. Never rejects. */
+  async #follow(): Promise<void> {
+    try {
+      for await (const message of this.#reader) this.#onMessage(message);
+      this.#onEnd(new AlreadyClosedError("the table view is closed", { topic: this.topic }));
+    } catch (error) {
+      this.#onEnd(error);
+    }
+  }
+
+  #onMessage(message: Message<T>): void {
+    const { key } = message;
+    if (key !== undefined) this.#apply(key, message);
+    this.#progress.onRead(message);
+  }
+
+  #apply(key: string, message: Message<T>): void {
+    const existed = this.#entries.has(key);
+    let value: T | null;
+    try {
+      value = message.data.length === 0 ? null : owned(message.value);
+    } catch (error) {
+      this.#onUnreadable(key, message, error);
+      return;
+    }
+    if (value === null) this.#entries.delete(key);
+    else this.#entries.set(key, value);
+    for (const stream of this.#streams) stream.onChange(key, existed, value !== null);
+    if (this.#emitter.hasListeners("change")) this.#emitter.emit("change", { key, value });
+  }
+
+  #onUnreadable(key: string, { messageId }: Message<T>, cause: unknown): void {
+    const error = PulsarError.isPulsarError(cause)
+      ? cause
+      : new SchemaSerializationError("failed to decode the message value", { topic: this.topic, cause });
+    // Omits the error message, which may quote the value.
+    const { topic } = this;
+    this.#context.logger.warn("the table view skipped an unreadable message", {
+      topic,
+      messageId: messageId.toString(),
+      code: error.code,
+    });
+    this.#emitter.emit("unreadableMessage", { key, messageId, error });
+  }
+
+  #onEnd(error: unknown): void {
+    this.#progress.onEnd(error);
+    for (const stream of this.#streams) this.#endStream(stream, error);
+  }
+
+  #endStream(stream: ChangeStream<T>, error: unknown): void {
+    const isClosed = PulsarError.isPulsarError(error) && error.code === "ALREADY_CLOSED";
+    stream.end(isClosed ? undefined : { error });
+  }
+
+  #onActionFailed(error: unknown): void {
+    this.#context.logger.error("a listener failed", { event: "change", error });
+  }
+}
+
+/** Copies byte values, because a view would keep the whole entry in memory. */
+function owned<T>(value: T | null): T | null {
+  return value instanceof Uint8Array ? (Uint8Array.prototype.slice.call(value) as typeof value) : value;
+}

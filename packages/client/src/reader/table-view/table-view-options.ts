@@ -1,0 +1,73 @@
+import { OptionReader } from "../../core/option-reader.ts";
+import { InvalidConfigurationError, type OptionProblem } from "../../errors.ts";
+import { parseTopic } from "../../lookup/topic-partitions.ts";
+import type { Random } from "../../util/clock.ts";
+import type { Listener } from "../../util/typed-emitter.ts";
+import { type ResolvedReaderOptions, resolveReaderOptions, type TopicReaderOptions } from "../reader-options.ts";
+import type { UnreadableTableMessage } from "./table-view.ts";
+
+/** Reader options that a table view controls: it reads the whole compacted topic and must receive every message. */
+const FIXED_OPTIONS = {
+  topics: undefined,
+  startMessageId: "earliest",
+  startMessageIdInclusive: undefined,
+  startTimestamp: undefined,
+  startMessageFromRollbackDurationMs: undefined,
+  readCompacted: undefined,
+  readerListener: undefined,
+} as const;
+
+/** Options for `client.createTableView`: the single-topic reader options without a start position. */
+export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOptions<T>, keyof typeof FIXED_OPTIONS> {
+  /** Called for each unreadable message, including during the initial read. The view skips it and continues. */
+  readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
+}
+
+export interface ResolvedTableViewOptions<T> {
+  readonly reader: ResolvedReaderOptions<T>;
+  /** A non-persistent topic has no backlog to read first. */
+  readonly isPersistent: boolean;
+  readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
+}
+
+/**
+ * Applies defaults.
+ *
+ * @throws InvalidConfigurationError listing every invalid option, or InvalidTopicNameError
+ */
+export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random: Random): ResolvedTableViewOptions<T> {
+  const problems: OptionProblem[] = [];
+  const { unreadableMessageListener, ...given }: TableViewOptions<T> & Readonly<Record<string, unknown>> = {
+    ...options,
+  };
+  const own = new OptionReader("table view options", { unreadableMessageListener }, { prefix: "", problems });
+  const listener = own.value("unreadableMessageListener", undefined, isListener, "a function");
+  for (const name of Object.keys(FIXED_OPTIONS)) {
+    if (given[name] !== undefined)
+      own.problem(name, given[name], "omitted because a table view always reads the whole topic");
+  }
+  const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...FIXED_OPTIONS }, random));
+  if (reader === undefined || problems.length > 0) throw new InvalidConfigurationError("table view options", problems);
+  const isPersistent = parseTopic(options.topic).isPersistent;
+  return {
+    // Brokers reject readCompacted on non-persistent topics.
+    reader: { ...reader, readCompacted: isPersistent },
+    isPersistent,
+    unreadableMessageListener: listener,
+  };
+}
+
+/** Calls `resolve`. On InvalidConfigurationError, collects its problems and returns undefined. */
+function collect<R>(problems: OptionProblem[], resolve: () => R): R | undefined {
+  try {
+    return resolve();
+  } catch (error) {
+    if (!(error instanceof InvalidConfigurationError)) throw error;
+    problems.push(...error.problems);
+    return undefined;
+  }
+}
+
+function isListener(value: unknown): value is Listener<UnreadableTableMessage> {
+  return typeof value === "function";
+}

@@ -1,0 +1,130 @@
+import { OptionReader } from "../../../core/option-reader.ts";
+import { readTlsOptions, type TlsOptions } from "../../../core/tls-options.ts";
+import { type Clock, systemClock } from "../../../util/clock.ts";
+import { TlsContext } from "../../tls/tls-context.ts";
+import type { Authentication, AuthenticationRequest } from "../authentication.ts";
+import type { AccessToken } from "./access-token.ts";
+import { type ClientCredentials, readKeyFile } from "./client-credentials.ts";
+import { Issuer } from "./issuer.ts";
+import { SharedToken } from "./shared-token.ts";
+
+/** Options for {@link OAuth2Authentication}, named as in the Java client. Durations are in milliseconds. */
+export interface OAuth2AuthenticationOptions {
+  /** The default and only supported flow. */
+  readonly type?: "client_credentials" | undefined;
+  /** The issuer URL, used to discover the token endpoint. Defaults to the key file's `issuer_url`. */
+  readonly issuerUrl?: string | undefined;
+  /**
+   * A key file in the Java client's format, with `client_id` and `client_secret`: a path, a `file:` URL or a
+   * `data:application/json;base64,` URL. Reloaded for each token request.
+   */
+  readonly privateKey?: string | URL | undefined;
+  /** The client id, as an alternative to a key file. */
+  readonly clientId?: string | undefined;
+  /** The client secret. Required with `clientId`. */
+  readonly clientSecret?: string | undefined;
+  /** The token audience, usually the Pulsar cluster's identifier. None by default. */
+  readonly audience?: string | undefined;
+  /** Space-separated scopes. None by default. */
+  readonly scope?: string | undefined;
+  /**
+   * TLS settings for the issuer, e.g. a private `ca`. Trusts Node's CAs by default. Verification cannot be disabled
+   * because the issuer receives the client secret.
+   */
+  readonly tls?: Omit<TlsOptions, "hostnameVerification" | "allowInsecureConnection"> | undefined;
+  /**
+   * Timeout for connecting to the issuer. Default 10,000, minimum 1. The client's `connectionTimeoutMs` limits the
+   * total time.
+   */
+  readonly connectTimeoutMs?: number | undefined;
+  /** Timeout for the issuer's response. Default 30,000, minimum 1. */
+  readonly readTimeoutMs?: number | undefined;
+}
+
+const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/**
+ * Authenticates with the OAuth 2.0 client credentials flow. All connections and clients that use an instance share one
+ * token. It is refreshed before it expires, and when a broker rejects it or requests a new one.
+ */
+export class OAuth2Authentication implements Authentication {
+  readonly methodName = "token";
+  readonly #issuer: Issuer;
+  readonly #issuerUrl: string | undefined;
+  readonly #getCredentials: () => Promise<ClientCredentials>;
+  readonly #token: SharedToken;
+
+  /**
+   * @param environment overrides the clock in tests
+   * @throws InvalidConfigurationError listing every invalid option
+   */
+  constructor(options: OAuth2AuthenticationOptions, environment: { readonly clock?: Clock } = {}) {
+    const clock = environment.clock ?? systemClock;
+    const reader = new OptionReader("OAuth2Authentication options", options);
+    reader.oneOf("type", ["client_credentials"], "client_credentials");
+    this.#issuerUrl = reader.value("issuerUrl", undefined, isHttpUrl, "an http:// or https:// URL");
+    this.#getCredentials = readCredentials(reader);
+    if (!reader.has("issuerUrl") && !reader.has("privateKey")) {
+      reader.problem("issuerUrl", undefined, "set unless privateKey is set");
+    }
+    const tls = readTlsOptions(reader.nested("tls"));
+    if (tls.allowInsecureConnection === true || tls.hostnameVerification === false) {
+      reader.problem("tls", {}, "configured to verify the issuer, which receives the client secret");
+    }
+    const timeout = (name: string, defaultValue: number): number =>
+      reader.integer(name, { default: defaultValue, min: 1, max: MAX_TIMER_MS });
+    this.#issuer = new Issuer({
+      audience: reader.text("audience"),
+      scope: reader.text("scope"),
+      tls: new TlsContext(tls),
+      connectTimeoutMs: timeout("connectTimeoutMs", 10_000),
+      readTimeoutMs: timeout("readTimeoutMs", 30_000),
+      clock,
+    });
+    reader.finish();
+    this.#token = new SharedToken((signal) => this.#request(signal), clock);
+  }
+
+  async getAuthData(request: AuthenticationRequest): Promise<Uint8Array> {
+    return Buffer.from(await this.#token.get(request), "utf8");
+  }
+
+  async getHttpHeaders(request: AuthenticationRequest): Promise<Readonly<Record<string, string>>> {
+    return { Authorization: `Bearer ${await this.#token.get(request)}` };
+  }
+
+  onRefused(request: AuthenticationRequest): void {
+    this.#token.onRefused(request);
+  }
+
+  async #request(signal: AbortSignal): Promise<AccessToken> {
+    const credentials = await this.#getCredentials();
+    const issuerUrl = this.#issuerUrl ?? credentials.issuerUrl;
+    if (!isHttpUrl(issuerUrl)) throw new TypeError("no issuer URL: set issuerUrl, or issuer_url in the key file");
+    return await this.#issuer.requestToken(issuerUrl, credentials, signal);
+  }
+}
+
+function readCredentials(reader: OptionReader): () => Promise<ClientCredentials> {
+  const privateKey = reader.value("privateKey", undefined, isKeyFile, "a path, or a file: or data: URL");
+  const [clientId, clientSecret] = [reader.text("clientId"), reader.text("clientSecret")];
+  if (privateKey !== undefined) {
+    if (clientId !== undefined || clientSecret !== undefined) {
+      reader.problem("privateKey", "", "omitted when clientId or clientSecret is set");
+    }
+    return () => readKeyFile(privateKey);
+  }
+  if (!reader.has("privateKey")) {
+    if (!reader.has("clientId")) reader.problem("clientId", undefined, "set unless privateKey is set");
+    if (!reader.has("clientSecret")) reader.problem("clientSecret", undefined, "set unless privateKey is set");
+  }
+  return async () => ({ clientId: clientId ?? "", clientSecret: clientSecret ?? "" });
+}
+
+function isKeyFile(value: unknown): value is string | URL {
+  return value instanceof URL || (typeof value === "string" && value !== "");
+}
+
+function isHttpUrl(value: unknown): value is string {
+  return typeof value === "string" && URL.canParse(value) && /^https?:$/.test(new URL(value).protocol);
+}

@@ -1,0 +1,127 @@
+import { isIP } from "node:net";
+import { type ConnectionOptions, checkServerIdentity, createSecureContext, type SecureContext } from "node:tls";
+import { isDeepStrictEqual } from "node:util";
+import type { TlsOptions } from "../../core/tls-options.ts";
+import { AuthenticationError } from "../../errors.ts";
+import { type Logger, silentLogger } from "../../util/logger.ts";
+import { untilAborted } from "../../util/until-aborted.ts";
+import { type PemSource, readPem } from "./pem-source.ts";
+import type { TlsIdentity } from "./tls-identity.ts";
+
+export interface TlsContextOptions {
+  /** Overrides the client certificate in the options. */
+  readonly getIdentity?: (() => TlsIdentity | Promise<TlsIdentity>) | undefined;
+  readonly logger?: Logger | undefined;
+}
+
+/** Loaded certificates and keys. */
+interface Material {
+  readonly ca: readonly Buffer[] | undefined;
+  readonly cert: Buffer | undefined;
+  readonly key: Buffer | undefined;
+  readonly passphrase: string | undefined;
+}
+
+/**
+ * Provides TLS settings for broker and HTTP connections. Certificates and keys are reloaded for each new connection;
+ * open connections are unaffected. Secrets live in private fields so that logging the object does not reveal them.
+ */
+export class TlsContext {
+  readonly #options: TlsOptions;
+  readonly #getIdentity: TlsContextOptions["getIdentity"];
+  readonly #logger: Logger;
+  #last: { readonly material: Material; readonly context: SecureContext } | undefined;
+
+  constructor(options: TlsOptions, { getIdentity, logger = silentLogger }: TlsContextOptions = {}) {
+    this.#options = options;
+    this.#getIdentity = getIdentity;
+    this.#logger = logger;
+  }
+
+  /**
+   * Returns Node's TLS options for a broker or proxy, verifying its certificate against `host`. Rejects with
+   * AuthenticationError if the certificates cannot be loaded, or with the signal's reason.
+   */
+  async connectionOptions(host: string, signal: AbortSignal): Promise<ConnectionOptions> {
+    const { servername = host, hostnameVerification, allowInsecureConnection, secureContext } = this.#options;
+    const options: ConnectionOptions = {
+      rejectUnauthorized: allowInsecureConnection !== true,
+      secureContext: secureContext ?? (await this.#currentContext(signal)),
+    };
+    // SNI does not allow IP addresses.
+    if (isIP(servername) === 0) options.servername = servername;
+    else options.checkServerIdentity = (_host, certificate) => checkServerIdentity(servername, certificate);
+    if (hostnameVerification === false) options.checkServerIdentity = () => undefined;
+    return options;
+  }
+
+  async #currentContext(signal: AbortSignal): Promise<SecureContext> {
+    try {
+      const material = await untilAborted(signal, () => this.#read());
+      if (this.#last !== undefined && isDeepStrictEqual(material, this.#last.material)) return this.#last.context;
+      const context = this.#create(material);
+      this.#last = { material, context };
+      return context;
+    } catch (cause) {
+      signal.throwIfAborted();
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      const error = new AuthenticationError(`failed to load TLS certificates: ${reason}`, { cause });
+      if (this.#last === undefined) throw error;
+      // The certificate and key may briefly mismatch during a rotation.
+      this.#logger.warn("failed to reload TLS certificates, keeping the previous ones", { error });
+      return this.#last.context;
+    }
+  }
+
+  async #read(): Promise<Material> {
+    const { ca } = this.#options;
+    const identity = await (this.#getIdentity?.() ?? this.#options);
+    const authorities = ca === undefined || isList(ca) ? ca : [ca];
+    const [cert, key, ...trusted] = await Promise.all([
+      readPart("cert", identity.cert),
+      readPart("key", identity.key),
+      ...(authorities ?? []).map((source) => readPart("ca", source)),
+    ]);
+    return {
+      ca: authorities === undefined ? undefined : trusted.filter((pem) => pem !== undefined),
+      cert,
+      key,
+      passphrase: identity.passphrase,
+    };
+  }
+
+  #create({ ca, cert, key, passphrase }: Material): SecureContext {
+    const { minVersion = "TLSv1.2", maxVersion, ciphers } = this.#options;
+    return createSecureContext({
+      minVersion,
+      ...(maxVersion === undefined ? {} : { maxVersion }),
+      ...(ciphers === undefined ? {} : { ciphers }),
+      ...(ca === undefined ? {} : { ca: [...ca] }),
+      ...(cert === undefined ? {} : { cert }),
+      ...(key === undefined ? {} : { key }),
+      ...(passphrase === undefined ? {} : { passphrase }),
+    });
+  }
+}
+
+/** Logs a warning if verification is disabled. */
+export function warnIfInsecure(options: TlsOptions, logger: Logger): void {
+  if (options.allowInsecureConnection === true) {
+    logger.warn("INSECURE: tls.allowInsecureConnection accepts any certificate, so traffic can be intercepted");
+  } else if (options.hostnameVerification === false) {
+    logger.warn("tls.hostnameVerification is off: any trusted certificate can impersonate the broker");
+  }
+}
+
+async function readPart(name: string, source: PemSource | undefined): Promise<Buffer | undefined> {
+  if (source === undefined) return undefined;
+  try {
+    return await readPem(source);
+  } catch (cause) {
+    throw new Error(`${name}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+  }
+}
+
+function isList(ca: PemSource | readonly PemSource[]): ca is readonly PemSource[] {
+  return Array.isArray(ca);
+}

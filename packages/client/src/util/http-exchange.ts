@@ -1,0 +1,64 @@
+import { type Agent as HttpAgent, type IncomingMessage, request as requestHttp } from "node:http";
+import { type Agent as HttpsAgent, request as requestHttps } from "node:https";
+import type { TlsContext } from "../security/tls/tls-context.ts";
+
+export interface HttpRequest {
+  readonly url: URL;
+  readonly headers: Readonly<Record<string, string>>;
+  /** The method is POST if set, otherwise GET. */
+  readonly body?: string | undefined;
+  /** Used for `https:` URLs. */
+  readonly tls: TlsContext;
+  /** Agents for connection reuse. By default each request opens its own connection. */
+  readonly agents?: { readonly http: HttpAgent; readonly https: HttpsAgent } | undefined;
+  readonly maxBodyBytes: number;
+  readonly signal: AbortSignal;
+  /** Called once a new connection is established for the request. */
+  readonly onConnected?: (() => void) | undefined;
+}
+
+export interface HttpResponse {
+  readonly status: number;
+  readonly location: string | undefined;
+  readonly body: string;
+}
+
+/** The response body exceeds `maxBodyBytes`. */
+export class BodyTooLargeError extends Error {}
+
+/** Sends one HTTP request without following redirects. Rejects with Node's network error or BodyTooLargeError. */
+export async function exchange(request: HttpRequest): Promise<HttpResponse> {
+  const { url, tls, agents, signal, onConnected } = request;
+  const method = request.body === undefined ? "GET" : "POST";
+  const options = { method, headers: request.headers, signal };
+  const isSecure = url.protocol === "https:";
+  const secured = isSecure ? await tls.connectionOptions(url.hostname.replace(/^\[|\]$/g, ""), signal) : {};
+  return new Promise((resolve, reject) => {
+    const onResponse = (response: IncomingMessage): void => {
+      // Behind a load balancer, reusing the connection would send the retry to the same failing server.
+      if ((response.statusCode ?? 0) >= 500) sent.shouldKeepAlive = false;
+      readResponse(response, request).then(resolve, reject);
+    };
+    const sent = isSecure
+      ? requestHttps(url, { ...options, ...secured, agent: agents?.https ?? false }, onResponse)
+      : requestHttp(url, { ...options, agent: agents?.http ?? false }, onResponse);
+    sent.on("error", reject);
+    if (onConnected !== undefined) {
+      sent.once("socket", (socket) => void socket.once(isSecure ? "secureConnect" : "connect", onConnected));
+    }
+    sent.end(request.body);
+  });
+}
+
+async function readResponse(response: IncomingMessage, { url, maxBodyBytes }: HttpRequest): Promise<HttpResponse> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > maxBodyBytes)
+      throw new BodyTooLargeError(`the response from ${url.origin} exceeds ${maxBodyBytes} bytes`);
+    chunks.push(chunk);
+  }
+  const { statusCode = 0, headers } = response;
+  return { status: statusCode, location: headers.location, body: Buffer.concat(chunks).toString("utf8") };
+}

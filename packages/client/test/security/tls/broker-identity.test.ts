@@ -1,0 +1,49 @@
+import { afterEach, expect, it } from "vitest";
+import { BinaryConnection } from "../../../src/connection/binary-connection.ts";
+import { createSocketDialer } from "../../../src/connection/socket-dialer.ts";
+import type { TlsOptions } from "../../../src/core/tls-options.ts";
+import { noAuthentication } from "../../../src/security/auth/authentication.ts";
+import { TlsContext } from "../../../src/security/tls/tls-context.ts";
+import { systemClock } from "../../../src/util/clock.ts";
+import { silentLogger } from "../../../src/util/logger.ts";
+import { CA, TlsPeer } from "./tls-peer.ts";
+
+const peers: TlsPeer[] = [];
+afterEach(async () => {
+  for (const peer of peers.splice(0)) await peer.close();
+});
+
+/** Connects through a proxy that presents the given certificate, and returns the error. */
+async function endBehindProxy(certificate: string, tls: TlsOptions, connectionTimeoutMs = 10_000): Promise<unknown> {
+  const proxy = await TlsPeer.listen(certificate);
+  peers.push(proxy);
+  const connection = new BinaryConnection({
+    id: 1,
+    address: { logical: { host: "elsewhere.example", port: 6651 }, physical: { host: "localhost", port: proxy.port } },
+    dialer: createSocketDialer(new TlsContext(tls)),
+    authentication: noAuthentication,
+    clock: systemClock,
+    logger: silentLogger,
+    connectionTimeoutMs,
+    keepAliveIntervalMs: 30_000,
+    requestTimeoutMs: 10_000,
+    maxNumberOfRejectedRequestPerConnection: 50,
+    onClosed: () => {},
+  });
+  return await connection.open().catch((reason: unknown) => reason);
+}
+
+it("verifies the proxy's host name instead of the broker's", async () => {
+  expect(await endBehindProxy("elsewhere", { ca: CA })).toMatchObject({ code: "TLS" });
+  // TLS succeeds, and the peer's greeting then causes a protocol error.
+  expect(await endBehindProxy("localhost", { ca: CA })).toMatchObject({ code: "CONNECT" });
+});
+
+it("applies the connection timeout to loading certificates", async () => {
+  expect(await endBehindProxy("localhost", { ca: () => new Promise(() => {}) }, 50)).toMatchObject({
+    code: "TIMEOUT",
+    message: expect.stringMatching(
+      /^timed out after 50 ms waiting for certificates for elsewhere\.example:6651 via localhost:\d+$/,
+    ),
+  });
+});
