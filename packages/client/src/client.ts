@@ -1,5 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { formatServiceUrl } from "@pulsewire/protocol";
+import { type Listener, TypedEmitter, waitFor } from "@pulsewire/protocol/internal";
 import type { Consumer } from "./consumer/consumer.ts";
 import { createConsumer } from "./consumer/create-consumer.ts";
 import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-consumer.ts";
@@ -32,8 +33,6 @@ import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
 import { Transactions } from "./transaction/transactions.ts";
 import { anySignal } from "./util/any-signal.ts";
-import { type Listener, TypedEmitter } from "./util/typed-emitter.ts";
-import { waitFor } from "./util/wait-for.ts";
 
 /** Identifies the connection in a client event. */
 export interface ConnectionEvent {

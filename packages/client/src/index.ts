@@ -1,6 +1,7 @@
 // Values and schemas
 export type { KeyValueBytes, KeyValueEncodingType, SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
 export { MessageId } from "@pulsewire/protocol";
+export type { BackoffOptions, Listener, LogFields, Logger } from "@pulsewire/protocol/internal";
 export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
 export type { BrokerConsumerStats } from "./consumer/broker-consumer-stats.ts";
@@ -187,9 +188,6 @@ export { MemoryCryptoKeyReader } from "./security/crypto/memory-crypto-key-reade
 export type { ProducerCryptoFailureAction } from "./security/crypto/message-encryption.ts";
 export type { Pem, PemSource } from "./security/tls/pem-source.ts";
 export type { TlsIdentity } from "./security/tls/tls-identity.ts";
-export type { BackoffOptions } from "./session/backoff.ts";
 // Transactions
 export type { Transaction, TransactionOptions, TransactionState } from "./transaction/transaction.ts";
 export type { TransactionId } from "./transaction/transaction-id.ts";
-export type { LogFields, Logger } from "./util/logger.ts";
-export type { Listener } from "./util/typed-emitter.ts";

@@ -9,6 +9,8 @@ import {
   type FrameView,
   type Int64,
 } from "@pulsewire/protocol";
+import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
+import { Deferred } from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   ConnectError,
@@ -19,9 +21,6 @@ import {
   TimeoutError,
 } from "../errors.ts";
 import type { Authentication } from "../security/auth/authentication.ts";
-import type { Clock, Timer } from "../util/clock.ts";
-import { Deferred } from "../util/deferred.ts";
-import type { Logger } from "../util/logger.ts";
 import { AttachedHandlers } from "./attached-handlers.ts";
 import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
 import { type CommandReceiver, dispatchCommand } from "./command-dispatch.ts";

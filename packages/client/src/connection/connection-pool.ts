@@ -1,10 +1,9 @@
+import type { Clock, Logger, Random, Timer } from "@pulsewire/protocol/internal";
+import { untilAborted } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Authentication } from "../security/auth/authentication.ts";
-import type { Clock, Random, Timer } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 import { RateLimiter } from "../util/rate-limiter.ts";
 import { sleep } from "../util/sleep.ts";
-import { untilAborted } from "../util/until-aborted.ts";
 import { BinaryConnection } from "./binary-connection.ts";
 import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
 import type { Connection } from "./connection.ts";

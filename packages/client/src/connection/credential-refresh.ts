@@ -1,7 +1,6 @@
+import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
 import { anySignal } from "../util/any-signal.ts";
-import type { Clock, Timer } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 import type { ConnectionCredentials } from "./connection-credentials.ts";
 
 // By default the broker waits a minute before it closes the connection.

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 export interface KeepAliveOptions {
   readonly intervalMs: number;

@@ -1,6 +1,6 @@
 import type { CommandBodies, Int64 } from "@pulsewire/protocol";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { ConnectError, type PulsarError, TimeoutError } from "../errors.ts";
-import type { Clock, Timer } from "../util/clock.ts";
 import type { RequestOptions } from "./connection.ts";
 import { RESPONSE_OF, type RequestType, type ResponseType } from "./request-types.ts";
 import { fromServerError } from "./server-errors.ts";

@@ -1,4 +1,4 @@
-import type { Clock } from "../util/clock.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
 
 // Same window as the Java client. Occasional rejections do not indicate overload.
 const WINDOW_MS = 60_000;

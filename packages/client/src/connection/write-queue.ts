@@ -1,4 +1,4 @@
-import { nextTick, queueMicrotask } from "../util/timers.ts";
+import { nextTick, queueMicrotask } from "@pulsewire/protocol/internal";
 import type { Transport } from "./dialer.ts";
 
 // Backpressure threshold, large enough for several full batches.

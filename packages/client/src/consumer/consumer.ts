@@ -1,11 +1,11 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../core/call-options.ts";
 import type { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
 import type { SessionStateName } from "../session/session-types.ts";
 import type { Transaction } from "../transaction/transaction.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";
 
 /** The connection state of a consumer. */

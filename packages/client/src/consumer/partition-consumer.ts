@@ -1,11 +1,10 @@
 import type { MessageId } from "@pulsewire/protocol";
+import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import type { Message } from "../message.ts";
 import { messageReceived } from "../monitoring/channels.ts";
 import { type ConsumerStatistics, ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-statistics.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
-import { untilAborted } from "../util/until-aborted.ts";
 import { AcknowledgementCalls } from "./acknowledgement/acknowledgement-calls.ts";
 import { diagnosedConsumer } from "./acknowledgement/acknowledgement-diagnostics.ts";
 import { Acknowledger } from "./acknowledgement/acknowledger.ts";

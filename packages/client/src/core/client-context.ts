@@ -1,11 +1,9 @@
+import type { BackoffOptions, Clock, Logger, Random } from "@pulsewire/protocol/internal";
 import type { LookupService } from "../lookup/lookup-service.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
-import type { BackoffOptions } from "../session/backoff.ts";
 import type { SessionStateName, TopicConnector } from "../session/session-types.ts";
-import type { Clock, Random } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
-import type { Logger } from "../util/logger.ts";
 import type { RateLimiter } from "../util/rate-limiter.ts";
 import type { CallOptions } from "./call-options.ts";
 

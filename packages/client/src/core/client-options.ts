@@ -1,9 +1,14 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
+import {
+  type BackoffOptions,
+  DEFAULT_BACKOFF,
+  type Logger,
+  safeLogger,
+  silentLogger,
+} from "@pulsewire/protocol/internal";
 import { SERVICE_URL_FORMAT, type ServiceTarget, toServiceTarget } from "../lookup/failover/service-target.ts";
 import type { ServiceUrlProvider } from "../lookup/failover/service-url-provider.ts";
 import { type Authentication, noAuthentication } from "../security/auth/authentication.ts";
-import { type BackoffOptions, DEFAULT_BACKOFF } from "../session/backoff.ts";
-import { type Logger, safeLogger, silentLogger } from "../util/logger.ts";
 import { adaptPino } from "../util/pino-logger.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "./tls-options.ts";

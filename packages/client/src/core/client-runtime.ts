@@ -1,9 +1,9 @@
+import { type Clock, type Random, systemClock } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { Dialer } from "../connection/dialer.ts";
 import { ClusterSwitch } from "../lookup/failover/cluster-switch.ts";
 import { connectionClosed, connectionOpened } from "../monitoring/channels.ts";
 import { createReconnectLimiter } from "../session/reconnect-limiter.ts";
-import { type Clock, type Random, systemClock } from "../util/clock.ts";
 import { Limiter } from "../util/limiter.ts";
 import type { ClientContext, Closable } from "./client-context.ts";
 import type { ResolvedClientOptions } from "./client-options.ts";

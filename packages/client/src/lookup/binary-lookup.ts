@@ -6,11 +6,11 @@ import {
   schemaInfoFromWire,
   TopicsMode,
 } from "@pulsewire/protocol";
+import { waitFor } from "@pulsewire/protocol/internal";
 import type { BrokerAddress } from "../connection/broker-address.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
 import { LookupError, type PulsarError, TopicNotFoundError } from "../errors.ts";
-import { waitFor } from "../util/wait-for.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";
 import type {

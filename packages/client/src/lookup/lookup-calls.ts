@@ -1,10 +1,9 @@
+import type { Clock, Logger, Random } from "@pulsewire/protocol/internal";
+import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../connection/broker-address.ts";
 import { PulsarError, type PulsarErrorCode, TimeoutError, TooManyRequestsError } from "../errors.ts";
-import { Backoff, type BackoffOptions } from "../session/backoff.ts";
 import { anySignal } from "../util/any-signal.ts";
-import type { Clock, Random } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
-import type { Logger } from "../util/logger.ts";
 import { sleep } from "../util/sleep.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 

@@ -1,5 +1,5 @@
+import type { Timer } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
-import type { Timer } from "../util/clock.ts";
 
 export interface PartitionUpdatesOptions {
   readonly topic: string;

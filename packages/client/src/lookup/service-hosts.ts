@@ -1,5 +1,5 @@
+import type { Random } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../connection/broker-address.ts";
-import type { Random } from "../util/clock.ts";
 
 /** Rotates through the hosts of a service URL on failure. Starts at a random host to spread clients across them. */
 export class ServiceHosts {

@@ -1,10 +1,10 @@
+import type { Clock } from "@pulsewire/protocol/internal";
+import { waitFor } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
 import { anySignal } from "../util/any-signal.ts";
-import type { Clock } from "../util/clock.ts";
-import { waitFor } from "../util/wait-for.ts";
 import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
 
 // The topic need not exist, and a lookup does not create it.

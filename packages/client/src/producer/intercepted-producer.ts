@@ -1,8 +1,7 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { Listener, Logger } from "@pulsewire/protocol/internal";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { guarded } from "../util/guarded.ts";
-import type { Logger } from "../util/logger.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerInterceptor } from "./producer-interceptor.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";

@@ -1,4 +1,5 @@
 import { type CommandProducerSuccess, type CompressionCodec, type MessageId, toBigInt } from "@pulsewire/protocol";
+import { Deferred, type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
@@ -8,9 +9,6 @@ import type { ProducerStatistics } from "../monitoring/statistics/producer-stati
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { Session } from "../session/session.ts";
 import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
-import { Deferred } from "../util/deferred.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
-import { untilAborted } from "../util/until-aborted.ts";
 import { batchNameOf, createBatcher, type MessageBatcher } from "./message-batcher.ts";
 import { MessageSchemas } from "./message-schemas.ts";
 import { createOutgoingMessage, type OutgoingMessage, type ValueEncoder } from "./outgoing-message.ts";

@@ -1,11 +1,11 @@
 import type { CompressionCodec, MessageId } from "@pulsewire/protocol";
+import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
 import { PartitionUpdates } from "../lookup/partition-updates.ts";
 import { type ProducerStatistics, sumProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
 import { createPartition, openPartitions } from "./open-partitions.ts";
 import type { PartitionProducer } from "./partition-producer.ts";

@@ -1,8 +1,8 @@
 import type { MessageId, Schema } from "@pulsewire/protocol";
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import type { SessionStateName } from "../session/session-types.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 
 /** The connection state of a producer. */

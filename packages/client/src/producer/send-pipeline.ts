@@ -1,9 +1,9 @@
 import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { InvalidMessageError, PulsarError, type PulsarErrorContext } from "../errors.ts";
 import { ProducerStatisticsRecorder } from "../monitoring/statistics/producer-statistics.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
-import type { Clock, Timer } from "../util/clock.ts";
 import type { Limiter } from "../util/limiter.ts";
 import type { Batch, Batcher } from "./batch-container.ts";
 import { FlowControl } from "./flow-control.ts";

@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { type PulsarErrorContext, TimeoutError } from "../errors.ts";
-import type { Clock, Timer } from "../util/clock.ts";
 import type { FlowControl } from "./flow-control.ts";
 import type { HeldMessages } from "./held-messages.ts";
 import type { PendingQueue } from "./pending-queue.ts";

@@ -1,3 +1,4 @@
+import type { Random } from "@pulsewire/protocol/internal";
 import {
   type MessageLimits,
   type ResolvedMessageLimits,
@@ -10,7 +11,6 @@ import type { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readCryptoFailureAction, readCryptoKeyReader } from "../security/crypto/crypto-options.ts";
 import type { ConsumerCryptoFailureAction } from "../security/crypto/entry-decryption.ts";
-import type { Random } from "../util/clock.ts";
 import type { ReaderListener } from "./reader-listener.ts";
 import { type ReaderStart, type ReaderStartFunction, type ReaderStartId, readReaderStart } from "./reader-start.ts";
 

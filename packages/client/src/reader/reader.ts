@@ -1,9 +1,9 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { ConsumerEvents, ConsumerState, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
 import type { CallOptions } from "../core/call-options.ts";
 import type { Message } from "../message.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 
 /** The connection state of a reader. */
 export type ReaderState = ConsumerState;

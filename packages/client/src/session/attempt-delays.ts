@@ -1,5 +1,5 @@
-import type { Random } from "../util/clock.ts";
-import { Backoff, type BackoffOptions } from "./backoff.ts";
+import type { Random } from "@pulsewire/protocol/internal";
+import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
 import type { Redirect } from "./session-types.ts";
 
 /** Computes the delay before each of a session's attach attempts. */

@@ -1,7 +1,6 @@
+import { Deferred, type WaitOptions, waitFor } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import type { PulsarError } from "../errors.ts";
-import { Deferred } from "../util/deferred.ts";
-import { type WaitOptions, waitFor } from "../util/wait-for.ts";
 
 /** Callers waiting for a session to become ready. */
 export class ReadyWaiters {

@@ -1,6 +1,6 @@
-import type { Clock, Random } from "../util/clock.ts";
+import type { Clock, Random } from "@pulsewire/protocol/internal";
+import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
 import { sleep } from "../util/sleep.ts";
-import { Backoff, type BackoffOptions } from "./backoff.ts";
 import { isFinal } from "./retry-policy.ts";
 
 export interface RetryOptions {

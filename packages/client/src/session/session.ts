@@ -1,3 +1,5 @@
+import type { BackoffOptions, Clock, Logger, Random, Timer } from "@pulsewire/protocol/internal";
+import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import {
   AlreadyClosedError,
@@ -7,13 +9,8 @@ import {
   TimeoutError,
   UnknownServerError,
 } from "../errors.ts";
-import type { Clock, Random, Timer } from "../util/clock.ts";
-import { Deferred } from "../util/deferred.ts";
-import type { Logger } from "../util/logger.ts";
 import type { RateLimiter } from "../util/rate-limiter.ts";
-import { untilAborted } from "../util/until-aborted.ts";
 import { AttemptDelays } from "./attempt-delays.ts";
-import type { BackoffOptions } from "./backoff.ts";
 import { ReadyWaiters } from "./ready-waiters.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind, SessionStateName, TopicConnector } from "./session-types.ts";

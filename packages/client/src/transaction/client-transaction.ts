@@ -1,3 +1,5 @@
+import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
+import { waitFor } from "@pulsewire/protocol/internal";
 import {
   InvalidTransactionStatusError,
   PulsarError,
@@ -5,10 +7,7 @@ import {
   TransactionHasOperationFailedError,
   TransactionNotFoundError,
 } from "../errors.ts";
-import type { Clock, Timer } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 import { sleep } from "../util/sleep.ts";
-import { waitFor } from "../util/wait-for.ts";
 import { Operations } from "./operations.ts";
 import type { Transaction, TransactionState } from "./transaction.ts";
 import type { TransactionCoordinators } from "./transaction-coordinators.ts";

@@ -1,4 +1,4 @@
-import type { Logger } from "../util/logger.ts";
+import type { Logger } from "@pulsewire/protocol/internal";
 import type { Transaction } from "./transaction.ts";
 
 /**

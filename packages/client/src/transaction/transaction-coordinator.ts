@@ -1,10 +1,10 @@
 import type { CommandBodies } from "@pulsewire/protocol";
+import { waitFor } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotAllowedError, PulsarError } from "../errors.ts";
-import { waitFor } from "../util/wait-for.ts";
 
 export type CoordinatorRequest = "NEW_TXN" | "ADD_PARTITION_TO_TXN" | "ADD_SUBSCRIPTION_TO_TXN" | "END_TXN";
 

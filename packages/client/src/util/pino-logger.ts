@@ -1,4 +1,4 @@
-import type { LogFields, Logger } from "./logger.ts";
+import type { LogFields, Logger } from "@pulsewire/protocol/internal";
 
 /** A logger that takes the fields first. */
 type FieldsFirst = Readonly<Record<keyof Logger, (fields: LogFields, message: string) => void>>;

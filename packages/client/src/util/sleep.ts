@@ -1,4 +1,4 @@
-import type { Clock } from "./clock.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
 
 /** Keeps the process alive while sleeping. Rejects with the signal's reason when aborted. */
 export function sleep(ms: number, clock: Clock, signal?: AbortSignal): Promise<void> {

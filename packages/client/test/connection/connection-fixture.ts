@@ -1,8 +1,8 @@
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { BinaryConnection } from "../../src/connection/binary-connection.ts";
 import type { BrokerAddress } from "../../src/connection/broker-address.ts";
 import type { PulsarError } from "../../src/errors.ts";
 import { type Authentication, noAuthentication } from "../../src/security/auth/authentication.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 import { FakeBroker } from "./fake-broker.ts";
 

@@ -1,8 +1,8 @@
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { BrokerAddress } from "../../src/connection/broker-address.ts";
 import { ConnectionPool } from "../../src/connection/connection-pool.ts";
 import { noAuthentication } from "../../src/security/auth/authentication.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeBroker } from "./fake-broker.ts";
 

@@ -1,3 +1,4 @@
+import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../src/connection/connection.ts";
 import type { TopicConsumerOptions } from "../../src/consumer/options/consumer-options.ts";
 import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
@@ -8,9 +9,7 @@ import { createReader } from "../../src/reader/create-reader.ts";
 import type { Reader } from "../../src/reader/reader.ts";
 import { resolveReaderOptions, type TopicReaderOptions } from "../../src/reader/reader-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeConsumerConnection } from "./fake-consumer-connection.ts";
 

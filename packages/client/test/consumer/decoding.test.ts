@@ -1,7 +1,7 @@
 import { type CompressionType, compressionRegistry, encodeBrokerEntryMetadata } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { UnreadableMessage } from "../../src/consumer/consumer.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts";
 import { batch, damaged, type Entry, single, texts } from "./entries.ts";

@@ -1,6 +1,6 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { ConsumerBusyError, NotConnectedError, TimeoutError } from "../../src/errors.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, outcome, TOPIC } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";

@@ -1,5 +1,5 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import { Deferred } from "../../src/util/deferred.ts";
 import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 

@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { BrokerMetadataError, TimeoutError } from "../../src/errors.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, nth, outcome, TOPIC, takeAll, values } from "./consumer-fixture.ts";
 import { batch, chunk, single, texts } from "./entries.ts";

@@ -1,7 +1,7 @@
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { type ClientOptions, resolveClientOptions } from "../../src/core/client-options.ts";
 import { TlsAuthentication } from "../../src/security/auth/tls-authentication.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 
 it("has Java's defaults, and verifies host names", () => {
   const options = resolveClientOptions({ serviceUrl: "pulsar://localhost" });

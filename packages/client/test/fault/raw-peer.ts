@@ -1,12 +1,10 @@
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { type Command, decodeCommand, encodeCommand, FrameDecoder } from "@pulsewire/protocol";
+import { Deferred, type Logger, silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { BinaryConnection } from "../../src/connection/binary-connection.ts";
 import { createSocketDialer } from "../../src/connection/socket-dialer.ts";
 import type { PulsarError } from "../../src/errors.ts";
 import { noAuthentication } from "../../src/security/auth/authentication.ts";
-import { systemClock } from "../../src/util/clock.ts";
-import { Deferred } from "../../src/util/deferred.ts";
-import { type Logger, silentLogger } from "../../src/util/logger.ts";
 
 /** A raw TCP server for simulating misbehaving peers. */
 export class RawPeer {

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { TLSSocket } from "node:tls";
+import { DEFAULT_BACKOFF, silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { TlsOptions } from "../../src/core/tls-options.ts";
 import { HttpLookup } from "../../src/lookup/http-lookup.ts";
@@ -10,10 +11,7 @@ import { ServiceHosts } from "../../src/lookup/service-hosts.ts";
 import { noAuthentication } from "../../src/security/auth/authentication.ts";
 import { TokenAuthentication } from "../../src/security/auth/token-authentication.ts";
 import { TlsContext } from "../../src/security/tls/tls-context.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
-import { systemClock } from "../../src/util/clock.ts";
 import { Limiter } from "../../src/util/limiter.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { pem } from "../security/tls/tls-peer.ts";
 
 const TOPIC = "persistent://public/default/a b?c";

@@ -1,11 +1,10 @@
 import type { Command, CommandBodies } from "@pulsewire/protocol";
+import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
 import { ConnectionPool } from "../../src/connection/connection-pool.ts";
 import { BinaryLookup } from "../../src/lookup/binary-lookup.ts";
 import { ServiceHosts } from "../../src/lookup/service-hosts.ts";
 import { noAuthentication } from "../../src/security/auth/authentication.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { Limiter } from "../../src/util/limiter.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { FakeBroker, type FakePeer } from "../connection/fake-broker.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 

@@ -1,11 +1,11 @@
 import { ServerError } from "@pulsewire/protocol";
+import { DEFAULT_BACKOFF } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import type { ClientContext, Closable } from "../../src/core/client-context.ts";
 import { AuthorizationError, ConnectError, PulsarError, TopicNotFoundError } from "../../src/errors.ts";
 import { checkHealth } from "../../src/monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "../../src/monitoring/health-report.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { outcome } from "../consumer/consumer-fixture.ts";
 import { FakeConsumerConnection } from "../consumer/fake-consumer-connection.ts";
 import { ManualClock } from "../util/manual-clock.ts";

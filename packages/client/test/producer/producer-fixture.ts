@@ -1,4 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
+import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../src/connection/connection.ts";
 import type { ClientContext } from "../../src/core/client-context.ts";
 import { createPartitionProducer } from "../../src/producer/create-producer.ts";
@@ -6,10 +7,8 @@ import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerMessage, SendOptions } from "../../src/producer/producer-message.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { Limiter } from "../../src/util/limiter.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeConnection } from "./fake-connection.ts";
 

@@ -1,8 +1,8 @@
 import { type CommandGetLastMessageIdResponse, MessageId } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { BrokerMetadataError } from "../../src/errors.ts";
 import type { Reader } from "../../src/reader/reader.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { FakeConsumerBroker, nth, outcome } from "../consumer/consumer-fixture.ts";
 import { batch, chunk, damaged, single, texts } from "../consumer/entries.ts";
 import { reactions } from "../util/manual-clock.ts";

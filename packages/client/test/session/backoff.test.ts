@@ -1,5 +1,5 @@
+import { Backoff, DEFAULT_BACKOFF } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import { Backoff, DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 
 it("doubles from 100 ms to a minute and stays there", () => {
   const backoff = new Backoff(DEFAULT_BACKOFF, () => 0);

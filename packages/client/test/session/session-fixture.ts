@@ -1,11 +1,9 @@
+import { DEFAULT_BACKOFF, Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../../src/connection/connection.ts";
 import { NotConnectedError, type PulsarError } from "../../src/errors.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { Session } from "../../src/session/session.ts";
 import type { AttachAttempt, Attachment, SessionStateName, TopicConnector } from "../../src/session/session-types.ts";
-import { Deferred } from "../../src/util/deferred.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 
 /** The part of a connection that a session uses. */

@@ -1,7 +1,7 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { NotConnectedError, TopicTerminatedError } from "../../src/errors.ts";
 import type { SessionStateName } from "../../src/session/session-types.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { last, SessionFixture, StubConnection } from "./session-fixture.ts";
 

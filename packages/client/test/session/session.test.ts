@@ -1,3 +1,4 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import {
   AuthenticationError,
@@ -10,7 +11,6 @@ import {
   TopicNotFoundError,
   TopicTerminatedError,
 } from "../../src/errors.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { last, SessionFixture } from "./session-fixture.ts";
 

@@ -1,7 +1,7 @@
+import { Deferred } from "@pulsewire/protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
 import { InvalidTransactionStatusError, NotConnectedError, PulsarError } from "../../src/errors.ts";
 import type { ClientTransaction } from "../../src/transaction/client-transaction.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { outcome } from "../producer/producer-fixture.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeCoordinators, openTransaction } from "./transaction-fixture.ts";
@@ -174,7 +174,7 @@ describe("timeout", () => {
     await clock.advance(59_999);
     expect(transaction.state).toBe("OPEN");
     await clock.advance(1);
-    expect([transaction.state, transaction.refusal]).toEqual(["TIME_OUT", expect.any(PulsarError)]);
+    expect([transaction.state, transaction.stateError]).toEqual(["TIME_OUT", expect.any(PulsarError)]);
     coordinators.answer("MetadataError");
     await clock.advance(30_000);
     expect([coordinators.calls, events.includes("aborted")]).toEqual([["ABORT", "ABORT"], false]);

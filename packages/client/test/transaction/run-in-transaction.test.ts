@@ -1,6 +1,6 @@
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { runInTransaction } from "../../src/transaction/run-in-transaction.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 import { FakeCoordinators, openTransaction } from "./transaction-fixture.ts";
 

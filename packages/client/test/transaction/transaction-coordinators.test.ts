@@ -1,9 +1,9 @@
 import { ServerError } from "@pulsewire/protocol";
+import { DEFAULT_BACKOFF } from "@pulsewire/protocol/internal";
 import { beforeEach, expect, it } from "vitest";
 import type { Connection } from "../../src/connection/connection.ts";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { AlreadyClosedError, NotConnectedError } from "../../src/errors.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { TransactionCoordinators } from "../../src/transaction/transaction-coordinators.ts";
 import { outcome } from "../producer/producer-fixture.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";

@@ -1,8 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { ClientTransaction } from "../../src/transaction/client-transaction.ts";
-import { Deferred } from "../../src/util/deferred.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import type { ManualClock } from "../util/manual-clock.ts";
 
 /** Fake coordinators. They respond immediately unless `autoRespond` is false. */

@@ -1,11 +1,10 @@
 import { ServerError } from "@pulsewire/protocol";
+import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import type { Connection } from "../../src/connection/connection.ts";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { NotConnectedError } from "../../src/errors.ts";
-import { DEFAULT_BACKOFF } from "../../src/session/backoff.ts";
 import { Transactions } from "../../src/transaction/transactions.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 /** The first commit loses its connection, and the retry gets TransactionNotFound. */

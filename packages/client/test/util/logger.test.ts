@@ -1,5 +1,5 @@
+import { type Logger, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import { type Logger, safeLogger, silentLogger } from "../../src/util/logger.ts";
 import { reactions } from "./manual-clock.ts";
 
 it("forwards every level and preserves the logger's this", () => {

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../../src/util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 interface ManualTimer {
   readonly fn: () => void;

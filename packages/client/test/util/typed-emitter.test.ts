@@ -1,6 +1,5 @@
+import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import { silentLogger } from "../../src/util/logger.ts";
-import { TypedEmitter } from "../../src/util/typed-emitter.ts";
 import { reactions } from "./manual-clock.ts";
 
 interface Events {

@@ -1,7 +1,6 @@
+import { Deferred, waitFor } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
-import { Deferred } from "../../src/util/deferred.ts";
 import { sleep } from "../../src/util/sleep.ts";
-import { waitFor } from "../../src/util/wait-for.ts";
 import { ManualClock } from "./manual-clock.ts";
 
 const onTimeout = (): Error => new Error("too late");

@@ -1,7 +1,7 @@
 import { AckSet, compareInt64, type Int64 } from "@pulsewire/protocol";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors.ts";
-import type { Clock, Timer } from "../../util/clock.ts";
-import { Deferred } from "../../util/deferred.ts";
 import { EntryMap } from "../entry-map.ts";
 import type { EntryPosition } from "../redelivery/negative-acks.ts";
 import { unobserved } from "../rejected.ts";

@@ -6,7 +6,7 @@ import {
   type Int64,
   type MessageIdData,
 } from "@pulsewire/protocol";
-import { Deferred } from "../../util/deferred.ts";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { EntryMap } from "../entry-map.ts";
 
 /** This consumer's acknowledgements within one batch. */

@@ -1,6 +1,6 @@
+import { untilAborted } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError, NotAllowedError, type PulsarError, type PulsarErrorContext } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { untilAborted } from "../../util/until-aborted.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
 import { settleAll } from "../multi-topics/promises.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";

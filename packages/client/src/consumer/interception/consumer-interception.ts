@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import { guarded } from "../../util/guarded.ts";
-import type { Logger } from "../../util/logger.ts";
 import type { Acknowledgeable, Consumer } from "../consumer.ts";
 import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import { unobserved } from "../rejected.ts";

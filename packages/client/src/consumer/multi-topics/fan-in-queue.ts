@@ -1,5 +1,5 @@
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
-import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { AsyncQueue, type TakeOptions } from "../receiver-queue/async-queue.ts";
 

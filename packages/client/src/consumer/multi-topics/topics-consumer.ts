@@ -1,4 +1,5 @@
 import { MessageId } from "@pulsewire/protocol";
+import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../../core/call-options.ts";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
@@ -9,8 +10,6 @@ import {
   sumConsumerStatistics,
 } from "../../monitoring/statistics/consumer-statistics.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
-import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
-import { untilAborted } from "../../util/until-aborted.ts";
 import type { BrokerConsumerStats } from "../broker-consumer-stats.ts";
 import type {
   Acknowledgeable,

@@ -1,9 +1,9 @@
+import type { Random } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import type { Schema as SchemaType } from "../../schema/schema.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
-import type { Random } from "../../util/clock.ts";
 import {
   DEFAULT_MAX_RECONSUME_TIMES,
   type DeadLetterPolicy,

@@ -1,9 +1,9 @@
 import { TopicName, topicListHash } from "@pulsewire/protocol";
+import type { Timer } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../../core/client-context.ts";
 import { PulsarError } from "../../errors.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { retry } from "../../session/retry.ts";
-import type { Timer } from "../../util/clock.ts";
 import type { TopicUpdates } from "../multi-topics/topics-consumer.ts";
 import { TopicListWatcher } from "./topic-list-watcher.ts";
 import type { TopicsPattern } from "./topics-pattern.ts";

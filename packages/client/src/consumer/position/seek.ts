@@ -1,8 +1,8 @@
 import { AckSet, type CommandSeek, MessageId, type MessageIdData } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { InvalidConfigurationError, PulsarError } from "../../errors.ts";
 import type { Session } from "../../session/session.ts";
-import type { Clock } from "../../util/clock.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { SeekFunction, SeekTarget } from "../consumer.ts";
 import { type StartPosition, toStartPosition } from "./start-position.ts";

@@ -1,5 +1,5 @@
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
-import type { Clock, Timer } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { rejected } from "../rejected.ts";
 

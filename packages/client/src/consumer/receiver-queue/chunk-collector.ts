@@ -7,7 +7,7 @@ import {
   type MessageIdData,
   type MessageMetadata,
 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Discard, DiscardReason } from "../acknowledgement/discard.ts";
 import type { ChunksDiscarded } from "../consumer.ts";
 import { compareEntries, EntryMap } from "../entry-map.ts";

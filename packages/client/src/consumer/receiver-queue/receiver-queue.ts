@@ -1,7 +1,7 @@
 import { type CommandMessage, MessageId, type MessageIdData } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
 import { messageReceived } from "../../monitoring/channels.ts";
 import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
-import type { Clock } from "../../util/clock.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import { type DeadLetters, positionsOf } from "../dead-letter/dead-letters.ts";

@@ -1,7 +1,7 @@
+import type { Clock } from "@pulsewire/protocol/internal";
+import { untilAborted } from "@pulsewire/protocol/internal";
 import { type PulsarError, TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { Clock } from "../../util/clock.ts";
-import { untilAborted } from "../../util/until-aborted.ts";
 import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
 import type { ResolvedBatchReceivePolicy } from "./batch-receive-policy.ts";
 

@@ -1,5 +1,5 @@
 import { compareInt64, type Int64 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { EntryMap } from "../entry-map.ts";
 
 /** Identifies an entry in a topic. Each chunk of a message is its own entry. */

@@ -1,5 +1,5 @@
 import { compareInt64, type MessageIdData } from "@pulsewire/protocol";
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 /** How long a consumer with free permits waits for the entry, in case it is the last one in the topic. */
 const TIMEOUT_MS = 5000;

@@ -1,5 +1,5 @@
 import { compareInt64, type Int64 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import { EntryMap } from "../entry-map.ts";
 import type { EntryPosition } from "./negative-acks.ts";
 import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "./redelivery-backoff.ts";

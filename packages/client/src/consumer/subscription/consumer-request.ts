@@ -1,7 +1,7 @@
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { Connection, RequestOptions } from "../../connection/connection.ts";
 import { TimeoutError } from "../../errors.ts";
 import type { Session } from "../../session/session.ts";
-import type { Clock } from "../../util/clock.ts";
 
 /** The consumer that a request is about. */
 export interface RequestTarget {

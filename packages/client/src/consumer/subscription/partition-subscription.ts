@@ -1,5 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { compressionRegistry, encodeCommand, MessageId } from "@pulsewire/protocol";
+import type { TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../../errors.ts";
@@ -9,7 +10,6 @@ import { createWriterSchemas } from "../../schema/writer-schemas.ts";
 import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import { Session } from "../../session/session.ts";
 import type { Redirect } from "../../session/session-types.ts";
-import type { TypedEmitter } from "../../util/typed-emitter.ts";
 import { createAckSender } from "../acknowledgement/ack-requests.ts";
 import { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import { createDiscard } from "../acknowledgement/discard.ts";

@@ -1,5 +1,5 @@
+import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
-import { type Clock, systemClock } from "../../util/clock.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { createSocketProbe, type ServiceProbe } from "./probe-service.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";

@@ -1,3 +1,4 @@
+import type { Clock, Random } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { ConnectionPool } from "../../connection/connection-pool.ts";
 import type { Dialer } from "../../connection/dialer.ts";
@@ -6,7 +7,6 @@ import type { ResolvedClientOptions } from "../../core/client-options.ts";
 import type { PulsarError } from "../../errors.ts";
 import { TlsContext, warnIfInsecure } from "../../security/tls/tls-context.ts";
 import type { TopicConnector } from "../../session/session-types.ts";
-import type { Clock, Random } from "../../util/clock.ts";
 import type { Limiter } from "../../util/limiter.ts";
 import { BinaryLookup } from "../binary-lookup.ts";
 import { HttpLookup } from "../http-lookup.ts";

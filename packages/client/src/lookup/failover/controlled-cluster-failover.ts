@@ -1,10 +1,10 @@
+import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../../core/tls-options.ts";
 import { noAuthentication } from "../../security/auth/authentication.ts";
 import { createAuthentication } from "../../security/auth/create-authentication.ts";
 import { TlsContext, warnIfInsecure } from "../../security/tls/tls-context.ts";
 import { anySignal } from "../../util/any-signal.ts";
-import { type Clock, systemClock } from "../../util/clock.ts";
 import { type HttpRequester, NodeHttpRequester } from "../http-requester.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 /** Runs a check repeatedly, with a fixed delay between the end of one run and the start of the next. */
 export class PeriodicCheck {

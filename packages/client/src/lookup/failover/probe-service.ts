@@ -1,8 +1,8 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../../connection/broker-address.ts";
 import { createSocketDialer } from "../../connection/socket-dialer.ts";
 import { anySignal } from "../../util/any-signal.ts";
-import type { Clock } from "../../util/clock.ts";
 
 /** Resolves with whether a service is reachable. Never rejects. */
 export type ServiceProbe = (serviceUrl: string, signal: AbortSignal) => Promise<boolean>;

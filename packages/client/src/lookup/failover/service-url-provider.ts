@@ -1,5 +1,5 @@
+import type { Logger } from "@pulsewire/protocol/internal";
 import type { TlsOptions } from "../../core/tls-options.ts";
-import type { Logger } from "../../util/logger.ts";
 import type { ServiceInfo } from "./service-target.ts";
 
 /** The part of the client exposed to its {@link ServiceUrlProvider}. */

@@ -1,4 +1,4 @@
-import type { Clock } from "../../util/clock.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
 
 export interface Counted<K extends string> {
   readonly counts: Readonly<Record<K, number>>;

@@ -1,4 +1,4 @@
-import type { Clock } from "../../util/clock.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
 import { CounterInterval } from "./counter-interval.ts";
 import { LatencyHistogram, type LatencyPercentiles } from "./latency-histogram.ts";
 

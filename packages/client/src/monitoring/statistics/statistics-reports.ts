@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 /** Calls `report` after each interval until stopped. An interval of 0 disables it. */
 export class StatisticsReports {

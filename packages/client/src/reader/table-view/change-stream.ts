@@ -1,4 +1,4 @@
-import { Deferred } from "../../util/deferred.ts";
+import { Deferred } from "@pulsewire/protocol/internal";
 import type { TableChange } from "./table-view.ts";
 
 type Result<T> = IteratorResult<TableChange<T>, undefined>;

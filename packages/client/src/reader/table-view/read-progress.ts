@@ -1,9 +1,8 @@
 import type { MessageId } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
+import { Deferred, waitFor } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { Clock } from "../../util/clock.ts";
-import { Deferred } from "../../util/deferred.ts";
-import { waitFor } from "../../util/wait-for.ts";
 import type { Reader } from "../reader.ts";
 
 export interface ReadProgressOptions {

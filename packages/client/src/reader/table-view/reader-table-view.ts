@@ -1,8 +1,8 @@
+import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ConsumerStatistics } from "../../monitoring/statistics/consumer-statistics.ts";
-import { type Listener, TypedEmitter } from "../../util/typed-emitter.ts";
 import type { Reader, ReaderState } from "../reader.ts";
 import { ChangeStream } from "./change-stream.ts";
 import { ReadProgress } from "./read-progress.ts";

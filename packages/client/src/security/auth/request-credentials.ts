@@ -1,5 +1,5 @@
+import { untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError, TimeoutError } from "../../errors.ts";
-import { untilAborted } from "../../util/until-aborted.ts";
 import type { Authentication, AuthenticationRequest } from "./authentication.ts";
 
 /**

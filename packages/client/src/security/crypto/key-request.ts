@@ -1,5 +1,5 @@
-import type { Clock } from "../../util/clock.ts";
-import { waitFor } from "../../util/wait-for.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
+import { waitFor } from "@pulsewire/protocol/internal";
 import type { EncryptionKeyAnswer, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 
 export interface KeyRequestOptions {

@@ -1,7 +1,6 @@
 import { type BatchPayload, type CommandSend, encodeSendFrame, type MessageMetadata } from "@pulsewire/protocol";
+import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, CryptoError, InvalidConfigurationError } from "../../errors.ts";
-import type { Clock, Timer } from "../../util/clock.ts";
-import type { Logger } from "../../util/logger.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { bytesOf, type FrameEncryption } from "./frame-encryption.ts";
 import { reasonOf } from "./key-request.ts";

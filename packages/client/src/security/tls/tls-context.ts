@@ -1,10 +1,9 @@
 import { isIP } from "node:net";
 import { type ConnectionOptions, checkServerIdentity, createSecureContext, type SecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
+import { type Logger, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import { AuthenticationError } from "../../errors.ts";
-import { type Logger, silentLogger } from "../../util/logger.ts";
-import { untilAborted } from "../../util/until-aborted.ts";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
 

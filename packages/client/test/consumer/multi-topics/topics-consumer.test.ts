@@ -1,8 +1,8 @@
 import { MessageId } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { MultiTopicsConsumer } from "../../../src/consumer/multi-topics/multi-topics-consumer.ts";
 import { AuthorizationError, BrokerMetadataError, ConsumerBusyError, TopicNotFoundError } from "../../../src/errors.ts";
-import { Deferred } from "../../../src/util/deferred.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";

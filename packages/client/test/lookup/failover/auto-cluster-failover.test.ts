@@ -1,13 +1,12 @@
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
+import { silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import {
   AutoClusterFailover,
   type AutoClusterFailoverOptions,
 } from "../../../src/lookup/failover/auto-cluster-failover.ts";
 import { createSocketProbe } from "../../../src/lookup/failover/probe-service.ts";
-import { systemClock } from "../../../src/util/clock.ts";
-import { silentLogger } from "../../../src/util/logger.ts";
 import { ManualClock } from "../../util/manual-clock.ts";
 
 const OPTIONS: AutoClusterFailoverOptions = {

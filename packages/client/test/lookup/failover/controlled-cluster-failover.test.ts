@@ -1,5 +1,6 @@
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { PulsarClient } from "../../../src/client.ts";
 import {
@@ -7,7 +8,6 @@ import {
   type ControlledClusterFailoverOptions,
 } from "../../../src/lookup/failover/controlled-cluster-failover.ts";
 import type { ServiceInfo } from "../../../src/lookup/failover/service-target.ts";
-import { silentLogger } from "../../../src/util/logger.ts";
 
 let server: Server;
 let answer: { status: number; body: string };

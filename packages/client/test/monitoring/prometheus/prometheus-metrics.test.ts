@@ -1,3 +1,4 @@
+import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { ClientEvents, StatisticsEvent } from "../../../src/client.ts";
 import { expose } from "../../../src/monitoring/prometheus/exposition.ts";
@@ -10,8 +11,6 @@ import {
   type ProducerStatistics,
   ProducerStatisticsRecorder,
 } from "../../../src/monitoring/statistics/producer-statistics.ts";
-import { silentLogger } from "../../../src/util/logger.ts";
-import { TypedEmitter } from "../../../src/util/typed-emitter.ts";
 import { ManualClock, reactions } from "../../util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";

@@ -1,8 +1,8 @@
+import type { Logger } from "@pulsewire/protocol/internal";
 import { createTableView } from "../../../src/reader/table-view/create-table-view.ts";
 import type { ReaderTableView } from "../../../src/reader/table-view/reader-table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "../../../src/reader/table-view/table-view-options.ts";
 import { Schema } from "../../../src/schema/schema.ts";
-import type { Logger } from "../../../src/util/logger.ts";
 import { FakeConsumerBroker, TOPIC } from "../../consumer/consumer-fixture.ts";
 import { type Entry, single } from "../../consumer/entries.ts";
 import { reactions } from "../../util/manual-clock.ts";

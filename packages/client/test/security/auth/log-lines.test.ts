@@ -1,9 +1,9 @@
 import { inspect } from "node:util";
 import { ServerError } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { PulsarClient } from "../../../src/client.ts";
 import { TokenAuthentication } from "../../../src/security/auth/token-authentication.ts";
-import type { Logger } from "../../../src/util/logger.ts";
 import { FakeBroker } from "../../connection/fake-broker.ts";
 import { ManualClock, reactions } from "../../util/manual-clock.ts";
 

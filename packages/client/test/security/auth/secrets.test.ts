@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { PulsarClient } from "../../../src/client.ts";
 import type { ClientOptions } from "../../../src/core/client-options.ts";
@@ -8,7 +9,6 @@ import { BasicAuthentication } from "../../../src/security/auth/basic-authentica
 import { OAuth2Authentication } from "../../../src/security/auth/oauth2/oauth2-authentication.ts";
 import { TlsAuthentication } from "../../../src/security/auth/tls-authentication.ts";
 import { TokenAuthentication } from "../../../src/security/auth/token-authentication.ts";
-import type { Logger } from "../../../src/util/logger.ts";
 import { RawPeer } from "../../fault/raw-peer.ts";
 import { CA, pem } from "../tls/tls-peer.ts";
 

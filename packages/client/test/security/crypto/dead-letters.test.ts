@@ -1,11 +1,11 @@
 import { decodeEntry, encodeSendFrame, type MessageMetadata } from "@pulsewire/protocol";
+import { systemClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { DataKeys } from "../../../src/security/crypto/data-keys.ts";
 import { DeadLetterEncryption } from "../../../src/security/crypto/dead-letter-encryption.ts";
 import { toSealed } from "../../../src/security/crypto/encryption-context.ts";
 import { MemoryCryptoKeyReader } from "../../../src/security/crypto/memory-crypto-key-reader.ts";
 import { createWrappedDataKey, seal } from "../../../src/security/crypto/wrapped-data-key.ts";
-import { systemClock } from "../../../src/util/clock.ts";
 import { alice, bob, decrypt, publicKeys } from "./recipients.ts";
 
 const requestOptions = { clock: systemClock, operationTimeoutMs: 1000 };

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { compressionRegistry } from "@pulsewire/protocol";
+import { Deferred, systemClock } from "@pulsewire/protocol/internal";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { UnreadableMessage } from "../../../src/consumer/consumer.ts";
 import type { TopicConsumerOptions } from "../../../src/consumer/options/consumer-options.ts";
@@ -7,8 +8,6 @@ import type { PartitionConsumer } from "../../../src/consumer/partition-consumer
 import type { CryptoKeyReader, EncryptionKeyInfo } from "../../../src/security/crypto/crypto-key-reader.ts";
 import { MemoryCryptoKeyReader } from "../../../src/security/crypto/memory-crypto-key-reader.ts";
 import { createWrappedDataKey, type WrappedDataKey } from "../../../src/security/crypto/wrapped-data-key.ts";
-import { systemClock } from "../../../src/util/clock.ts";
-import { Deferred } from "../../../src/util/deferred.ts";
 import { FakeConsumerBroker, nth, takeAll, values } from "../../consumer/consumer-fixture.ts";
 import { batch, chunk, type Entry, single } from "../../consumer/entries.ts";
 import { reactions } from "../../util/manual-clock.ts";

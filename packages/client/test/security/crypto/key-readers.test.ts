@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { systemClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { resolveConsumerOptions } from "../../../src/consumer/options/resolve-consumer-options.ts";
 import { resolveProducerOptions } from "../../../src/producer/producer-options.ts";
@@ -10,7 +11,6 @@ import { DataKeys } from "../../../src/security/crypto/data-keys.ts";
 import { FileCryptoKeyReader } from "../../../src/security/crypto/file-crypto-key-reader.ts";
 import { MemoryCryptoKeyReader } from "../../../src/security/crypto/memory-crypto-key-reader.ts";
 import { createWrappedDataKey } from "../../../src/security/crypto/wrapped-data-key.ts";
-import { systemClock } from "../../../src/util/clock.ts";
 
 describe("MemoryCryptoKeyReader", () => {
   it("finds keys by name and falls back to the default", () => {

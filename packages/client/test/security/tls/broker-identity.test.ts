@@ -1,11 +1,10 @@
+import { silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, expect, it } from "vitest";
 import { BinaryConnection } from "../../../src/connection/binary-connection.ts";
 import { createSocketDialer } from "../../../src/connection/socket-dialer.ts";
 import type { TlsOptions } from "../../../src/core/tls-options.ts";
 import { noAuthentication } from "../../../src/security/auth/authentication.ts";
 import { TlsContext } from "../../../src/security/tls/tls-context.ts";
-import { systemClock } from "../../../src/util/clock.ts";
-import { silentLogger } from "../../../src/util/logger.ts";
 import { CA, TlsPeer } from "./tls-peer.ts";
 
 const peers: TlsPeer[] = [];

@@ -1,6 +1,6 @@
+import { type Clock, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../../core/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../../../core/tls-options.ts";
-import { type Clock, systemClock } from "../../../util/clock.ts";
 import { TlsContext } from "../../tls/tls-context.ts";
 import type { Authentication, AuthenticationRequest } from "../authentication.ts";
 import type { AccessToken } from "./access-token.ts";

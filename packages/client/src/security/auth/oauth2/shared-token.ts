@@ -1,5 +1,5 @@
-import type { Clock } from "../../../util/clock.ts";
-import { untilAborted } from "../../../util/until-aborted.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
+import { untilAborted } from "@pulsewire/protocol/internal";
 import type { AuthenticationRequest } from "../authentication.ts";
 import type { AccessToken } from "./access-token.ts";
 

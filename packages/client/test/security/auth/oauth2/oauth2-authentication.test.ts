@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { inspect } from "node:util";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { TlsOptions } from "../../../../src/core/tls-options.ts";
 import type { AuthenticationRequest } from "../../../../src/security/auth/authentication.ts";
@@ -11,7 +12,6 @@ import {
   OAuth2Authentication,
   type OAuth2AuthenticationOptions,
 } from "../../../../src/security/auth/oauth2/oauth2-authentication.ts";
-import { Deferred } from "../../../../src/util/deferred.ts";
 import { ManualClock } from "../../../util/manual-clock.ts";
 import { CA, pemFile } from "../../tls/tls-peer.ts";
 import { FakeIssuer } from "./fake-issuer.ts";

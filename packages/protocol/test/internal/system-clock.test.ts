@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { describe, expect, it, vi } from "vitest";
-import { systemClock } from "../../src/util/clock.ts";
+import { systemClock } from "../../src/internal/index.ts";
 
 function blockEventLoop(): void {
   const until = performance.now() + 20;
@@ -73,7 +73,7 @@ describe("the system clock", () => {
     vi.useFakeTimers();
     vi.resetModules();
     try {
-      const { systemClock } = await import("../../src/util/clock.ts");
+      const { systemClock } = await import("../../src/internal/clock.ts");
       let isOver = false;
       systemClock.setTimeout(() => {
         isOver = true;

@@ -1,4 +1,4 @@
-import type { Random } from "../util/clock.ts";
+import type { Random } from "./clock.ts";
 
 /** Backoff settings for retries and reconnects. */
 export interface BackoffOptions {
