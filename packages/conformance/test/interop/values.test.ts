@@ -58,7 +58,7 @@ for (const state of inject("peers")) {
         const any = await client.subscribe({ ...earliest, subscription: "any", schema: Schema.autoConsume });
         const records = await receive(any, ours.length);
         if (isSelfDescribing) expect(records.map(({ value }) => plain(value?.value, name))).toEqual(ours);
-        else expect(() => records[0]?.value).toThrow(`type ${name}`);
+        else expect(() => records[0]?.value).toThrow(`cannot decode ${name} values`);
       });
     }
 
