@@ -102,13 +102,15 @@ export class CommitBatch {
   addDelete(path: string): void {
     const bodyBytes = Buffer.byteLength(path);
     const offset = this.#length;
-    this.#buffer.write(path, this.#reserve(bodyBytes), "utf8");
+    const body = this.#reserve(bodyBytes);
+    this.#buffer.write(path, body, "utf8");
     this.#seal(bodyBytes, RecordKind.DELETE);
     this.items.push({ kind: "delete", path, offset, recordBytes: this.#length - offset });
   }
 
   addLedger(kind: LedgerItem["kind"], ledgerId: number): void {
-    this.#buffer.writeUIntBE(ledgerId, this.#reserve(6), 6);
+    const body = this.#reserve(6);
+    this.#buffer.writeUIntBE(ledgerId, body, 6);
     this.#seal(6, kind === "ledger" ? RecordKind.LEDGER : RecordKind.DELETE_LEDGER);
     this.items.push({ kind, ledgerId });
   }
@@ -120,7 +122,7 @@ export class CommitBatch {
     return this.#buffer.subarray(0, this.#length);
   }
 
-  /** Reserves space for a record and returns the offset of its body. */
+  /** Reserves space for a record and returns the offset of its body. May replace `#buffer`, so call it first. */
   #reserve(bodyBytes: number): number {
     const needed = this.#length + RECORD_HEADER_BYTES + bodyBytes;
     if (needed > this.#buffer.length) {
