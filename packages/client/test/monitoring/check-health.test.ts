@@ -6,8 +6,8 @@ import type { ClientContext, Closable } from "../../src/core/client-context.ts";
 import { AuthorizationError, ConnectError, PulsarError, TopicNotFoundError } from "../../src/errors.ts";
 import { checkHealth } from "../../src/monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "../../src/monitoring/health-report.ts";
-import { outcome } from "../consumer/consumer-fixture.ts";
 import { FakeConsumerConnection } from "../consumer/fake-consumer-connection.ts";
+import { outcome } from "../test-kit.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 const name = (topic: string): string => `persistent://public/default/${topic}`;

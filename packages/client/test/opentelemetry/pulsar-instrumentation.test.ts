@@ -2,9 +2,10 @@ import { SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { ReadableSpan } from "@opentelemetry/sdk-trace-node";
 import { afterAll, beforeEach, describe, expect, it } from "vitest";
 import type { MessageListener } from "../../src/consumer/receiving/message-listener.ts";
-import { FakeConsumerBroker, outcome, TOPIC } from "../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { single } from "../consumer/entries.ts";
 import { FakeBroker } from "../producer/producer-fixture.ts";
+import { outcome, TOPIC } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { TelemetryFixture } from "./telemetry-fixture.ts";
 

@@ -2,8 +2,9 @@ import { type Schema, schemaVersionToBytes } from "@pulsewire/protocol";
 import { beforeEach, expect, it } from "vitest";
 import { ServiceNotReadyError } from "../../src/errors.ts";
 import type { TopicSchema } from "../../src/lookup/lookup-service.ts";
-import { FakeConsumerBroker, nth, takeAll, values } from "../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "../consumer/consumer-fixture.ts";
 import { batch, single } from "../consumer/entries.ts";
+import { nth } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 
 const versionOf = (version: number): { metadata: { schemaVersion: Uint8Array } } => ({

@@ -1,24 +1,10 @@
-import { DEFAULT_BACKOFF, Deferred, silentLogger } from "@pulsewire/protocol/internal";
+import { DEFAULT_BACKOFF, Deferred } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../../src/connection/connection.ts";
 import { NotConnectedError, type PulsarError } from "../../src/errors.ts";
-import { createReconnectLimiter } from "../../src/session/reconnect-limiter.ts";
 import { Session } from "../../src/session/session.ts";
 import type { AttachAttempt, Attachment, SessionStateName, TopicConnector } from "../../src/session/session-types.ts";
+import { nth, TestConnection, TOPIC, testContext } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
-
-/** The part of a connection that a session uses. */
-export class StubConnection {
-  isOpen = true;
-  readonly name: string;
-
-  constructor(name: string) {
-    this.name = name;
-  }
-
-  get asConnection(): Connection {
-    return this as unknown as Connection;
-  }
-}
 
 /** One call to the connector, to be settled by the test. */
 export interface ConnectCall {
@@ -49,15 +35,12 @@ export class SessionFixture implements Attachment, TopicConnector {
 
   constructor(options: { readonly operationTimeoutMs?: number; readonly maxReconnects?: number } = {}) {
     this.session = new Session({
+      ...testContext(this.clock),
       kind: "producer",
-      topic: "persistent://public/default/t",
+      topic: TOPIC,
       attachment: this,
       connector: this,
-      clock: this.clock,
-      random: () => 0,
-      logger: silentLogger,
       backoff: { ...DEFAULT_BACKOFF, maxReconnects: options.maxReconnects },
-      reconnectLimiter: createReconnectLimiter(this.clock),
       operationTimeoutMs: options.operationTimeoutMs ?? 30_000,
     });
   }
@@ -98,44 +81,42 @@ export class SessionFixture implements Attachment, TopicConnector {
   }
 
   /** Resolves the latest connect(). */
-  async giveConnection(name = "c"): Promise<StubConnection> {
-    const connection = new StubConnection(name);
-    last(this.connects).result.resolve(connection.asConnection);
+  async giveConnection(): Promise<TestConnection> {
+    const connection = new TestConnection();
+    last(this.connects).result.resolve(connection);
     await reactions();
     return connection;
   }
 
   /** Resolves the latest connect() and attach(). */
-  async becomeReady(name = "c"): Promise<StubConnection> {
-    const connection = await this.giveConnection(name);
+  async becomeReady(): Promise<TestConnection> {
+    const connection = await this.giveConnection();
     last(this.attaches).result.resolve();
     await reactions();
     return connection;
   }
 
   /** Opens the session and brings it to ready. */
-  async openReady(name = "c"): Promise<StubConnection> {
+  async openReady(): Promise<TestConnection> {
     void this.session.open();
     await reactions();
-    return this.becomeReady(name);
+    return this.becomeReady();
   }
 
   /** Leaves the session waiting for its first reconnect. */
-  async openAndLose(): Promise<StubConnection> {
+  async openAndLose(): Promise<TestConnection> {
     const connection = await this.openReady();
     this.lose(connection);
     return connection;
   }
 
-  lose(connection: StubConnection): void {
+  lose(connection: TestConnection): void {
     connection.isOpen = false;
-    this.session.connectionLost(connection.asConnection, new NotConnectedError("lost"));
+    this.session.connectionLost(connection, new NotConnectedError("lost"));
   }
 }
 
 /** Returns the last element or throws. */
 export function last<T>(list: readonly T[]): T {
-  const value = list.at(-1);
-  if (value === undefined) throw new Error("nothing was called yet");
-  return value;
+  return nth(list, -1);
 }

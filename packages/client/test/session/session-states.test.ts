@@ -2,15 +2,16 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { NotConnectedError, TopicTerminatedError } from "../../src/errors.ts";
 import type { SessionStateName } from "../../src/session/session-types.ts";
+import { TestConnection } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { last, SessionFixture, StubConnection } from "./session-fixture.ts";
+import { last, SessionFixture } from "./session-fixture.ts";
 
 /** Each function drives a new session into a state and returns its current or last connection. */
-const states: Record<string, (fixture: SessionFixture) => Promise<StubConnection>> = {
+const states: Record<string, (fixture: SessionFixture) => Promise<TestConnection>> = {
   "connecting, looking for a connection": async (fixture) => {
     fixture.session.open().catch(() => {});
     await reactions();
-    return new StubConnection("none");
+    return new TestConnection();
   },
   "connecting, attaching": async (fixture) => {
     fixture.session.open().catch(() => {});
@@ -47,22 +48,20 @@ const states: Record<string, (fixture: SessionFixture) => Promise<StubConnection
   },
 };
 
-const events: Record<string, (fixture: SessionFixture, current: StubConnection) => void> = {
+const events: Record<string, (fixture: SessionFixture, current: TestConnection) => void> = {
   "the current connection is lost": ({ session }, current) =>
-    session.connectionLost(current.asConnection, new NotConnectedError("lost")),
+    session.connectionLost(current, new NotConnectedError("lost")),
   "an old connection is lost": ({ session }) =>
-    session.connectionLost(new StubConnection("old").asConnection, new NotConnectedError("lost")),
+    session.connectionLost(new TestConnection(), new NotConnectedError("lost")),
   "the broker closes it on the current connection": ({ session }, current) =>
-    session.closedByBroker(current.asConnection, undefined),
-  "the broker closes it on an old connection": ({ session }) =>
-    session.closedByBroker(new StubConnection("old").asConnection, undefined),
+    session.closedByBroker(current, undefined),
+  "the broker closes it on an old connection": ({ session }) => session.closedByBroker(new TestConnection(), undefined),
   "reconnect() is called": ({ session }) => session.reconnect(new NotConnectedError("asked")),
   "fail() is called": ({ session }) => session.fail(new TopicTerminatedError("terminated")),
   "close() is called": ({ session }) => void session.close(),
   "open() is called again": ({ session }) => void session.open().catch(() => {}),
   "the latest attach succeeds, possibly late": ({ attaches }) => attaches.at(-1)?.result.resolve(),
-  "the latest connect succeeds, possibly late": ({ connects }) =>
-    last(connects).result.resolve(new StubConnection("new").asConnection),
+  "the latest connect succeeds, possibly late": ({ connects }) => last(connects).result.resolve(new TestConnection()),
 };
 
 const R = "reconnecting";

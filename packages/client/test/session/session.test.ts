@@ -23,7 +23,7 @@ describe("opening", () => {
     const connection = await fixture.becomeReady();
     await opened;
     expect(fixture.session.state).toBe("ready");
-    expect(fixture.session.connection).toBe(connection.asConnection);
+    expect(fixture.session.connection).toBe(connection);
     expect(fixture.events).toEqual(["ready", "opened"]);
   });
 
@@ -117,7 +117,7 @@ describe("opening", () => {
     await expect(opened).rejects.toThrow("enough");
     await reactions();
     expect(fixture.session.state).toBe("closed");
-    expect(fixture.detached).toEqual([connection.asConnection]);
+    expect(fixture.detached).toEqual([connection]);
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
@@ -148,8 +148,8 @@ describe("reconnecting", () => {
     expect(fixture.session.state).toBe("reconnecting");
     expect(fixture.session.connection).toBeUndefined();
     await fixture.clock.advance(100);
-    const second = await fixture.becomeReady("second");
-    expect(fixture.session.connection).toBe(second.asConnection);
+    const second = await fixture.becomeReady();
+    expect(fixture.session.connection).toBe(second);
     expect(fixture.attaches.map(({ attempt }) => [attempt.epoch, attempt.isFirst])).toEqual([
       [0, true],
       [1, false],
@@ -281,10 +281,10 @@ describe("reconnecting", () => {
     const fixture = new SessionFixture();
     await fixture.openAndLose();
     await fixture.clock.advance(100);
-    const silent = await fixture.giveConnection("silent");
+    const silent = await fixture.giveConnection();
     last(fixture.attaches).result.reject(new TimeoutError("no answer"));
     await reactions();
-    expect(fixture.detached).toEqual([silent.asConnection]);
+    expect(fixture.detached).toEqual([silent]);
     expect(fixture.attaches).toHaveLength(2);
   });
 
@@ -292,7 +292,7 @@ describe("reconnecting", () => {
     const fixture = new SessionFixture();
     const first = await fixture.openReady();
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
-    fixture.session.closedByBroker(first.asConnection, { kind: "assigned", urls: hint });
+    fixture.session.closedByBroker(first, { kind: "assigned", urls: hint });
     await reactions();
     expect(fixture.connects).toHaveLength(2);
     expect(last(fixture.connects).hint).toBe(hint);
@@ -307,7 +307,7 @@ describe("reconnecting", () => {
     const hint = { brokerServiceUrl: "pulsar://other:6650" };
     let connection = await fixture.openReady();
     for (const delayMs of [0, 100, 200, 400]) {
-      fixture.session.closedByBroker(connection.asConnection, { kind: "assigned", urls: hint });
+      fixture.session.closedByBroker(connection, { kind: "assigned", urls: hint });
       const calls = fixture.connects.length;
       if (delayMs > 0) {
         await fixture.clock.advance(delayMs - 1);
@@ -320,7 +320,7 @@ describe("reconnecting", () => {
       connection = await fixture.becomeReady();
     }
     fixture.session.resetBackoff();
-    fixture.session.closedByBroker(connection.asConnection, { kind: "assigned", urls: hint });
+    fixture.session.closedByBroker(connection, { kind: "assigned", urls: hint });
     const calls = fixture.connects.length;
     await reactions();
     expect(fixture.connects).toHaveLength(calls + 1);
@@ -334,7 +334,7 @@ describe("reconnecting", () => {
     for (const delayMs of [0, 100, 200]) {
       const connection = await fixture.giveConnection();
       const calls = fixture.connects.length;
-      fixture.session.closedByBroker(connection.asConnection, { kind: "assigned", urls: hint });
+      fixture.session.closedByBroker(connection, { kind: "assigned", urls: hint });
       if (delayMs > 0) {
         await fixture.clock.advance(delayMs - 1);
         expect(fixture.connects).toHaveLength(calls);
@@ -351,7 +351,7 @@ describe("reconnecting", () => {
     const fixture = new SessionFixture();
     let connection = await fixture.openReady();
     for (const delayMs of [100, 200, 400]) {
-      fixture.session.closedByBroker(connection.asConnection, undefined);
+      fixture.session.closedByBroker(connection, undefined);
       await fixture.clock.advance(delayMs - 1);
       const calls = fixture.connects.length;
       await fixture.clock.advance(1);
@@ -359,7 +359,7 @@ describe("reconnecting", () => {
       connection = await fixture.becomeReady();
     }
     await fixture.clock.advance(10_000);
-    fixture.session.closedByBroker(connection.asConnection, undefined);
+    fixture.session.closedByBroker(connection, undefined);
     const calls = fixture.connects.length;
     await fixture.clock.advance(100);
     expect(fixture.connects).toHaveLength(calls + 1);
@@ -405,10 +405,10 @@ describe("reconnecting", () => {
     const connection = await fixture.giveConnection();
     // Both arrive in one chunk, so the close is handled before the attach promise continues.
     last(fixture.attaches).result.resolve();
-    fixture.session.closedByBroker(connection.asConnection, undefined);
+    fixture.session.closedByBroker(connection, undefined);
     await reactions();
     expect(fixture.session.state).toBe("reconnecting");
-    expect(fixture.detached).toEqual([connection.asConnection]);
+    expect(fixture.detached).toEqual([connection]);
     await fixture.clock.advance(200);
     await fixture.becomeReady();
     expect(fixture.session.state).toBe("ready");
@@ -430,7 +430,7 @@ describe("closing", () => {
     expect(fixture.session.state).toBe("closing");
     answer.resolve();
     await closed;
-    expect(fixture.detached).toEqual([connection.asConnection]);
+    expect(fixture.detached).toEqual([connection]);
     expect(fixture.session.state).toBe("closed");
   });
 
@@ -447,7 +447,7 @@ describe("closing", () => {
     const connection = await fixture.openReady();
     const seen: unknown[] = [];
     await fixture.session.close(async (given) => void seen.push(given));
-    expect(seen).toEqual([connection.asConnection]);
+    expect(seen).toEqual([connection]);
     expect(fixture.detached).toEqual([]);
   });
 
@@ -477,7 +477,7 @@ describe("closing", () => {
     await fixture.clock.advance(100);
     const connection = await fixture.giveConnection();
     await fixture.session.close();
-    expect(fixture.detached).toEqual([connection.asConnection]);
+    expect(fixture.detached).toEqual([connection]);
   });
 
   it("rejects a pending open()", async () => {
@@ -502,12 +502,12 @@ describe("waiting for a connection", () => {
   it("resolves immediately when ready, otherwise after reconnecting", async () => {
     const fixture = new SessionFixture();
     const first = await fixture.openReady();
-    expect(await fixture.session.whenReady()).toBe(first.asConnection);
+    expect(await fixture.session.whenReady()).toBe(first);
     fixture.lose(first);
     const waiting = fixture.session.whenReady();
     await fixture.clock.advance(100);
     const second = await fixture.becomeReady();
-    expect(await waiting).toBe(second.asConnection);
+    expect(await waiting).toBe(second);
   });
 
   it("rejects on timeout, abort or close", async () => {

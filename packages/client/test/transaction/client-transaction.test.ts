@@ -2,7 +2,7 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { beforeEach, describe, expect, it } from "vitest";
 import { InvalidTransactionStatusError, NotConnectedError, PulsarError } from "../../src/errors.ts";
 import type { ClientTransaction } from "../../src/transaction/client-transaction.ts";
-import { outcome } from "../producer/producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeCoordinators, openTransaction } from "./transaction-fixture.ts";
 

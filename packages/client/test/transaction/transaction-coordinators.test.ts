@@ -5,7 +5,7 @@ import type { Connection } from "../../src/connection/connection.ts";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { AlreadyClosedError, NotConnectedError } from "../../src/errors.ts";
 import { TransactionCoordinators } from "../../src/transaction/transaction-coordinators.ts";
-import { outcome } from "../producer/producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 
 const ASSIGN = "persistent://pulsar/system/transaction_coordinator_assign";

@@ -1,7 +1,7 @@
-import { ServerError } from "@pulsewire/protocol";
+import type { ServerError } from "@pulsewire/protocol";
 import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
-import { fromServerError } from "../../src/connection/server-errors.ts";
 import { ClientTransaction } from "../../src/transaction/client-transaction.ts";
+import { brokerError } from "../test-kit.ts";
 import type { ManualClock } from "../util/manual-clock.ts";
 
 /** Fake coordinators. They respond immediately unless `autoRespond` is false. */
@@ -31,7 +31,7 @@ export class FakeCoordinators {
     this.#open = [];
     for (const asked of open) {
       if (error === undefined) asked.resolve();
-      else asked.reject(fromServerError(ServerError[error], `test ${error}`));
+      else asked.reject(brokerError(error));
     }
   }
 

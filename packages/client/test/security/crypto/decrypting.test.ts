@@ -8,8 +8,9 @@ import type { PartitionConsumer } from "../../../src/consumer/partition-consumer
 import type { CryptoKeyReader, EncryptionKeyInfo } from "../../../src/security/crypto/crypto-key-reader.ts";
 import { MemoryCryptoKeyReader } from "../../../src/security/crypto/memory-crypto-key-reader.ts";
 import { createWrappedDataKey, type WrappedDataKey } from "../../../src/security/crypto/wrapped-data-key.ts";
-import { FakeConsumerBroker, nth, takeAll, values } from "../../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "../../consumer/consumer-fixture.ts";
 import { batch, chunk, type Entry, single } from "../../consumer/entries.ts";
+import { nth } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { alice, bob, decrypt, publicKeys, textsOf } from "./recipients.ts";
 

@@ -2,7 +2,8 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { Producer } from "../../../src/producer/producer.ts";
 import type { CryptoKeyReader, EncryptionKeyInfo } from "../../../src/security/crypto/crypto-key-reader.ts";
-import { FakeBroker, outcome, send } from "../../producer/producer-fixture.ts";
+import { FakeBroker, send } from "../../producer/producer-fixture.ts";
+import { outcome } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { alice, bob, decrypt } from "./recipients.ts";
 
