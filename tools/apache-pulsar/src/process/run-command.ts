@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
-import { StringDecoder } from "node:string_decoder";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
 import type { Deadline } from "../deadline.ts";
 
 export interface CommandResult {
@@ -28,25 +29,16 @@ export async function runCommand(
   };
   deadline.signal.addEventListener("abort", onAbort);
   let output = "";
-  let rest = "";
-  const decoder = new StringDecoder("utf8");
-  const onData = (chunk: Buffer): void => {
-    const text = decoder.write(chunk);
-    output += text;
-    if (onLine === undefined) return;
-    const lines = (rest + text).split(/\r?\n/u);
-    rest = lines.pop() ?? "";
-    for (const line of lines) onLine(line);
-  };
-  child.stdout.on("data", onData);
-  child.stderr.on("data", onData);
-  try {
-    const code = await new Promise<number | null>((resolve, reject) => {
-      child.once("error", reject);
-      child.once("close", resolve);
+  for (const input of [child.stdout, child.stderr]) {
+    createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY }).on("line", (line) => {
+      output += `${line}\n`;
+      onLine?.(line);
     });
+  }
+  try {
+    await once(child, "close");
     deadline.check();
-    return { code, output };
+    return { code: child.exitCode, output };
   } finally {
     deadline.signal.removeEventListener("abort", onAbort);
   }

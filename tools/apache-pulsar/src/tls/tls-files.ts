@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { LauncherError } from "../errors.ts";
-import { type CertificatePem, createCertificateAuthority } from "./certificates.ts";
+import type { CertificatePem } from "./certificates.ts";
 
 /** Paths of a certificate and its private key, both PEM. */
 export interface KeyFiles {
@@ -43,6 +43,8 @@ export async function createTlsFiles(folder: string, options: TlsFilesOptions = 
     await writeFile(files.keyFile, pem.key, { mode: 0o600 });
     return files;
   };
+  // Imported on demand: the X.509 library is slow to load and installs a global Reflect polyfill.
+  const { createCertificateAuthority } = await import("./certificates.ts");
   const authority = await createCertificateAuthority();
   const caFile = join(folder, "ca.pem");
   await writeFile(caFile, authority.certificate);

@@ -29,6 +29,11 @@ describe("a server certificate", () => {
     expect(new Date(certificate.validTo).getTime()).toBeGreaterThan(Date.now());
   });
 
+  it.each(["127.0.0.1", "::1", "2001:db8::8:800", "1:2:3:4:5:6:7:8"])("matches the address %s", async (address) => {
+    const { certificate } = await authority.issueServer([address]);
+    expect(new X509Certificate(certificate).checkIP(address)).toBe(address);
+  });
+
   it("completes a mutual TLS handshake", async () => {
     const client = await authority.issueClient("admin");
     const listener = createServer({
