@@ -86,7 +86,7 @@ async function runTests(step, label, env) {
   throwIfInterrupted();
   const failedBefore = results.failed.length;
   if (existsSync(file)) addResults(file);
-  // A run can also fail outside its tests: in an import, a hook or an unhandled rejection.
+  // A run can also fail outside its files: in the global setup or with an unhandled rejection.
   if ((code !== 0 || !existsSync(file)) && results.failed.length === failedBefore)
     results.failed.push(`${step.title}: see its output above`);
   return results.failed.length === failedBefore;
@@ -94,16 +94,20 @@ async function runTests(step, label, env) {
 
 /** @param {string} file a JSON report of vitest */
 function addResults(file) {
-  for (const { name, assertionResults } of JSON.parse(readFileSync(file, "utf8")).testResults) {
+  for (const { name, status: fileStatus, assertionResults } of JSON.parse(readFileSync(file, "utf8")).testResults) {
+    const path = relative(repository, name);
     for (const { status, fullName } of assertionResults) {
-      (results[status] ?? results.skipped).push(`${relative(repository, name)}: ${fullName.trim()}`);
+      (results[status] ?? results.skipped).push(`${path}: ${fullName.trim()}`);
     }
+    if (fileStatus === "failed" && !assertionResults.some(({ status }) => status === "failed"))
+      results.failed.push(`${path}: a suite hook or an import failed`);
   }
 }
 
 function report() {
   const { passed, failed, skipped } = results;
   list(`Finished in ${formatSeconds(performance.now())}`, timings);
+  // Vitest's summary only counts skipped tests, but their titles give the reason.
   list("Skipped", skipped);
   list("Failed", failed);
   if (steps === quickSteps) {
