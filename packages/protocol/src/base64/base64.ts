@@ -5,6 +5,8 @@
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 const VALID = /^[A-Za-z0-9+/]*={0,2}$/;
+// Buffer reads only the low byte of each character, so it would decode "Ł" (U+0141) as "A".
+const WIDE_CHARACTER = /[\u0100-\uffff]/;
 
 interface BufferHost {
   readonly Buffer?: {
@@ -33,6 +35,7 @@ export function fromBase64(text: string): Uint8Array | undefined {
   // Padding, if present, must complete a group of four.
   if (unpadded !== text.length && text.length % 4 !== 0) return undefined;
   if (host.Buffer !== undefined) {
+    if (WIDE_CHARACTER.test(text)) return undefined;
     const bytes = host.Buffer.from(text, "base64");
     // Buffer skips invalid characters, so checking the length detects them faster than scanning the input.
     if (bytes.length !== Math.floor((unpadded * 3) / 4)) return undefined;

@@ -25,3 +25,7 @@ it.each(["a", "a===", "ab=", "abc==", "a b=", "ab\ncd", "ab-_", "=", "a=bc"])("r
 it("encodes only the bytes of a subarray", () => {
   expect(toBase64(Uint8Array.from([1, 2, 3, 4, 5]).subarray(1, 4))).toBe("AgME");
 });
+
+it.each(["ŁŁŁŁ", "AAAŁ", "ŁA==", "AAAé", "AA\ud841\udc41"])("rejects the non-ASCII characters in %j", (text) => {
+  expect(fromBase64(text)).toBeUndefined();
+});
