@@ -114,8 +114,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
         return this.#add(new OutgoingMessage(context, text, deadline), signal);
       }
       const sent = new Deferred<string>();
-      // Copied because the caller may reuse the buffer before it is encrypted.
-      const sealed = encryption.encrypt(payload.slice());
+      // Copied because the caller may reuse the buffer before it is encrypted. A Buffer's slice() does not copy.
+      const sealed = encryption.encrypt(new Uint8Array(payload));
       sealed.catch(() => {});
       this.#encrypting = (this.#encrypting ?? Promise.resolve())
         .then(async () => {

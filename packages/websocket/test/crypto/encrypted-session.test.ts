@@ -47,3 +47,29 @@ it("preserves order through encryption and decryption", async () => {
   await expect.poll(() => unreadable).toMatchObject([{ error: { code: "CRYPTO" }, isAcknowledged: false }]);
   expect(consuming.received.filter(({ type }) => type === "permit")).toHaveLength(4);
 });
+
+it("lets the caller reuse a Buffer as soon as send() returns", async () => {
+  const service = new FakeService();
+  const client = service.client();
+  const encryption = new MessageEncryption({ keyName: "k", cryptoKeyReader });
+  const producer = await service.accepted(client.createProducer({ topic: "t", encryption }));
+  const publishing = await service.next();
+  const value = Buffer.from("first");
+  void producer.send({ value });
+  value.write("later");
+  await expect.poll(() => publishing.received.length).toBe(1);
+
+  const decryption = new MessageDecryption({ cryptoKeyReader });
+  const settings = { topic: "t", subscription: "s", schema: Schema.string, decryption };
+  const consumer = await service.accepted(client.subscribe(settings));
+  const consuming = await service.next();
+  const names = JSON.parse(Buffer.from(publishing.parameters["encryptionKeys"] ?? "", "base64").toString()) as object;
+  const { payload, encryptionParam } = publishing.received[0] ?? {};
+  await consuming.deliver({
+    messageId: "CAoQAjAA",
+    payload,
+    publishTime: "2026-12-01T10:00:05Z",
+    encryptionContext: { keys: names, param: encryptionParam, compressionType: "NONE", batchSize: null },
+  });
+  expect((await consumer.receive()).value).toBe("first");
+});
