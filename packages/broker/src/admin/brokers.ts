@@ -1,9 +1,7 @@
 import type { BrokerCore } from "../core/broker-core.ts";
+import { PULSAR_VERSION } from "../versions.ts";
 import { type HttpResponse, json, textResponse } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
-
-/** The Apache Pulsar version that this broker emulates. */
-export const PULSAR_VERSION = "4.0.7";
 
 /** Pulsar identifies a broker by the `host:port` of its web service. */
 export function brokerName(webServiceUrl: string): string {

@@ -1,19 +1,13 @@
-import { type CommandConnect, ServerError } from "@pulsewire/protocol";
+import { type CommandAuthResponse, type CommandConnect, ServerError } from "@pulsewire/protocol";
 import type { Principal } from "../auth/authentication.ts";
 import { CredentialRefresh } from "../auth/credential-refresh.ts";
 import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
+import { MinProtocolVersion, PROTOCOL_VERSION, PULSAR_VERSION } from "../versions.ts";
 import type { Session } from "./session.ts";
-
-/** The highest supported protocol version. */
-const PROTOCOL_VERSION = 21;
-/** The broker reports the Pulsar version that it emulates. */
-const SERVER_VERSION = "Pulsar Server4.0.7";
 
 /** The AUTH_CHALLENGE data that requests a credential refresh. */
 const REFRESH_CHALLENGE = Buffer.from("PulsarAuthRefresh");
-/** The first protocol version that supports AUTH_CHALLENGE. */
-const AUTH_CHALLENGE_VERSION = 14;
 
 /** Authenticates the client and negotiates the protocol version. A second CONNECT closes the connection. */
 export function onConnect(session: Session, body: CommandConnect): Promise<void> | undefined {
@@ -37,7 +31,7 @@ export function onConnect(session: Session, body: CommandConnect): Promise<void>
  *
  * @throws ServerFailure AuthenticationError, possibly as a rejection. The cause is logged but not sent to the client.
  */
-export function authenticate(
+function authenticate(
   session: Session,
   method: string,
   data: Uint8Array | undefined,
@@ -88,7 +82,7 @@ function accept(session: Session, body: CommandConnect, principal: Principal | u
     isSupported:
       session.originalPrincipal === undefined &&
       (flags?.supportsAuthRefresh ?? false) &&
-      protocolVersion >= AUTH_CHALLENGE_VERSION,
+      protocolVersion >= MinProtocolVersion.AUTH_CHALLENGE,
     challenge: () =>
       connection.send("AUTH_CHALLENGE", {
         challenge: { authMethodName: body.authMethodName ?? "none", authData: REFRESH_CHALLENGE },
@@ -99,7 +93,7 @@ function accept(session: Session, body: CommandConnect, principal: Principal | u
   session.transitionTo({ kind: "connected", refresh });
   refresh.watch(principal?.expiresAtMs);
   connection.send("CONNECTED", {
-    serverVersion: SERVER_VERSION,
+    serverVersion: `Pulsar Server${PULSAR_VERSION}`,
     protocolVersion,
     maxMessageSize: core.config.maxMessageSizeBytes,
     featureFlags: {
@@ -109,4 +103,19 @@ function accept(session: Session, body: CommandConnect, principal: Principal | u
     },
   });
   connection.release(ReadHold.AUTHENTICATION);
+}
+
+/**
+ * Refreshes the client's credential without responding. An invalid credential or a different role closes the
+ * connection.
+ */
+export async function onAuthResponse(session: Session, body: CommandAuthResponse): Promise<void> {
+  const { connection } = session;
+  const principal = await authenticate(session, body.response?.authMethodName ?? "none", body.response?.authData);
+  if (session.state.kind !== "connected" || principal === undefined) return;
+  if (principal.role !== connection.role) {
+    connection.close("the client answered AUTH_CHALLENGE with a credential for a different role");
+    return;
+  }
+  session.state.refresh.watch(principal.expiresAtMs);
 }

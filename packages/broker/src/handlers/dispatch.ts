@@ -1,35 +1,32 @@
-import { type Command, type CommandBodies, type CommandType, ServerError } from "@pulsewire/protocol";
+import { type Command, type CommandBodies, type CommandType, ProtocolError, ServerError } from "@pulsewire/protocol";
+import { BrokerError } from "../errors.ts";
 import { ServerFailure } from "../server-failure.ts";
-import { onAck } from "./ack.ts";
-import { onAddPartitionToTxn } from "./add-partition-to-txn.ts";
-import { onAddSubscriptionToTxn } from "./add-subscription-to-txn.ts";
-import { onAuthResponse } from "./auth-response.ts";
-import { onCloseConsumer } from "./close-consumer.ts";
-import { onCloseProducer } from "./close-producer.ts";
-import { onConnect } from "./connect.ts";
-import { onConsumerStats } from "./consumer-stats.ts";
-import { onEndTxn } from "./end-txn.ts";
-import { onEndTxnOnPartition } from "./end-txn-on-partition.ts";
-import { onEndTxnOnSubscription } from "./end-txn-on-subscription.ts";
-import { onFlow } from "./flow.ts";
-import { onGetLastMessageId } from "./get-last-message-id.ts";
-import { onGetOrCreateSchema } from "./get-or-create-schema.ts";
-import { onGetSchema } from "./get-schema.ts";
-import { onGetTopicsOfNamespace } from "./get-topics-of-namespace.ts";
-import { onLookup } from "./lookup.ts";
-import { onNewTxn } from "./new-txn.ts";
-import { onPartitionedMetadata } from "./partitioned-metadata.ts";
-import { onProducer } from "./producer.ts";
-import { onRedeliver } from "./redeliver.ts";
-import { onSeek } from "./seek.ts";
-import { onSend } from "./send.ts";
+import { onAuthResponse, onConnect } from "./connect.ts";
+import {
+  onAck,
+  onCloseConsumer,
+  onConsumerStats,
+  onFlow,
+  onGetLastMessageId,
+  onRedeliver,
+  onSeek,
+  onUnsubscribe,
+} from "./consumer.ts";
+import { onLookup, onPartitionedMetadata } from "./lookup.ts";
+import { onCloseProducer, onProducer, onSend } from "./producer.ts";
+import { onGetOrCreateSchema, onGetSchema } from "./schema.ts";
 import type { Session } from "./session.ts";
 import { onSubscribe } from "./subscribe.ts";
-import { onTcClientConnect } from "./tc-client-connect.ts";
-import { toServerFailure } from "./to-server-failure.ts";
-import { onUnsubscribe } from "./unsubscribe.ts";
-import { onWatchTopicList } from "./watch-topic-list.ts";
-import { onWatchTopicListClose } from "./watch-topic-list-close.ts";
+import { onGetTopicsOfNamespace, onWatchTopicList, onWatchTopicListClose } from "./topic-list.ts";
+import {
+  onAddPartitionToTxn,
+  onAddSubscriptionToTxn,
+  onEndTxn,
+  onEndTxnOnPartition,
+  onEndTxnOnSubscription,
+  onNewTxn,
+  onTcClientConnect,
+} from "./transactions.ts";
 
 /** Handles a command. Thrown errors and rejections become error responses. */
 type Handler<T extends CommandType> = (session: Session, body: CommandBodies[T]) => void | Promise<void>;
@@ -100,4 +97,23 @@ function respondWithError(session: Session, command: Command, error: unknown): v
   // FLOW has no error response. Close the connection so that the consumer does not wait forever.
   if (command.type === "FLOW") session.connection.close(`FLOW refused: ${failure.message}`);
   else session.refuse(command, failure);
+}
+
+/**
+ * Maps an exception to the error sent to the client. Returns undefined for an unexpected exception, which the caller
+ * logs and reports as UnknownError.
+ */
+function toServerFailure(error: unknown): ServerFailure | undefined {
+  if (error instanceof ServerFailure) return error;
+  if (ProtocolError.isProtocolError(error)) {
+    if (error.code === "INVALID_TOPIC_NAME") {
+      return new ServerFailure(ServerError.InvalidTopicName, `Invalid topic name: ${error.reason}`);
+    }
+    if (error.code === "INVALID_SCHEMA") return new ServerFailure(ServerError.IncompatibleSchema, error.reason);
+    return undefined;
+  }
+  if (BrokerError.is(error) && error.code.startsWith("STORAGE_")) {
+    return new ServerFailure(ServerError.PersistenceError, error.message);
+  }
+  return undefined;
 }

@@ -1,6 +1,14 @@
-import { type CommandLookupTopic, LookupType, ServerError, TopicName } from "@pulsewire/protocol";
+import {
+  type CommandLookupTopic,
+  type CommandPartitionedTopicMetadata,
+  LookupType,
+  type NamespaceName,
+  PartitionedMetadataLookupType,
+  ServerError,
+  TopicName,
+} from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
-import { checkMayUse, checkNamespaceExists } from "./request-checks.ts";
+import { checkMayUse } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
 /** Responds with the topic's owner, assigning one if necessary. */
@@ -27,4 +35,33 @@ export function onLookup(session: Session, body: CommandLookupTopic): void {
     authoritative: true,
     proxyThroughServiceUrl: isHere && options.proxyThroughServiceUrl,
   });
+}
+
+/** Responds with the partition count. May auto-create a partitioned topic. */
+export function onPartitionedMetadata(session: Session, body: CommandPartitionedTopicMetadata): void {
+  const topic = TopicName.parse(body.topic);
+  checkMayUse(session, topic, "lookup");
+  checkNamespaceExists(session, topic.namespace);
+  const partitions = partitionsOf(session, topic, body.metadataAutoCreationEnabled ?? true);
+  session.connection.send("PARTITIONED_METADATA_RESPONSE", {
+    partitions,
+    requestId: body.requestId,
+    response: PartitionedMetadataLookupType.Success,
+  });
+}
+
+/** @throws ServerFailure TopicNotFound with an empty message */
+function partitionsOf({ core }: Session, topic: TopicName, mayCreate: boolean): number {
+  try {
+    return core.topics.partitionsOrCreate(topic, mayCreate);
+  } catch (error) {
+    if (!(error instanceof ServerFailure) || error.serverError !== ServerError.TopicNotFound) throw error;
+    throw new ServerFailure(ServerError.TopicNotFound, "");
+  }
+}
+
+/** @throws ServerFailure TopicNotFound */
+function checkNamespaceExists({ core }: Session, namespace: NamespaceName): void {
+  if (core.catalog.hasNamespace(namespace)) return;
+  throw new ServerFailure(ServerError.TopicNotFound, "Namespace not found", 404);
 }

@@ -1,11 +1,17 @@
-import { type CommandProducer, ProducerAccessMode, ServerError, TopicName } from "@pulsewire/protocol";
+import {
+  type CommandCloseProducer,
+  type CommandProducer,
+  type CommandSend,
+  ProducerAccessMode,
+  ServerError,
+  TopicName,
+} from "@pulsewire/protocol";
+import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AccessMode, AttachedProducer, ProducerRequest } from "../topic/topic.ts";
-import { MAX_PER_CONNECTION } from "./connection-limits.ts";
 import type { ProducerSlot } from "./producer-slots.ts";
-import { propertiesOf } from "./properties.ts";
-import { checkMayUse, checkOwned } from "./request-checks.ts";
-import { schemaOf } from "./schema-of-request.ts";
+import { checkConnectionLimit, checkMayUse, checkOwned } from "./request-checks.ts";
+import { propertiesOf, schemaOf } from "./request-fields.ts";
 import type { Session } from "./session.ts";
 
 const NO_SCHEMA_VERSION = Buffer.alloc(0);
@@ -35,9 +41,7 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
     return;
   }
   checkOwned(session, topicName);
-  if (producers.size >= MAX_PER_CONNECTION) {
-    throw new ServerFailure(ServerError.NotAllowedError, "This connection has too many producers");
-  }
+  checkConnectionLimit(session, "producers");
   const slot = producers.reserve(body.producerId);
   let producer: AttachedProducer;
   try {
@@ -122,4 +126,38 @@ function sendSuccess(
     topicEpoch: producerReady ? topicEpoch : undefined,
     producerReady,
   });
+}
+
+/**
+ * Passes a message to its producer, which sends the receipt. An unknown producer id closes the connection, unless the
+ * broker closed that producer recently. In that case the message is dropped and the client resends it.
+ */
+export function onSend(session: Session, body: CommandSend, payload: Buffer | undefined): void {
+  const { producers, connection } = session;
+  const slot = producers.get(body.producerId);
+  if (slot?.producer === undefined) {
+    if (!producers.wasRecentlyClosed(body.producerId)) connection.close("SEND for an unknown producer");
+    return;
+  }
+  if (payload === undefined) {
+    connection.close("SEND without a message");
+    return;
+  }
+  producers.onPublish(slot, payload.length);
+  slot.producer.publish(body, payload);
+  if (producers.isFull) connection.hold(ReadHold.PUBLISHES);
+}
+
+/** Responds after all pending receipts have been sent. Closing an unknown producer succeeds. */
+export function onCloseProducer({ producers, connection }: Session, body: CommandCloseProducer): void {
+  const { producerId, requestId } = body;
+  const slot = producers.get(producerId);
+  const answer = (): void => connection.send("SUCCESS", { requestId });
+  if (slot !== undefined) producers.remove(producerId, slot);
+  if (slot?.producer !== undefined) {
+    slot.producer.close(answer);
+    return;
+  }
+  if (slot !== undefined) slot.closedBy = "client";
+  answer();
 }

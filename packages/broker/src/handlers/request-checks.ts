@@ -3,6 +3,9 @@ import type { TopicAction } from "../auth/authorization.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
 
+/** Applies separately to producers and consumers. */
+const MAX_PER_CONNECTION = 20_000;
+
 /** @throws ServerFailure AuthorizationError */
 export function checkMayUse(session: Session, topic: TopicName, action: TopicAction, subscription?: string): void {
   for (const role of session.roles) {
@@ -40,8 +43,8 @@ export function checkOwned({ core, options }: Session, topic: TopicName): void {
   );
 }
 
-/** @throws ServerFailure TopicNotFound */
-export function checkNamespaceExists({ core }: Session, namespace: NamespaceName): void {
-  if (core.catalog.hasNamespace(namespace)) return;
-  throw new ServerFailure(ServerError.TopicNotFound, "Namespace not found", 404);
+/** @throws ServerFailure NotAllowedError */
+export function checkConnectionLimit(session: Session, kind: "producers" | "consumers"): void {
+  if (session[kind].size < MAX_PER_CONNECTION) return;
+  throw new ServerFailure(ServerError.NotAllowedError, `This connection has too many ${kind}`);
 }

@@ -11,20 +11,14 @@ import type { PeerCertificate } from "../auth/authentication.ts";
 import type { CredentialRefresh } from "../auth/credential-refresh.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
-import { type Connection, ReadHold } from "../server/connection.ts";
-import type { ConnectionListener } from "../server/connection-listener.ts";
+import { type Connection, type ConnectionListener, ReadHold } from "../server/connection.ts";
 import { errorResponseFor } from "../server/error-responses.ts";
 import type { ServerFailure } from "../server-failure.ts";
+import { MinProtocolVersion } from "../versions.ts";
 import { ConsumerSlots } from "./consumer-slots.ts";
-import { dispatch } from "./dispatch.ts";
 import { ProducerSlots } from "./producer-slots.ts";
 
 const MAX_PENDING_PUBLISH_BYTES = 64 * 1024 * 1024;
-
-/** Minimum protocol versions for these commands. */
-const CLOSE_VERSION = 5;
-const END_OF_TOPIC_VERSION = 9;
-const ACTIVE_CONSUMER_VERSION = 12;
 
 export interface SessionOptions {
   readonly brokerId: number;
@@ -98,10 +92,6 @@ export class Session implements ConnectionListener {
     if (state.kind === "closed" && wasConnected) this.options.onDisconnected?.();
   }
 
-  onCommand(command: Command, payload: Buffer | undefined): void {
-    dispatch(this, command, payload);
-  }
-
   refuse(command: Command, failure: ServerFailure): void {
     const answer = errorResponseFor(command.type, command.body, failure);
     if (answer !== undefined) this.connection.send(answer.type, answer.body);
@@ -126,8 +116,8 @@ export class Session implements ConnectionListener {
       this.consumers.onClosedByBroker((body as CommandCloseConsumer).consumerId);
       return this.#checkSupportsClose(version);
     }
-    if (type === "ACTIVE_CONSUMER_CHANGE") return version >= ACTIVE_CONSUMER_VERSION;
-    return type !== "REACHED_END_OF_TOPIC" || version >= END_OF_TOPIC_VERSION;
+    if (type === "ACTIVE_CONSUMER_CHANGE") return version >= MinProtocolVersion.ACTIVE_CONSUMER_CHANGE;
+    return type !== "REACHED_END_OF_TOPIC" || version >= MinProtocolVersion.REACHED_END_OF_TOPIC;
   }
 
   onClosed(): void {
@@ -153,7 +143,7 @@ export class Session implements ConnectionListener {
 
   /** Old clients do not support CLOSE_PRODUCER or CLOSE_CONSUMER, so disconnect them to force a reconnect. */
   #checkSupportsClose(version: number): boolean {
-    if (version >= CLOSE_VERSION) return true;
+    if (version >= MinProtocolVersion.CLOSE) return true;
     this.connection.close("the client's protocol version does not support CLOSE_PRODUCER or CLOSE_CONSUMER");
     return false;
   }

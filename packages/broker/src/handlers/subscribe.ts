@@ -11,11 +11,9 @@ import { EARLIEST, LATEST } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AttachedConsumer } from "../subscription/subscription.ts";
 import type { SubscribeRequest, SubscriptionType, Topic } from "../topic/topic.ts";
-import { MAX_PER_CONNECTION } from "./connection-limits.ts";
 import type { ConsumerSlot } from "./consumer-slots.ts";
-import { propertiesOf } from "./properties.ts";
-import { checkMayUse, checkOwned } from "./request-checks.ts";
-import { schemaOf } from "./schema-of-request.ts";
+import { checkConnectionLimit, checkMayUse, checkOwned } from "./request-checks.ts";
+import { propertiesOf, schemaOf } from "./request-fields.ts";
 import type { Session } from "./session.ts";
 
 const SUBSCRIPTION_TYPES: ReadonlyMap<number, SubscriptionType> = new Map([
@@ -42,9 +40,7 @@ export async function onSubscribe(session: Session, body: CommandSubscribe): Pro
     return;
   }
   checkOwned(session, topicName);
-  if (consumers.size >= MAX_PER_CONNECTION) {
-    throw new ServerFailure(ServerError.NotAllowedError, "This connection has too many consumers");
-  }
+  checkConnectionLimit(session, "consumers");
   const slot = consumers.reserve(body.consumerId);
   if (await attach(session, body, topicName, slot)) connection.send("SUCCESS", { requestId: body.requestId });
 }
@@ -75,21 +71,14 @@ async function attach(
   return true;
 }
 
-function topicOf(session: Session, name: TopicName, mayCreate: boolean): Topic {
+function topicOf({ core }: Session, name: TopicName, mayCreate: boolean): Topic {
   try {
-    return findTopic(session, name, mayCreate);
+    // A partition is created on first use even if topic creation is not allowed.
+    return core.topics.getOrCreate(name, mayCreate);
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.serverError !== ServerError.TopicNotFound) throw error;
     throw new ServerFailure(ServerError.TopicNotFound, `Topic ${name.toString()} does not exist`);
   }
-}
-
-function findTopic({ core }: Session, name: TopicName, mayCreate: boolean): Topic {
-  if (mayCreate) return core.topics.getOrCreate(name, true);
-  const topic = core.topics.get(name);
-  if (topic !== undefined) return topic;
-  // A partition is created on first use even if topic creation is not allowed.
-  return core.topics.getOrCreate(name, false);
 }
 
 function requestOf({ connection }: Session, body: CommandSubscribe): SubscribeRequest {

@@ -4,6 +4,7 @@ import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import type { PeerCertificate } from "../auth/authentication.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
+import { dispatch } from "../handlers/dispatch.ts";
 import { Session } from "../handlers/session.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
 import { clearTimeout, setTimeout } from "../util/timers.ts";
@@ -95,7 +96,7 @@ export function startBinaryListener(core: BrokerCore, options: BinaryListenerOpt
       onDisconnected: () => options.onDisconnected?.(connection),
     });
     logger.debug("client connected", { remoteAddress: connection.remoteAddress });
-    connection.start(session);
+    connection.start(session, (command, payload) => dispatch(session, command, payload));
   };
 
   const server = createServer(core, options, onClient);

@@ -12,10 +12,10 @@ import {
   ProtocolError,
 } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
+import type { ServerFailure } from "../server-failure.ts";
 import type { Entry } from "../storage/entry.ts";
 import { clearTimeout, nextTick, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
-import type { AcceptedClient, ConnectionListener } from "./connection-listener.ts";
 import { errorResponseFor } from "./error-responses.ts";
 import { FaultFilter } from "./fault-filter.ts";
 import { KeepAlive } from "./keep-alive.ts";
@@ -48,6 +48,27 @@ export interface ConnectionOptions {
   readonly livenessCheckTimeoutMs: number;
 }
 
+/** Called for each incoming command. Only SEND has a payload. Must not throw. */
+type CommandHandler = (command: Command, payload: Buffer | undefined) => void;
+
+/** Handles a connection's events. Implemented by the session. */
+export interface ConnectionListener {
+  /** Sends the error response that matches the command. */
+  refuse(command: Command, failure: ServerFailure): void;
+  /** Called before a command is sent. Returns false to suppress one that the client does not support. */
+  onSending<T extends CommandType>(type: T, body: CommandBodies[T]): boolean;
+  /** Called once, outside any handler. */
+  onClosed(): void;
+}
+
+/** The result of the handshake. */
+export interface AcceptedClient {
+  readonly clientVersion: string;
+  readonly protocolVersion: number;
+  readonly role: string | undefined;
+  readonly supportsBrokerEntryMetadata: boolean;
+}
+
 interface DeferredCommand {
   readonly command: Command;
   readonly payload: Buffer | undefined;
@@ -55,7 +76,7 @@ interface DeferredCommand {
 
 /**
  * Handles framing, keep-alive and backpressure for one client socket. It handles PING and PONG itself and passes other
- * commands to a {@link ConnectionListener}. While a {@link ReadHold} is set, the socket is paused and already decoded
+ * commands to a {@link CommandHandler}. While a {@link ReadHold} is set, the socket is paused and already decoded
  * commands are queued.
  */
 export class Connection implements ClientConnection {
@@ -70,6 +91,7 @@ export class Connection implements ClientConnection {
   readonly #outgoing: FaultFilter;
   readonly #outputLimitBytes: number;
   #listener: ConnectionListener | undefined;
+  #onCommand: CommandHandler | undefined;
   #client: AcceptedClient | undefined;
   #visibility: EntryVisibility = { checksum: false, brokerEntryMetadata: false };
   #isOpen = true;
@@ -124,8 +146,9 @@ export class Connection implements ClientConnection {
   }
 
   /** Starts reading. Call once. */
-  start(listener: ConnectionListener): void {
+  start(listener: ConnectionListener, onCommand: CommandHandler): void {
     this.#listener = listener;
+    this.#onCommand = onCommand;
     this.#socket.setNoDelay(true);
     this.#socket.on("data", this.#onData);
     this.#socket.on("error", (error: Error) => this.close(`socket error: ${error.message}`));
@@ -250,7 +273,7 @@ export class Connection implements ClientConnection {
 
   #handle(command: Command, payload: Buffer | undefined): void {
     if (command.type === "PING") this.send("PONG", {});
-    else if (command.type !== "PONG") this.#listener?.onCommand(command, payload);
+    else if (command.type !== "PONG") this.#onCommand?.(command, payload);
   }
 
   #receiveWithFaults(command: Command, payload: Buffer | undefined): void {

@@ -1,6 +1,6 @@
-import type { CommandMessage } from "@pulsewire/protocol";
-import { encodeCommand } from "@pulsewire/protocol";
+import { type CommandMessage, encodeCommand } from "@pulsewire/protocol";
 import type { Entry } from "../storage/entry.ts";
+import { MinProtocolVersion } from "../versions.ts";
 import type { WriteQueue } from "./write-queue.ts";
 
 const MAGIC_BROKER_ENTRY_METADATA = 0x0e02;
@@ -8,9 +8,6 @@ const MAGIC_BROKER_ENTRY_METADATA = 0x0e02;
 const BROKER_ENTRY_METADATA_HEAD_BYTES = 6;
 /** Magic number and CRC-32C. */
 const CHECKSUM_PART_BYTES = 6;
-/** The first protocol version in which clients verify checksums. */
-const CHECKSUM_VERSION = 11;
-const BROKER_ENTRY_METADATA_VERSION = 18;
 
 /** The optional parts of an entry that are sent to a client. */
 export interface EntryVisibility {
@@ -25,8 +22,9 @@ export function entryVisibility(
   isExposed: boolean,
 ): EntryVisibility {
   return {
-    checksum: protocolVersion >= CHECKSUM_VERSION,
-    brokerEntryMetadata: protocolVersion >= BROKER_ENTRY_METADATA_VERSION && supportsBrokerEntryMetadata && isExposed,
+    checksum: protocolVersion >= MinProtocolVersion.CHECKSUM,
+    brokerEntryMetadata:
+      protocolVersion >= MinProtocolVersion.BROKER_ENTRY_METADATA && supportsBrokerEntryMetadata && isExposed,
   };
 }
 

@@ -11,6 +11,7 @@ import type { Entry } from "../../storage/entry.ts";
 import { sizeOfEntry } from "../../storage/owned-bytes.ts";
 import type { SubscribeRequest, SubscriptionType } from "../../topic/topic.ts";
 import type { Clock } from "../../util/clock.ts";
+import { MinProtocolVersion } from "../../versions.ts";
 import { PositionMap } from "../cursor/position-map.ts";
 import type { DeliveryTotals } from "../delivery-totals.ts";
 import type { AttachedConsumer, Subscription } from "../subscription.ts";
@@ -26,11 +27,6 @@ export interface ConsumerOwner extends Subscription {
   /** Removes the consumer and redelivers its unacknowledged messages to others. Idempotent. */
   detach(consumer: Consumer): void;
 }
-
-// Minimum protocol versions for CLOSE_CONSUMER from the broker, REACHED_END_OF_TOPIC and ACTIVE_CONSUMER_CHANGE.
-const CLOSE_VERSION = 5;
-const END_OF_TOPIC_VERSION = 9;
-const ACTIVE_CONSUMER_VERSION = 12;
 
 /**
  * Tracks one consumer's permits and unacknowledged messages, and forwards its client's commands to the subscription.
@@ -174,19 +170,25 @@ export class Consumer implements AttachedConsumer {
   }
 
   sendClose(): void {
-    if (this.connection.protocolVersion < CLOSE_VERSION) this.connection.close("the consumer was closed by the broker");
+    if (this.connection.protocolVersion < MinProtocolVersion.CLOSE)
+      this.connection.close("the consumer was closed by the broker");
     else this.connection.send("CLOSE_CONSUMER", { consumerId: this.consumerId, requestId: -1 });
   }
 
   /** Notifies a Failover consumer whether it is active. */
   sendActiveChange(isActive: boolean): void {
-    if (this.connection.protocolVersion < ACTIVE_CONSUMER_VERSION) return;
+    if (this.connection.protocolVersion < MinProtocolVersion.ACTIVE_CONSUMER_CHANGE) return;
     this.connection.send("ACTIVE_CONSUMER_CHANGE", { consumerId: this.consumerId, isActive });
   }
 
   /** Sends REACHED_END_OF_TOPIC at most once. */
   sendEndOfTopic(): void {
-    if (this.#sentEndOfTopic || !this.hasFlowed || this.connection.protocolVersion < END_OF_TOPIC_VERSION) return;
+    if (
+      this.#sentEndOfTopic ||
+      !this.hasFlowed ||
+      this.connection.protocolVersion < MinProtocolVersion.REACHED_END_OF_TOPIC
+    )
+      return;
     this.#sentEndOfTopic = true;
     this.connection.send("REACHED_END_OF_TOPIC", { consumerId: this.consumerId });
   }

@@ -1,5 +1,12 @@
-import { type SchemaInfo, schemaTypeFromWire, type WireSchema } from "@pulsewire/protocol";
-import { propertiesOf } from "./properties.ts";
+import { type KeyValue, type SchemaInfo, schemaTypeFromWire, type WireSchema } from "@pulsewire/protocol";
+
+/** Converts key-value pairs to a record. The last duplicate key wins. */
+export function propertiesOf(pairs: readonly KeyValue[] | undefined): Readonly<Record<string, string>> {
+  // Use a null prototype because keys are arbitrary.
+  const properties = Object.create(null) as Record<string, string>;
+  for (const { key, value } of pairs ?? []) properties[key] = value;
+  return properties;
+}
 
 /**
  * Returns a copy of the client's schema, if any. Like Pulsar, treats an explicit NONE (bytes) schema as a regular
