@@ -219,9 +219,12 @@ describe("refresh", () => {
     const fixture = new TableFixture();
     const view = await fixture.open([keyed(0, "a", "1")]);
     fixture.lastEntry = 1;
-    const late = outcome(view.refresh());
-    await fixture.broker.clock.advance(30_000);
-    expect(await late).toBe("pending");
+    const late = view.refresh();
+    await outcome(late);
+    await fixture.broker.clock.advance(29_999);
+    expect(await outcome(late)).toBe("pending");
+    await fixture.broker.clock.advance(1);
+    expect(await outcome(late)).toBe("TIMEOUT");
     const abort = new AbortController();
     const aborted = view.refresh({ signal: abort.signal });
     abort.abort("enough");
