@@ -1,6 +1,7 @@
 import {
   ChunkedMessageAssembler,
   type CommandGetLastMessageIdResponse,
+  type CommandMessage,
   type DiscardedChunks,
   type Int64,
   MessageId,
@@ -40,6 +41,8 @@ export interface ChunkCollectorOptions {
 export interface CollectedMessage {
   readonly payload: Buffer;
   readonly positions: ChunkPositions;
+  /** Excludes the collector's own requests, which must not count against `maxRedeliverCount`. */
+  readonly redeliveryCount: number;
 }
 
 /** A message whose first chunks are in the assembler. */
@@ -49,6 +52,8 @@ interface Incomplete {
   readonly publishTime: Int64;
   readonly receivedAtMs: number;
   readonly nextChunkId: number;
+  /** Taken from the first chunk, the only one that is never requested again for arriving early. */
+  readonly redeliveryCount: number;
   /** Chunk ids that arrived too early and are being redelivered, by message id. */
   readonly early: Map<string, number>;
   isOverdue: boolean;
@@ -77,6 +82,8 @@ export class ChunkCollector {
   readonly #finished: Map<string, Pick<Incomplete, "last" | "publishTime">> = new Map();
   /** How often a message on a Key_Shared subscription was released as overdue, by the id of its newest chunk. */
   readonly #stalls: Map<string, number> = new Map();
+  /** How often the consumer released a first chunk on a shared subscription, by its id. */
+  readonly #releaseCounts: Map<string, number> = new Map();
   readonly #delivered: EntryMap<readonly EntryPosition[]> = new EntryMap();
   /** A chunk that was evicted on an ordered subscription and is not yet scheduled for redelivery. */
   #evicted: MessageId | undefined;
@@ -97,8 +104,9 @@ export class ChunkCollector {
   }
 
   /** Adds a chunk, and returns the message that it completes. */
-  add(ledger: Int64, entry: Int64, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
+  add(message: CommandMessage, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
     const { source, clock } = this.#options;
+    const { ledgerId: ledger, entryId: entry } = message.messageId;
     const { uuid = "", chunkId = -1, numChunksFromMsg = -1, totalChunkMsgSize = -1, publishTime } = metadata;
     const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
     this.#options.negativeAcks?.delete(ledger, entry);
@@ -111,11 +119,14 @@ export class ChunkCollector {
       receivedAtMs,
     );
     for (const discarded of outcome.discarded) this.#onDiscarded(discarded);
+    const known = this.#incomplete.get(uuid);
+    const redeliveryCount =
+      known?.redeliveryCount ?? Math.max(0, (message.redeliveryCount ?? 0) - this.#timesReleased(id));
     switch (outcome.kind) {
       case "incomplete": {
-        const { first, early } = this.#incomplete.get(uuid) ?? { first: id, early: new Map<string, number>() };
+        const { first, early } = known ?? { first: id, early: new Map<string, number>() };
         const progress = { last: id, nextChunkId: chunkId + 1, receivedAtMs, isOverdue: false };
-        this.#incomplete.set(uuid, { first, early, publishTime, ...progress });
+        this.#incomplete.set(uuid, { first, early, publishTime, redeliveryCount, ...progress });
         this.#arm();
         return undefined;
       }
@@ -129,7 +140,7 @@ export class ChunkCollector {
         this.#released.delete(uuid);
         remember(this.#finished, uuid, { last: id, publishTime });
         this.#redeliverEvicted();
-        return this.#complete(outcome.payload, outcome.chunkMessageIds, id);
+        return this.#complete(outcome.payload, outcome.chunkMessageIds, id, redeliveryCount);
     }
   }
 
@@ -164,7 +175,10 @@ export class ChunkCollector {
   /** Drops the incomplete messages. @param isAttached whether more of their chunks may still be in flight */
   clear(isAttached = false): void {
     if (isAttached) for (const uuid of this.#incomplete.keys()) remember(this.#released, uuid, []);
-    else this.#released.clear();
+    else {
+      this.#released.clear();
+      this.#releaseCounts.clear();
+    }
     this.#evicted = undefined;
     this.#stalls.clear();
     this.#assembler.clear();
@@ -223,13 +237,19 @@ export class ChunkCollector {
     this.#options.negativeAcks?.add(ledger, entry, delayMs);
   }
 
-  #complete(payload: Uint8Array, ids: readonly MessageId[], last: MessageId): CollectedMessage {
+  #complete(
+    payload: Uint8Array,
+    ids: readonly MessageId[],
+    last: MessageId,
+    redeliveryCount: number,
+  ): CollectedMessage {
     const all = ids.map((id) => ({ ledger: id.ledger, entry: id.entry }));
     if (this.#delivered.size >= MAX_REMEMBERED) this.#delivered.deleteOldest();
     this.#delivered.set(last.ledger, last.entry, all);
     return {
       payload: Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength),
       positions: { firstChunkMessageId: ids[0] ?? last, all },
+      redeliveryCount,
     };
   }
 
@@ -285,10 +305,18 @@ export class ChunkCollector {
     const { subscriptionType, onDiscarded } = this.#options;
     const all = [...this.#forgetReleased(uuid, messageIds), ...messageIds].sort(compareEntries);
     remember(this.#released, uuid, all);
+    const first = this.#incomplete.get(uuid)?.first;
+    if (first !== undefined && !isOrdered(subscriptionType)) {
+      remember(this.#releaseCounts, first.toString(), this.#timesReleased(first) + 1);
+    }
     this.#incomplete.delete(uuid);
     if (!isOrdered(subscriptionType)) for (const id of all) this.#redeliver(id, delayMs);
     else if (reason === "evicted") this.#evicted = all[0];
     if (messageIds.length > 0) onDiscarded({ messageIds, reason, isAcknowledged: false });
+  }
+
+  #timesReleased(firstChunk: MessageId): number {
+    return this.#releaseCounts.get(firstChunk.toString()) ?? 0;
   }
 
   /** On a shared subscription, another consumer may hold the missing chunk unless all earlier entries are acknowledged. */

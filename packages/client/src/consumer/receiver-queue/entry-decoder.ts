@@ -100,9 +100,9 @@ export class EntryDecoder<T> {
       }
       const { ledgerId, entryId } = message.messageId;
       acks.unseen?.add({ ledger: ledgerId, entry: entryId });
-      whole = chunks.add(ledgerId, entryId, entry.metadata, entry.payload);
+      whole = chunks.add(message, entry.metadata, entry.payload);
       if (whole === undefined) sink.onDecoded(NOTHING, 1);
-      else this.#decodeWhole(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole.positions);
+      else this.#decodeWhole(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole);
     } catch (error) {
       const permits = permitsOfBytes(message, buffer, start, end);
       this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.positions);
@@ -148,10 +148,11 @@ export class EntryDecoder<T> {
     codec: CompressionCodec,
     filter: StartFilter,
     permits: number,
-    chunks?: ChunkPositions,
+    collected?: CollectedMessage,
   ): void {
     const { source, acks, discard, sink, acknowledgesSkipped, maxDecompressedSizeBytes: maxSize } = this.#options;
     const { metadata } = entry;
+    const chunks = collected?.positions;
     const { ledgerId, entryId } = message.messageId;
     const firstIndex = filter.firstIndexOf(ledgerId, entryId, metadata.publishTime);
     if (firstIndex === Number.POSITIVE_INFINITY) {
@@ -174,7 +175,7 @@ export class EntryDecoder<T> {
       entry: entryId,
       batchSize: metadata.numMessagesInBatch ?? 0,
       ackSet: message.ackSet,
-      redeliveryCount: message.redeliveryCount ?? 0,
+      redeliveryCount: collected?.redeliveryCount ?? message.redeliveryCount ?? 0,
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
       payload: toBuffer(decompressPayload(codec, entry.payload, size, maxSize)),
