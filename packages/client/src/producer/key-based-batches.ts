@@ -22,7 +22,10 @@ export class KeyBasedBatches implements Batcher {
   accepts(message: OutgoingMessage, sequenceId: Int64): boolean {
     if (this.#count === 0) return true;
     if (this.#payloadBytes + message.payload.length > this.#limits.maxBytes) return false;
-    return this.#containers.get(this.#keyOf(message))?.accepts(message, sequenceId) ?? true;
+    const container = this.#containers.get(this.#keyOf(message));
+    if (container === undefined) return true;
+    container.maxContainerBytes = this.maxContainerBytes;
+    return container.accepts(message, sequenceId);
   }
 
   get isFull(): boolean {
@@ -34,7 +37,6 @@ export class KeyBasedBatches implements Batcher {
     let container = this.#containers.get(key);
     if (container === undefined) {
       container = new BatchContainer(this.#limits);
-      container.maxContainerBytes = this.maxContainerBytes;
       this.#containers.set(key, container);
     }
     container.add(message, sequenceId, startedAtMs, publishTimeMs);

@@ -91,3 +91,19 @@ describe("key-based batching", () => {
     expect(await outcomes(sends)).toEqual(["sent", "sent", "sent"]);
   });
 });
+
+it("applies a lower size limit to the open batches after a reconnect", async () => {
+  const broker = new FakeBroker();
+  const producer = await broker.create({ batchingType: "KeyBased", batchingMaxPublishDelayMs: 1000 });
+  const message = { key: "a", value: "x".repeat(6000) };
+  const first = send(producer, message);
+  broker.prepare = (connection) => {
+    connection.maxMessageSizeBytes = 10_000;
+  };
+  broker.connection.close();
+  await broker.reconnect();
+  const second = send(producer, message);
+  await broker.clock.advance(1000);
+  broker.connection.receiptAll();
+  await expect(Promise.all([first, second])).resolves.toHaveLength(2);
+});
