@@ -7,7 +7,7 @@ import { InterceptedProducer, type MeasuredProducer } from "./intercepted-produc
 import { PartitionProducer } from "./partition-producer.ts";
 import { PartitionedProducer } from "./partitioned-producer.ts";
 import type { Producer } from "./producer.ts";
-import type { ResolvedProducerOptions } from "./producer-options.ts";
+import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
 
 /**
  * Creates and connects a producer for one partition or non-partitioned topic.
@@ -22,7 +22,7 @@ export async function createPartitionProducer<T>(
 ): Promise<MeasuredProducer<T>> {
   const codec = await loadCodec(given);
   return withEncryption(given, client, signal, async (options, context) => {
-    const producer = new PartitionProducer({ options, context, partitionIndex, codec });
+    const producer = new PartitionProducer(options, context, partitionIndex, codec);
     await producer.open(signal);
     return producer;
   });
@@ -65,16 +65,13 @@ export async function createPartitionedProducer<T>(
 ): Promise<MeasuredProducer<T>> {
   const codec = await loadCodec(given);
   return withEncryption(given, client, signal, async (options, context) => {
-    const producer = new PartitionedProducer({ options, context, codec });
+    const producer = new PartitionedProducer(options, context, codec);
     await producer.open(partitions, signal);
     return producer;
   });
 }
 
-async function loadCodec({
-  compressionType,
-  topic,
-}: Pick<ResolvedProducerOptions<unknown>, "compressionType" | "topic">): Promise<CompressionCodec | undefined> {
+async function loadCodec({ compressionType, topic }: ProducerSettings): Promise<CompressionCodec | undefined> {
   if (compressionType === "NONE") return undefined;
   try {
     return await compressionRegistry.load(compressionType);

@@ -5,26 +5,7 @@ import { RingQueue } from "../util/ring-queue.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 
 /** A blocked message, or a flush marker that must follow the messages before it. */
-type Waiting =
-  | { readonly kind: "message"; readonly message: OutgoingMessage }
-  | { readonly kind: "mark"; readonly reached: () => void };
-
-/** A pending memory reservation for the first blocked message. */
-interface Acquisition {
-  readonly abort: AbortController;
-  readonly entry: Waiting;
-}
-
-export interface FlowControlOptions {
-  /** 0 for no limit. */
-  readonly maxPendingMessages: number;
-  /** The memory limit shared by the client's producers. */
-  readonly memory: Limiter;
-  /** Receives a message once it is unblocked. Must not throw. */
-  readonly accept: (message: OutgoingMessage) => void;
-  /** Called when a flush is stuck behind blocked messages. Sending the open batch frees capacity. */
-  readonly onFlushBlocked: () => void;
-}
+type Waiting = OutgoingMessage | (() => void);
 
 /**
  * Limits a producer's pending messages and bytes, and queues blocked sends.
@@ -33,18 +14,34 @@ export interface FlowControlOptions {
  * passed to {@link release} exactly once, whatever its outcome. Blocked messages hold no capacity.
  */
 export class FlowControl {
-  readonly #options: FlowControlOptions;
+  readonly #memory: Limiter;
+  readonly #onUnblocked: (message: OutgoingMessage) => void;
+  readonly #onFlushBlocked: () => void;
   #maxPendingMessages: number;
   readonly #waiting: RingQueue<Waiting> = new RingQueue();
-  #acquisition: Acquisition | undefined;
+  /** A pending memory reservation for the first blocked message. */
+  #acquisition: { readonly abort: AbortController; readonly message: OutgoingMessage } | undefined;
   #isDraining = false;
   #marks = 0;
   #pendingMessages = 0;
   #pendingBytes = 0;
 
-  constructor(options: FlowControlOptions) {
-    this.#options = options;
-    this.#maxPendingMessages = options.maxPendingMessages;
+  /**
+   * @param memory the limit shared by the client's producers
+   * @param maxPendingMessages 0 for no limit
+   * @param onUnblocked receives a blocked message once it has capacity. Must not throw.
+   * @param onFlushBlocked called when a flush is stuck behind blocked messages. Sending the open batch frees capacity.
+   */
+  constructor(
+    memory: Limiter,
+    maxPendingMessages: number,
+    onUnblocked: (message: OutgoingMessage) => void,
+    onFlushBlocked: () => void,
+  ) {
+    this.#memory = memory;
+    this.#maxPendingMessages = maxPendingMessages;
+    this.#onUnblocked = onUnblocked;
+    this.#onFlushBlocked = onFlushBlocked;
   }
 
   /** Lowering the limit does not affect messages already accepted. */
@@ -70,7 +67,7 @@ export class FlowControl {
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
   tryAcquire(bytes: number): boolean {
-    if (this.#waiting.length > 0 || !this.#hasSlot() || !this.#options.memory.tryAcquire(bytes)) return false;
+    if (this.#waiting.length > 0 || !this.#hasSlot() || !this.#memory.tryAcquire(bytes)) return false;
     this.#pendingMessages += 1;
     this.#pendingBytes += bytes;
     return true;
@@ -85,13 +82,13 @@ export class FlowControl {
       );
     }
     return new MemoryBufferIsFullError(
-      `pending messages have reached the client's memory limit of ${this.#options.memory.limit} bytes`,
+      `pending messages have reached the client's memory limit of ${this.#memory.limit} bytes`,
       context,
     );
   }
 
   wait(message: OutgoingMessage): void {
-    this.#waiting.push({ kind: "message", message });
+    this.#waiting.push(message);
     this.#drain();
   }
 
@@ -101,41 +98,29 @@ export class FlowControl {
       reached();
       return;
     }
-    this.#waiting.push({ kind: "mark", reached });
+    this.#waiting.push(reached);
     this.#marks += 1;
-    this.#options.onFlushBlocked();
+    this.#onFlushBlocked();
   }
 
-  /** Removes a blocked message. Returns false if it was already accepted or settled. */
-  withdraw(message: OutgoingMessage): boolean {
-    for (let index = 0; index < this.#waiting.length; index++) {
-      const entry = this.#waiting.at(index);
-      if (entry?.kind !== "message" || entry.message !== message) continue;
-      this.#remove(entry);
-      this.#drain();
-      return true;
-    }
-    return false;
+  /** Removes a message if it is still blocked. The caller must settle its promise. */
+  withdraw(message: OutgoingMessage): void {
+    if (this.#remove(message)) this.#drain();
   }
 
   /** Removes and returns the matching blocked messages, oldest first. */
   takeIf(condition: (message: OutgoingMessage) => boolean): OutgoingMessage[] {
-    const messages: OutgoingMessage[] = [];
-    const taken = this.#waiting.takeIf((entry) => {
-      if (entry.kind !== "message" || !condition(entry.message)) return false;
-      messages.push(entry.message);
-      return true;
-    });
-    if (this.#acquisition !== undefined && taken.includes(this.#acquisition.entry)) this.#cancelAcquisition();
+    const taken = this.#waiting.takeIf((entry) => typeof entry !== "function" && condition(entry));
+    if (this.#acquisition !== undefined && taken.includes(this.#acquisition.message)) this.#cancelAcquisition();
     this.#drain();
-    return messages;
+    return taken as OutgoingMessage[];
   }
 
   /** Returns the `send()` time of the oldest blocked message, if any. */
   oldestWaitingMs(): number | undefined {
     for (let index = 0; index < this.#waiting.length; index++) {
       const entry = this.#waiting.at(index);
-      if (entry?.kind === "message") return entry.message.startedAtMs;
+      if (typeof entry === "object") return entry.startedAtMs;
     }
     return undefined;
   }
@@ -144,12 +129,10 @@ export class FlowControl {
   takeExpired(startedAtMs: number): OutgoingMessage[] {
     const expired: OutgoingMessage[] = [];
     for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
-      if (next.kind === "message") {
-        if (next.message.startedAtMs > startedAtMs) break;
-        expired.push(next.message);
-      }
+      if (typeof next !== "function" && next.startedAtMs > startedAtMs) break;
       this.#remove(next);
-      if (next.kind === "mark") this.#reach(next.reached);
+      if (typeof next === "function") this.#reach(next);
+      else expired.push(next);
     }
     // The new head may need its own memory reservation.
     this.#drain();
@@ -161,8 +144,8 @@ export class FlowControl {
     this.#cancelAcquisition();
     const messages: OutgoingMessage[] = [];
     for (const entry of this.#waiting.drain()) {
-      if (entry.kind === "message") messages.push(entry.message);
-      else this.#reach(entry.reached);
+      if (typeof entry === "function") this.#reach(entry);
+      else messages.push(entry);
     }
     return messages;
   }
@@ -171,7 +154,7 @@ export class FlowControl {
   release(messages: number, bytes: number): void {
     this.#pendingMessages -= messages;
     this.#pendingBytes -= bytes;
-    this.#options.memory.release(bytes);
+    this.#memory.release(bytes);
     if (this.#waiting.length > 0) this.#drain();
   }
 
@@ -186,41 +169,40 @@ export class FlowControl {
     this.#isDraining = true;
     try {
       for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
-        if (next.kind === "mark") {
+        if (typeof next === "function") {
           this.#waiting.shift();
-          this.#reach(next.reached);
+          this.#reach(next);
           continue;
         }
         if (this.#acquisition !== undefined) return;
         if (!this.#hasSlot()) {
-          if (this.#marks > 0) this.#options.onFlushBlocked();
+          if (this.#marks > 0) this.#onFlushBlocked();
           // Check again: a batch that failed to encode frees its slots.
           if (!this.#hasSlot()) return;
         }
-        if (!this.#options.memory.tryAcquire(next.message.sizeBytes)) {
-          this.#acquire(next, next.message.sizeBytes);
-          if (this.#marks > 0) this.#options.onFlushBlocked();
+        if (!this.#memory.tryAcquire(next.sizeBytes)) {
+          this.#acquire(next);
+          if (this.#marks > 0) this.#onFlushBlocked();
           return;
         }
-        this.#accept(next.message);
+        this.#accept(next);
       }
     } finally {
       this.#isDraining = false;
     }
   }
 
-  #acquire(entry: Waiting, bytes: number): void {
-    const acquisition: Acquisition = { abort: new AbortController(), entry };
+  #acquire(message: OutgoingMessage): void {
+    const acquisition = { abort: new AbortController(), message };
     this.#acquisition = acquisition;
-    const { memory } = this.#options;
-    memory.acquire(bytes, acquisition.abort.signal).then(
+    this.#memory.acquire(message.sizeBytes, acquisition.abort.signal).then(
       () => {
         if (this.#acquisition !== acquisition) {
-          memory.release(bytes);
+          this.#memory.release(message.sizeBytes);
           return;
         }
         this.#acquisition = undefined;
-        if (entry.kind === "message") this.#accept(entry.message);
+        this.#accept(message);
         this.#drain();
       },
       () => {},
@@ -231,7 +213,7 @@ export class FlowControl {
     this.#waiting.shift();
     this.#pendingMessages += 1;
     this.#pendingBytes += message.sizeBytes;
-    this.#options.accept(message);
+    this.#onUnblocked(message);
   }
 
   #reach(reached: () => void): void {
@@ -239,9 +221,9 @@ export class FlowControl {
     reached();
   }
 
-  #remove(entry: Waiting): void {
-    if (this.#acquisition?.entry === entry) this.#cancelAcquisition();
-    this.#waiting.remove(entry);
+  #remove(entry: Waiting): boolean {
+    if (this.#acquisition?.message === entry) this.#cancelAcquisition();
+    return this.#waiting.remove(entry);
   }
 
   #cancelAcquisition(): void {

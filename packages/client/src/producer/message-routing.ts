@@ -1,5 +1,8 @@
 import { boostHash, javaStringHash, murmur3Hash32, type Schema } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { ClientContext } from "../core/client-context.ts";
 import type { ProducerMessage } from "./producer-message.ts";
+import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
 
 /** How messages without a key are spread over the partitions of a topic. */
 export type MessageRoutingMode = "RoundRobinPartition" | "SinglePartition" | "CustomPartition";
@@ -16,18 +19,6 @@ export interface TopicMetadata {
 /** Returns a message's zero-based partition. Runs on every `send()`, even with a key: keep it fast. */
 export type MessageRouter<T> = (message: ProducerMessage<T>, topic: TopicMetadata) => number;
 
-export interface RoutingOptions<T> {
-  readonly mode: MessageRoutingMode;
-  readonly hashingScheme: HashingScheme;
-  /** Set if and only if the mode is CustomPartition. */
-  readonly router: MessageRouter<T> | undefined;
-  /** How long a batching producer stays on a partition. 0 switches on every message. */
-  readonly switchIntervalMs: number;
-  /** Returns a number in [0, 1) that picks the first or only partition. */
-  readonly random: () => number;
-  readonly monotonicNow: () => number;
-}
-
 const HASHES: Readonly<Record<HashingScheme, (key: string) => number>> = {
   JavaStringHash: javaStringHash,
   Murmur3_32Hash: murmur3Hash32,
@@ -40,14 +31,15 @@ const HASHES: Readonly<Record<HashingScheme, (key: string) => number>> = {
  *
  * @param partitions the initial partition count
  */
-export function createMessageRouter<T>(options: RoutingOptions<T>, partitions: number): MessageRouter<T> {
-  const { mode, router } = options;
-  if (mode === "CustomPartition" && router !== undefined) return router;
+export function createMessageRouter<T>(
+  options: ResolvedProducerOptions<T>,
+  { clock, random }: Pick<ClientContext, "clock" | "random">,
+  partitions: number,
+): MessageRouter<T> {
+  if (options.messageRouter !== undefined) return options.messageRouter;
   const hash = HASHES[options.hashingScheme];
-  const keyless =
-    mode === "SinglePartition"
-      ? always(Math.floor(options.random() * partitions))
-      : roundRobin(options, Math.floor(options.random() * partitions));
+  const start = Math.floor(random() * partitions);
+  const keyless = options.messageRoutingMode === "SinglePartition" ? () => start : roundRobin(options, clock, start);
   return (message, { numPartitions }) => {
     const { key } = message;
     if (typeof key === "string") return hash(key) % numPartitions;
@@ -67,16 +59,9 @@ export function withKey<T, S>(message: ProducerMessage<T>, schema: Schema<S>): P
   }
 }
 
-function always(partition: number): (numPartitions: number) => number {
-  return () => partition;
-}
-
 /** Switches partition on every message, or on an interval so that batches can fill up. */
-function roundRobin(
-  { switchIntervalMs, monotonicNow }: Pick<RoutingOptions<unknown>, "switchIntervalMs" | "monotonicNow">,
-  start: number,
-): (numPartitions: number) => number {
-  if (switchIntervalMs === 0) {
+function roundRobin(options: ProducerSettings, clock: Clock, start: number): (numPartitions: number) => number {
+  if (!options.batchingEnabled) {
     let next = start;
     return (numPartitions) => {
       const partition = next % numPartitions;
@@ -84,6 +69,7 @@ function roundRobin(
       return partition;
     };
   }
-  const startedAtMs = monotonicNow();
-  return (numPartitions) => (Math.floor((monotonicNow() - startedAtMs) / switchIntervalMs) + start) % numPartitions;
+  const intervalMs = options.batchingMaxPublishDelayMs * options.batchingPartitionSwitchFrequencyByPublishDelay;
+  const startedAtMs = clock.monotonicNow();
+  return (numPartitions) => (Math.floor((clock.monotonicNow() - startedAtMs) / intervalMs) + start) % numPartitions;
 }

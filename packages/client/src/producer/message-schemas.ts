@@ -3,22 +3,20 @@ import type { ClientContext } from "../core/client-context.ts";
 import { retry } from "../session/retry.ts";
 import type { Session } from "../session/session.ts";
 
-export interface MessageSchemasOptions
-  extends Pick<ClientContext, "backoff" | "clock" | "random" | "operationTimeoutMs"> {
-  readonly topic: string;
-  readonly session: () => Pick<Session, "whenReady">;
-}
-
 /** The version of a message that has no schema. */
 export const NO_VERSION: Uint8Array = new Uint8Array();
 
 /** Caches the versions of per-message schemas. Each is registered on its first use on a connection. */
 export class MessageSchemas {
-  readonly #options: MessageSchemasOptions;
+  readonly #topic: string;
+  readonly #context: ClientContext;
+  readonly #session: Session;
   #versions: Map<SchemaInfo, Uint8Array | Promise<Uint8Array>> = new Map();
 
-  constructor(options: MessageSchemasOptions) {
-    this.#options = options;
+  constructor(topic: string, context: ClientContext, session: Session) {
+    this.#topic = topic;
+    this.#context = context;
+    this.#session = session;
   }
 
   /** Returns the cached version, or a promise that may reject with IncompatibleSchemaError or a request error. */
@@ -41,13 +39,14 @@ export class MessageSchemas {
   }
 
   #register(info: SchemaInfo): Promise<Uint8Array> {
-    const { topic, session, operationTimeoutMs: timeoutMs } = this.#options;
+    const topic = this.#topic;
+    const timeoutMs = this.#context.operationTimeoutMs;
     const schema = schemaInfoToWire(info);
     const request = async (): Promise<Uint8Array> => {
-      const connection = await session().whenReady({ timeoutMs });
+      const connection = await this.#session.whenReady({ timeoutMs });
       const { schemaVersion } = await connection.request("GET_OR_CREATE_SCHEMA", { topic, schema }, { topic });
       return schemaVersion === undefined ? NO_VERSION : Uint8Array.from(schemaVersion);
     };
-    return retry(request, { ...this.#options, timeoutMs });
+    return retry(request, { ...this.#context, timeoutMs });
   }
 }

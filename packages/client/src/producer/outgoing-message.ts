@@ -1,12 +1,13 @@
 import type { Int64, KeyValue, KeyValueBytes, MessageId, Schema, SchemaInfo } from "@pulsewire/protocol";
 import { toInt64 } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
 import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import { NO_VERSION } from "./message-schemas.ts";
 import type { ProducerMessage } from "./producer-message.ts";
-import type { SendReject, SendResolve } from "./send-op.ts";
+import { INT64_MAX } from "./sequence-ids.ts";
 
 /** Approximate cost of a message's promise and queue slots, so that the memory limit also bounds empty messages. */
 export const MESSAGE_OVERHEAD_BYTES = 256;
@@ -15,7 +16,10 @@ export const MESSAGE_OVERHEAD_BYTES = 256;
 const NO_REPLICATION: readonly string[] = ["__local__"];
 
 const EMPTY = new Uint8Array(0);
-const INT64_MAX = 9223372036854775807n;
+
+/** Settles the promise of one `send()`. Calling it again is harmless: the first call wins. */
+export type SendResolve = (id: MessageId) => void;
+export type SendReject = (error: unknown) => void;
 
 /** The part of a schema that a producer needs. */
 export type ValueEncoder<T> = Pick<Schema<T>, "encode" | "split">;
@@ -50,7 +54,7 @@ export class OutgoingMessage {
   sizeBytes: number;
   /** Monotonic time of the `send()` call. Set only if the message had to wait. */
   startedAtMs = 0;
-  resolve: SendResolve<MessageId> = unset;
+  resolve: SendResolve = unset;
   reject: SendReject = unset;
   /** Uses `declare`, so that non-transactional messages do not carry the field. */
   declare transaction?: TxnIdBits;
@@ -68,13 +72,12 @@ function unset(): void {}
 /**
  * Validates and encodes a message.
  *
- * @param nowMs returns wall-clock time, for `deliverAfterMs`
  * @throws InvalidMessageError for an invalid field, SchemaSerializationError if the value cannot be encoded
  */
 export function createOutgoingMessage<T>(
   message: ProducerMessage<T>,
   schema: ValueEncoder<T>,
-  nowMs: () => number,
+  clock: Clock,
 ): OutgoingMessage {
   if (typeof message !== "object" || message === null) throw invalid("message", message, "an object with a value");
   const { value, schema: own } = message;
@@ -95,7 +98,7 @@ export function createOutgoingMessage<T>(
   }
   if (message.eventTime !== undefined) outgoing.eventTime = toTime("eventTime", message.eventTime);
   if (message.sequenceId !== undefined) outgoing.sequenceId = toSequenceId("sequenceId", message.sequenceId);
-  if (message.deliverAt !== undefined || message.deliverAfterMs !== undefined) setDelivery(outgoing, message, nowMs);
+  if (message.deliverAt !== undefined || message.deliverAfterMs !== undefined) setDelivery(outgoing, message, clock);
   if (message.replicationClusters !== undefined || message.disableReplication === true) {
     setReplication(outgoing, message);
   }
@@ -106,7 +109,7 @@ export function createOutgoingMessage<T>(
 }
 
 /** Validates and normalizes a sequence id. @throws InvalidMessageError */
-export function toSequenceId(field: string, value: bigint | number): Int64 {
+function toSequenceId(field: string, value: bigint | number): Int64 {
   const isValid =
     typeof value === "bigint" ? value >= 0n && value <= INT64_MAX : Number.isSafeInteger(value) && value >= 0;
   if (!isValid) throw invalid(field, value, "an integer from 0 to 2^63 - 1 (a bigint above 2^53 - 1)");
@@ -182,7 +185,7 @@ function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<st
   if (pairs.length > 0) outgoing.properties = pairs;
 }
 
-function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, nowMs: () => number): void {
+function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, clock: Clock): void {
   const { deliverAt, deliverAfterMs } = message;
   if (deliverAt !== undefined) {
     if (deliverAfterMs !== undefined) throw invalid("deliverAfterMs", deliverAfterMs, "omitted when deliverAt is set");
@@ -192,7 +195,7 @@ function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, 
   if (typeof deliverAfterMs !== "number" || !(deliverAfterMs >= 0) || deliverAfterMs > Number.MAX_SAFE_INTEGER / 2) {
     throw invalid("deliverAfterMs", deliverAfterMs, "a non-negative number of milliseconds");
   }
-  outgoing.deliverAtTime = Math.ceil(nowMs() + deliverAfterMs);
+  outgoing.deliverAtTime = Math.ceil(clock.now() + deliverAfterMs);
 }
 
 function setReplication<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>): void {

@@ -1,37 +1,38 @@
-import { type CommandProducerSuccess, type CompressionCodec, type MessageId, toBigInt } from "@pulsewire/protocol";
+import {
+  type CommandProducerSuccess,
+  type CompressionCodec,
+  type Int64,
+  type MessageId,
+  ProducerAccessMode,
+  schemaInfoToWire,
+  toBigInt,
+} from "@pulsewire/protocol";
 import { Deferred, type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
-import type { Connection } from "../connection/connection.ts";
+import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
-import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
+import { AlreadyClosedError, type PulsarError } from "../errors.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
+import { redirectTo } from "../session/redirect.ts";
 import { Session } from "../session/session.ts";
+import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
-import { batchNameOf, createBatcher, type MessageBatcher } from "./message-batcher.ts";
-import { MessageSchemas } from "./message-schemas.ts";
-import { createOutgoingMessage, type OutgoingMessage, type ValueEncoder } from "./outgoing-message.ts";
+import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
+import {
+  createOutgoingMessage,
+  type OutgoingMessage,
+  type SendReject,
+  type SendResolve,
+  type ValueEncoder,
+} from "./outgoing-message.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
-import { ProducerAttachment } from "./producer-attachment.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
-import type { SendReject, SendResolve } from "./send-op.ts";
 import { SendPipeline } from "./send-pipeline.ts";
-import type { SendResult } from "./send-responses.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
-
-export interface PartitionProducerOptions<T> {
-  readonly options: ResolvedProducerOptions<T>;
-  readonly context: ClientContext;
-  /** -1 for a non-partitioned topic. */
-  readonly partitionIndex: number;
-  /** Undefined for no compression. */
-  readonly codec: CompressionCodec | undefined;
-  /** Whether `send()` may be called before {@link PartitionProducer.open} has resolved. Default false. */
-  readonly isLazy?: boolean | undefined;
-}
 
 /** While `open`, the producer reports the session's state. */
 type Lifecycle =
@@ -41,94 +42,49 @@ type Lifecycle =
   | { readonly kind: "failed"; readonly error: PulsarError };
 
 /**
- * A producer for one topic or partition. Connects a {@link Session} to a {@link SendPipeline}, and owns the `send()`
- * promises and the close sequence.
+ * A producer for one topic or partition. It passes messages to its {@link SendPipeline}, registers with the broker
+ * whenever its {@link Session} connects, and owns the close sequence.
  */
-export class PartitionProducer<T> implements Producer<T> {
+export class PartitionProducer<T> implements Producer<T>, Attachment {
   readonly topic: string;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #context: ClientContext;
   readonly #encoder: SendFrameEncoder;
   readonly #pipeline: SendPipeline;
   readonly #session: Session;
-  readonly #schemas: MessageSchemas;
   readonly #emitter: TypedEmitter<ProducerEvents>;
-  readonly #now: () => number;
-  readonly #blockIfQueueFull: boolean;
   /** Created on the first transactional send. */
   #transactionalSends: TransactionalSends | undefined;
   #lifecycle: Lifecycle = { kind: "open" };
   #isKnownToBroker = false;
+  /** Assigned to exclusive producers. A stale epoch tells the broker that another producer has taken over. */
+  #topicEpoch: Int64 | undefined;
+  #attachedTo: Connection | undefined;
   // A shared promise executor avoids a closure per send. This is safe because executors run synchronously.
-  #resolve: SendResolve<MessageId> = () => {};
+  #resolve: SendResolve = () => {};
   #reject: SendReject = () => {};
-  readonly #capture = (resolve: SendResolve<MessageId>, reject: SendReject): void => {
+  readonly #capture = (resolve: SendResolve, reject: SendReject): void => {
     this.#resolve = resolve;
     this.#reject = reject;
   };
 
-  constructor({ options, context, partitionIndex, codec, isLazy }: PartitionProducerOptions<T>) {
-    const { topic, compressionLevel, encryption } = options;
-    const { clock, logger, random, backoff, reconnectLimiter, operationTimeoutMs, connector, memoryLimiter } = context;
-    const producerId = context.nextProducerId();
-    const chunkMaxBytes = options.chunkingEnabled ? options.chunkMaxMessageSizeBytes : undefined;
-    this.topic = topic;
+  /** @param partitionIndex -1 for a non-partitioned topic */
+  constructor(
+    options: ResolvedProducerOptions<T>,
+    context: ClientContext,
+    partitionIndex: number,
+    codec: CompressionCodec | undefined,
+  ) {
+    this.topic = options.topic;
     this.#options = options;
     this.#context = context;
-    this.#blockIfQueueFull = options.blockIfQueueFull;
-    this.#now = () => clock.now();
-    this.#emitter = new TypedEmitter(logger);
-    this.#encoder = new SendFrameEncoder({ topic, producerId, codec, compressionLevel, chunkMaxBytes, encryption });
-    this.#schemas = new MessageSchemas({ ...context, topic, session: () => this.#session });
-    this.#pipeline = new SendPipeline({
-      topic,
-      schemas: this.#schemas,
-      partitionIndex,
-      isLazy,
-      encoder: this.#encoder,
-      clock,
-      memory: memoryLimiter,
-      maxPendingMessages: options.maxPendingMessages,
-      sendTimeoutMs: options.sendTimeoutMs,
-      batchingEnabled: options.batchingEnabled,
-      batcher: createBatcher(options, { maxMessages: options.batchingMaxMessages, maxBytes: options.batchingMaxBytes }),
-      batchingMaxBytes: options.batchingMaxBytes,
-      batchingMaxPublishDelayMs: options.batchingMaxPublishDelayMs,
-    });
-    const attachment = new ProducerAttachment(options, producerId, {
-      onAttached: (success) => this.#onAttached(success),
-      onReady: (connection) => this.#onReady(connection),
-      onDisconnected: (error) => this.#onDisconnected(error),
-      onQuotaExceeded: (error) => this.#pipeline.failPending(error),
-      onFailed: (error) => this.#onFailed(error),
-      onSendReceipt: (connection, receipt) => {
-        if (this.#session.connection !== connection) return;
-        const result = this.#pipeline.responses.onSendReceipt(receipt);
-        if (result.kind === "continue") this.#session.resetBackoff();
-        this.#handleSendResult(result);
-      },
-      onSendError: (connection, error) => {
-        if (this.#session.connection === connection)
-          this.#handleSendResult(this.#pipeline.responses.onSendError(error));
-      },
-      onClosedByBroker: (connection, redirect) => this.#session.closedByBroker(connection, redirect),
-      onConnectionClosed: (connection, error) => this.#session.connectionLost(connection, error),
-    });
-    this.#session = new Session({
-      kind: "producer",
-      topic,
-      attachment,
-      connector,
-      clock,
-      random,
-      logger,
-      backoff,
-      reconnectLimiter,
-      operationTimeoutMs,
-    });
+    this.#emitter = new TypedEmitter(context.logger);
+    this.#encoder = new SendFrameEncoder(options, context.nextProducerId(), codec);
+    this.#session = new Session({ ...context, kind: "producer", topic: options.topic, attachment: this });
+    this.#pipeline = new SendPipeline(options, context, this.#session, this.#encoder, partitionIndex);
   }
 
-  /** Connects. Call once, before any other method. Rejects like Session.open. */
+  /** Connects. Call once. Messages sent in the meantime are held. Rejects like Session.open. */
   async open(signal?: AbortSignal): Promise<void> {
     try {
       await this.#session.open(signal);
@@ -141,7 +97,7 @@ export class PartitionProducer<T> implements Producer<T> {
 
   /** @param limit 0 for no limit */
   setMaxPendingMessages(limit: number): void {
-    this.#pipeline.setMaxPendingMessages(limit);
+    this.#pipeline.flowControl.setMaxPendingMessages(limit);
   }
 
   get name(): string {
@@ -195,7 +151,7 @@ export class PartitionProducer<T> implements Producer<T> {
       options?.signal?.throwIfAborted();
       // The signature of `send` guarantees that a message without its own schema matches the producer's.
       const schema = this.#options.schema as ValueEncoder<unknown>;
-      outgoing = createOutgoingMessage(message, schema, this.#now);
+      outgoing = createOutgoingMessage(message, schema, this.#context.clock);
       const original = this.#options.encryption?.original;
       if (original !== undefined) outgoing.original = original;
       const batcher = this.#options.batcher as MessageBatcher<unknown> | undefined;
@@ -206,7 +162,7 @@ export class PartitionProducer<T> implements Producer<T> {
     const promise = new Promise<MessageId>(this.#capture);
     outgoing.resolve = this.#resolve;
     outgoing.reject = this.#reject;
-    if (options === undefined) this.#pipeline.submit(outgoing, this.#blockIfQueueFull);
+    if (options === undefined) this.#pipeline.submit(outgoing);
     else this.#submitWith(options, promise, outgoing);
     return promise;
   }
@@ -214,11 +170,10 @@ export class PartitionProducer<T> implements Producer<T> {
   #submitWith({ signal, transaction }: SendOptions, promise: Promise<MessageId>, message: OutgoingMessage): void {
     if (signal !== undefined) this.#rejectOnAbort(promise, message, signal);
     if (transaction === undefined) {
-      this.#pipeline.submit(message, this.#blockIfQueueFull);
+      this.#pipeline.submit(message);
       return;
     }
-    const [pipeline, blockIfQueueFull] = [this.#pipeline, this.#blockIfQueueFull];
-    this.#transactionalSends ??= new TransactionalSends({ topic: this.topic, pipeline, blockIfQueueFull });
+    this.#transactionalSends ??= new TransactionalSends(this.topic, this.#pipeline);
     try {
       this.#transactionalSends.submit(message, promise, workOf(transaction, "send options"));
     } catch (error) {
@@ -306,60 +261,10 @@ export class PartitionProducer<T> implements Producer<T> {
     this.#pipeline.stop(error);
   }
 
-  #onAttached(success: CommandProducerSuccess): void {
-    this.#encoder.producerName = success.producerName;
-    const { schemaVersion } = success;
-    this.#encoder.schemaVersion = schemaVersion === undefined || schemaVersion.length === 0 ? undefined : schemaVersion;
-    const lastSequenceId = success.lastSequenceId ?? -1;
-    if (!this.#isKnownToBroker) {
-      const { initialSequenceId } = this.#options;
-      this.#pipeline.sequenceIds.areExplicit = initialSequenceId !== undefined;
-      this.#pipeline.sequenceIds.startAfter(initialSequenceId ?? lastSequenceId);
-    }
-    this.#isKnownToBroker = true;
-    this.#pipeline.onAttached(lastSequenceId);
-  }
-
-  #onReady(connection: Connection): void {
-    this.#pipeline.onConnected(connection);
-    if (this.#lifecycle.kind === "open") this.#emitter.emit("stateChange", { state: "ready" });
-  }
-
-  #onDisconnected(error: PulsarError): void {
-    this.#schemas.forget();
-    this.#pipeline.onDisconnected();
-    if (this.#lifecycle.kind === "open") this.#emitter.emit("stateChange", { state: "reconnecting", error });
-  }
-
-  #onFailed(error: PulsarError): void {
-    const wasOpen = this.#lifecycle.kind === "open";
-    if (wasOpen) this.#lifecycle = { kind: "failed", error };
-    this.#stop(error);
-    if (!wasOpen) return;
-    this.#emitter.emit("stateChange", { state: "failed", error });
-    this.#context.onClosed(this);
-  }
-
-  #handleSendResult(result: SendResult): void {
-    switch (result.kind) {
-      case "continue":
-        return;
-      case "reconnect":
-        // Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk.
-        if (result.hasChunks)
-          this.#session.connection?.close(new NotConnectedError(result.error.message, { cause: result.error }));
-        else this.#session.reconnect(result.error);
-        return;
-      case "fail":
-        this.#session.fail(result.error);
-        return;
-    }
-  }
-
   /** Rejects on abort, even though the message may still be published. */
   #rejectOnAbort(promise: Promise<MessageId>, message: OutgoingMessage, signal: AbortSignal): void {
     const onAbort = (): void => {
-      this.#pipeline.withdraw(message);
+      this.#pipeline.flowControl.withdraw(message);
       this.#transactionalSends?.withdraw(message);
       message.reject(signal.reason);
     };
@@ -383,5 +288,114 @@ export class PartitionProducer<T> implements Producer<T> {
     if (lifecycle.kind === "failed") return lifecycle.error;
     const context = { topic: this.topic, producerName: this.name };
     return new AlreadyClosedError("the producer is closed", context);
+  }
+
+  // Session hooks
+
+  async attach(connection: Connection, attempt: AttachAttempt): Promise<void> {
+    const { topic, name, schema, accessMode, initialSubscriptionName, encryption, properties } = this.#options;
+    const { producerId } = this.#encoder;
+    const producerName = this.#registeredName;
+    const metadata = Object.entries(properties).map(([key, value]) => ({ key, value }));
+    const session = this.#session;
+    let isAttached = false;
+    let migratedTo: BrokerUrls | undefined;
+    this.#attachedTo = connection;
+    // Each handler is bound to its connection, so that events from a stale one are ignored.
+    connection.attachProducer(producerId, {
+      onSendReceipt: (receipt) => {
+        if (session.connection === connection) this.#pipeline.onSendReceipt(receipt);
+      },
+      onSendError: (error) => {
+        if (session.connection === connection) this.#pipeline.onSendError(error);
+      },
+      onTopicMigrated: (urls) => {
+        migratedTo = urls;
+        // The broker may never answer a pending PRODUCER. An attached producer gets a CLOSE_PRODUCER instead.
+        if (!isAttached) session.closedByBroker(connection, redirectTo(undefined, urls));
+      },
+      onClosedByBroker: (hint) => session.closedByBroker(connection, redirectTo(hint, migratedTo)),
+      onConnectionClosed: (error) => session.connectionLost(connection, error),
+    });
+    const success = await connection.request(
+      "PRODUCER",
+      {
+        topic,
+        producerId,
+        producerName,
+        encrypted: encryption === undefined ? undefined : true,
+        metadata: metadata.length === 0 ? undefined : metadata,
+        schema: schema.info === undefined ? undefined : schemaInfoToWire(schema.info),
+        epoch: attempt.epoch,
+        userProvidedProducerName: name !== undefined,
+        producerAccessMode: ProducerAccessMode[accessMode],
+        topicEpoch: this.#topicEpoch,
+        // Any producer may send in a transaction later. Without the flag, brokers before 3.2 take no snapshot of the
+        // transaction buffer and can deliver aborted messages once the topic is reloaded.
+        txnEnabled: true,
+        initialSubscriptionName,
+      },
+      { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
+    );
+    isAttached = true;
+    if (!attempt.signal.aborted) this.#onAttached(success);
+  }
+
+  async detach(connection: Connection): Promise<void> {
+    this.#unlink(connection);
+    if (!connection.isOpen) return;
+    const context = { topic: this.topic, producerName: this.#registeredName };
+    await connection.request("CLOSE_PRODUCER", { producerId: this.#encoder.producerId }, context);
+  }
+
+  #onAttached(success: CommandProducerSuccess): void {
+    this.#encoder.producerName = success.producerName;
+    this.#topicEpoch = success.topicEpoch ?? this.#topicEpoch;
+    const { schemaVersion } = success;
+    this.#encoder.schemaVersion = schemaVersion === undefined || schemaVersion.length === 0 ? undefined : schemaVersion;
+    const lastSequenceId = success.lastSequenceId ?? -1;
+    if (!this.#isKnownToBroker) {
+      const { initialSequenceId } = this.#options;
+      this.#pipeline.sequenceIds.areExplicit = initialSequenceId !== undefined;
+      this.#pipeline.sequenceIds.startAfter(initialSequenceId ?? lastSequenceId);
+    }
+    this.#isKnownToBroker = true;
+    this.#pipeline.onAttached(lastSequenceId);
+  }
+
+  onReady(connection: Connection): void {
+    this.#pipeline.onConnected(connection);
+    if (this.#lifecycle.kind === "open") this.#emitter.emit("stateChange", { state: "ready" });
+  }
+
+  onDisconnected(error: PulsarError): void {
+    // The producer may move to another broker, so stop listening on this connection.
+    if (this.#attachedTo !== undefined) this.#unlink(this.#attachedTo);
+    this.#pipeline.onDisconnected();
+    if (this.#lifecycle.kind === "open") this.#emitter.emit("stateChange", { state: "reconnecting", error });
+  }
+
+  onAttemptFailed(error: PulsarError): void {
+    // The producer_exception policy. With producer_request_hold (ProducerBlockedQuotaExceededError) messages keep waiting.
+    if (error.serverError === "ProducerBlockedQuotaExceededException") this.#pipeline.failPending(error);
+  }
+
+  onFailed(error: PulsarError): void {
+    const wasOpen = this.#lifecycle.kind === "open";
+    if (wasOpen) this.#lifecycle = { kind: "failed", error };
+    this.#stop(error);
+    if (!wasOpen) return;
+    this.#emitter.emit("stateChange", { state: "failed", error });
+    this.#context.onClosed(this);
+  }
+
+  /** The name is kept across reconnects, even if the broker assigned it. */
+  get #registeredName(): string | undefined {
+    return this.#isKnownToBroker ? this.name : this.#options.name;
+  }
+
+  #unlink(connection: Connection): void {
+    if (this.#attachedTo === connection) this.#attachedTo = undefined;
+    connection.detachProducer(this.#encoder.producerId);
   }
 }

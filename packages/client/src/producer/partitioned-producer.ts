@@ -1,4 +1,4 @@
-import type { CompressionCodec, MessageId } from "@pulsewire/protocol";
+import { type CompressionCodec, type MessageId, TopicName } from "@pulsewire/protocol";
 import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
@@ -6,18 +6,12 @@ import { PartitionUpdates } from "../lookup/partition-updates.ts";
 import { type ProducerStatistics, sumProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
+import { anySignal } from "../util/any-signal.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
-import { createPartition, openPartitions } from "./open-partitions.ts";
-import type { PartitionProducer } from "./partition-producer.ts";
+import { PartitionProducer } from "./partition-producer.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState, ProducerStateChange } from "./producer.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
-
-export interface PartitionedProducerOptions<T> {
-  readonly options: ResolvedProducerOptions<T>;
-  readonly context: ClientContext;
-  readonly codec: CompressionCodec | undefined;
-}
 
 type Lifecycle =
   | { readonly kind: "open" }
@@ -43,7 +37,7 @@ export class PartitionedProducer<T> implements Producer<T> {
   #lifecycle: Lifecycle = { kind: "open" };
   #lastState: ProducerState = "connecting";
 
-  constructor({ options, context, codec }: PartitionedProducerOptions<T>) {
+  constructor(options: ResolvedProducerOptions<T>, context: ClientContext, codec: CompressionCodec | undefined) {
     this.topic = options.topic;
     this.#options = options;
     this.#context = context;
@@ -62,27 +56,14 @@ export class PartitionedProducer<T> implements Producer<T> {
 
   /** Connects the partitions. Call once, before any other method. Releases everything if it rejects. */
   async open(count: number, signal?: AbortSignal): Promise<void> {
-    const { messageRoutingMode: mode, hashingScheme, messageRouter: router, batchingEnabled } = this.#options;
-    const { batchingMaxPublishDelayMs, batchingPartitionSwitchFrequencyByPublishDelay: frequency } = this.#options;
-    const { random, clock } = this.#context;
     await this.#grow(count, signal);
     if (this.#isLazy) {
       // Connect one partition eagerly to check that the broker accepts the producer.
-      const partitionIndex = Math.floor(random() * count);
-      const [first] = await this.#open(partitionIndex, partitionIndex + 1, signal);
+      const partitionIndex = Math.floor(this.#context.random() * count);
+      const [first] = await this.#open(partitionIndex, partitionIndex + 1, count, signal);
       if (first !== undefined) this.#add(partitionIndex, first);
     }
-    this.#router = createMessageRouter(
-      {
-        mode,
-        hashingScheme,
-        router,
-        switchIntervalMs: batchingEnabled ? batchingMaxPublishDelayMs * frequency : 0,
-        random,
-        monotonicNow: () => clock.monotonicNow(),
-      },
-      count,
-    );
+    this.#router = createMessageRouter(this.#options, this.#context, count);
     if (this.#options.autoUpdatePartitions) this.#updates.start();
   }
 
@@ -191,7 +172,7 @@ export class PartitionedProducer<T> implements Producer<T> {
   /** Adds partitions up to `count`, all or none. Lazy ones connect on first use. */
   async #grow(count: number, signal: AbortSignal | undefined): Promise<void> {
     const from = this.#topicMetadata.numPartitions;
-    const added = this.#isLazy ? [] : await this.#open(from, count, signal, count);
+    const added = this.#isLazy ? [] : await this.#open(from, count, count, signal);
     if (this.#lifecycle.kind !== "open") {
       await Promise.all(added.map((producer) => producer.close()));
       return;
@@ -202,14 +183,29 @@ export class PartitionedProducer<T> implements Producer<T> {
     this.#lastState = this.state;
   }
 
-  #open(
-    from: number,
-    to: number,
-    signal: AbortSignal | undefined,
-    count = this.#topicMetadata.numPartitions,
-  ): Promise<PartitionProducer<T>[]> {
-    const options = this.#partitionOptions(count);
-    return openPartitions({ options, context: this.#partitionContext, codec: this.#codec, from, to, signal });
+  /** Connects a producer to each partition in a range. If one fails, closes all and rejects with the first error. */
+  async #open(from: number, to: number, count: number, signal?: AbortSignal): Promise<PartitionProducer<T>[]> {
+    const abort = new AbortController();
+    const either = signal === undefined ? abort.signal : anySignal(abort.signal, signal);
+    const producers = Array.from({ length: to - from }, (_, offset) => this.#createPartition(from + offset, count));
+    let failure: { readonly error: unknown } | undefined;
+    const open = async (producer: PartitionProducer<T>): Promise<void> => {
+      try {
+        await producer.open(either);
+      } catch (error) {
+        failure ??= { error };
+        abort.abort(error);
+      }
+    };
+    if (this.#options.accessMode === "WaitForExclusive") {
+      // Sequential, or two producers could deadlock by each holding a partition that the other needs.
+      for (const producer of producers) await open(producer);
+    } else {
+      await Promise.all(producers.map(open));
+    }
+    if (failure === undefined) return producers;
+    await Promise.allSettled(producers.map((producer) => producer.close({ drain: false })));
+    throw failure.error;
   }
 
   /** Starts connecting a lazy partition. Returns undefined for an invalid index. */
@@ -218,14 +214,12 @@ export class PartitionedProducer<T> implements Producer<T> {
     if (!this.#isLazy || !Number.isInteger(partitionIndex) || partitionIndex < 0 || partitionIndex >= numPartitions) {
       return undefined;
     }
-    const options = this.#partitionOptions(numPartitions);
-    const [context, codec] = [this.#partitionContext, this.#codec];
-    const producer = createPartition({ options, context, codec, partitionIndex, isLazy: true });
+    const producer = this.#createPartition(partitionIndex, numPartitions);
     this.#add(partitionIndex, producer);
     producer.open().catch((error: unknown) => {
       // Its pending sends were rejected with this error. The next send retries.
       if (this.#partitions.get(partitionIndex) === producer) this.#partitions.delete(partitionIndex);
-      context.logger.warn("failed to start a partition producer", { topic: producer.topic, error });
+      this.#context.logger.warn("failed to start a partition producer", { topic: producer.topic, error });
     });
     return producer;
   }
@@ -235,8 +229,10 @@ export class PartitionedProducer<T> implements Producer<T> {
     this.#partitions.set(partitionIndex, producer);
   }
 
-  #partitionOptions(partitions: number): ResolvedProducerOptions<T> {
-    return { ...this.#options, maxPendingMessages: this.#maxPendingMessages(partitions) };
+  #createPartition(index: number, count: number): PartitionProducer<T> {
+    const topic = TopicName.parse(this.topic).partition(index).toString();
+    const options = { ...this.#options, topic, maxPendingMessages: this.#maxPendingMessages(count) };
+    return new PartitionProducer(options, this.#partitionContext, index, this.#codec);
   }
 
   /** Returns each partition's share of the pending message limit, or 0 for no limit. */

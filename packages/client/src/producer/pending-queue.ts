@@ -1,32 +1,78 @@
-import type { Int64 } from "@pulsewire/protocol";
+import type { Int64, MessageId } from "@pulsewire/protocol";
+import type { Connection } from "../connection/connection.ts";
+import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import { RingQueue } from "../util/ring-queue.ts";
-import type { SendOp } from "./send-op.ts";
+import type { SendReject, SendResolve } from "./outgoing-message.ts";
 
-/** Whether a receipt is for the oldest entry, an already removed one, or a later one. */
-export type ReceiptMatch<Id> =
-  | { readonly kind: "settled"; readonly op: SendOp<Id> }
-  | { readonly kind: "stale" }
-  | { readonly kind: "ahead" };
+/** State shared by the chunks of a message. */
+export interface ChunkedMessage {
+  /** Id of the first chunk, once it is stored. */
+  firstId: MessageId | undefined;
+  /** All chunks but the last. They are kept after their receipts, because a resend starts at the first chunk. */
+  leading: readonly SendOp[];
+}
+
+/**
+ * A pending entry: a message, batch or chunk. Its immutable frame is resent after every reconnect until a receipt
+ * arrives.
+ */
+export interface SendOp {
+  readonly frame: Uint8Array;
+  /** The first sequence id, which the receipt refers to. */
+  readonly sequenceId: Int64;
+  /** Last sequence id of the batch. */
+  readonly highestSequenceId: Int64;
+  /** Monotonic `send()` time of the oldest message. The send timeout starts here. */
+  readonly startedAtMs: number;
+  /** Size charged against the memory limit. */
+  readonly memoryBytes: number;
+  /** One per message, in batch order. Empty for all chunks but the last. */
+  readonly resolves: readonly SendResolve[];
+  readonly rejects: readonly SendReject[];
+  /** True when the entry is a batch, so that its messages have a batch index. */
+  readonly isBatch: boolean;
+  /** Set if the entry is a chunk. */
+  readonly chunked: ChunkedMessage | undefined;
+  /** The frame's buffer. It can be pooled after the receipt if it was written only once and has left the socket. */
+  readonly memory: Buffer | undefined;
+  /** Number of times the frame was written. */
+  writes: number;
+  /** The producer's total bytes written, as of this entry's last write. */
+  writtenUpTo: number;
+  /** Position among the producer's entries. Assigned by the pending queue. */
+  serial: number;
+  /** Set when the broker has rejected a write, so a resend is not a duplicate. */
+  wasRejected?: true;
+  /**
+   * Set when it is resent in a transaction without deduplication. The send fails, but only at its receipt: an earlier
+   * failure would let the abort overtake the first copy.
+   */
+  mayBeInTransactionTwice?: true;
+  /** Absent for non-transactional entries. */
+  readonly transaction?: TxnIdBits;
+}
 
 interface FlushWaiter {
   readonly serial: number;
   readonly resolve: () => void;
 }
 
-const STALE = { kind: "stale" } as const;
-const AHEAD = { kind: "ahead" } as const;
-
 /**
- * A producer's entries that await a receipt, oldest first. Tracks order only: no promises, I/O or timers.
+ * Writes a producer's entries to the connection in order, and keeps them until their receipts arrive.
  *
  * A cursor marks the entries written to the current connection. {@link rewind} resets it, so that all entries are
  * resent in order, ahead of new ones.
  */
-export class PendingQueue<Id> {
-  readonly #ops: RingQueue<SendOp<Id>> = new RingQueue(64);
+export class PendingQueue {
+  readonly #ops: RingQueue<SendOp> = new RingQueue(64);
   #written = 0;
   #lastSerial = 0;
   #flushWaiters: FlushWaiter[] = [];
+  #connection: Connection | undefined;
+  /** Set while waiting for the connection to drain. */
+  #isPaused = false;
+  #isBehindTransaction = false;
+  #bytesWritten = 0;
 
   get length(): number {
     return this.#ops.length;
@@ -37,30 +83,62 @@ export class PendingQueue<Id> {
     return false;
   }
 
-  push(op: SendOp<Id>): void {
+  push(op: SendOp): void {
     this.#lastSerial += 1;
     op.serial = this.#lastSerial;
     this.#ops.push(op);
   }
 
   /** The oldest entry. */
-  peek(): SendOp<Id> | undefined {
+  peek(): SendOp | undefined {
     return this.#ops.peek();
   }
 
-  /** Returns the oldest unwritten entry without removing it. */
-  nextUnwritten(): SendOp<Id> | undefined {
-    return this.#ops.at(this.#written);
+  /** The next {@link write} restarts at the oldest entry. */
+  attach(connection: Connection): void {
+    this.#connection = connection;
+    this.#isPaused = false;
+    this.rewind();
   }
 
-  /** The newest entry that is in flight. */
-  lastWritten(): SendOp<Id> | undefined {
-    return this.#written === 0 ? undefined : this.#ops.at(this.#written - 1);
+  detach(): void {
+    this.#connection = undefined;
+    this.rewind();
   }
 
-  /** Marks the entry returned by {@link nextUnwritten} as written. */
-  markWritten(): void {
-    this.#written += 1;
+  /** Writes entries until the connection applies backpressure, and resumes when it drains. */
+  write(): void {
+    const connection = this.#connection;
+    if (connection === undefined || this.#isPaused) return;
+    for (let op = this.#ops.at(this.#written); op !== undefined; op = this.#ops.at(this.#written)) {
+      // Apache Pulsar stores transactional entries through a slower queue. An entry that overtakes them corrupts its
+      // deduplication state, and resends are then rejected forever or dropped as duplicates.
+      this.#isBehindTransaction =
+        op.transaction === undefined && this.#ops.at(this.#written - 1)?.transaction !== undefined;
+      if (this.#isBehindTransaction) return;
+      this.#written += 1;
+      op.writes += 1;
+      this.#bytesWritten += op.frame.length;
+      op.writtenUpTo = this.#bytesWritten;
+      if (connection.write(op.frame)) continue;
+      this.#isPaused = true;
+      connection.onceDrained(() => {
+        if (this.#connection !== connection) return;
+        this.#isPaused = false;
+        this.write();
+      });
+      return;
+    }
+  }
+
+  /** Writes the entries that were waiting behind transactional ones. Call when entries have left the queue. */
+  resume(): void {
+    if (this.#isBehindTransaction) this.write();
+  }
+
+  /** Whether the entry has left the socket's write buffer. A receipt is no proof, because it could be forged. */
+  isFlushed(op: SendOp): boolean {
+    return this.#connection !== undefined && this.#bytesWritten - op.writtenUpTo >= this.#connection.queuedBytes;
   }
 
   /** Marks every entry as unwritten, after a disconnect or when the broker requires a resend. */
@@ -91,20 +169,20 @@ export class PendingQueue<Id> {
 
   /**
    * Removes the oldest entry if it is written and matches the receipt. Receipts arrive in send order, so a lower
-   * sequence id belongs to an abandoned entry, and a higher one means that a receipt was lost.
+   * sequence id ("stale") belongs to an abandoned entry, and a higher one ("ahead") means that a receipt was lost.
    */
-  takeReceipted(sequenceId: Int64): ReceiptMatch<Id> {
+  takeReceipted(sequenceId: Int64): SendOp | "stale" | "ahead" {
     const op = this.#ops.peek();
-    if (op === undefined || this.#written === 0) return STALE;
-    if (sequenceId < op.sequenceId) return STALE;
-    if (sequenceId > op.sequenceId) return AHEAD;
+    if (op === undefined || this.#written === 0) return "stale";
+    if (sequenceId < op.sequenceId) return "stale";
+    if (sequenceId > op.sequenceId) return "ahead";
     this.#ops.shift();
     this.#written -= 1;
-    return { kind: "settled", op };
+    return op;
   }
 
   /** Returns the oldest written entry with this sequence id. */
-  findWritten(sequenceId: Int64): SendOp<Id> | undefined {
+  findWritten(sequenceId: Int64): SendOp | undefined {
     for (let index = 0; index < this.#written; index++) {
       const op = this.#ops.at(index);
       if (op?.sequenceId === sequenceId) return op;
@@ -113,7 +191,7 @@ export class PendingQueue<Id> {
   }
 
   /** Like {@link findWritten}, but removes the entry. */
-  takeWritten(sequenceId: Int64): SendOp<Id> | undefined {
+  takeWritten(sequenceId: Int64): SendOp | undefined {
     const op = this.findWritten(sequenceId);
     if (op === undefined) return undefined;
     this.#ops.remove(op);
@@ -122,8 +200,8 @@ export class PendingQueue<Id> {
   }
 
   /** Removes and returns the matching unwritten entries, oldest first. */
-  takeUnwrittenIf(condition: (op: SendOp<Id>) => boolean): SendOp<Id>[] {
-    const taken: SendOp<Id>[] = [];
+  takeUnwrittenIf(condition: (op: SendOp) => boolean): SendOp[] {
+    const taken: SendOp[] = [];
     for (let index = this.#written; index < this.#ops.length; index++) {
       const op = this.#ops.at(index);
       if (op !== undefined && condition(op)) taken.push(op);
@@ -133,8 +211,8 @@ export class PendingQueue<Id> {
   }
 
   /** Removes and returns all matching entries, oldest first. */
-  takeIf(condition: (op: SendOp<Id>) => boolean): SendOp<Id>[] {
-    const taken: SendOp<Id>[] = [];
+  takeIf(condition: (op: SendOp) => boolean): SendOp[] {
+    const taken: SendOp[] = [];
     let written = 0;
     for (let index = 0; index < this.#ops.length; index++) {
       const op = this.#ops.at(index);
@@ -148,7 +226,7 @@ export class PendingQueue<Id> {
   }
 
   /** Removes and returns the oldest entry if it was submitted at or before this time. */
-  takeExpired(startedAtMs: number): SendOp<Id> | undefined {
+  takeExpired(startedAtMs: number): SendOp | undefined {
     const op = this.#ops.peek();
     if (op === undefined || op.startedAtMs > startedAtMs) return undefined;
     this.#ops.shift();
@@ -156,7 +234,7 @@ export class PendingQueue<Id> {
     return op;
   }
 
-  takeAll(): SendOp<Id>[] {
+  takeAll(): SendOp[] {
     this.#written = 0;
     return this.#ops.drain();
   }

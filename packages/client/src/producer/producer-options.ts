@@ -1,14 +1,14 @@
-import { COMPRESSION_TYPES, type CompressionType, type Int64, toInt64 } from "@pulsewire/protocol";
+import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
 import { OptionReader } from "../core/option-reader.ts";
 import { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readProducerEncryption } from "../security/crypto/crypto-options.ts";
 import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
 import type { ProducerCryptoFailureAction } from "../security/crypto/message-encryption.ts";
-import type { ProducerEncryptionOptions } from "../security/crypto/producer-encryption.ts";
 import type { MessageBatcher } from "./message-batcher.ts";
 import type { HashingScheme, MessageRouter, MessageRoutingMode } from "./message-routing.ts";
 import type { ProducerInterceptor } from "./producer-interceptor.ts";
+import { INT64_MAX } from "./sequence-ids.ts";
 
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
@@ -124,40 +124,25 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly autoUpdatePartitionsIntervalMs?: number | undefined;
 }
 
+type WithoutDefault =
+  | "name"
+  | "batcher"
+  | "compressionLevel"
+  | "cryptoKeyReader"
+  | "initialSequenceId"
+  | "initialSubscriptionName"
+  | "messageRouter";
+
 /** {@link ProducerOptions} with defaults applied. */
-export interface ResolvedProducerOptions<T> extends ProducerEncryptionOptions {
-  readonly topic: string;
-  readonly name: string | undefined;
-  readonly schema: Schema<T>;
-  readonly sendTimeoutMs: number;
-  readonly batchingEnabled: boolean;
-  readonly batchingType: BatchingType;
-  readonly batcher: MessageBatcher<T> | undefined;
-  readonly batchingMaxMessages: number;
-  readonly batchingMaxBytes: number;
-  readonly batchingMaxPublishDelayMs: number;
-  readonly maxPendingMessages: number;
-  readonly blockIfQueueFull: boolean;
-  readonly compressionType: CompressionType;
-  readonly compressionLevel: number | undefined;
-  readonly chunkingEnabled: boolean;
-  readonly chunkMaxMessageSizeBytes: number;
-  readonly initialSequenceId: Int64 | undefined;
-  readonly properties: Readonly<Record<string, string>>;
-  readonly accessMode: ProducerAccessModeName;
-  readonly interceptors: readonly ProducerInterceptor<T>[];
-  readonly initialSubscriptionName: string | undefined;
-  readonly messageRoutingMode: MessageRoutingMode;
-  readonly messageRouter: MessageRouter<T> | undefined;
-  readonly hashingScheme: HashingScheme;
-  readonly batchingPartitionSwitchFrequencyByPublishDelay: number;
-  readonly maxPendingMessagesAcrossPartitions: number;
-  readonly lazyStartPartitionedProducers: boolean;
-  readonly autoUpdatePartitions: boolean;
-  readonly autoUpdatePartitionsIntervalMs: number;
+export type ResolvedProducerOptions<T> = {
+  readonly [K in Exclude<keyof ProducerOptions<T>, WithoutDefault>]: NonNullable<ProducerOptions<T>[K]>;
+} & { readonly [K in WithoutDefault]: ProducerOptions<T>[K] } & {
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
-}
+};
+
+/** The options of a producer of any value type, for code that only handles encoded messages. */
+export type ProducerSettings = Omit<ResolvedProducerOptions<never>, "schema" | "interceptors">;
 
 const ACCESS_MODES: readonly ProducerAccessModeName[] = [
   "Shared",
@@ -174,7 +159,6 @@ const HASHING_SCHEMES: readonly HashingScheme[] = ["JavaStringHash", "Murmur3_32
 const LONGEST_TIMER_MS = 2_147_483_647;
 // Effectively unlimited, so that the broker's limit applies.
 const LARGEST_CHUNK_BYTES = 2_147_483_647;
-const INT64_MAX = 9223372036854775807n;
 
 /** Valid compression levels by codec. */
 const LEVELS: Readonly<Partial<Record<CompressionType, readonly [min: number, max: number]>>> = {

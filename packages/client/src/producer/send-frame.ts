@@ -2,22 +2,22 @@ import {
   type BatchPayload,
   type CommandSend,
   type CompressionCodec,
+  chunkUuid,
   compressionTypeToWire,
   encodeSendFrame,
   type Int64,
-  type MessageId,
   type MessageMetadata,
+  planChunks,
   readPayloadPart,
   verifyChecksum,
 } from "@pulsewire/protocol";
 import { MessageTooBigError } from "../errors.ts";
 import type { ValueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
-import type { Batch } from "./batch-container.ts";
-import { batchMemory } from "./batch-memory.ts";
-import { encodeChunkFrames } from "./chunk-frames.ts";
+import { type Batch, batchMemory } from "./batching.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
-import type { ChunkedMessage, SendOp } from "./send-op.ts";
+import type { ChunkedMessage, SendOp } from "./pending-queue.ts";
+import type { ProducerSettings } from "./producer-options.ts";
 
 /**
  * Headroom below the broker's maximum message size. Storage adds a header (70 to 79 bytes in Apache Pulsar 4.0.7), and
@@ -26,27 +26,20 @@ import type { ChunkedMessage, SendOp } from "./send-op.ts";
  */
 export const STORE_OVERHEAD_BYTES = 128;
 
-export interface SendFrameOptions {
-  readonly topic: string;
-  readonly producerId: number;
-  /** Undefined for no compression. */
-  readonly codec: CompressionCodec | undefined;
-  /** Undefined for the codec's default. */
-  readonly compressionLevel: number | undefined;
-  /** Maximum payload per chunk. Undefined disables chunking. */
-  readonly chunkMaxBytes?: number | undefined;
-  /** Undefined for no encryption. */
-  readonly encryption?: FrameEncryption | undefined;
-}
+const INT32_MAX = 2_147_483_647;
+const EMPTY = new Uint8Array(0);
 
 /**
  * Builds a producer's SEND frames, handling compression, metadata and the size limit. The mutable fields come from the
  * broker and are set before the first message is encoded.
  */
 export class SendFrameEncoder {
-  readonly #options: SendFrameOptions;
+  readonly #options: ProducerSettings;
+  /** Undefined for no compression. */
+  readonly #codec: CompressionCodec | undefined;
   readonly #compression: number | undefined;
   readonly #encodeFrame: FrameEncryption["encodeFrame"];
+  readonly producerId: number;
   /** Assigned or confirmed by the broker. */
   producerName = "";
   /** Undefined if the producer has no schema. */
@@ -55,9 +48,11 @@ export class SendFrameEncoder {
   /** The broker's limit. */
   maxMessageSizeBytes: number = Number.POSITIVE_INFINITY;
 
-  constructor(options: SendFrameOptions) {
+  constructor(options: ProducerSettings, producerId: number, codec: CompressionCodec | undefined) {
     this.#options = options;
-    this.#compression = options.codec === undefined ? undefined : compressionTypeToWire(options.codec.type);
+    this.producerId = producerId;
+    this.#codec = codec;
+    this.#compression = codec === undefined ? undefined : compressionTypeToWire(codec.type);
     const { encryption } = options;
     this.#encodeFrame = encryption?.encodeFrame.bind(encryption) ?? encodeSendFrame;
   }
@@ -82,24 +77,23 @@ export class SendFrameEncoder {
     sequenceId: Int64,
     startedAtMs: number,
     publishTimeMs: number,
-  ): readonly SendOp<MessageId>[] {
-    const { chunkMaxBytes, compressionLevel } = this.#options;
+  ): readonly SendOp[] {
+    const { chunkingEnabled, chunkMaxMessageSizeBytes } = this.#options;
     const { encryption } = message;
     if (encryption !== undefined) {
       const frame = this.#encodeEncrypted(message, encryption, sequenceId, publishTimeMs);
       return [singleOp(frame, message, sequenceId, startedAtMs)];
     }
     // Fail early if neither compression nor chunking can make the payload fit.
-    if (this.#options.codec === undefined && chunkMaxBytes === undefined) this.#checkSize(message.payload.length);
-    const codec = this.#codecFor(message.payload);
+    if (this.#codec === undefined && !chunkingEnabled) this.#checkSize(message.payload.length);
     const metadata = this.#plainMetadata(message, message.payload.length, sequenceId, publishTimeMs);
-    const payload = codec === undefined ? message.payload : codec.compress(message.payload, compressionLevel);
-    if (chunkMaxBytes === undefined || payload.length <= Math.min(chunkMaxBytes, this.maxEntryBytes)) {
-      const frame = this.#encode(message, { producerId: this.#options.producerId, sequenceId }, metadata, payload);
+    const payload = this.#compress(message.payload);
+    if (!chunkingEnabled || payload.length <= Math.min(chunkMaxMessageSizeBytes, this.maxEntryBytes)) {
+      const frame = this.#encode(message, { producerId: this.producerId, sequenceId }, metadata, payload);
       if (this.fits(frame)) return [singleOp(frame, message, sequenceId, startedAtMs)];
-      if (chunkMaxBytes === undefined) throw this.tooBigError(entrySize(frame));
+      if (!chunkingEnabled) throw this.tooBigError(entrySize(frame));
     }
-    return this.#encodeChunks(message, metadata, payload, startedAtMs, chunkMaxBytes);
+    return this.#encodeChunks(message, metadata, payload, startedAtMs);
   }
 
   /**
@@ -107,7 +101,7 @@ export class SendFrameEncoder {
    *
    * @throws MessageTooBigError
    */
-  encodeBatch(batch: Batch): SendOp<MessageId> {
+  encodeBatch(batch: Batch): SendOp {
     const { resolves, rejects, firstSequenceId, lastSequenceId, startedAtMs, memoryBytes } = batch;
     const isBatch = resolves.length > 1;
     const frame = isBatch ? this.#encodeContainer(batch) : this.#encodeSingle(batch);
@@ -143,19 +137,12 @@ export class SendFrameEncoder {
     return new MessageTooBigError(message, { topic, producerName: this.producerName });
   }
 
-  #encodeSingle(batch: Batch): Uint8Array {
+  #encodeSingle({ writer, first, firstSequenceId: sequenceId, publishTimeMs }: Batch): Uint8Array {
     // Use the copy at the end of the container, because the caller's buffer may have changed.
-    const container = batch.writer.bytes();
-    const payload = container.subarray(container.length - batch.first.payload.length);
-    return this.#encodePlain(batch.first, payload, batch.firstSequenceId, batch.publishTimeMs);
-  }
-
-  #encodePlain(message: OutgoingMessage, payload: Uint8Array, sequenceId: Int64, publishTime: number): Uint8Array {
-    const { producerId, compressionLevel } = this.#options;
-    const codec = this.#codecFor(payload);
-    const metadata = this.#plainMetadata(message, payload.length, sequenceId, publishTime);
-    const bytes = codec === undefined ? payload : codec.compress(payload, compressionLevel);
-    return this.#encode(message, { producerId, sequenceId }, metadata, bytes);
+    const container = writer.bytes();
+    const payload = container.subarray(container.length - first.payload.length);
+    const metadata = this.#plainMetadata(first, payload.length, sequenceId, publishTimeMs);
+    return this.#encode(first, { producerId: this.producerId, sequenceId }, metadata, this.#compress(payload));
   }
 
   /** @throws MessageTooBigError, because a pre-encrypted payload cannot be chunked */
@@ -167,15 +154,16 @@ export class SendFrameEncoder {
   ): Uint8Array {
     const { payload, transaction } = message;
     const plain = this.#plainMetadata(message, payload.length, sequenceId, publishTime);
-    const send = { producerId: this.#options.producerId, sequenceId, numMessages: encryption.numMessagesInBatch };
+    const send = { producerId: this.producerId, sequenceId, numMessages: encryption.numMessagesInBatch };
     const frame = encodeSendFrame({ ...send, ...transaction }, { ...plain, ...encryption, ...transaction }, payload);
     this.#checkSize(entrySize(frame));
     return frame;
   }
 
   /** Empty payloads stay uncompressed. Otherwise the C++ client fails on ZLIB, and Go on LZ4 and SNAPPY. */
-  #codecFor(payload: Uint8Array): CompressionCodec | undefined {
-    return payload.length === 0 ? undefined : this.#options.codec;
+  #compress(payload: Uint8Array): Uint8Array {
+    if (this.#codec === undefined || payload.length === 0) return payload;
+    return this.#codec.compress(payload, this.#options.compressionLevel);
   }
 
   #plainMetadata(
@@ -208,42 +196,53 @@ export class SendFrameEncoder {
     return schemaVersion.length === 0 ? undefined : schemaVersion;
   }
 
+  /** Splits a compressed payload into entries that share a sequence id. Each chunk is encrypted separately. */
   #encodeChunks(
     message: OutgoingMessage,
     metadata: MessageMetadata,
     payload: Uint8Array,
     startedAtMs: number,
-    chunkMaxBytes: number,
-  ): readonly SendOp<MessageId>[] {
-    const { producerId } = this.#options;
-    const { sequenceId } = metadata;
-    const frames = encodeChunkFrames({
-      producerId,
-      metadata,
-      payload,
-      serverVersion: this.serverVersion,
-      maxChunkBytes: chunkMaxBytes,
-      maxEntryBytes: this.maxEntryBytes,
-      encodeFrame: (send, each, bytes) => this.#encode(message, send, each, bytes),
-    });
-    if (frames === undefined) throw this.tooBigError(payload.length);
-    const chunked: ChunkedMessage<MessageId> = { firstId: undefined, leading: [] };
-    const last = frames.length - 1;
-    const ops = frames.map((frame, index) => ({
-      ...singleOp(frame, message, sequenceId, startedAtMs),
+  ): readonly SendOp[] {
+    const { producerName, sequenceId } = metadata;
+    const totalChunkMsgSize = payload.length;
+    // Other clients could not reassemble a larger message.
+    if (totalChunkMsgSize > INT32_MAX) throw this.tooBigError(totalChunkMsgSize);
+    const uuid = chunkUuid(producerName, sequenceId);
+    const leading = leadingMetadata(metadata, uuid, this.serverVersion);
+    const encode = (chunkId: number, numChunksFromMsg: number, bytes: Uint8Array): Uint8Array =>
+      this.#encode(
+        message,
+        { producerId: this.producerId, sequenceId, isChunk: true },
+        {
+          ...(chunkId === numChunksFromMsg - 1 ? metadata : leading),
+          uuid,
+          chunkId,
+          numChunksFromMsg,
+          totalChunkMsgSize,
+        },
+        bytes,
+      );
+    // Worst-case header size: an empty frame with the longest varints.
+    const headBytes = encode(INT32_MAX, INT32_MAX, EMPTY).length;
+    const chunkBytes = Math.min(this.#options.chunkMaxMessageSizeBytes, this.maxEntryBytes - headBytes);
+    if (chunkBytes < 1) throw this.tooBigError(totalChunkMsgSize);
+    const chunks = planChunks(totalChunkMsgSize, chunkBytes);
+    const chunked: ChunkedMessage = { firstId: undefined, leading: [] };
+    const last = chunks.length - 1;
+    const ops = chunks.map(({ chunkId, start, end }) => ({
+      ...singleOp(encode(chunkId, chunks.length, payload.subarray(start, end)), message, sequenceId, startedAtMs),
       chunked,
-      ...(index === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
+      ...(chunkId === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
     }));
     chunked.leading = ops.slice(0, last);
     return ops;
   }
 
   #encodeContainer(batch: Batch): Uint8Array {
-    const { producerId, codec, compressionLevel } = this.#options;
+    const { producerId } = this;
     const { writer, first, firstSequenceId, lastSequenceId } = batch;
     const numMessages = batch.resolves.length;
-    const payload: Uint8Array | BatchPayload =
-      codec === undefined ? writer.payload() : codec.compress(writer.bytes(), compressionLevel);
+    const payload = this.#codec === undefined ? writer.payload() : this.#compress(writer.bytes());
     const metadata: MessageMetadata = {
       producerName: this.producerName,
       sequenceId: firstSequenceId,
@@ -278,12 +277,21 @@ export class SendFrameEncoder {
   }
 }
 
-function singleOp(
-  frame: Uint8Array,
-  message: OutgoingMessage,
-  sequenceId: Int64,
-  startedAtMs: number,
-): SendOp<MessageId> {
+/**
+ * Returns the metadata for all chunks but the last. When Apache Pulsar loads a topic, it rebuilds its deduplication state
+ * from the producer name and sequence id of every stored entry. A half-stored message would count as complete, and its
+ * last chunk would be dropped, so these chunks carry another name. Consumers take the metadata from the last chunk.
+ */
+function leadingMetadata(metadata: MessageMetadata, uuid: string, serverVersion: string): MessageMetadata {
+  const major = /^Pulsar Server\s*(\d+)/.exec(serverVersion)?.[1];
+  if (major === undefined) return metadata;
+  const renamed = { ...metadata, producerName: `${metadata.producerName} (chunk)` };
+  if (metadata.orderingKey !== undefined || metadata.partitionKey !== undefined) return renamed;
+  // Since 4.0, Key_Shared routes a message without a key by its producer name and sequence id, which form the uuid.
+  return Number(major) >= 4 ? { ...renamed, orderingKey: Buffer.from(uuid) } : metadata;
+}
+
+function singleOp(frame: Uint8Array, message: OutgoingMessage, sequenceId: Int64, startedAtMs: number): SendOp {
   return inTransaction(message, {
     frame,
     sequenceId,
@@ -301,12 +309,12 @@ function singleOp(
   });
 }
 
-function inTransaction({ transaction }: OutgoingMessage, op: SendOp<MessageId>): SendOp<MessageId> {
+function inTransaction({ transaction }: OutgoingMessage, op: SendOp): SendOp {
   return transaction === undefined ? op : { ...op, transaction };
 }
 
 /** Returns the offset of the stored part of a SEND frame, after the two sizes and the command. */
-export function entryStart(frame: Uint8Array): number {
+function entryStart(frame: Uint8Array): number {
   const commandSize = ((frame[4] ?? 0) << 24) | ((frame[5] ?? 0) << 16) | ((frame[6] ?? 0) << 8) | (frame[7] ?? 0);
   return 8 + commandSize;
 }

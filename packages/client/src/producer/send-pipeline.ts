@@ -1,183 +1,119 @@
-import type { Int64, MessageId, SchemaInfo } from "@pulsewire/protocol";
+import {
+  type CommandSendError,
+  type CommandSendReceipt,
+  type Int64,
+  MessageId,
+  type MessageIdData,
+  type SchemaInfo,
+  ServerError,
+} from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
-import { InvalidMessageError, PulsarError, type PulsarErrorContext } from "../errors.ts";
+import { fromServerError } from "../connection/server-errors.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import {
+  BrokerPersistenceError,
+  InvalidMessageError,
+  NotConnectedError,
+  PulsarError,
+  type PulsarErrorContext,
+  TimeoutError,
+} from "../errors.ts";
 import { ProducerStatisticsRecorder } from "../monitoring/statistics/producer-statistics.ts";
+import type { Session } from "../session/session.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
-import type { Limiter } from "../util/limiter.ts";
-import type { Batch, Batcher } from "./batch-container.ts";
+import { type Batch, Batcher, batchMemory } from "./batching.ts";
 import { FlowControl } from "./flow-control.ts";
 import { HeldMessages } from "./held-messages.ts";
-import type { MessageSchemas } from "./message-schemas.ts";
-import type { OutgoingMessage } from "./outgoing-message.ts";
-import { PendingQueue } from "./pending-queue.ts";
-import { PendingWriter } from "./pending-writer.ts";
-import { entrySize, type SendFrameEncoder } from "./send-frame.ts";
-import type { SendOp } from "./send-op.ts";
-import { SendOutcomes } from "./send-outcomes.ts";
-import { SendResponses } from "./send-responses.ts";
-import { SendTimeouts } from "./send-timeouts.ts";
+import { MessageSchemas } from "./message-schemas.ts";
+import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage, type SendReject } from "./outgoing-message.ts";
+import { PendingQueue, type SendOp } from "./pending-queue.ts";
+import type { ProducerSettings } from "./producer-options.ts";
+import { entrySize, isIntact, type SendFrameEncoder } from "./send-frame.ts";
 import { SequenceIds } from "./sequence-ids.ts";
-import { TransactionBatches } from "./transaction-batches.ts";
-
-export interface SendPipelineOptions {
-  readonly topic: string;
-  /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
-  readonly partitionIndex: number;
-  readonly encoder: SendFrameEncoder;
-  readonly clock: Clock;
-  readonly memory: Limiter;
-  readonly schemas: Pick<MessageSchemas, "versionOf">;
-  readonly maxPendingMessages: number;
-  /** Whether messages can be submitted before the first {@link SendPipeline.onConnected}. Default false. */
-  readonly isLazy?: boolean | undefined;
-  readonly sendTimeoutMs: number;
-  readonly batchingEnabled: boolean;
-  readonly batcher: Batcher;
-  readonly batchingMaxBytes: number;
-  readonly batchingMaxPublishDelayMs: number;
-}
 
 /**
- * Takes messages from `send()` to their receipts: flow control, batching, encoding, pending queue, connection. Owns
- * their order, their promises and the batch timer. The producer supplies the connection.
+ * Moves each message through flow control, batching, framing and the pending queue, in order, and settles its promise.
+ * The path starts at {@link submit} and ends at {@link onSendReceipt}.
  */
 export class SendPipeline {
-  readonly #options: SendPipelineOptions;
-  readonly #encoder: SendFrameEncoder;
-  readonly #flowControl: FlowControl;
-  readonly #outcomes: SendOutcomes;
-  readonly #pending: PendingQueue<MessageId> = new PendingQueue();
-  readonly #writer: PendingWriter = new PendingWriter(this.#pending);
-  readonly #timeouts: SendTimeouts;
-  readonly #monotonicNow: () => number;
-  readonly #now: () => number;
-  readonly responses: SendResponses;
+  readonly flowControl: FlowControl;
   readonly sequenceIds: SequenceIds = new SequenceIds();
   readonly statistics: ProducerStatisticsRecorder;
-  #batch: Batcher;
+  readonly #options: ProducerSettings;
+  readonly #clock: Clock;
+  readonly #session: Session;
+  readonly #schemas: MessageSchemas;
+  readonly #batcher: Batcher;
+  readonly #encoder: SendFrameEncoder;
+  readonly #pending: PendingQueue = new PendingQueue();
+  /** SEND_RECEIPT does not carry it. -1 for a non-partitioned topic. */
+  readonly #partitionIndex: number;
+  readonly #isPersistent: boolean;
+  readonly #totals = { msgsSent: 0, bytesSent: 0, sendFailed: 0, acksReceived: 0 };
   /** Holds messages, in order, until the first connect or until a schema is registered. */
-  #held: HeldMessages | undefined;
+  #held: HeldMessages | undefined = new HeldMessages();
   #batchTimer: Timer | undefined;
+  #sendTimer: Timer | undefined;
+  #hasTransactions = false;
+  #isStopped = false;
 
-  constructor(options: SendPipelineOptions) {
-    const { clock, memory, maxPendingMessages } = options;
+  constructor(
+    options: ProducerSettings,
+    context: ClientContext,
+    session: Session,
+    encoder: SendFrameEncoder,
+    partitionIndex: number,
+  ) {
     this.#options = options;
-    this.#encoder = options.encoder;
-    this.#held = options.isLazy === true ? new HeldMessages() : undefined;
-    this.#monotonicNow = () => clock.monotonicNow();
-    this.#now = () => clock.now();
-    this.#batch = options.batcher;
-    this.#flowControl = new FlowControl({
-      memory,
-      maxPendingMessages,
-      accept: (message) => this.#accept(message),
-      onFlushBlocked: () => this.#flushBatch(),
-    });
-    this.#outcomes = new SendOutcomes({
-      partitionIndex: options.partitionIndex,
-      pending: this.#pending,
-      sequenceIds: this.sequenceIds,
-      onReceipt: (op, messages) => {
-        if (messages > 0) this.statistics.latency.record(clock.monotonicNow() - op.startedAtMs, messages);
-      },
-      release: (messages, bytes) => {
-        this.#writer.onSettled();
-        this.#flowControl.release(messages, bytes);
-      },
-    });
-    const [pending, writer, flowControl, outcomes] = [this.#pending, this.#writer, this.#flowControl, this.#outcomes];
-    const errorContext = (): PulsarErrorContext => this.#context();
-    this.#timeouts = new SendTimeouts({
-      ...options,
-      pending,
-      held: () => this.#held,
-      flowControl,
-      outcomes,
-      errorContext,
-    });
-    const mayReorder = (): boolean => this.#batch instanceof TransactionBatches;
-    const { sequenceIds } = this;
-    const isPersistent = !options.topic.startsWith("non-persistent://");
-    this.responses = new SendResponses({
-      pending,
-      writer,
-      outcomes,
-      sequenceIds,
-      isPersistent,
-      mayReorder,
-      errorContext,
-    });
+    this.#clock = context.clock;
+    this.#session = session;
+    this.#schemas = new MessageSchemas(options.topic, context, session);
+    this.#batcher = new Batcher(options, context.clock);
+    this.#encoder = encoder;
+    this.#partitionIndex = partitionIndex;
+    this.#isPersistent = !options.topic.startsWith("non-persistent://");
+    this.flowControl = new FlowControl(
+      context.memoryLimiter,
+      options.maxPendingMessages,
+      (message) => this.#accept(message),
+      () => this.#flushBatch(),
+    );
     this.statistics = new ProducerStatisticsRecorder(
-      clock,
+      context.clock,
+      () => ({ ...this.#totals }),
       () => ({
-        msgsSent: this.#outcomes.messagesSent,
-        bytesSent: this.#outcomes.bytesSent,
-        sendFailed: this.#outcomes.messagesFailed,
-        acksReceived: this.#outcomes.receipts,
-      }),
-      () => ({
-        pendingQueueSize: this.#flowControl.pendingMessages,
-        pendingQueueBytes: this.#flowControl.pendingBytes,
-        waitingMessages: this.#flowControl.waitingMessages,
+        pendingQueueSize: this.flowControl.pendingMessages,
+        pendingQueueBytes: this.flowControl.pendingBytes,
+        waitingMessages: this.flowControl.waitingMessages,
       }),
     );
   }
 
+  // Sending
+
   /** The message's `resolve` and `reject` must be set. If the queue is full, it blocks or is rejected. */
-  submit(message: OutgoingMessage, blockIfQueueFull: boolean): void {
-    if (this.#flowControl.tryAcquire(message.sizeBytes)) {
+  submit(message: OutgoingMessage): void {
+    if (this.flowControl.tryAcquire(message.sizeBytes)) {
       this.#accept(message);
-    } else if (blockIfQueueFull) {
-      message.startedAtMs = this.#options.clock.monotonicNow();
+    } else if (this.#options.blockIfQueueFull) {
+      message.startedAtMs = this.#clock.monotonicNow();
       // Copied, because the caller may reuse its buffer.
       message.payload = Buffer.copyBytesFrom(message.payload);
-      this.#flowControl.wait(message);
-      this.#timeouts.arm();
+      this.flowControl.wait(message);
+      this.#armSendTimer();
     } else {
-      message.reject(this.#flowControl.fullError(this.#context()));
+      message.reject(this.flowControl.fullError(this.#errorContext()));
     }
   }
 
   /** Like {@link submit}. The topic must already be registered with the transaction. */
-  submitInTransaction(message: OutgoingMessage, blockIfQueueFull: boolean): void {
-    if (!(this.#batch instanceof TransactionBatches)) {
+  submitInTransaction(message: OutgoingMessage): void {
+    if (!this.#hasTransactions) {
       this.#flushBatch();
-      this.#batch = new TransactionBatches(this.#batch);
+      this.#hasTransactions = true;
     }
-    this.submit(message, blockIfQueueFull);
-  }
-
-  /** Rejects a transaction's messages that are not in flight. `resends` keeps those written to an earlier connection. */
-  dropUnsent(transaction: TxnIdBits, error: unknown, resends: boolean): void {
-    const isInTransaction = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
-    for (const message of this.#flowControl.takeIf(isInTransaction)) message.reject(error);
-    for (const { reject, sizeBytes } of this.#held?.takeIf(isInTransaction) ?? []) {
-      this.#outcomes.refuse([reject], sizeBytes, error);
-    }
-    this.#held?.notifyDrained();
-    this.#flushBatch();
-    const isKept = (op: SendOp<MessageId>): boolean => resends && (op.chunked?.leading[0] ?? op).writes > 0;
-    this.#outcomes.reject(
-      this.#pending.takeUnwrittenIf((op) => isInTransaction(op) && !isKept(op)),
-      error,
-    );
-  }
-
-  /** Call before {@link onConnected}. @param lastSequenceId the broker's; -1 without deduplication */
-  onAttached(lastSequenceId: Int64): void {
-    this.sequenceIds.onAttached(lastSequenceId);
-    this.#pending.prepareResend(lastSequenceId);
-  }
-
-  /** @param limit 0 for no limit */
-  setMaxPendingMessages(limit: number): void {
-    this.#flowControl.setMaxPendingMessages(limit);
-  }
-
-  /** Removes a blocked message, or returns false if it was already accepted. The caller must settle its promise. */
-  withdraw(message: OutgoingMessage): boolean {
-    return this.#flowControl.withdraw(message);
+    this.submit(message);
   }
 
   /** Sends the open batch and calls back once all messages submitted so far have settled. */
@@ -191,99 +127,90 @@ export class SendPipeline {
       this.#flushBatch();
       this.#pending.whenSettled(onSettled);
     };
-    this.#flowControl.afterWaiting(settle);
-  }
-
-  /** Resends all pending entries, oldest first. */
-  onConnected(connection: Connection): void {
-    this.#writer.attach(connection);
-    const shrank = connection.maxMessageSizeBytes < this.#encoder.maxMessageSizeBytes;
-    this.#encoder.maxMessageSizeBytes = connection.maxMessageSizeBytes;
-    this.#encoder.serverVersion = connection.serverVersion ?? "";
-    this.measureBatches();
-    if (shrank) this.#dropOversize();
-    this.#writer.write();
-    this.#releaseHeld();
-  }
-
-  /** Call when the broker's size limit or the encryption overhead changes. */
-  measureBatches(): void {
-    this.#batch.maxContainerBytes = this.#encoder.maxContainerBytes;
-  }
-
-  onDisconnected(): void {
-    this.#writer.detach();
-  }
-
-  /** Rejects all pending and blocked messages, and stops writing. */
-  stop(error: unknown): void {
-    this.#timeouts.stop();
-    this.#writer.detach();
-    this.failPending(error);
-    this.#held = undefined;
-  }
-
-  /** Rejects every pending and waiting message. Call while disconnected; later messages are still accepted. */
-  failPending(error: unknown): void {
-    const waiting = this.#flowControl.takeAll();
-    const held = this.#held;
-    for (const { reject, sizeBytes } of held?.takeAll() ?? []) this.#outcomes.refuse([reject], sizeBytes, error);
-    held?.notifyDrained();
-    this.#flushBatch();
-    this.#outcomes.reject(this.#pending.takeAll(), error);
-    for (const message of waiting) message.reject(error);
+    this.flowControl.afterWaiting(settle);
   }
 
   /** Handles a message that has passed flow control. */
   #accept(message: OutgoingMessage): void {
     if (this.#held !== undefined) {
-      this.#held.add(message, this.#monotonicNow());
-      this.#timeouts.arm();
+      this.#held.add(message, this.#clock.monotonicNow());
+      this.#armSendTimer();
       return;
     }
     if (message.schema !== undefined && this.#waitsForVersion(message, message.schema)) return;
-    const { batchingEnabled, batchingMaxBytes } = this.#options;
     if (message.sequenceId !== undefined) this.sequenceIds.areExplicit = true;
     try {
       message.sequenceId ??= this.sequenceIds.next();
     } catch (error) {
-      this.#refuse(message, error);
+      this.#rejectMessage(message, error);
       return;
     }
     const sequenceId = message.sequenceId;
     const isRepeat = this.sequenceIds.use(sequenceId);
-    // Delivery delay and replication apply per entry. A possible duplicate must not share an entry either, or the
-    // broker would drop the new messages with it.
-    const isUnbatched =
-      !batchingEnabled ||
-      isRepeat ||
-      message.payload.length >= batchingMaxBytes ||
-      message.sizeBytes > this.#batch.maxContainerBytes ||
-      message.deliverAtTime !== undefined ||
-      message.replicateTo !== undefined ||
-      message.encryption !== undefined;
-    if (isUnbatched) {
+    // A possible duplicate must not share an entry, or the broker would drop the new messages with it.
+    if (isRepeat || !this.#batcher.isBatchable(message)) {
       this.#flushBatch();
       this.#sendUnbatched(message, sequenceId);
       return;
     }
-    if (!this.#batch.accepts(message, sequenceId)) this.#flushBatch();
-    this.#batch.add(message, sequenceId, this.#monotonicNow, this.#now);
-    if (this.#batch.isFull) this.#flushBatch();
+    if (!this.#batcher.accepts(message, sequenceId)) this.#flushBatch();
+    this.#batcher.add(message, sequenceId);
+    if (this.#batcher.isFull) this.#flushBatch();
     else this.#armBatchTimer();
+  }
+
+  #armBatchTimer(): void {
+    if (this.#batchTimer !== undefined) return;
+    this.#batchTimer = this.#clock.setTimeout(() => {
+      this.#batchTimer = undefined;
+      this.#flushBatch();
+    }, this.#options.batchingMaxPublishDelayMs);
+  }
+
+  #flushBatch(): void {
+    const batches = this.#batcher.takeAll();
+    if (batches.length === 0) return;
+    this.#clock.clearTimeout(this.#batchTimer);
+    this.#batchTimer = undefined;
+    const failed: [batch: Batch, reason: unknown][] = [];
+    for (const batch of batches) {
+      try {
+        this.#pending.push(this.#encoder.encodeBatch(batch));
+      } catch (error) {
+        failed.push([batch, this.#toSendFailure(error)]);
+      }
+    }
+    this.#armSendTimer();
+    this.#pending.write();
+    // Last, because this unblocks other messages, which must stay behind these batches.
+    for (const [{ rejects, memoryBytes }, reason] of failed) this.#rejectUnsent(rejects, memoryBytes, reason);
+  }
+
+  #sendUnbatched(message: OutgoingMessage, sequenceId: Int64): void {
+    const startedAtMs = message.startedAtMs === 0 ? this.#clock.monotonicNow() : message.startedAtMs;
+    let ops: readonly SendOp[];
+    try {
+      ops = this.#encoder.encodeMessage(message, sequenceId, startedAtMs, this.#clock.now());
+    } catch (error) {
+      this.#rejectMessage(message, error);
+      return;
+    }
+    for (const op of ops) this.#pending.push(op);
+    this.#armSendTimer();
+    this.#pending.write();
   }
 
   /** Resolves a per-message schema's version. Holds this and later messages until it is known. */
   #waitsForVersion(message: OutgoingMessage, schema: SchemaInfo): boolean {
-    const version = this.#options.schemas.versionOf(schema);
+    const version = this.#schemas.versionOf(schema);
     if (version instanceof Uint8Array) {
       message.schemaVersion = version;
       return false;
     }
     const held = new HeldMessages();
     this.#held = held;
-    held.add(message, this.#monotonicNow());
-    this.#timeouts.arm();
+    held.add(message, this.#clock.monotonicNow());
+    this.#armSendTimer();
     version.then(
       () => this.#held === held && this.#releaseHeld(),
       (error: unknown) => this.#held === held && this.#releaseHeld({ message, error }),
@@ -291,76 +218,291 @@ export class SendPipeline {
     return true;
   }
 
-  /** @param refused a held message to reject instead of sending */
-  #releaseHeld(refused?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
+  /** @param failed a held message to reject instead of sending */
+  #releaseHeld(failed?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
     const held = this.#held;
     this.#held = undefined;
     for (const message of held?.takeAll() ?? []) {
-      if (message === refused?.message) this.#refuse(message, refused.error);
+      if (message === failed?.message) this.#rejectMessage(message, failed.error);
       else this.#accept(message);
     }
     held?.notifyDrained();
   }
 
-  #sendUnbatched(message: OutgoingMessage, sequenceId: Int64): void {
-    const startedAtMs = message.startedAtMs === 0 ? this.#monotonicNow() : message.startedAtMs;
-    let ops: readonly SendOp<MessageId>[];
-    try {
-      ops = this.#encoder.encodeMessage(message, sequenceId, startedAtMs, this.#now());
-    } catch (error) {
-      this.#refuse(message, error);
-      return;
-    }
-    for (const op of ops) this.#pending.push(op);
-    this.#timeouts.arm();
-    this.#writer.write();
-  }
+  // Broker responses
 
-  #flushBatch(): void {
-    const batches = this.#batch.takeAll();
-    if (batches.length === 0) return;
-    this.#options.clock.clearTimeout(this.#batchTimer);
-    this.#batchTimer = undefined;
-    const refused: [batch: Batch, reason: unknown][] = [];
-    for (const batch of batches) {
-      try {
-        this.#pending.push(this.#encoder.encodeBatch(batch));
-      } catch (error) {
-        refused.push([batch, this.#toSendFailure(error)]);
+  /** The broker stored an entry, or dropped it as a duplicate (id -1:-1). */
+  onSendReceipt(receipt: CommandSendReceipt): void {
+    const { sequenceId, messageId } = receipt;
+    const op = this.#pending.takeReceipted(sequenceId);
+    if (typeof op === "object") {
+      this.#settle(op, messageId);
+      if (op.chunked !== undefined) this.#settleDuplicateChunks(op, receipt);
+    } else if (op === "ahead") {
+      // Apache Pulsar handles transactional sends on a separate path, so receipts can be reordered.
+      const overtaking = this.#hasTransactions ? this.#pending.takeWritten(sequenceId) : undefined;
+      if (overtaking === undefined) {
+        const message = `the receipt for sequence id ${sequenceId} arrived out of order`;
+        this.#reconnect(new NotConnectedError(message, this.#errorContext()));
+        return;
       }
+      this.#settle(overtaking, messageId);
     }
-    this.#timeouts.arm();
-    this.#writer.write();
-    // Last, because this unblocks other messages, which must stay behind these batches.
-    for (const [{ rejects, memoryBytes }, reason] of refused) this.#outcomes.refuse(rejects, memoryBytes, reason);
+    this.#session.resetBackoff();
   }
 
-  #refuse({ reject, sizeBytes }: OutgoingMessage, error: unknown): void {
-    this.#outcomes.refuse([reject], sizeBytes, this.#toSendFailure(error));
+  #settle(op: SendOp, id: MessageIdData | undefined): void {
+    if (op.memory !== undefined && op.writes === 1 && this.#pending.isFlushed(op)) batchMemory.release(op.memory);
+    const isStored = id !== undefined && id.entryId >= 0;
+    if (isStored && op.mayBeInTransactionTwice) {
+      const message = "the connection was lost before the receipt, so the message may be in its transaction twice";
+      this.#reject([op], new NotConnectedError(message, this.#errorContext()));
+    } else if (isStored || this.#mayLackPosition(op)) this.#resolve(op, id);
+    else {
+      const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but this producer had not published it before; check whether another producer uses the same name`;
+      this.#reject([op], new BrokerPersistenceError(message, this.#errorContext()));
+    }
+  }
+
+  /** On a persistent topic, a receipt without a position means success only if the entry can have been stored before. */
+  #mayLackPosition(op: SendOp): boolean {
+    return (
+      !this.#isPersistent ||
+      (op.writes > 1 && op.wasRejected !== true) ||
+      this.sequenceIds.isRepeat(op.highestSequenceId)
+    );
+  }
+
+  #resolve(op: SendOp, id: MessageIdData | undefined): void {
+    const partitionIndex = this.#partitionIndex;
+    const ledger = id?.ledgerId ?? -1;
+    const entry = id?.entryId ?? -1;
+    const { resolves, chunked } = op;
+    const size = resolves.length;
+    if (op.isBatch) {
+      for (let index = 0; index < size; index++) {
+        resolves[index]?.(new MessageId(ledger, entry, partitionIndex, index, size));
+      }
+    } else if (chunked === undefined) {
+      resolves[0]?.(new MessageId(ledger, entry, partitionIndex));
+    } else {
+      chunked.firstId ??= new MessageId(ledger, entry, partitionIndex);
+      resolves[0]?.(new MessageId(ledger, entry, partitionIndex, -1, 0, chunked.firstId));
+    }
+    // A chunked message is confirmed by its last chunk.
+    if (size > 0) {
+      this.sequenceIds.confirm(op.highestSequenceId);
+      this.statistics.latency.record(this.#clock.monotonicNow() - op.startedAtMs, size);
+    }
+    this.#totals.acksReceived += 1;
+    this.#totals.msgsSent += size;
+    this.#totals.bytesSent += op.memoryBytes - size * MESSAGE_OVERHEAD_BYTES;
+    this.#pending.notifySettled();
+    this.#release(size, op.memoryBytes);
+  }
+
+  /** Releases the capacity of settled messages. Call it last, because it unblocks other sends. */
+  #release(messages: number, bytes: number): void {
+    this.#pending.resume();
+    this.flowControl.release(messages, bytes);
+  }
+
+  /** Deduplication drops only a last chunk. That receipt needs no write, so it overtakes those of the other chunks. */
+  #settleDuplicateChunks({ chunked }: SendOp, { sequenceId, messageId }: CommandSendReceipt): void {
+    if (!this.#isPersistent || (messageId?.entryId ?? -1) >= 0) return;
+    while (this.#pending.peek()?.chunked === chunked) {
+      const op = this.#pending.takeReceipted(sequenceId);
+      if (typeof op !== "object") return;
+      this.#settle(op, messageId);
+    }
+  }
+
+  /** Handles each error code as the Java client does. */
+  onSendError({ sequenceId, error: code, message }: CommandSendError): void {
+    const error = fromServerError(code, message, this.#errorContext());
+    switch (code) {
+      case ServerError.NotAllowedError: {
+        const op = this.#pending.takeWritten(sequenceId);
+        if (op !== undefined) this.#reject([op], error);
+        return;
+      }
+      case ServerError.ChecksumError: {
+        // The entry arrived corrupt. Verify the local copy, then resend.
+        const oldest = this.#pending.peek();
+        // The entry was already abandoned, and the error does not affect the others.
+        if (oldest === undefined || sequenceId < oldest.sequenceId) return;
+        const op = this.#pending.findWritten(sequenceId);
+        if (op !== undefined) op.wasRejected = true;
+        // Chunks share a sequence id, so the receipts of the later ones would be mistaken for this one's.
+        if (op !== undefined && (op.chunked !== undefined || !isIntact(op.frame))) {
+          this.#pending.takeWritten(op.sequenceId);
+          this.#reject([op], error);
+        }
+        this.#pending.rewind();
+        this.#pending.write();
+        return;
+      }
+      case ServerError.TopicTerminatedError:
+        this.#session.fail(error);
+        return;
+      default:
+        // A transient storage failure. Everything is resent.
+        this.#reconnect(error);
+    }
+  }
+
+  // Connection changes
+
+  /** Call before {@link onConnected} with the broker's last sequence id, which is -1 without deduplication. */
+  onAttached(lastSequenceId: Int64): void {
+    this.sequenceIds.onAttached(lastSequenceId);
+    this.#pending.prepareResend(lastSequenceId);
+  }
+
+  /** Resends all pending entries, oldest first. */
+  onConnected(connection: Connection): void {
+    this.#pending.attach(connection);
+    const shrank = connection.maxMessageSizeBytes < this.#encoder.maxMessageSizeBytes;
+    this.#encoder.maxMessageSizeBytes = connection.maxMessageSizeBytes;
+    this.#encoder.serverVersion = connection.serverVersion ?? "";
+    this.measureBatches();
+    if (shrank) this.#dropOversize();
+    this.#pending.write();
+    this.#releaseHeld();
+  }
+
+  /** Call when the broker's size limit or the encryption overhead changes. */
+  measureBatches(): void {
+    this.#batcher.maxContainerBytes = this.#encoder.maxContainerBytes;
+  }
+
+  onDisconnected(): void {
+    this.#schemas.forget();
+    this.#pending.detach();
+  }
+
+  #reconnect(error: PulsarError): void {
+    if (this.#pending.hasChunksInFlight) {
+      // Chunks share a sequence id, so on the same connection a late receipt would be counted for a resent chunk.
+      this.#session.connection?.close(new NotConnectedError(error.message, { cause: error }));
+    } else {
+      this.#session.reconnect(error);
+    }
   }
 
   /** Rejects entries encoded for a higher size limit. This broker would close the connection on every resend. */
   #dropOversize(): void {
     for (const op of this.#pending.takeUnwrittenIf((op) => !this.#encoder.fits(op.frame))) {
-      this.#outcomes.reject([op], this.#encoder.tooBigError(entrySize(op.frame)));
+      this.#reject([op], this.#encoder.tooBigError(entrySize(op.frame)));
     }
   }
 
-  #armBatchTimer(): void {
-    if (this.#batchTimer !== undefined) return;
-    const { clock, batchingMaxPublishDelayMs } = this.#options;
-    this.#batchTimer = clock.setTimeout(() => {
-      this.#batchTimer = undefined;
-      this.#flushBatch();
-    }, batchingMaxPublishDelayMs);
+  // Timeouts and failures
+
+  /** Rejects all pending and blocked messages, and stops writing. */
+  stop(error: unknown): void {
+    this.#isStopped = true;
+    this.#clock.clearTimeout(this.#sendTimer);
+    this.#pending.detach();
+    this.failPending(error);
+    this.#held = undefined;
+  }
+
+  /** Rejects every pending and waiting message. Call while disconnected; later messages are still accepted. */
+  failPending(error: unknown): void {
+    const waiting = this.flowControl.takeAll();
+    const held = this.#held;
+    for (const { reject, sizeBytes } of held?.takeAll() ?? []) this.#rejectUnsent([reject], sizeBytes, error);
+    held?.notifyDrained();
+    this.#flushBatch();
+    this.#reject(this.#pending.takeAll(), error);
+    for (const message of waiting) message.reject(error);
+  }
+
+  /** Rejects a transaction's messages that are not in flight. `resends` keeps those written to an earlier connection. */
+  dropUnsent(transaction: TxnIdBits, error: unknown, resends: boolean): void {
+    const isInTransaction = (of: { readonly transaction?: TxnIdBits }): boolean => of.transaction === transaction;
+    for (const message of this.flowControl.takeIf(isInTransaction)) message.reject(error);
+    for (const { reject, sizeBytes } of this.#held?.takeIf(isInTransaction) ?? []) {
+      this.#rejectUnsent([reject], sizeBytes, error);
+    }
+    this.#held?.notifyDrained();
+    this.#flushBatch();
+    const isKept = (op: SendOp): boolean => resends && (op.chunked?.leading[0] ?? op).writes > 0;
+    this.#reject(
+      this.#pending.takeUnwrittenIf((op) => isInTransaction(op) && !isKept(op)),
+      error,
+    );
+  }
+
+  /**
+   * Call whenever a message is queued. A single timer runs for the oldest message at any stage. It is not cancelled when
+   * that message settles, but re-armed for the next one when it fires.
+   */
+  #armSendTimer(): void {
+    const { sendTimeoutMs } = this.#options;
+    if (this.#sendTimer !== undefined || sendTimeoutMs === 0 || this.#isStopped) return;
+    const oldest = this.#pending.peek()?.startedAtMs ?? this.#held?.oldestMs ?? this.flowControl.oldestWaitingMs();
+    if (oldest === undefined) return;
+    const delay = Math.max(1, Math.ceil(oldest + sendTimeoutMs - this.#clock.monotonicNow()));
+    this.#sendTimer = this.#clock.setTimeout(() => this.#onSendTimeout(), delay);
+  }
+
+  #onSendTimeout(): void {
+    const { sendTimeoutMs } = this.#options;
+    this.#sendTimer = undefined;
+    const latest = this.#clock.monotonicNow() - sendTimeoutMs;
+    const error = (): TimeoutError =>
+      new TimeoutError(`timed out after ${sendTimeoutMs} ms waiting for a send receipt`, this.#errorContext());
+    // Remove these first, or rejecting the pending entries would unblock and send them.
+    const waiting = this.flowControl.takeExpired(latest);
+    for (let op = this.#pending.takeExpired(latest); op !== undefined; op = this.#pending.takeExpired(latest)) {
+      this.#reject([op], error());
+    }
+    for (const { reject, sizeBytes } of this.#held?.takeExpired(latest) ?? []) {
+      this.#rejectUnsent([reject], sizeBytes, error());
+    }
+    this.#held?.notifyDrained();
+    for (const message of waiting) message.reject(error());
+    this.#armSendTimer();
+  }
+
+  /** Rejects entries. If one chunk fails, so do the other pending chunks of its message. */
+  #reject(ops: readonly SendOp[], error: unknown): void {
+    let messages = 0;
+    let bytes = 0;
+    const fail = ({ rejects, memoryBytes }: SendOp): void => {
+      for (const reject of rejects) reject(error);
+      messages += rejects.length;
+      bytes += memoryBytes;
+    };
+    for (const op of ops) {
+      fail(op);
+      if (op.chunked === undefined) continue;
+      for (const chunk of this.#pending.takeIf(({ chunked }) => chunked === op.chunked)) fail(chunk);
+    }
+    this.#totals.sendFailed += messages;
+    this.#pending.notifySettled();
+    this.#release(messages, bytes);
+  }
+
+  /** Rejects accepted messages that were never encoded into an entry. */
+  #rejectUnsent(rejects: readonly SendReject[], memoryBytes: number, error: unknown): void {
+    for (const reject of rejects) reject(error);
+    this.#totals.sendFailed += rejects.length;
+    this.#release(rejects.length, memoryBytes);
+  }
+
+  #rejectMessage({ reject, sizeBytes }: OutgoingMessage, error: unknown): void {
+    this.#rejectUnsent([reject], sizeBytes, this.#toSendFailure(error));
   }
 
   #toSendFailure(error: unknown): unknown {
     if (PulsarError.isPulsarError(error)) return error;
-    return new InvalidMessageError("the message could not be encoded", { ...this.#context(), cause: error });
+    return new InvalidMessageError("the message could not be encoded", { ...this.#errorContext(), cause: error });
   }
 
-  #context(): PulsarErrorContext {
+  #errorContext(): PulsarErrorContext {
     return { topic: this.#options.topic, producerName: this.#encoder.producerName };
   }
 }

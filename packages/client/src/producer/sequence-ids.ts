@@ -1,7 +1,7 @@
 import { type Int64, toInt64 } from "@pulsewire/protocol";
 import { InvalidMessageError } from "../errors.ts";
 
-const INT64_MAX = 9223372036854775807n;
+export const INT64_MAX = 9223372036854775807n;
 
 /** Tracks a producer's used and confirmed sequence ids. */
 export class SequenceIds {

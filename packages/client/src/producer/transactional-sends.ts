@@ -3,13 +3,6 @@ import type { TransactionWork } from "../transaction/transaction-work.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { SendPipeline } from "./send-pipeline.ts";
 
-export interface TransactionalSendsOptions {
-  /** Includes the partition suffix, as the coordinator expects. */
-  readonly topic: string;
-  readonly pipeline: Pick<SendPipeline, "submitInTransaction" | "dropUnsent" | "flush">;
-  readonly blockIfQueueFull: boolean;
-}
-
 /** A transaction's messages that are waiting for the coordinator. */
 interface Held {
   readonly messages: OutgoingMessage[];
@@ -22,16 +15,19 @@ interface Held {
  * commit or abort, and stay hidden or visible forever.
  */
 export class TransactionalSends {
-  readonly #options: TransactionalSendsOptions;
+  /** Includes the partition suffix, as the coordinator expects. */
+  readonly #topic: string;
+  readonly #pipeline: SendPipeline;
   readonly #held: Map<TransactionWork, Held> = new Map();
 
-  constructor(options: TransactionalSendsOptions) {
-    this.#options = options;
+  constructor(topic: string, pipeline: SendPipeline) {
+    this.#topic = topic;
+    this.#pipeline = pipeline;
   }
 
   /** `resolve` and `reject` must be set. @throws InvalidTransactionStatusError if the transaction has ended */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
-    const { topic, pipeline, blockIfQueueFull } = this.#options;
+    const pipeline = this.#pipeline;
     if (work.stateError !== undefined) throw work.stateError;
     message.transaction = work.bits;
     work.track(sent);
@@ -43,9 +39,9 @@ export class TransactionalSends {
       },
     }));
     const held = this.#held.get(work);
-    const enlisting = held === undefined ? work.enlistTopic(topic) : undefined;
+    const enlisting = held === undefined ? work.enlistTopic(this.#topic) : undefined;
     if (held === undefined && enlisting === undefined) {
-      pipeline.submitInTransaction(message, blockIfQueueFull);
+      pipeline.submitInTransaction(message);
       return;
     }
     // Copied, because the caller may reuse its buffer.
@@ -56,7 +52,7 @@ export class TransactionalSends {
     }
     this.#held.set(work, { messages: [message], marks: [] });
     enlisting?.then(
-      () => this.#release(work, (one) => pipeline.submitInTransaction(one, blockIfQueueFull)),
+      () => this.#release(work, (one) => pipeline.submitInTransaction(one)),
       (error: unknown) => this.#release(work, ({ reject }) => reject(error)),
     );
   }

@@ -1,14 +1,14 @@
-import { expect, it } from "vitest";
-import { createMessageRouter, type HashingScheme, type RoutingOptions } from "../../src/producer/message-routing.ts";
+import { expect, it, vi } from "vitest";
+import { createMessageRouter, type HashingScheme, type MessageRouter } from "../../src/producer/message-routing.ts";
+import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
+import { ManualClock } from "../util/manual-clock.ts";
 
-const BASE: RoutingOptions<string> = {
-  mode: "RoundRobinPartition",
-  hashingScheme: "JavaStringHash",
-  router: undefined,
-  switchIntervalMs: 0,
-  random: () => 0.5,
-  monotonicNow: () => 0,
-};
+function routerOf(options: Partial<ProducerOptions<string>>, partitions: number, now = () => 0): MessageRouter<string> {
+  const clock = new ManualClock();
+  vi.spyOn(clock, "monotonicNow").mockImplementation(now);
+  const resolved = resolveProducerOptions({ topic: "t", batchingEnabled: false, ...options });
+  return createMessageRouter(resolved, { clock, random: () => 0.5 }, partitions);
+}
 
 /** The Java client's choices by partition count. Producers in both languages must agree on them. */
 const JAVA: readonly (readonly [key: string, scheme: HashingScheme, expected: Readonly<Record<number, number>>])[] = [
@@ -48,7 +48,7 @@ const JAVA: readonly (readonly [key: string, scheme: HashingScheme, expected: Re
 it("routes keys to the same partitions as the Java client", () => {
   for (const [key, hashingScheme, expected] of JAVA) {
     for (const [count, partition] of Object.entries(expected)) {
-      const router = createMessageRouter({ ...BASE, hashingScheme }, Number(count));
+      const router = routerOf({ hashingScheme }, Number(count));
       const chosen = router({ value: "v", key }, { numPartitions: Number(count) });
       expect(chosen, `${hashingScheme} of ${JSON.stringify(key)} over ${count}`).toBe(partition);
     }
@@ -56,32 +56,32 @@ it("routes keys to the same partitions as the Java client", () => {
 });
 
 it("hashes a binary key as base64, as the Java client does", () => {
-  const router = createMessageRouter(BASE, 7);
+  const router = routerOf({}, 7);
   const key = Buffer.from([1, 2, 250]);
   const topic = { numPartitions: 7 };
   expect(router({ value: "v", key }, topic)).toBe(router({ value: "v", key: key.toString("base64") }, topic));
 });
 
 it("routes by key in SinglePartition mode and ignores the ordering key", () => {
-  const router = createMessageRouter({ ...BASE, mode: "SinglePartition" }, 3);
+  const router = routerOf({ messageRoutingMode: "SinglePartition" }, 3);
   const topic = { numPartitions: 3 };
   expect(router({ value: "v", key: "b" }, topic)).toBe(2);
   expect(router({ value: "v", orderingKey: Buffer.from("b") }, topic)).toBe(1);
 });
 
 it("keeps a single partition when the topic grows", () => {
-  const router = createMessageRouter({ ...BASE, mode: "SinglePartition" }, 4);
+  const router = routerOf({ messageRoutingMode: "SinglePartition" }, 4);
   expect([4, 4, 8].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([2, 2, 2]);
 });
 
 it("routes round-robin from a random partition when batching is off", () => {
-  const router = createMessageRouter(BASE, 3);
+  const router = routerOf({}, 3);
   expect([3, 3, 3, 4, 4].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([1, 2, 0, 1, 2]);
 });
 
 it("stays on a partition for the switch interval when batching", () => {
   let now = 1000;
-  const router = createMessageRouter({ ...BASE, switchIntervalMs: 10, monotonicNow: () => now }, 3);
+  const router = routerOf({ batchingEnabled: true }, 3, () => now);
   const chosen = [0, 9, 10, 19, 20, 35].map((elapsed) => {
     now = 1000 + elapsed;
     return router({ value: "v" }, { numPartitions: 3 });
@@ -90,8 +90,8 @@ it("stays on a partition for the switch interval when batching", () => {
 });
 
 it("uses a custom router even for keyed messages", () => {
-  const router = createMessageRouter<string>(
-    { ...BASE, mode: "CustomPartition", router: ({ value }) => value?.length ?? 0 },
+  const router = routerOf(
+    { messageRoutingMode: "CustomPartition", messageRouter: ({ value }) => value?.length ?? 0 },
     3,
   );
   expect(router({ value: "two", key: "a" }, { numPartitions: 9 })).toBe(3);

@@ -1,10 +1,10 @@
-import { describe, expect, it } from "vitest";
-import { PendingQueue } from "../../src/producer/pending-queue.ts";
-import type { SendOp } from "../../src/producer/send-op.ts";
+import { beforeEach, describe, expect, it } from "vitest";
+import { PendingQueue, type SendOp } from "../../src/producer/pending-queue.ts";
+import { FakeConnection } from "./fake-connection.ts";
 
-function op(sequenceId: number, startedAtMs = 0): SendOp<number> {
+function op(sequenceId: number, startedAtMs = 0): SendOp {
   return {
-    frame: new Uint8Array(),
+    frame: Uint8Array.of(sequenceId),
     sequenceId,
     highestSequenceId: sequenceId,
     startedAtMs,
@@ -20,23 +20,26 @@ function op(sequenceId: number, startedAtMs = 0): SendOp<number> {
   };
 }
 
-function queueOf(...ids: number[]): PendingQueue<number> {
-  const queue = new PendingQueue<number>();
+function queueOf(...ids: number[]): PendingQueue {
+  const queue = new PendingQueue();
+  queue.attach(connection);
   for (const id of ids) queue.push(op(id, id));
   return queue;
 }
 
-function writeAll(queue: PendingQueue<number>): number[] {
-  const written: number[] = [];
-  for (let next = queue.nextUnwritten(); next !== undefined; next = queue.nextUnwritten()) {
-    written.push(Number(next.sequenceId));
-    queue.markWritten();
-  }
-  return written;
+let connection: FakeConnection;
+beforeEach(() => {
+  connection = new FakeConnection();
+});
+
+/** Returns the ids of the entries that this call wrote. */
+function writeAll(queue: PendingQueue): number[] {
+  queue.write();
+  return connection.frames.splice(0).flatMap((frame) => [...frame]);
 }
 
 describe("PendingQueue", () => {
-  it("yields each entry for writing once, and again after a rewind", () => {
+  it("writes each entry once, and again after a rewind", () => {
     const queue = queueOf(1, 2, 3);
     expect(writeAll(queue)).toEqual([1, 2, 3]);
     expect(writeAll(queue)).toEqual([]);
@@ -47,32 +50,32 @@ describe("PendingQueue", () => {
   it("matches receipts with the oldest entry", () => {
     const queue = queueOf(1, 2, 3);
     writeAll(queue);
-    expect(queue.takeReceipted(0).kind).toBe("stale");
-    expect(queue.takeReceipted(2).kind).toBe("ahead");
-    expect(queue.takeReceipted(1)).toMatchObject({ kind: "settled", op: { sequenceId: 1 } });
-    expect(queue.takeReceipted(1).kind).toBe("stale");
+    expect(queue.takeReceipted(0)).toBe("stale");
+    expect(queue.takeReceipted(2)).toBe("ahead");
+    expect(queue.takeReceipted(1)).toMatchObject({ sequenceId: 1 });
+    expect(queue.takeReceipted(1)).toBe("stale");
     expect(queue.length).toBe(2);
   });
 
   it("compares sequence ids beyond 2^53 exactly", () => {
-    const queue = new PendingQueue<number>();
+    const queue = queueOf();
     queue.push({ ...op(0), sequenceId: 2n ** 53n + 1n });
     writeAll(queue);
-    expect(queue.takeReceipted(2n ** 53n).kind).toBe("stale");
-    expect(queue.takeReceipted(2n ** 53n + 2n).kind).toBe("ahead");
-    expect(queue.takeReceipted(2n ** 53n + 1n).kind).toBe("settled");
+    expect(queue.takeReceipted(2n ** 53n)).toBe("stale");
+    expect(queue.takeReceipted(2n ** 53n + 2n)).toBe("ahead");
+    expect(queue.takeReceipted(2n ** 53n + 1n)).toMatchObject({ sequenceId: 2n ** 53n + 1n });
   });
 
   it("ignores a receipt for an unwritten entry", () => {
     const queue = queueOf(1);
-    expect(queue.takeReceipted(1).kind).toBe("stale");
+    expect(queue.takeReceipted(1)).toBe("stale");
     expect(queue.length).toBe(1);
   });
 
   it("keeps its write cursor when entries on either side are removed", () => {
-    const queue = queueOf(1, 2, 3, 4, 5);
-    queue.markWritten();
-    queue.markWritten();
+    const queue = queueOf(1, 2);
+    writeAll(queue);
+    for (const id of [3, 4, 5]) queue.push(op(id, id));
     expect(queue.takeUnwrittenIf((entry) => entry.sequenceId === 4)).toHaveLength(1);
     expect(queue.takeWritten(2)).toMatchObject({ sequenceId: 2 });
     expect(queue.takeWritten(3)).toBeUndefined();

@@ -1,0 +1,200 @@
+import { BatchWriter, type Int64 } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { TxnIdBits } from "../transaction/transaction-id.ts";
+import { keySharedKeyOf } from "./message-batcher.ts";
+import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
+import type { ProducerSettings } from "./producer-options.ts";
+
+/** Messages that share an entry, in send order. */
+export interface Batch {
+  readonly writer: BatchWriter;
+  readonly first: OutgoingMessage;
+  firstSequenceId: Int64;
+  lastSequenceId: Int64;
+  readonly startedAtMs: number;
+  readonly publishTimeMs: number;
+  memoryBytes: number;
+  readonly resolves: SendResolve[];
+  readonly rejects: SendReject[];
+}
+
+/** Estimated per-message overhead. Used only to size the initial buffer. */
+const ESTIMATED_OVERHEAD_BYTES = 16;
+const SMALLEST_CAPACITY_BYTES = 1024;
+
+/**
+ * Collects messages into batches. Payloads are copied immediately, so the caller can reuse its buffer once `send()`
+ * returns. The pipeline decides when to flush.
+ *
+ * Key-based batching builds one batch per key, e.g. so that a Key_Shared subscription can route each to the right
+ * consumer. Those batches share the limits and are flushed together.
+ */
+export class Batcher {
+  readonly #clock: Clock;
+  readonly #isEnabled: boolean;
+  readonly #maxMessages: number;
+  /** Payload bytes before compression. */
+  readonly #maxBytes: number;
+  /** Set for key-based batching, which uses `#openByKey` instead of `#open`. */
+  readonly #keyOf: ((message: OutgoingMessage) => string) | undefined;
+  readonly #openByKey: Map<string, Batch> = new Map();
+  #open: Batch | undefined;
+  #transaction: TxnIdBits | undefined;
+  #count = 0;
+  #payloadBytes = 0;
+  #capacityBytes = SMALLEST_CAPACITY_BYTES;
+  /** Maximum container size, including metadata, that fits the broker's limit. */
+  maxContainerBytes: number = Number.POSITIVE_INFINITY;
+
+  constructor(options: ProducerSettings, clock: Clock) {
+    this.#clock = clock;
+    this.#isEnabled = options.batchingEnabled;
+    this.#maxMessages = options.batchingMaxMessages;
+    this.#maxBytes = options.batchingMaxBytes;
+    if (options.batcher !== undefined) this.#keyOf = ({ batchName }) => batchName;
+    else if (options.batchingType === "KeyBased") this.#keyOf = keySharedKeyOf;
+  }
+
+  get isFull(): boolean {
+    return this.#count >= this.#maxMessages || this.#payloadBytes >= this.#maxBytes;
+  }
+
+  /** Whether the message can share an entry at all. Delivery delay and replication apply per entry. */
+  isBatchable(message: OutgoingMessage): boolean {
+    return (
+      this.#isEnabled &&
+      message.payload.length < this.#maxBytes &&
+      message.sizeBytes <= this.maxContainerBytes &&
+      message.deliverAtTime === undefined &&
+      message.replicateTo === undefined &&
+      message.encryption === undefined
+    );
+  }
+
+  /** Whether the message can be added without a flush. */
+  accepts(message: OutgoingMessage, sequenceId: Int64): boolean {
+    if (this.#count === 0) return true;
+    // An entry belongs to at most one transaction.
+    if (message.transaction !== this.#transaction) return false;
+    if (this.#payloadBytes + message.payload.length > this.#maxBytes) return false;
+    const batch = this.#openBatch(this.#keyOf?.(message));
+    if (batch === undefined) return true;
+    const { first, writer } = batch;
+    return (
+      // The broker deduplicates by the first and last id, and would drop new messages along with duplicates.
+      sequenceId > batch.lastSequenceId &&
+      // An entry has a single schema version.
+      message.schemaVersion === first.schemaVersion &&
+      // The first message's key is repeated in the entry metadata.
+      writer.sizeBytes + message.sizeBytes + first.sizeBytes - first.payload.length <= this.maxContainerBytes
+    );
+  }
+
+  /** Check {@link accepts} first. */
+  add(message: OutgoingMessage, sequenceId: Int64): void {
+    const key = this.#keyOf?.(message);
+    const batch = this.#openBatch(key) ?? this.#start(key, message, sequenceId);
+    batch.writer.add(message, message.payload);
+    batch.lastSequenceId = sequenceId;
+    batch.memoryBytes += message.sizeBytes;
+    batch.resolves.push(message.resolve);
+    batch.rejects.push(message.reject);
+    this.#count += 1;
+    this.#payloadBytes += message.payload.length;
+  }
+
+  /** Removes and returns all batches in publish order. */
+  takeAll(): Batch[] {
+    if (this.#count === 0) return [];
+    this.#count = 0;
+    this.#payloadBytes = 0;
+    const open = this.#open;
+    if (open !== undefined) {
+      this.#open = undefined;
+      // The next batch is likely to be about as large as this one.
+      this.#capacityBytes = Math.max(SMALLEST_CAPACITY_BYTES, open.writer.sizeBytes + (open.writer.sizeBytes >> 4));
+      return [open];
+    }
+
+    const batches = [...this.#openByKey.values()];
+    this.#openByKey.clear();
+    // Sequence ids interleave across keys but must increase at the broker, so batches use and sort by their last id.
+    for (const batch of batches) batch.firstSequenceId = batch.lastSequenceId;
+    return batches.sort((a, b) => (a.lastSequenceId < b.lastSequenceId ? -1 : 1));
+  }
+
+  #openBatch(key: string | undefined): Batch | undefined {
+    return key === undefined ? this.#open : this.#openByKey.get(key);
+  }
+
+  #start(key: string | undefined, message: OutgoingMessage, sequenceId: Int64): Batch {
+    const capacity = Math.max(this.#capacityBytes, message.payload.length + ESTIMATED_OVERHEAD_BYTES);
+    const batch: Batch = {
+      writer: new BatchWriter(batchMemory.take(capacity)),
+      first: message,
+      firstSequenceId: sequenceId,
+      lastSequenceId: sequenceId,
+      startedAtMs: message.startedAtMs === 0 ? this.#clock.monotonicNow() : message.startedAtMs,
+      publishTimeMs: this.#clock.now(),
+      memoryBytes: 0,
+      resolves: [],
+      rejects: [],
+    };
+    if (key === undefined) this.#open = batch;
+    else this.#openByKey.set(key, batch);
+    this.#transaction = message.transaction;
+    return batch;
+  }
+}
+
+/** Smaller buffers are not worth pooling, and larger ones are rarely reused. */
+const SMALLEST_POOLED_BYTES = 16 * 1024;
+const LARGEST_POOLED_BYTES = 512 * 1024;
+
+/** Sizes are rounded up to a multiple of this, so that similar batches can share buffers. */
+const STEP_BYTES = 16 * 1024;
+
+/** A bounded pool of batch buffers. Reuse saves a busy producer page faults and garbage collection. */
+export class BatchMemory {
+  readonly #maxBytes: number;
+  readonly #free: Buffer[] = [];
+  #freeBytes = 0;
+
+  /** @param maxBytes limit on idle buffers */
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
+
+  get freeBytes(): number {
+    return this.#freeBytes;
+  }
+
+  /** Returns an uninitialized buffer of at least this size, or the number of bytes to allocate instead. */
+  take(bytes: number): Buffer | number {
+    if (bytes < SMALLEST_POOLED_BYTES || bytes > LARGEST_POOLED_BYTES) return bytes;
+    const newest = this.#free.at(-1);
+    if (newest !== undefined && newest.length >= bytes) {
+      this.#free.pop();
+      this.#freeBytes -= newest.length;
+      return newest;
+    }
+    return Math.ceil(bytes / STEP_BYTES) * STEP_BYTES;
+  }
+
+  /** Returns a buffer to the pool. It must no longer be in use. */
+  release(memory: Buffer): void {
+    const { length } = memory;
+    if (length < SMALLEST_POOLED_BYTES || length > LARGEST_POOLED_BYTES) return;
+    // Evict the oldest, which are least likely to fit the current batch size.
+    while (this.#freeBytes + length > this.#maxBytes) {
+      const oldest = this.#free.shift();
+      if (oldest === undefined) return;
+      this.#freeBytes -= oldest.length;
+    }
+    this.#free.push(memory);
+    this.#freeBytes += length;
+  }
+}
+
+/** Shared by all producers, like Node's own buffer pool. */
+export const batchMemory: BatchMemory = new BatchMemory(4 * 1024 * 1024);
