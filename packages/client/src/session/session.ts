@@ -1,6 +1,6 @@
-import type { BackoffOptions, Clock, Logger, Random, Timer } from "@pulsewire/protocol/internal";
-import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
+import { Backoff, Deferred, type Timer, untilAborted, waitFor } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
+import type { ClientContext } from "../core/client-context.ts";
 import {
   AlreadyClosedError,
   NotConnectedError,
@@ -9,28 +9,20 @@ import {
   TimeoutError,
   UnknownServerError,
 } from "../errors.ts";
-import type { RateLimiter } from "../util/rate-limiter.ts";
-import { AttemptDelays } from "./attempt-delays.ts";
-import { ReadyWaiters } from "./ready-waiters.ts";
 import { isFinal } from "./retry-policy.ts";
-import type { Attachment, Redirect, SessionKind, SessionStateName, TopicConnector } from "./session-types.ts";
+import type { Attachment, Redirect, SessionKind, SessionStateName } from "./session-types.ts";
 
 // Before a connection exists, these errors mean that no broker is reachable.
 const UNREACHABLE: ReadonlySet<PulsarErrorCode> = new Set(["CONNECT", "NOT_CONNECTED", "TIMEOUT"] as const);
 
-export interface SessionOptions {
+export interface SessionOptions
+  extends Pick<
+    ClientContext,
+    "connector" | "clock" | "random" | "logger" | "backoff" | "reconnectLimiter" | "operationTimeoutMs"
+  > {
   readonly kind: SessionKind;
   readonly topic: string;
   readonly attachment: Attachment;
-  readonly connector: TopicConnector;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly backoff: BackoffOptions;
-  /** Shared by all sessions of a client. */
-  readonly reconnectLimiter: RateLimiter;
-  /** Applies to open() and to each PRODUCER or SUBSCRIBE. */
-  readonly operationTimeoutMs: number;
 }
 
 /** One attempt: wait for the backoff, get a connection, then attach. */
@@ -69,12 +61,17 @@ interface Opening {
  */
 export class Session {
   readonly #options: SessionOptions;
-  readonly #delays: AttemptDelays;
-  readonly #waiters: ReadyWaiters = new ReadyWaiters();
+  readonly #backoff: Backoff;
+  /** Pending `whenReady()` calls. */
+  readonly #waiters = new Set<Deferred<Connection>>();
   readonly #detaching: Set<Promise<void>> = new Set();
   #state: State;
   #epoch = 0;
   #hasBeenReady = false;
+  #lastDelayMs = 0;
+  /** Whether the current attempt or attachment followed a redirect. */
+  #wasRedirected = false;
+  #hadTraffic = false;
   /** Set once the topic has migrated to another cluster. */
   #cluster: BrokerUrls | undefined;
   /** Settles when the latest attempt ends. Attempts are serialised because they would share an id on one connection. */
@@ -82,7 +79,7 @@ export class Session {
 
   constructor(options: SessionOptions) {
     this.#options = options;
-    this.#delays = new AttemptDelays(options.backoff, options.random);
+    this.#backoff = new Backoff(options.backoff, options.random);
     const result = new Deferred<void>().ignoreRejection();
     const opening: Opening = { result, deadline: Number.POSITIVE_INFINITY, timer: undefined, lastError: undefined };
     this.#state = { kind: "connecting", attempt: undefined, opening };
@@ -134,12 +131,14 @@ export class Session {
     const { clock, topic } = this.#options;
     const onTimeout = (): PulsarError =>
       new TimeoutError(`timed out after ${options.timeoutMs} ms waiting for a connection`, { topic });
-    return this.#waiters.wait({ ...options, clock, onTimeout });
+    const waiter = new Deferred<Connection>().ignoreRejection();
+    this.#waiters.add(waiter);
+    return waitFor(waiter.promise, { ...options, clock, onTimeout }).finally(() => this.#waiters.delete(waiter));
   }
 
   /** Call on a receipt or message. It proves that the attachment works, so the next disconnect resets the backoff. */
   resetBackoff(): void {
-    this.#delays.resetBackoff();
+    this.#hadTraffic = true;
   }
 
   /** Reconnects if the lost connection was the current one. */
@@ -214,7 +213,9 @@ export class Session {
         if (state.connection !== connection) return;
         const attachedForMs = this.#options.clock.monotonicNow() - state.since;
         this.#options.logger.info("disconnected", { topic: this.#options.topic, error: error.message });
-        this.#startAttempt(this.#delays.afterLoss(attachedForMs, redirect, isExpected), redirect);
+        // Keep backing off from a broker that repeatedly accepts and then closes.
+        if (this.#hadTraffic || attachedForMs >= this.#lastDelayMs) this.#backoff.reset();
+        this.#startAttempt(isExpected || this.#followsImmediately(redirect) ? 0 : this.#backoff.next(), redirect);
         this.#notify(() => this.#options.attachment.onDisconnected(error));
         return;
       }
@@ -239,7 +240,9 @@ export class Session {
       isSettled: false,
     };
     const state = this.#state;
-    this.#delays.onAttempt(delayMs, redirect);
+    this.#lastDelayMs = delayMs;
+    this.#wasRedirected = redirect !== undefined;
+    this.#hadTraffic = false;
     if (redirect?.kind === "migrated") this.#cluster = redirect.urls;
     this.#enter(
       state.kind === "connecting"
@@ -314,7 +317,7 @@ export class Session {
     this.#enter({ kind: "ready", connection, since: this.#options.clock.monotonicNow() });
     this.#notify(() => this.#options.attachment.onReady(connection));
     if (state.kind === "connecting") state.opening.result.resolve();
-    this.#waiters.onReady(connection);
+    for (const waiter of this.#waiters) waiter.resolve(connection);
   }
 
   #onAttemptFailed(attempt: Attempt, error: unknown): void {
@@ -337,16 +340,18 @@ export class Session {
   /** Starts the next attempt. An unfinished one is aborted, and detached when it settles. */
   #retry(error: PulsarError, redirect: Redirect | undefined): void {
     const state = this.#state;
-    if (state.kind === "reconnecting" && this.#delays.isExhausted) {
+    const { initialMs, maxMs, unreachableMaxMs, maxReconnects = 0 } = this.#options.backoff;
+    if (state.kind === "reconnecting" && maxReconnects > 0 && this.#backoff.count >= maxReconnects) {
       this.fail(error);
       return;
     }
-    let delayMs = this.#delays.afterFailure(this.#isReachable(error), redirect);
+    const maxDelayMs = this.#isReachable(error) ? maxMs : unreachableMaxMs;
+    let delayMs = this.#followsImmediately(redirect) ? 0 : this.#backoff.next(maxDelayMs);
     if (state.kind === "connecting") {
       const { opening } = state;
       opening.lastError = error;
       const remainingMs = opening.deadline - this.#options.clock.monotonicNow();
-      if (remainingMs < this.#options.backoff.initialMs) {
+      if (remainingMs < initialMs) {
         this.fail(error);
         return;
       }
@@ -358,6 +363,10 @@ export class Session {
     const level = error.retryable ? "info" : "warn";
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
     this.#startAttempt(delayMs, redirect);
+  }
+
+  #followsImmediately(redirect: Redirect | undefined): boolean {
+    return redirect !== undefined && (!this.#wasRedirected || this.#hadTraffic);
   }
 
   /** Whether the current attempt reached a broker. */
@@ -391,7 +400,9 @@ export class Session {
     }
     if (previous.kind === "connecting" && next.kind !== "connecting") clock.clearTimeout(previous.opening.timer);
     if (next.kind === "closing" || next.kind === "failed") {
-      this.#waiters.onEnd(this.#closedError());
+      const error = this.#closedError();
+      for (const waiter of this.#waiters) waiter.reject(error);
+      this.#waiters.clear();
     }
     if (previous.kind !== next.kind) this.#notify(() => attachment.onStateChange?.(next.kind));
   }
