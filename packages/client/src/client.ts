@@ -1,6 +1,16 @@
 import { setMaxListeners } from "node:events";
 import { formatServiceUrl } from "@pulsewire/protocol";
-import { type Listener, TypedEmitter, waitFor } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  type Listener,
+  type Random,
+  systemClock,
+  type Timer,
+  TypedEmitter,
+  waitFor,
+} from "@pulsewire/protocol/internal";
+import type { Connection } from "./connection/connection.ts";
+import type { Dialer } from "./connection/dialer.ts";
 import type { Consumer } from "./consumer/consumer.ts";
 import { createConsumer } from "./consumer/create-consumer.ts";
 import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-consumer.ts";
@@ -9,16 +19,16 @@ import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-opti
 import type { CallOptions } from "./core/call-options.ts";
 import type { ClientContext, Closable } from "./core/client-context.ts";
 import { type ClientOptions, type ResolvedClientOptions, resolveClientOptions } from "./core/client-options.ts";
-import { type ClientEnvironment, type ClientRuntime, createClientRuntime } from "./core/client-runtime.ts";
-import { type CloseClientOptions, type ResolvedCloseOptions, resolveCloseOptions } from "./core/close-options.ts";
+import { type CloseClientOptions, resolveCloseOptions } from "./core/close-options.ts";
 import { AlreadyClosedError, TimeoutError } from "./errors.ts";
+import { ClusterSwitch } from "./lookup/failover/cluster-switch.ts";
 import { type ServiceInfo, toServiceTarget } from "./lookup/failover/service-target.ts";
 import { countPartitions, parseTopic } from "./lookup/topic-partitions.ts";
+import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
 import { checkHealth } from "./monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "./monitoring/health-report.ts";
 import type { ConsumerStatistics } from "./monitoring/statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "./monitoring/statistics/producer-statistics.ts";
-import { StatisticsReports } from "./monitoring/statistics/statistics-reports.ts";
 import { createProducer } from "./producer/create-producer.ts";
 import type { Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
@@ -29,10 +39,12 @@ import { createTableView } from "./reader/table-view/create-table-view.ts";
 import type { TableView } from "./reader/table-view/table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "./reader/table-view/table-view-options.ts";
 import { withConflictingVersion } from "./schema/conflicting-version.ts";
+import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
 import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
 import { Transactions } from "./transaction/transactions.ts";
 import { anySignal } from "./util/any-signal.ts";
+import { Limiter } from "./util/limiter.ts";
 
 /** Identifies the connection in a client event. */
 export interface ConnectionEvent {
@@ -65,6 +77,13 @@ export interface ClientEvents {
   readonly finalStatistics: StatisticsEvent;
 }
 
+/** System dependencies that tests can override. */
+interface ClientEnvironment {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly dialer: Dialer;
+}
+
 type State = { readonly kind: "open" } | { readonly kind: "closing" | "closed"; readonly done: Promise<void> };
 
 /**
@@ -74,7 +93,8 @@ type State = { readonly kind: "open" } | { readonly kind: "closing" | "closed"; 
  */
 export class PulsarClient {
   readonly #options: ResolvedClientOptions;
-  readonly #runtime: ClientRuntime;
+  readonly #clusters: ClusterSwitch;
+  readonly #context: ClientContext;
   readonly #emitter: TypedEmitter<ClientEvents>;
   readonly #closables: Set<Closable> = new Set();
   readonly #creating: Set<Promise<Closable>> = new Set();
@@ -82,8 +102,8 @@ export class PulsarClient {
   readonly #closing: AbortController = new AbortController();
   /** Aborted when `close()` must stop draining. */
   readonly #forceClose: AbortController = new AbortController();
-  readonly #reports: StatisticsReports;
   readonly #transactions: Transactions;
+  #statisticsTimer: Timer | undefined;
   #state: State = { kind: "open" };
 
   /**
@@ -95,17 +115,44 @@ export class PulsarClient {
     this.#options = resolveClientOptions(options);
     // Each in-flight call adds a listener, so Node's leak warning would be a false alarm.
     setMaxListeners(0, this.#closing.signal);
-    this.#emitter = new TypedEmitter(this.#options.logger);
-    this.#runtime = createClientRuntime(this.#options, environment, {
-      onOpened: ({ id: connectionId, remote }) => this.#emitter.emit("connected", { connectionId, remote }),
-      onClosed: ({ id: connectionId, remote }, error) =>
-        this.#emitter.emit("disconnected", { connectionId, remote, error }),
-      onResourceClosed: (closable) => this.#untrack(closable),
+    const { defaults, logger, backoff, operationTimeoutMs, serviceUrlProvider, statsIntervalMs } = this.#options;
+    const clock = environment.clock ?? systemClock;
+    const random = environment.random ?? Math.random;
+    this.#emitter = new TypedEmitter(logger);
+    let connectionId = 1;
+    const clusters = new ClusterSwitch({
+      ...this.#options,
+      clock,
+      random,
+      dialer: environment.dialer,
+      inFlight: new Limiter(this.#options.concurrentLookupRequests),
+      nextConnectionId: () => connectionId++,
+      onOpened: (connection) => this.#onConnected(connection),
+      onClosed: (connection, error) => this.#onDisconnected(connection, error),
     });
-    this.#transactions = new Transactions(this.#runtime.context);
-    const { defaults, logger, serviceUrlProvider, statsIntervalMs } = this.#options;
-    this.#reports = new StatisticsReports(this.#runtime.context.clock, statsIntervalMs, () => this.#reportStatistics());
-    this.#reports.start();
+    this.#clusters = clusters;
+    let producerId = 0;
+    let consumerId = 0;
+    this.#context = {
+      connector: clusters.connector,
+      lookup: clusters.lookup,
+      get serviceConnector() {
+        return clusters.serviceConnector;
+      },
+      clock,
+      random,
+      logger,
+      backoff,
+      reconnectLimiter: createReconnectLimiter(clock),
+      operationTimeoutMs,
+      memoryLimiter: new Limiter(this.#options.memoryLimitBytes),
+      clusterEpoch: () => clusters.epoch,
+      nextProducerId: () => producerId++,
+      nextConsumerId: () => consumerId++,
+      onClosed: (closable) => this.#untrack(closable),
+    };
+    this.#transactions = new Transactions(this.#context);
+    if (statsIntervalMs > 0) this.#scheduleStatistics();
     serviceUrlProvider?.start({ logger, tls: defaults.tls, update: (service) => this.#switchTo(service) });
   }
 
@@ -127,7 +174,7 @@ export class PulsarClient {
       const name = parseTopic(resolved.topic);
       const withFullName = { ...resolved, topic: name.toString() };
       // Without this lookup, the broker would treat a partitioned topic as a plain topic that no consumer reads.
-      const partitions = await this.#partitions(withFullName.topic, signal);
+      const partitions = await countPartitions(withFullName.topic, this.#context, { signal });
       return createProducer(withFullName, context, { partitions, partitionIndex: name.partitionIndex }, signal);
     });
   }
@@ -203,7 +250,7 @@ export class PulsarClient {
     this.#requireOpen();
     const signal = this.#signal(call);
     const name = parseTopic(topic);
-    const count = await this.#partitions(name.toString(), signal);
+    const count = await countPartitions(name.toString(), this.#context, { signal });
     if (count === 0) return [name.toString()];
     return Array.from({ length: count }, (_, index) => name.partition(index).toString());
   }
@@ -220,7 +267,7 @@ export class PulsarClient {
    */
   async checkHealth(options: CheckHealthOptions = {}): Promise<HealthReport> {
     this.#requireOpen();
-    return checkHealth(options, [...this.#closables], this.#runtime.context, this.#signal(options));
+    return checkHealth(options, [...this.#closables], this.#context, this.#signal(options));
   }
 
   /**
@@ -248,7 +295,7 @@ export class PulsarClient {
    * A second call resolves with the first and can cut the draining short. Only rejects with InvalidConfigurationError.
    */
   close(options: CloseClientOptions = {}): Promise<void> {
-    let resolved: ResolvedCloseOptions;
+    let resolved: CloseClientOptions;
     try {
       resolved = resolveCloseOptions(options);
     } catch (error) {
@@ -272,7 +319,7 @@ export class PulsarClient {
     create: (context: ClientContext, signal: AbortSignal) => Promise<C>,
   ): Promise<C> {
     this.#requireOpen();
-    const creating = create(this.#runtime.context, this.#signal(call));
+    const creating = create(this.#context, this.#signal(call));
     this.#creating.add(creating);
     try {
       const closable = await creating;
@@ -281,7 +328,7 @@ export class PulsarClient {
       this.#requireOpen();
       return closable;
     } catch (error) {
-      throw await withConflictingVersion(error, this.#runtime.context.lookup);
+      throw await withConflictingVersion(error, this.#context.lookup);
     } finally {
       this.#creating.delete(creating);
     }
@@ -294,7 +341,25 @@ export class PulsarClient {
     }
   }
 
+  #onConnected({ id: connectionId, remote }: Connection): void {
+    if (connectionOpened.hasSubscribers) connectionOpened.publish({ connectionId, remote });
+    this.#emitter.emit("connected", { connectionId, remote });
+  }
+
+  #onDisconnected({ id: connectionId, remote }: Connection, error: Error): void {
+    if (connectionClosed.hasSubscribers) connectionClosed.publish({ connectionId, remote, error });
+    this.#emitter.emit("disconnected", { connectionId, remote, error });
+  }
+
+  #scheduleStatistics(): void {
+    this.#statisticsTimer = this.#context.clock.setTimeout(
+      () => this.#reportStatistics(),
+      this.#options.statsIntervalMs,
+    );
+  }
+
   #reportStatistics(): void {
+    this.#scheduleStatistics();
     for (const closable of this.#closables) {
       const event = statisticsOf(closable);
       closable.restartStatistics?.();
@@ -309,9 +374,8 @@ export class PulsarClient {
     const { defaults, logger } = this.#options;
     const target = toServiceTarget(service, defaults);
     logger.info("switching service URL", { serviceUrl: formatServiceUrl(target) });
-    const { clusters } = this.#runtime;
-    const isSameCluster = clusters.isCurrentCluster(target);
-    clusters.switchTo(target);
+    const isSameCluster = this.#clusters.isCurrentCluster(target);
+    this.#clusters.switchTo(target);
     // After the switch, because only a disconnected producer can drop messages that it has already written.
     this.#transactions.onMoved(isSameCluster);
   }
@@ -327,12 +391,12 @@ export class PulsarClient {
 
   async #close(): Promise<void> {
     this.#closing.abort(closedError());
-    this.#reports.stop();
+    this.#context.clock.clearTimeout(this.#statisticsTimer);
     const { signal } = this.#forceClose;
     const forceClose = (): void => this.#dropAll();
     if (signal.aborted) forceClose();
     else signal.addEventListener("abort", forceClose);
-    const { clock, operationTimeoutMs: timeoutMs } = this.#runtime.context;
+    const { clock, operationTimeoutMs: timeoutMs } = this.#context;
     const onTimeout = (): TimeoutError =>
       new TimeoutError(`timed out after ${timeoutMs} ms waiting for the service URL provider to close`);
     // A custom provider may hang. Close it even on a forced close, since nothing else stops its timers.
@@ -343,7 +407,7 @@ export class PulsarClient {
     await Promise.allSettled([...this.#closables].map((closable) => closable.close({ drain })));
     this.#closables.clear();
     await this.#transactions.close();
-    this.#runtime.clusters.close();
+    this.#clusters.close();
     if (this.#state.kind === "closing") this.#state = { kind: "closed", done: this.#state.done };
   }
 
@@ -351,12 +415,12 @@ export class PulsarClient {
   #dropAll(): void {
     for (const closable of this.#closables) closable.close({ drain: false }).catch(() => {});
     this.#transactions.drop();
-    this.#runtime.clusters.close();
+    this.#clusters.close();
   }
 
-  #scheduleForceClose({ timeoutMs, signal }: ResolvedCloseOptions, done: Promise<void>): void {
+  #scheduleForceClose({ timeoutMs, signal }: CloseClientOptions, done: Promise<void>): void {
     if (this.#forceClose.signal.aborted) return;
-    const { clock } = this.#runtime.context;
+    const { clock } = this.#context;
     const forceClose = (): void => this.#forceClose.abort();
     const timer = timeoutMs === undefined ? undefined : clock.setTimeout(forceClose, timeoutMs, true);
     if (signal?.aborted) forceClose();
@@ -373,10 +437,6 @@ export class PulsarClient {
 
   #signal({ signal }: CallOptions): AbortSignal {
     return signal === undefined ? this.#closing.signal : anySignal(this.#closing.signal, signal);
-  }
-
-  #partitions(topic: string, signal: AbortSignal): Promise<number> {
-    return countPartitions(topic, this.#runtime.context, { signal });
   }
 }
 

@@ -8,10 +8,15 @@ import type {
   RequestOptions,
   TopicListHandler,
 } from "../src/connection/connection.ts";
+import type { ConnectionPoolOptions } from "../src/connection/connection-pool.ts";
+import type { Dialer } from "../src/connection/dialer.ts";
 import type { RequestType, ResponseBody } from "../src/connection/request-types.ts";
 import { fromServerError } from "../src/connection/server-errors.ts";
 import type { ClientContext } from "../src/core/client-context.ts";
+import { resolveClientOptions } from "../src/core/client-options.ts";
 import { NotConnectedError, type PulsarError } from "../src/errors.ts";
+import type { ClusterLinkOptions } from "../src/lookup/failover/cluster-link.ts";
+import { noAuthentication } from "../src/security/auth/authentication.ts";
 import { createReconnectLimiter } from "../src/session/reconnect-limiter.ts";
 import { Limiter } from "../src/util/limiter.ts";
 import { ManualClock, reactions } from "./util/manual-clock.ts";
@@ -39,9 +44,32 @@ export function testContext(clock: Clock, overrides: Partial<ClientContext> = {}
   };
 }
 
+/** Returns the default options for a connection, pool or cluster link that uses the given dialer. */
+export function testOptions(
+  clock: Clock,
+  dialer: Dialer,
+  serviceUrl = "pulsar://entry",
+): ConnectionPoolOptions & ClusterLinkOptions {
+  let connectionId = 1;
+  return {
+    ...resolveClientOptions({ serviceUrl }),
+    clock,
+    dialer,
+    random: () => 0,
+    authentication: noAuthentication,
+    inFlight: new Limiter(10),
+    nextConnectionId: () => connectionId++,
+    onOpened: () => {},
+    onClosed: () => {},
+  };
+}
+
+let nextConnectionId = 1;
+
 /** A connection that records requests and holds one handler of each kind. Override `write()` to accept frames. */
 export class TestConnection implements Connection {
-  readonly id = 1;
+  /** Unique, so that `toEqual` tells connections apart. */
+  readonly id = nextConnectionId++;
   readonly remote = "broker:6650";
   protocolVersion = 21;
   features: FeatureFlags = {};

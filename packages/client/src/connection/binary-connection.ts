@@ -1,6 +1,7 @@
 import {
   type Command,
   type CommandBodies,
+  type CommandConnected,
   DEFAULT_MAX_MESSAGE_SIZE_BYTES,
   decodeCommand,
   encodeCommand,
@@ -9,8 +10,7 @@ import {
   type FrameView,
   type Int64,
 } from "@pulsewire/protocol";
-import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   ConnectError,
@@ -20,96 +20,69 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
-import type { Authentication } from "../security/auth/authentication.ts";
-import { AttachedHandlers } from "./attached-handlers.ts";
 import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
-import { type CommandReceiver, dispatchCommand } from "./command-dispatch.ts";
 import { toConnectFailure } from "./connect-failure.ts";
-import type { Connection, ConsumerHandler, ProducerHandler, RequestOptions, TopicListHandler } from "./connection.ts";
+import type {
+  BrokerUrls,
+  Connection,
+  ConnectionOptions,
+  ConsumerHandler,
+  ProducerHandler,
+  RequestOptions,
+  TopicListHandler,
+} from "./connection.ts";
 import { ConnectionCredentials } from "./connection-credentials.ts";
-import { CredentialRefresh } from "./credential-refresh.ts";
-import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
-import { Handshake, type HandshakeResult } from "./handshake.ts";
+import type { Transport, TransportEvents } from "./dialer.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import { GROUPED_ACK_VERSION, isPlainAck, supports, ungroupAcks, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
-import type { RequestType, ResponseBody } from "./request-types.ts";
+import type { RequestType, ResponseBody, ResponseType } from "./request-types.ts";
 import { fromServerError } from "./server-errors.ts";
 import { WriteQueue } from "./write-queue.ts";
 
-export interface ConnectionOptions {
-  readonly id: number;
-  readonly address: BrokerAddress;
-  readonly dialer: Dialer;
-  readonly authentication: Authentication;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  /** Covers both dialling and the handshake. */
-  readonly connectionTimeoutMs: number;
-  readonly keepAliveIntervalMs: number;
-  /** The default for requests without their own timeout. */
-  readonly requestTimeoutMs: number;
-  /** Appended to the client version in CONNECT. */
-  readonly description?: string | undefined;
-  /** Number of TooManyRequests responses in one minute that closes the connection. */
-  readonly maxNumberOfRejectedRequestPerConnection: number;
-  /** Called once on close, even if the connection never opened. */
-  readonly onClosed: (connection: Connection, error: PulsarError) => void;
-}
-
 type State =
   | { readonly kind: "dialling" }
-  | {
-      readonly kind: "handshaking";
-      readonly writes: WriteQueue;
-      readonly transport: Transport;
-      readonly handshake: Handshake;
-    }
-  | {
-      readonly kind: "open";
-      readonly writes: WriteQueue;
-      readonly transport: Transport;
-      readonly result: HandshakeResult;
-    }
+  | { readonly kind: "handshaking"; readonly writes: WriteQueue }
+  | { readonly kind: "open"; readonly writes: WriteQueue; readonly broker: CommandConnected }
   | { readonly kind: "closed"; readonly error: PulsarError };
 
 // Brokers write the type field first, so byte 1 is the type. SEND_RECEIPT has no bytes fields and needs no copy.
 const SEND_RECEIPT_NUMBER = 7;
+// CommandTopicMigrated.ResourceType.Producer
+const MIGRATED_PRODUCER = 0;
 
 /**
- * A broker connection, owned by the pool. Decodes and dispatches frames, and coordinates the handshake, keep-alive and
- * pending requests. Its event handlers never throw.
+ * A broker connection, owned by the pool. Outgoing frames go from `write()` or `request()` to the write queue. Incoming
+ * bytes go from `#onData` to `#dispatch`, which calls the producer or consumer. Its event handlers never throw.
  */
 export class BinaryConnection implements Connection {
+  readonly id: number;
+  readonly remote: string;
+  readonly #address: BrokerAddress;
   readonly #options: ConnectionOptions;
   readonly #decoder: FrameDecoder = new FrameDecoder({ reusesChunks: true });
   readonly #pending: PendingRequests;
   readonly #rejected: RejectedRequests;
-  readonly #handlers: AttachedHandlers = new AttachedHandlers();
+  readonly #producers = new Map<Int64, ProducerHandler>();
+  readonly #consumers = new Map<Int64, ConsumerHandler>();
+  readonly #watchers = new Map<Int64, TopicListHandler>();
   readonly #keepAlive: KeepAlive;
   readonly #credentials: ConnectionCredentials;
-  readonly #refresh: CredentialRefresh;
   readonly #abort: AbortController = new AbortController();
   readonly #opened: Deferred<void> = new Deferred<void>().ignoreRejection();
-  readonly #receiver: CommandReceiver = {
-    handlers: this.#handlers,
-    onResponse: (id, type, body) => {
-      const error = this.#pending.settle(id, type, body);
-      if (error !== undefined) this.close(error);
-    },
-    onError: (body) => this.#onError(body),
-    onAuthChallenge: (challenge) => this.#refresh.onChallenge(challenge),
-    onViolation: (reason) => this.close(new ConnectError(`protocol error from ${this.#target()}: ${reason}`)),
-  };
+  #transport: Transport | undefined;
   #state: State = { kind: "dialling" };
   #openTimer: Timer | undefined;
   /** The current connect phase, for the timeout message. */
   #waitingFor = "a connection to";
   #requestId = 0;
 
-  constructor(options: ConnectionOptions) {
+  constructor(id: number, address: BrokerAddress, options: ConnectionOptions) {
     const { clock, keepAliveIntervalMs: intervalMs } = options;
+    this.id = id;
+    this.remote = formatHostPort(address.logical);
+    this.#address = address;
     this.#options = options;
     this.#rejected = new RejectedRequests(clock, options.maxNumberOfRejectedRequestPerConnection);
     this.#pending = new PendingRequests(clock, (error, type) => this.#onRejected(error, type));
@@ -120,24 +93,7 @@ export class BinaryConnection implements Connection {
       onDead: () =>
         this.close(new NotConnectedError(`timed out after ${intervalMs} ms waiting for a PONG from ${this.remote}`)),
     });
-    const write = (frame: Uint8Array): void => void this.write(frame);
-    this.#credentials = new ConnectionCredentials(options.authentication, options.address.physical.host);
-    this.#refresh = new CredentialRefresh({
-      clock,
-      logger: options.logger,
-      credentials: this.#credentials,
-      signal: this.#abort.signal,
-      timeoutMs: options.connectionTimeoutMs,
-      write,
-    });
-  }
-
-  get id(): number {
-    return this.#options.id;
-  }
-
-  get remote(): string {
-    return formatHostPort(this.#options.address.logical);
+    this.#credentials = new ConnectionCredentials(address, options, this.#abort.signal);
   }
 
   get isOpen(): boolean {
@@ -146,23 +102,24 @@ export class BinaryConnection implements Connection {
 
   /** Whether any handler is attached or any request is pending. */
   get isInUse(): boolean {
-    return this.#handlers.size > 0 || this.#pending.size > 0;
+    return this.#producers.size + this.#consumers.size + this.#watchers.size + this.#pending.size > 0;
   }
 
   get maxMessageSizeBytes(): number {
-    return this.#state.kind === "open" ? this.#state.result.maxMessageSizeBytes : DEFAULT_MAX_MESSAGE_SIZE_BYTES;
+    const size = this.#state.kind === "open" ? (this.#state.broker.maxMessageSize ?? 0) : 0;
+    return size > 0 ? size : DEFAULT_MAX_MESSAGE_SIZE_BYTES;
   }
 
   get protocolVersion(): number {
-    return this.#state.kind === "open" ? this.#state.result.protocolVersion : 0;
+    return this.#state.kind === "open" ? (this.#state.broker.protocolVersion ?? 0) : 0;
   }
 
   get serverVersion(): string | undefined {
-    return this.#state.kind === "open" ? this.#state.result.serverVersion : undefined;
+    return this.#state.kind === "open" ? this.#state.broker.serverVersion : undefined;
   }
 
   get features(): FeatureFlags {
-    return this.#state.kind === "open" ? this.#state.result.features : {};
+    return this.#state.kind === "open" ? (this.#state.broker.featureFlags ?? {}) : {};
   }
 
   get queuedBytes(): number {
@@ -182,21 +139,20 @@ export class BinaryConnection implements Connection {
   }
 
   async #dial(): Promise<void> {
-    const { address, dialer, description } = this.#options;
-    const onWaitingFor = (what: string): void => {
-      this.#waitingFor = what;
-    };
+    const { dialer } = this.#options;
     const events: TransportEvents = {
       onData: (chunk) => this.#onData(chunk),
       onDrain: () => {
         if ("writes" in this.#state) this.#state.writes.onDrain();
       },
       onClose: (cause) => this.close(this.#closedByPeer(cause)),
-      onWaitingFor,
+      onWaitingFor: (what) => {
+        this.#waitingFor = what;
+      },
     };
     let transport: Transport;
     try {
-      transport = await dialer(address.physical, events, this.#abort.signal);
+      transport = await dialer(this.#address.physical, events, this.#abort.signal);
     } catch (cause) {
       this.close(toConnectFailure(`could not connect to ${this.#target()}`, cause));
       return;
@@ -205,30 +161,42 @@ export class BinaryConnection implements Connection {
       transport.destroy();
       return;
     }
-    const writes = new WriteQueue(transport);
-    const handshake = new Handshake({
-      address,
-      credentials: this.#credentials,
-      description,
-      signal: this.#abort.signal,
-      write: (frame) => void writes.write(frame),
-      onConnected: (result) => this.#onConnected(result),
-      onFailed: (error) => this.close(error),
-      onWaitingFor,
-    });
-    this.#state = { kind: "handshaking", transport, writes, handshake };
-    await handshake.start();
+    this.#transport = transport;
+    this.#state = { kind: "handshaking", writes: new WriteQueue(transport) };
+    await this.#sendCredentials(this.#credentials.encodeConnect());
   }
 
-  #onConnected(result: HandshakeResult): void {
-    const state = this.#state;
-    if (state.kind !== "handshaking") return;
+  /** Writes CONNECT or AUTH_RESPONSE once its credentials are available, unless the handshake has ended by then. */
+  async #sendCredentials(encoding: Promise<Uint8Array>): Promise<void> {
+    this.#waitingFor = `${this.#options.authentication.methodName} credentials for`;
+    try {
+      const frame = await encoding;
+      this.#waitingFor = "the handshake with";
+      if (this.#state.kind === "handshaking") this.#state.writes.write(frame);
+    } catch (error) {
+      if (this.#state.kind === "handshaking") this.close(error as PulsarError);
+    }
+  }
+
+  /** The handshake is CONNECT, any number of AUTH_CHALLENGE and AUTH_RESPONSE rounds, then CONNECTED. */
+  #onHandshakeCommand({ type, body }: Command, writes: WriteQueue): void {
+    if (type === "CONNECTED") this.#onConnected(body, writes);
+    else if (type === "AUTH_CHALLENGE") {
+      void this.#sendCredentials(this.#credentials.encodeResponse(body.challenge?.authData));
+    } else if (type === "ERROR") {
+      const error = fromServerError(body.error, body.message);
+      this.close(error);
+      if (error.code === "AUTHENTICATION") this.#credentials.onRefused();
+    } else this.close(new ConnectError(`the broker sent ${type} before CONNECTED`));
+  }
+
+  #onConnected(broker: CommandConnected, writes: WriteQueue): void {
     const { clock, logger } = this.#options;
-    this.#state = { kind: "open", transport: state.transport, writes: state.writes, result };
-    this.#decoder.maxMessageSizeBytes = result.maxMessageSizeBytes;
+    this.#state = { kind: "open", writes, broker };
+    this.#decoder.maxMessageSizeBytes = this.maxMessageSizeBytes;
     clock.clearTimeout(this.#openTimer);
     if (supports(this, "PING")) this.#keepAlive.start();
-    logger.debug("connected", { connection: this.id, remote: this.remote, server: result.serverVersion });
+    logger.debug("connected", { connection: this.id, remote: this.remote, server: broker.serverVersion });
     this.#opened.resolve();
   }
 
@@ -253,7 +221,7 @@ export class BinaryConnection implements Connection {
     } catch (error) {
       return Promise.reject(error as Error);
     }
-    const response = this.#pending.add(requestId, type, options.timeoutMs ?? this.#options.requestTimeoutMs, options);
+    const response = this.#pending.add(requestId, type, options.timeoutMs ?? this.#options.operationTimeoutMs, options);
     this.#state.writes.write(frame);
     return response as Promise<ResponseBody<T>>;
   }
@@ -265,7 +233,7 @@ export class BinaryConnection implements Connection {
   write(frame: Uint8Array): boolean {
     const state = this.#state;
     if (state.kind !== "open") return true;
-    return state.writes.write(state.result.protocolVersion < GROUPED_ACK_VERSION ? ungroupAcks(frame) : frame);
+    return state.writes.write(this.protocolVersion < GROUPED_ACK_VERSION ? ungroupAcks(frame) : frame);
   }
 
   onceDrained(callback: () => void): void {
@@ -273,27 +241,27 @@ export class BinaryConnection implements Connection {
   }
 
   attachProducer(producerId: number, handler: ProducerHandler): void {
-    this.#handlers.attachProducer(producerId, handler);
+    this.#producers.set(producerId, handler);
   }
 
   detachProducer(producerId: number): void {
-    this.#handlers.detachProducer(producerId);
+    this.#producers.delete(producerId);
   }
 
   attachConsumer(consumerId: number, handler: ConsumerHandler): void {
-    this.#handlers.attachConsumer(consumerId, handler);
+    this.#consumers.set(consumerId, handler);
   }
 
   detachConsumer(consumerId: number): void {
-    this.#handlers.detachConsumer(consumerId);
+    this.#consumers.delete(consumerId);
   }
 
   attachTopicListWatcher(watcherId: number, handler: TopicListHandler): void {
-    this.#handlers.attachTopicListWatcher(watcherId, handler);
+    this.#watchers.set(watcherId, handler);
   }
 
   detachTopicListWatcher(watcherId: number): void {
-    this.#handlers.detachTopicListWatcher(watcherId);
+    this.#watchers.delete(watcherId);
   }
 
   close(error: PulsarError = new AlreadyClosedError("the connection was closed")): void {
@@ -303,17 +271,17 @@ export class BinaryConnection implements Connection {
     const { clock, logger, onClosed } = this.#options;
     clock.clearTimeout(this.#openTimer);
     this.#keepAlive.stop();
-    this.#refresh.stop();
+    this.#credentials.stopRefresh();
     this.#abort.abort(error);
-    if (state.kind === "handshaking") state.handshake.stop();
-    if (state.kind !== "dialling") {
-      state.writes.close();
-      state.transport.destroy();
-    }
+    if (state.kind !== "dialling") state.writes.close();
+    this.#transport?.destroy();
     logger.debug("connection closed", { connection: this.id, remote: this.remote, error: error.message });
     this.#opened.reject(error);
     this.#pending.failAll((options) => this.#closedError(options));
-    this.#handlers.closeAll(this.#closedError({}), (callback) => this.#guard(callback));
+    const handlers = [...this.#producers.values(), ...this.#consumers.values(), ...this.#watchers.values()];
+    for (const byId of [this.#producers, this.#consumers, this.#watchers]) byId.clear();
+    const closedError = this.#closedError({});
+    for (const handler of handlers) this.#guard(() => handler.onConnectionClosed(closedError));
     this.#guard(() => onClosed(this, error));
   }
 
@@ -322,8 +290,7 @@ export class BinaryConnection implements Connection {
     try {
       this.#decoder.decode(chunk, this.#onFrame);
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      this.close(new ConnectError(`protocol error from ${this.#target()}: ${reason}`, { cause }));
+      this.#onViolation(cause instanceof Error ? cause.message : String(cause), { cause });
     }
   }
 
@@ -336,6 +303,7 @@ export class BinaryConnection implements Connection {
     this.#guard(() => this.#dispatch(command, frame));
   };
 
+  /** Routes a command to its handler or pending request. Frames with an unknown id are ignored. */
   #dispatch(command: Command, frame: FrameView): void {
     const state = this.#state;
     if (command.type === "PING") {
@@ -344,9 +312,117 @@ export class BinaryConnection implements Connection {
       return;
     }
     if (command.type === "PONG") return;
-    if (state.kind === "handshaking") state.handshake.onCommand(command);
-    else if (state.kind === "open") dispatchCommand(command, frame, this.#receiver);
-    else this.close(new ConnectError(`${this.#target()} sent ${command.type} before CONNECT`));
+    if (state.kind !== "open") {
+      if (state.kind === "handshaking") this.#onHandshakeCommand(command, state.writes);
+      else this.close(new ConnectError(`${this.#target()} sent ${command.type} before CONNECT`));
+      return;
+    }
+    switch (command.type) {
+      case "MESSAGE":
+        this.#consumers
+          .get(command.body.consumerId)
+          ?.onMessage(command.body, frame.buffer, frame.commandEnd, frame.end);
+        return;
+      case "SEND_RECEIPT":
+        this.#producers.get(command.body.producerId)?.onSendReceipt(command.body);
+        return;
+      case "SEND_ERROR":
+        this.#producers.get(command.body.producerId)?.onSendError(command.body);
+        return;
+      case "ACTIVE_CONSUMER_CHANGE":
+        this.#consumers.get(command.body.consumerId)?.onActiveConsumerChange(command.body.isActive === true);
+        return;
+      case "REACHED_END_OF_TOPIC":
+        this.#consumers.get(command.body.consumerId)?.onReachedEndOfTopic();
+        return;
+      case "CLOSE_PRODUCER":
+        take(this.#producers, command.body.producerId)?.onClosedByBroker(assignedBroker(command.body));
+        return;
+      case "CLOSE_CONSUMER":
+        take(this.#consumers, command.body.consumerId)?.onClosedByBroker(assignedBroker(command.body));
+        return;
+      case "WATCH_TOPIC_UPDATE":
+        this.#watchers.get(command.body.watcherId)?.onTopicListUpdate(command.body);
+        return;
+      case "TOPIC_MIGRATED": {
+        const { resourceType, resourceId, brokerServiceUrl, brokerServiceUrlTls } = command.body;
+        const handlers = resourceType === MIGRATED_PRODUCER ? this.#producers : this.#consumers;
+        handlers.get(resourceId)?.onTopicMigrated({ brokerServiceUrl, brokerServiceUrlTls });
+        return;
+      }
+      case "ACK_RESPONSE":
+        if (command.body.requestId !== undefined) {
+          this.#onResponse(command.body.requestId, command.type, command.body);
+        }
+        return;
+      case "SUCCESS":
+      case "PRODUCER_SUCCESS":
+      case "PARTITIONED_METADATA_RESPONSE":
+      case "LOOKUP_RESPONSE":
+      case "CONSUMER_STATS_RESPONSE":
+      case "GET_LAST_MESSAGE_ID_RESPONSE":
+      case "GET_TOPICS_OF_NAMESPACE_RESPONSE":
+      case "GET_SCHEMA_RESPONSE":
+      case "GET_OR_CREATE_SCHEMA_RESPONSE":
+      case "WATCH_TOPIC_LIST_SUCCESS":
+      case "TC_CLIENT_CONNECT_RESPONSE":
+      case "NEW_TXN_RESPONSE":
+      case "ADD_PARTITION_TO_TXN_RESPONSE":
+      case "ADD_SUBSCRIPTION_TO_TXN_RESPONSE":
+      case "END_TXN_RESPONSE":
+        this.#onResponse(command.body.requestId, command.type, command.body);
+        return;
+      case "ERROR":
+        this.#onError(command.body);
+        return;
+      case "AUTH_CHALLENGE":
+        this.#credentials.refresh(command.body.challenge?.authData, this);
+        return;
+      // Broker-to-broker responses, which no client request expects.
+      case "END_TXN_ON_PARTITION_RESPONSE":
+      case "END_TXN_ON_SUBSCRIPTION_RESPONSE":
+        return;
+      case "CONNECTED":
+        this.#onViolation("duplicate CONNECTED");
+        return;
+      case "CONNECT":
+      case "AUTH_RESPONSE":
+      case "PRODUCER":
+      case "SEND":
+      case "SUBSCRIBE":
+      case "UNSUBSCRIBE":
+      case "ACK":
+      case "FLOW":
+      case "SEEK":
+      case "REDELIVER_UNACKNOWLEDGED_MESSAGES":
+      case "PARTITIONED_METADATA":
+      case "LOOKUP":
+      case "CONSUMER_STATS":
+      case "GET_LAST_MESSAGE_ID":
+      case "GET_TOPICS_OF_NAMESPACE":
+      case "GET_SCHEMA":
+      case "GET_OR_CREATE_SCHEMA":
+      case "NEW_TXN":
+      case "ADD_PARTITION_TO_TXN":
+      case "ADD_SUBSCRIPTION_TO_TXN":
+      case "END_TXN":
+      case "END_TXN_ON_PARTITION":
+      case "END_TXN_ON_SUBSCRIPTION":
+      case "TC_CLIENT_CONNECT_REQUEST":
+      case "WATCH_TOPIC_LIST":
+      case "WATCH_TOPIC_LIST_CLOSE":
+        this.#onViolation(`unexpected client command ${command.type}`);
+        return;
+    }
+  }
+
+  #onResponse(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): void {
+    const error = this.#pending.settle(id, type, body);
+    if (error !== undefined) this.close(error);
+  }
+
+  #onViolation(reason: string, context?: PulsarErrorContext): void {
+    this.close(new ConnectError(`protocol error from ${this.#target()}: ${reason}`, context));
   }
 
   #onRejected(error: PulsarError, type: RequestType): void {
@@ -387,9 +463,8 @@ export class BinaryConnection implements Connection {
   }
 
   #target(): string {
-    const { logical, physical } = this.#options.address;
-    const [broker, socket] = [formatHostPort(logical), formatHostPort(physical)];
-    return broker === socket ? broker : `${broker} via ${socket}`;
+    const socket = formatHostPort(this.#address.physical);
+    return this.remote === socket ? socket : `${this.remote} via ${socket}`;
   }
 
   #guard(callback: () => void): void {
@@ -399,6 +474,18 @@ export class BinaryConnection implements Connection {
       this.#options.logger.error("a connection handler threw", { connection: this.id, error });
     }
   }
+}
+
+/** Removes a handler and returns it. */
+function take<H>(handlers: Map<Int64, H>, id: Int64): H | undefined {
+  const handler = handlers.get(id);
+  handlers.delete(id);
+  return handler;
+}
+
+function assignedBroker(body: CommandBodies["CLOSE_PRODUCER" | "CLOSE_CONSUMER"]): BrokerUrls | undefined {
+  const { assignedBrokerServiceUrl: brokerServiceUrl, assignedBrokerServiceUrlTls: brokerServiceUrlTls } = body;
+  return brokerServiceUrl || brokerServiceUrlTls ? { brokerServiceUrl, brokerServiceUrlTls } : undefined;
 }
 
 /** Decodes a frame's command into an object that is safe to retain. */

@@ -1,52 +1,115 @@
-import { encodeCommand } from "@pulsewire/protocol";
-import type { Authentication, AuthenticationRequest } from "../security/auth/authentication.ts";
+import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
+import type { Timer } from "@pulsewire/protocol/internal";
+import { TimeoutError } from "../errors.ts";
+import type { AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
+import { anySignal } from "../util/any-signal.ts";
+import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
+import type { Connection, ConnectionOptions } from "./connection.ts";
 
 // Brokers send this challenge to restart authentication, regardless of the method.
 const REFRESH = Buffer.from("PulsarAuthRefresh");
+// By default the broker waits a minute before it closes the connection.
+const RETRY_MS = 1000;
 
-/** Runs the authentication exchange for one connection. */
+// The same flags as the Java client. Only brokers set supports_topic_watchers.
+const CLIENT_FEATURES: FeatureFlags = {
+  supportsAuthRefresh: true,
+  supportsBrokerEntryMetadata: true,
+  supportsPartialProducer: true,
+  supportsGetPartitionedMetadataWithoutAutoCreation: true,
+  supportsReplDedupByLidAndEid: true,
+};
+
+/** Encodes the frames that carry a connection's credentials, during the handshake and when they expire. */
 export class ConnectionCredentials {
-  readonly #authentication: Authentication;
-  readonly #host: string;
+  readonly #address: BrokerAddress;
+  readonly #options: ConnectionOptions;
+  readonly #closed: AbortSignal;
   /** Identifies this connection to the Authentication. */
   readonly #connection: object = Object.freeze({});
   #last: AuthenticationRequest | undefined;
+  #retryTimer: Timer | undefined;
+  /** Incremented to cancel the refresh in progress. */
+  #epoch = 0;
 
-  constructor(authentication: Authentication, host: string) {
-    this.#authentication = authentication;
-    this.#host = host;
+  constructor(address: BrokerAddress, options: ConnectionOptions, closed: AbortSignal) {
+    this.#address = address;
+    this.#options = options;
+    this.#closed = closed;
   }
 
-  get methodName(): string {
-    return this.#authentication.methodName;
+  /** Encodes CONNECT. Rejects like {@link requestAuthData}. */
+  async encodeConnect(): Promise<Uint8Array> {
+    const { authentication, description } = this.#options;
+    const authData = await this.#authData(undefined, this.#closed);
+    return encodeCommand("CONNECT", {
+      clientVersion: description === undefined ? CLIENT_VERSION : `${CLIENT_VERSION}-${description}`,
+      authMethodName: authentication.methodName,
+      authData,
+      protocolVersion: PROTOCOL_VERSION,
+      proxyToBrokerUrl: isProxied(this.#address) ? formatHostPort(this.#address.logical) : undefined,
+      featureFlags: CLIENT_FEATURES,
+    });
   }
 
-  /** Returns the auth data for CONNECT or a challenge. Rejects like {@link requestAuthData}. */
-  get(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
-    const isFirstStep = challenge === undefined || REFRESH.equals(challenge);
-    this.#last = {
-      host: this.#host,
-      challenge: isFirstStep ? undefined : challenge,
-      connection: this.#connection,
-      signal,
-    };
-    return requestAuthData(this.#authentication, this.#last);
-  }
-
-  /** Encodes the AUTH_RESPONSE for a challenge. Rejects like {@link get}. */
-  async encodeResponse(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
-    const authData = await this.get(challenge, signal);
+  /** Encodes the AUTH_RESPONSE for a challenge. Rejects like {@link requestAuthData}. */
+  async encodeResponse(challenge: Uint8Array | undefined, signal: AbortSignal = this.#closed): Promise<Uint8Array> {
+    const authData = await this.#authData(challenge, signal);
     return encodeCommand("AUTH_RESPONSE", {
       clientVersion: CLIENT_VERSION,
       protocolVersion: PROTOCOL_VERSION,
-      response: { authMethodName: this.methodName, authData },
+      response: { authMethodName: this.#options.authentication.methodName, authData },
     });
   }
 
   /** Call when the broker rejects the last credential. */
   onRefused(): void {
-    if (this.#last !== undefined) notifyRejected(this.#authentication, this.#last);
+    if (this.#last !== undefined) notifyRejected(this.#options.authentication, this.#last);
+  }
+
+  /**
+   * Responds to the AUTH_CHALLENGE sent when credentials expire, superseding any earlier one. Retries every second
+   * until it succeeds or the broker closes the connection. Other traffic is not blocked.
+   */
+  refresh(challenge: Uint8Array | undefined, connection: Connection): void {
+    this.stopRefresh();
+    void this.#refresh(challenge, connection, this.#epoch);
+  }
+
+  stopRefresh(): void {
+    this.#epoch += 1;
+    this.#options.clock.clearTimeout(this.#retryTimer);
+  }
+
+  async #refresh(challenge: Uint8Array | undefined, connection: Connection, epoch: number): Promise<void> {
+    const { connectionTimeoutMs: timeoutMs, clock, logger } = this.#options;
+    const abort = new AbortController();
+    const deadline = clock.setTimeout(
+      () => abort.abort(new TimeoutError(`timed out after ${timeoutMs} ms`)),
+      timeoutMs,
+    );
+    try {
+      const frame = await this.encodeResponse(challenge, anySignal(this.#closed, abort.signal));
+      if (epoch === this.#epoch) connection.write(frame);
+    } catch (error) {
+      if (epoch !== this.#epoch) return;
+      logger.warn("failed to refresh credentials, retrying", { error });
+      this.#retryTimer = clock.setTimeout(() => this.refresh(challenge, connection), RETRY_MS);
+    } finally {
+      clock.clearTimeout(deadline);
+    }
+  }
+
+  #authData(challenge: Uint8Array | undefined, signal: AbortSignal): Promise<Uint8Array> {
+    const isFirstStep = challenge === undefined || REFRESH.equals(challenge);
+    this.#last = {
+      host: this.#address.physical.host,
+      challenge: isFirstStep ? undefined : challenge,
+      connection: this.#connection,
+      signal,
+    };
+    return requestAuthData(this.#options.authentication, this.#last);
   }
 }

@@ -1,34 +1,16 @@
-import type { Clock, Logger, Random, Timer } from "@pulsewire/protocol/internal";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { type Random, type Timer, untilAborted } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
-import type { Authentication } from "../security/auth/authentication.ts";
 import { RateLimiter } from "../util/rate-limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import { BinaryConnection } from "./binary-connection.ts";
 import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
-import type { Connection } from "./connection.ts";
-import type { Dialer } from "./dialer.ts";
+import type { Connection, ConnectionOptions } from "./connection.ts";
 
-export interface ConnectionPoolOptions {
-  readonly dialer: Dialer;
-  readonly authentication: Authentication;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly connectionTimeoutMs: number;
-  readonly keepAliveIntervalMs: number;
-  readonly requestTimeoutMs: number;
-  readonly description?: string | undefined;
-  readonly maxNumberOfRejectedRequestPerConnection: number;
-  /** Each `get()` picks one of them at random. */
-  readonly connectionsPerBroker: number;
-  /** 0 keeps idle connections open. */
-  readonly connectionMaxIdleMs: number;
+export interface ConnectionPoolOptions extends ConnectionOptions {
   readonly random: Random;
-  /** Defaults to counting from 1. */
-  readonly nextConnectionId?: (() => number) | undefined;
-  /** This and `onClosed` fire only for connections that complete the handshake. */
-  readonly onOpened?: ((connection: Connection) => void) | undefined;
-  readonly onClosed?: ((connection: Connection, error: Error) => void) | undefined;
+  readonly nextConnectionId: () => number;
+  /** The pool calls this and `onClosed` only for connections that complete the handshake. */
+  readonly onOpened: (connection: Connection) => void;
 }
 
 /** An open or opening connection. */
@@ -53,7 +35,6 @@ export class ConnectionPool {
   readonly #slots: Map<string, Slot> = new Map();
   readonly #dials: Map<string, RateLimiter> = new Map();
   readonly #closing: AbortController = new AbortController();
-  #nextId = 1;
   #sweepTimer: Timer | undefined;
 
   constructor(options: ConnectionPoolOptions) {
@@ -93,19 +74,17 @@ export class ConnectionPool {
   #dial(key: string, address: BrokerAddress): Slot {
     const { onOpened, onClosed, nextConnectionId } = this.#options;
     let hasOpened = false;
-    const connection = new BinaryConnection({
+    const connection = new BinaryConnection(nextConnectionId(), address, {
       ...this.#options,
-      id: nextConnectionId?.() ?? this.#nextId++,
-      address,
       onClosed: (closed, error) => {
         if (this.#slots.get(key)?.connection === connection) this.#slots.delete(key);
-        if (hasOpened) onClosed?.(closed, error);
+        if (hasOpened) onClosed(closed, error);
       },
     });
     const opened = this.#open(connection, key).then(() => {
       hasOpened = true;
       this.#dials.delete(key);
-      onOpened?.(connection);
+      onOpened(connection);
     });
     // Avoids an unhandled rejection when the promise is not awaited.
     opened.catch(() => {});

@@ -7,8 +7,21 @@ import type {
   FeatureFlags,
   Int64,
 } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { ResolvedClientOptions } from "../core/client-options.ts";
 import type { PulsarError } from "../errors.ts";
+import type { Authentication } from "../security/auth/authentication.ts";
+import type { Dialer } from "./dialer.ts";
 import type { RequestType, ResponseBody } from "./request-types.ts";
+
+/** The client's options, plus what it takes to connect to one cluster. */
+export interface ConnectionOptions extends ResolvedClientOptions {
+  readonly dialer: Dialer;
+  readonly authentication: Authentication;
+  readonly clock: Clock;
+  /** Called once when a connection closes, even if it never opened. */
+  readonly onClosed: (connection: Connection, error: PulsarError) => void;
+}
 
 /** The target of a broker redirect (PIP-307) or topic migration. */
 export interface BrokerUrls {

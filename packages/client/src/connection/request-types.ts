@@ -1,38 +1,7 @@
 import type { CommandBodies } from "@pulsewire/protocol";
 
 /** Maps each request to its response type. Any request may also get an ERROR. */
-export interface ResponseTypes {
-  readonly PRODUCER: "PRODUCER_SUCCESS";
-  readonly SUBSCRIBE: "SUCCESS";
-  readonly UNSUBSCRIBE: "SUCCESS";
-  readonly CLOSE_PRODUCER: "SUCCESS";
-  readonly CLOSE_CONSUMER: "SUCCESS";
-  readonly SEEK: "SUCCESS";
-  readonly ACK: "ACK_RESPONSE";
-  readonly LOOKUP: "LOOKUP_RESPONSE";
-  readonly PARTITIONED_METADATA: "PARTITIONED_METADATA_RESPONSE";
-  readonly CONSUMER_STATS: "CONSUMER_STATS_RESPONSE";
-  readonly GET_LAST_MESSAGE_ID: "GET_LAST_MESSAGE_ID_RESPONSE";
-  readonly GET_TOPICS_OF_NAMESPACE: "GET_TOPICS_OF_NAMESPACE_RESPONSE";
-  readonly GET_SCHEMA: "GET_SCHEMA_RESPONSE";
-  readonly GET_OR_CREATE_SCHEMA: "GET_OR_CREATE_SCHEMA_RESPONSE";
-  readonly WATCH_TOPIC_LIST: "WATCH_TOPIC_LIST_SUCCESS";
-  readonly WATCH_TOPIC_LIST_CLOSE: "SUCCESS";
-  readonly TC_CLIENT_CONNECT_REQUEST: "TC_CLIENT_CONNECT_RESPONSE";
-  readonly NEW_TXN: "NEW_TXN_RESPONSE";
-  readonly ADD_PARTITION_TO_TXN: "ADD_PARTITION_TO_TXN_RESPONSE";
-  readonly ADD_SUBSCRIPTION_TO_TXN: "ADD_SUBSCRIPTION_TO_TXN_RESPONSE";
-  readonly END_TXN: "END_TXN_RESPONSE";
-}
-
-/** A command whose response is matched by request id. */
-export type RequestType = keyof ResponseTypes;
-
-export type ResponseType<T extends RequestType = RequestType> = ResponseTypes[T];
-
-export type ResponseBody<T extends RequestType> = CommandBodies[ResponseType<T>];
-
-export const RESPONSE_OF: ResponseTypes = {
+export const RESPONSE_OF = {
   PRODUCER: "PRODUCER_SUCCESS",
   SUBSCRIBE: "SUCCESS",
   UNSUBSCRIBE: "SUCCESS",
@@ -54,4 +23,11 @@ export const RESPONSE_OF: ResponseTypes = {
   ADD_PARTITION_TO_TXN: "ADD_PARTITION_TO_TXN_RESPONSE",
   ADD_SUBSCRIPTION_TO_TXN: "ADD_SUBSCRIPTION_TO_TXN_RESPONSE",
   END_TXN: "END_TXN_RESPONSE",
-};
+} as const;
+
+/** A command whose response is matched by request id. */
+export type RequestType = keyof typeof RESPONSE_OF;
+
+export type ResponseType<T extends RequestType = RequestType> = (typeof RESPONSE_OF)[T];
+
+export type ResponseBody<T extends RequestType> = CommandBodies[ResponseType<T>];

@@ -89,30 +89,21 @@ export interface ClientSettings {
   readonly memoryLimitBytes?: number | undefined;
 }
 
+type WithoutDefault = "description" | "listenerName";
+type Defaulted = {
+  readonly [K in Exclude<keyof ClientSettings, WithoutDefault | "authentication" | "tls">]: NonNullable<
+    ClientSettings[K]
+  >;
+};
+
 /** Client options with defaults applied. */
-export interface ResolvedClientOptions {
+export interface ResolvedClientOptions extends Defaulted, Pick<ClientSettings, WithoutDefault> {
   /** The initial cluster and its credentials. */
   readonly target: ServiceTarget;
   /** Used for clusters that have no credentials of their own. */
   readonly defaults: Pick<ServiceTarget, "tls" | "authentication">;
   readonly serviceUrlProvider: ServiceUrlProvider | undefined;
-  readonly operationTimeoutMs: number;
-  readonly lookupTimeoutMs: number;
-  readonly connectionTimeoutMs: number;
-  readonly keepAliveIntervalMs: number;
-  readonly maxLookupRedirects: number;
-  readonly concurrentLookupRequests: number;
-  readonly maxLookupRequests: number;
-  readonly lookupProperties: Readonly<Record<string, string>>;
-  readonly maxNumberOfRejectedRequestPerConnection: number;
-  readonly connectionsPerBroker: number;
-  readonly connectionMaxIdleMs: number;
-  readonly description: string | undefined;
-  readonly listenerName: string | undefined;
-  readonly logger: Logger;
   readonly backoff: BackoffOptions;
-  readonly statsIntervalMs: number;
-  readonly memoryLimitBytes: number;
 }
 
 // Node fires a timer immediately if its delay exceeds this.

@@ -13,14 +13,8 @@ export interface CloseClientOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface ResolvedCloseOptions {
-  readonly drain: boolean;
-  readonly timeoutMs: number | undefined;
-  readonly signal: AbortSignal | undefined;
-}
-
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolveCloseOptions(given: CloseClientOptions): ResolvedCloseOptions {
+export function resolveCloseOptions(given: CloseClientOptions): CloseClientOptions {
   const options = new OptionReader("close options", given);
   const drain = options.boolean("drain", true);
   const timeoutMs = options.integer("timeoutMs", { default: 0, min: 0, max: 2 ** 31 - 1 });

@@ -10,75 +10,43 @@ import { waitFor } from "@pulsewire/protocol/internal";
 import type { BrokerAddress } from "../connection/broker-address.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { ConnectionPool } from "../connection/connection-pool.ts";
-import { LookupError, type PulsarError, TopicNotFoundError } from "../errors.ts";
+import type { CallOptions } from "../core/call-options.ts";
+import { LookupError, type PulsarError } from "../errors.ts";
+import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
-import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";
-import type {
-  LookupOptions,
-  LookupService,
-  PartitionsOptions,
-  TopicSchema,
-  TopicsOfNamespaceOptions,
-} from "./lookup-service.ts";
-import { SchemaVersions } from "./schema-versions.ts";
-
-export interface BinaryLookupOptions extends LookupCallsOptions {
-  readonly pool: Pick<ConnectionPool, "get">;
-  /** Whether the service URL uses TLS, which selects the brokers' TLS addresses. */
-  readonly usesTls: boolean;
-  readonly listenerName: string | undefined;
-  readonly lookupProperties: Readonly<Record<string, string>>;
-  readonly maxLookupRedirects: number;
-}
+import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
 
 /**
  * Looks up topics over the binary protocol, starting at a service URL host and following redirects.
  *
  * Host failures and overload are retried within the lookup timeout. Other errors are left to the caller.
  */
-export class BinaryLookup implements LookupService {
-  readonly #options: BinaryLookupOptions;
-  readonly #calls: LookupCalls;
+export class BinaryLookup extends BaseLookup implements LookupService {
+  readonly #pool: ConnectionPool;
   readonly #properties: readonly KeyValue[] | undefined;
-  readonly #schemas: SchemaVersions = new SchemaVersions();
 
-  constructor(options: BinaryLookupOptions) {
-    this.#options = options;
-    this.#calls = new LookupCalls(options);
+  constructor(options: LookupSettings, pool: ConnectionPool) {
+    super(options);
+    this.#pool = pool;
     const properties = Object.entries(options.lookupProperties).map(([key, value]) => ({ key, value }));
     this.#properties = properties.length === 0 ? undefined : properties;
   }
 
-  lookup(topic: string, options: LookupOptions = {}): Promise<BrokerAddress> {
-    return this.#calls.run(topic, options.signal, (call) => this.#follow(call));
+  lookup(topic: string, options: CallOptions = {}): Promise<BrokerAddress> {
+    return this.run(topic, options.signal, (call) => this.#follow(call));
   }
 
   partitions(topic: string, options: PartitionsOptions = {}): Promise<number> {
-    return this.#calls.run(topic, options.signal, (call) => this.#requestPartitions(call, options.autoCreate ?? true));
+    return this.run(topic, options.signal, (call) => this.#requestPartitions(call, options.autoCreate ?? true));
   }
 
   topicsOfNamespace(namespace: string, options: TopicsOfNamespaceOptions): Promise<readonly string[] | undefined> {
-    return this.#calls.run(namespace, options.signal, (call) => this.#listTopics(call, options));
-  }
-
-  schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
-    const request = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
-    return version === undefined ? request() : this.#schemas.find(topic, version, request);
-  }
-
-  async #findSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
-    try {
-      return await this.#calls.run(topic, undefined, (call) => this.#requestSchema(call, version));
-    } catch (error) {
-      // Brokers also return this for an existing topic that has no schema.
-      if (error instanceof TopicNotFoundError) return undefined;
-      throw error;
-    }
+    return this.run(namespace, options.signal, (call) => this.#listTopics(call, options));
   }
 
   /** Queries the service host and follows redirects. */
   async #follow(call: LookupCall): Promise<BrokerAddress> {
-    const { maxLookupRedirects, listenerName } = this.#options;
+    const { maxLookupRedirects, listenerName } = this.options;
     const { topic, signal } = call;
     let address: BrokerAddress = { logical: call.host, physical: call.host };
     let authoritative = false;
@@ -87,7 +55,7 @@ export class BinaryLookup implements LookupService {
       const response: CommandLookupTopicResponse = await connection.request(
         "LOOKUP",
         { topic, authoritative, advertisedListenerName: listenerName, properties: this.#properties },
-        { topic, signal, timeoutMs: this.#calls.remainingMs(call) },
+        { topic, signal, timeoutMs: this.remainingMs(call) },
       );
       const found = response.response === LookupType.Connect;
       // Failed without an error code, or the field is missing. A missing field must not default to Redirect (0).
@@ -110,7 +78,7 @@ export class BinaryLookup implements LookupService {
     const response = await connection.request("PARTITIONED_METADATA", body, {
       topic,
       signal,
-      timeoutMs: this.#calls.remainingMs(call),
+      timeoutMs: this.remainingMs(call),
     });
     if (response.response !== PartitionedMetadataLookupType.Success) {
       throw new LookupError(response.message || "the broker did not return a partition count", { topic });
@@ -126,33 +94,37 @@ export class BinaryLookup implements LookupService {
     const response = await connection.request(
       "GET_TOPICS_OF_NAMESPACE",
       { namespace, mode: TopicsMode[mode], topicsPattern, topicsHash },
-      { topic: namespace, signal, timeoutMs: this.#calls.remainingMs(call) },
+      { topic: namespace, signal, timeoutMs: this.remainingMs(call) },
     );
     // Brokers without hash support omit the field and always send the list.
     return response.changed === false ? undefined : (response.topics ?? []);
   }
 
-  async #requestSchema(call: LookupCall, schemaVersion: Uint8Array | undefined): Promise<TopicSchema | undefined> {
-    const { topic } = call;
-    const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
-    const options = { topic, timeoutMs: this.#calls.remainingMs(call) };
-    const response = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
-    if (response.schema === undefined) return undefined;
-    // Copied because it outlives the read buffer.
-    const version = response.schemaVersion === undefined ? undefined : Uint8Array.from(response.schemaVersion);
-    return { info: schemaInfoFromWire(response.schema), version };
+  protected override requestSchema(
+    topic: string,
+    schemaVersion: Uint8Array | undefined,
+  ): Promise<TopicSchema | undefined> {
+    return this.run(topic, undefined, async (call) => {
+      const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
+      const options = { topic, timeoutMs: this.remainingMs(call) };
+      const response = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
+      if (response.schema === undefined) return undefined;
+      // Copied because it outlives the read buffer.
+      const version = response.schemaVersion === undefined ? undefined : Uint8Array.from(response.schemaVersion);
+      return { info: schemaInfoFromWire(response.schema), version };
+    });
   }
 
   /** Connects within the remaining lookup time. */
   #connect(address: BrokerAddress, call: LookupCall): Promise<Connection> {
-    const { pool, clock } = this.#options;
+    const { clock } = this.options;
     const { signal, topic } = call;
-    const onTimeout = (): PulsarError => this.#calls.timeout(topic);
-    return waitFor(pool.get(address, signal), { clock, signal, timeoutMs: this.#calls.remainingMs(call), onTimeout });
+    const onTimeout = (): PulsarError => this.timeout(topic);
+    return waitFor(this.#pool.get(address, signal), { clock, signal, timeoutMs: this.remainingMs(call), onTimeout });
   }
 
   #addressOf(response: CommandLookupTopicResponse, call: LookupCall): BrokerAddress {
-    const logical = selectBrokerUrl(response, this.#options.usesTls, call.topic);
+    const logical = selectBrokerUrl(response, this.options.usesTls, call.topic);
     // Set by a proxy, or by a broker that is unreachable at its advertised address.
     return { logical, physical: response.proxyThroughServiceUrl === true ? call.host : logical };
   }

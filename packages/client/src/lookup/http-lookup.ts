@@ -1,5 +1,6 @@
 import { schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
 import { type BrokerAddress, formatHostPort } from "../connection/broker-address.ts";
+import type { CallOptions } from "../core/call-options.ts";
 import {
   AuthenticationError,
   AuthorizationError,
@@ -11,44 +12,27 @@ import {
 } from "../errors.ts";
 import { anySignal } from "../util/any-signal.ts";
 import type { HttpResponse } from "../util/http-exchange.ts";
+import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { HttpRequester } from "./http-requester.ts";
-import { type LookupCall, LookupCalls, type LookupCallsOptions } from "./lookup-calls.ts";
-import type {
-  LookupOptions,
-  LookupService,
-  PartitionsOptions,
-  TopicSchema,
-  TopicsOfNamespaceOptions,
-} from "./lookup-service.ts";
+import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
 import { topicSchemaOfJson } from "./schema-json.ts";
-import { SchemaVersions } from "./schema-versions.ts";
-
-export interface HttpLookupOptions extends LookupCallsOptions {
-  readonly requester: HttpRequester;
-  /** Whether the service URL uses HTTPS, which selects the brokers' TLS addresses. */
-  readonly usesTls: boolean;
-  readonly listenerName: string | undefined;
-  readonly maxLookupRedirects: number;
-}
 
 const NOT_PERMITTED = /^(?:Unauthorized to validate|Don't have permission|This operation requires)/;
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 307, 308]);
 
 /** Looks up topics through `lookup/v2/topic` and `admin/v2` for HTTP service URLs. Retries like the binary lookup. */
-export class HttpLookup implements LookupService {
-  readonly #options: HttpLookupOptions;
-  readonly #calls: LookupCalls;
-  readonly #schemas: SchemaVersions = new SchemaVersions();
+export class HttpLookup extends BaseLookup implements LookupService {
+  readonly #requester: HttpRequester;
 
-  constructor(options: HttpLookupOptions) {
-    this.#options = options;
-    this.#calls = new LookupCalls(options);
+  constructor(options: LookupSettings, requester: HttpRequester) {
+    super(options);
+    this.#requester = requester;
   }
 
-  lookup(topic: string, options: LookupOptions = {}): Promise<BrokerAddress> {
-    return this.#calls.run(topic, options.signal, async (call) => {
-      const { usesTls, listenerName } = this.#options;
+  lookup(topic: string, options: CallOptions = {}): Promise<BrokerAddress> {
+    return this.run(topic, options.signal, async (call) => {
+      const { usesTls, listenerName } = this.options;
       const query = listenerName === undefined ? {} : { listenerName };
       const found = recordOf(
         await this.#request(call, `lookup/v2/topic/${TopicName.parse(topic).restPath}`, query),
@@ -62,7 +46,7 @@ export class HttpLookup implements LookupService {
   }
 
   partitions(topic: string, options: PartitionsOptions = {}): Promise<number> {
-    return this.#calls.run(topic, options.signal, async (call) => {
+    return this.run(topic, options.signal, async (call) => {
       const checkAllowAutoCreation = String(options.autoCreate ?? true);
       const path = `admin/v2/${TopicName.parse(topic).restPath}/partitions`;
       const { partitions } = recordOf(await this.#request(call, path, { checkAllowAutoCreation }), call);
@@ -72,7 +56,7 @@ export class HttpLookup implements LookupService {
   }
 
   topicsOfNamespace(namespace: string, options: TopicsOfNamespaceOptions): Promise<readonly string[] | undefined> {
-    return this.#calls.run(namespace, options.signal, async (call) => {
+    return this.run(namespace, options.signal, async (call) => {
       const { mode } = options;
       try {
         const topics = parse(await this.#request(call, `admin/v2/namespaces/${namespace}/topics`, { mode }), call);
@@ -85,36 +69,26 @@ export class HttpLookup implements LookupService {
     });
   }
 
-  schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
-    const request = (): Promise<TopicSchema | undefined> => this.#findSchema(topic, version);
-    return version === undefined ? request() : this.#schemas.find(topic, version, request);
-  }
-
-  async #findSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
+  protected override requestSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
     const { namespace, localName } = TopicName.parse(topic).partitionedTopic;
     const number = version === undefined ? "" : `/${schemaVersionFromBytes(version)}`;
     const path = `admin/v2/schemas/${namespace.toString()}/${encodeURIComponent(localName)}/schema${number}`;
-    try {
-      return await this.#calls.run(topic, undefined, async (call) =>
-        topicSchemaOfJson(recordOf(await this.#request(call, path, {}), call), topic),
-      );
-    } catch (error) {
-      if (error instanceof TopicNotFoundError) return undefined;
-      throw error;
-    }
+    return this.run(topic, undefined, async (call) =>
+      topicSchemaOfJson(recordOf(await this.#request(call, path, {}), call), topic),
+    );
   }
 
   /** Queries the service host, follows redirects and returns the response body. */
   async #request(call: LookupCall, path: string, query: Readonly<Record<string, string>>): Promise<string> {
-    const { clock, usesTls, maxLookupRedirects, requester } = this.#options;
+    const { clock, usesTls, maxLookupRedirects } = this.options;
     const abort = new AbortController();
-    const timer = clock.setTimeout(() => abort.abort(this.#calls.timeout(call.topic)), this.#calls.remainingMs(call));
+    const timer = clock.setTimeout(() => abort.abort(this.timeout(call.topic)), this.remainingMs(call));
     const signal = call.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
     let url = new URL(`${usesTls ? "https" : "http"}://${formatHostPort(call.host)}/${path}`);
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     try {
       for (let redirects = 0; redirects <= maxLookupRedirects; redirects++) {
-        const response = await requester.get(url, signal);
+        const response = await this.#requester.get(url, signal);
         if (response.status === 200) return response.body;
         if (!REDIRECTS.has(response.status)) throw errorOf(response, call.topic);
         url = this.#redirected(url, response, call);

@@ -7,22 +7,11 @@ import type { TlsContext } from "../security/tls/tls-context.ts";
 import { isTlsFailure } from "../security/tls/tls-failure.ts";
 import { BodyTooLargeError, exchange, type HttpResponse } from "../util/http-exchange.ts";
 
-/** Sends requests to a broker's web service. */
-export interface HttpRequester {
-  /**
-   * Rejects with ConnectError or TlsError on a network failure, AuthenticationError if credentials are unavailable, or
-   * the signal's reason.
-   */
-  get(url: URL, signal: AbortSignal): Promise<HttpResponse>;
-  /** Closes the keep-alive connections. */
-  close(): void;
-}
-
 // A list of a million topics takes about 60 MB.
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
 
 /** Sends authenticated requests over keep-alive connections with `node:http` and `node:https`. */
-export class NodeHttpRequester implements HttpRequester {
+export class HttpRequester {
   readonly #authentication: Authentication;
   readonly #tls: TlsContext;
   readonly #agents = {
@@ -36,6 +25,10 @@ export class NodeHttpRequester implements HttpRequester {
     this.#tls = options.tls;
   }
 
+  /**
+   * Rejects with ConnectError or TlsError on a network failure, AuthenticationError if credentials are unavailable, or
+   * the signal's reason.
+   */
   async get(url: URL, signal: AbortSignal): Promise<HttpResponse> {
     const request: AuthenticationRequest = { host: url.hostname, challenge: undefined, connection: {}, signal };
     const credentials = await requestHttpHeaders(this.#authentication, request);

@@ -1,11 +1,8 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import type { BrokerAddress } from "../connection/broker-address.ts";
+import type { CallOptions } from "../core/call-options.ts";
 
-export interface LookupOptions {
-  readonly signal?: AbortSignal | undefined;
-}
-
-export interface PartitionsOptions extends LookupOptions {
+export interface PartitionsOptions extends CallOptions {
   /**
    * Whether the broker may auto-create a missing topic. Default true. If false, a missing topic rejects with
    * TopicNotFoundError, except on older brokers, which create it anyway.
@@ -13,7 +10,7 @@ export interface PartitionsOptions extends LookupOptions {
   readonly autoCreate?: boolean | undefined;
 }
 
-export interface TopicsOfNamespaceOptions extends LookupOptions {
+export interface TopicsOfNamespaceOptions extends CallOptions {
   /** Non-persistent topics are listed only while they are in use. */
   readonly mode: TopicsModeName;
   /** A filter without the domain prefix. The broker may ignore it. */
@@ -34,7 +31,7 @@ export interface TopicSchema {
 /** Looks up brokers, partitions, topic lists and schemas. */
 export interface LookupService {
   /** Finds the broker that owns a topic or partition. Rejects with a broker error, LookupError or TimeoutError. */
-  lookup(topic: string, options?: LookupOptions): Promise<BrokerAddress>;
+  lookup(topic: string, options?: CallOptions): Promise<BrokerAddress>;
   /** Returns the partition count, or 0 if the topic is not partitioned or does not exist yet. */
   partitions(topic: string, options?: PartitionsOptions): Promise<number>;
   /**

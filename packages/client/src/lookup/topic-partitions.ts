@@ -2,6 +2,7 @@ import { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidTopicNameError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
+import type { PartitionsOptions } from "./lookup-service.ts";
 
 /** A partition or a non-partitioned topic. */
 export interface TopicPartition {
@@ -19,12 +20,6 @@ export interface TopicPartitions {
   readonly count: number;
 }
 
-export interface FindOptions {
-  readonly signal?: AbortSignal | undefined;
-  /** Whether the broker may auto-create a missing topic. Default true. */
-  readonly autoCreate?: boolean | undefined;
-}
-
 /** @throws InvalidTopicNameError */
 export function parseTopic(topic: string): TopicName {
   try {
@@ -36,11 +31,7 @@ export function parseTopic(topic: string): TopicName {
 }
 
 /** Returns the partition count, or 0 if not partitioned. Retries transient errors until the operation timeout. */
-export function countPartitions(
-  topic: string,
-  context: Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs">,
-  options: FindOptions,
-): Promise<number> {
+export function countPartitions(topic: string, context: ClientContext, options: PartitionsOptions): Promise<number> {
   const { lookup, backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
   const { signal } = options;
   return retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal });
@@ -49,8 +40,8 @@ export function countPartitions(
 /** Lists a topic's partitions. Retries like {@link countPartitions}. */
 export async function findPartitions(
   name: TopicName,
-  context: Parameters<typeof countPartitions>[1],
-  options: FindOptions,
+  context: ClientContext,
+  options: PartitionsOptions,
 ): Promise<TopicPartitions> {
   const count = await countPartitions(name.toString(), context, options);
   return { topic: name.toString(), partitions: partitionsOf(name, count), count };

@@ -14,8 +14,6 @@ const TOPIC_ERRORS: ReadonlySet<PulsarErrorCode> = new Set(["AUTHORIZATION", "TO
 // Brokers also return MetadataError for a namespace that the cluster does not serve, which public/default may be.
 const NAMESPACE_NOT_SERVED = /Policies not found|Namespace (not found|is deleted|missing local|does not have any)/;
 
-type Context = Pick<ClientContext, "lookup" | "connector" | "clock" | "backoff" | "random" | "operationTimeoutMs">;
-
 /**
  * Checks the service, topics, producers and consumers concurrently under one deadline.
  *
@@ -26,7 +24,7 @@ type Context = Pick<ClientContext, "lookup" | "connector" | "clock" | "backoff" 
 export async function checkHealth(
   given: CheckHealthOptions,
   closables: readonly Closable[],
-  context: Context,
+  context: ClientContext,
   signal: AbortSignal,
 ): Promise<HealthReport> {
   const { timeoutMs, topics } = readOptions(given);
@@ -75,13 +73,13 @@ function usedTopics(closables: readonly Closable[]): string[] {
   return [...new Set(names)];
 }
 
-function checkService({ lookup, clock }: Context, signal: AbortSignal): Promise<HealthCheck> {
+function checkService({ lookup, clock }: ClientContext, signal: AbortSignal): Promise<HealthCheck> {
   return measure(clock, signal, () => lookup.lookup(ANY_TOPIC, { signal }).catch(ignoreTopicError));
 }
 
 async function checkPartitions(
   name: ReturnType<typeof parseTopic>,
-  context: Context,
+  context: ClientContext,
   signal: AbortSignal,
 ): Promise<readonly TopicHealth[]> {
   let partitions: readonly string[] = [];
@@ -93,7 +91,7 @@ async function checkPartitions(
   return Promise.all(partitions.map((topic) => checkTopic(topic, context, signal)));
 }
 
-async function checkTopic(topic: string, context: Context, signal: AbortSignal): Promise<TopicHealth> {
+async function checkTopic(topic: string, context: ClientContext, signal: AbortSignal): Promise<TopicHealth> {
   let broker: string | undefined;
   const check = await measure(context.clock, signal, async () => {
     const connection = await context.connector.connect(topic, { signal });

@@ -2,8 +2,6 @@ import type { ClientContext } from "../core/client-context.ts";
 import { retry } from "../session/retry.ts";
 import type { Schema } from "./schema.ts";
 
-type PrepareContext = Pick<ClientContext, "lookup" | "backoff" | "clock" | "random" | "operationTimeoutMs">;
-
 export async function loadSchema<T>({ schema }: { readonly schema: Schema<T> }): Promise<void> {
   if (schema.load !== undefined) await schema.load();
 }
@@ -11,7 +9,7 @@ export async function loadSchema<T>({ schema }: { readonly schema: Schema<T> }):
 /** Loads a producer's schema and, if it has `forTopic`, resolves it against the topic's current schema. */
 export async function withProducerSchema<O extends { readonly topic: string; readonly schema: Schema<T> }, T>(
   options: O,
-  context: PrepareContext,
+  context: ClientContext,
   signal: AbortSignal | undefined,
 ): Promise<O> {
   const { topic, schema } = options;

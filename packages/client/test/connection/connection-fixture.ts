@@ -3,6 +3,7 @@ import { BinaryConnection } from "../../src/connection/binary-connection.ts";
 import type { BrokerAddress } from "../../src/connection/broker-address.ts";
 import type { PulsarError } from "../../src/errors.ts";
 import { type Authentication, noAuthentication } from "../../src/security/auth/authentication.ts";
+import { testOptions } from "../test-kit.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 import { FakeBroker } from "./fake-broker.ts";
 
@@ -26,16 +27,10 @@ export class ConnectionFixture {
   readonly connection: BinaryConnection;
 
   constructor(options: FixtureOptions = {}) {
-    this.connection = new BinaryConnection({
-      id: 1,
-      address: options.address ?? BROKER,
-      dialer: this.broker.dialer,
+    this.connection = new BinaryConnection(1, options.address ?? BROKER, {
+      ...testOptions(this.clock, this.broker.dialer),
       authentication: options.authentication ?? noAuthentication,
-      clock: this.clock,
       logger: { ...silentLogger, error: (message) => void this.logged.push(message) },
-      connectionTimeoutMs: 10_000,
-      keepAliveIntervalMs: 30_000,
-      requestTimeoutMs: 30_000,
       description: options.description,
       maxNumberOfRejectedRequestPerConnection: 3,
       onClosed: (_connection, error) => void this.ends.push(error),

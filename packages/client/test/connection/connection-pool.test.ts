@@ -1,8 +1,7 @@
-import { silentLogger } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { BrokerAddress } from "../../src/connection/broker-address.ts";
 import { ConnectionPool } from "../../src/connection/connection-pool.ts";
-import { noAuthentication } from "../../src/security/auth/authentication.ts";
+import { testOptions } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 import { FakeBroker } from "./fake-broker.ts";
 
@@ -24,16 +23,9 @@ function fixture(
   const clock = new ManualClock();
   const events: string[] = [];
   const pool = new ConnectionPool({
-    dialer: broker.dialer,
-    authentication: noAuthentication,
-    clock,
-    logger: silentLogger,
-    connectionTimeoutMs: 10_000,
-    keepAliveIntervalMs: 30_000,
-    requestTimeoutMs: 30_000,
+    ...testOptions(clock, broker.dialer),
     connectionsPerBroker,
     connectionMaxIdleMs,
-    maxNumberOfRejectedRequestPerConnection: 50,
     random: () => draws.shift() ?? 0,
     onOpened: ({ remote }) => void events.push(`opened ${remote}`),
     onClosed: ({ remote }) => void events.push(`closed ${remote}`),

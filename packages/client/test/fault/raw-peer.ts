@@ -4,7 +4,7 @@ import { Deferred, type Logger, silentLogger, systemClock } from "@pulsewire/pro
 import { BinaryConnection } from "../../src/connection/binary-connection.ts";
 import { createSocketDialer } from "../../src/connection/socket-dialer.ts";
 import type { PulsarError } from "../../src/errors.ts";
-import { noAuthentication } from "../../src/security/auth/authentication.ts";
+import { testOptions } from "../test-kit.ts";
 
 /** A raw TCP server for simulating misbehaving peers. */
 export class RawPeer {
@@ -74,18 +74,17 @@ export class RawClient {
     const logger: Logger = { ...silentLogger, error: (message) => void this.errors.push(message) };
     const host = { host: "127.0.0.1", port };
     this.ended = ended.promise;
-    this.connection = new BinaryConnection({
-      id: 1,
-      address: { logical: host, physical: host },
-      dialer: createSocketDialer(undefined),
-      authentication: noAuthentication,
-      clock: systemClock,
-      logger,
-      connectionTimeoutMs: options.connectionTimeoutMs ?? 10_000,
-      keepAliveIntervalMs: options.keepAliveIntervalMs ?? 30_000,
-      requestTimeoutMs: 10_000,
-      maxNumberOfRejectedRequestPerConnection: 50,
-      onClosed: (_connection, error) => ended.resolve(error),
-    });
+    this.connection = new BinaryConnection(
+      1,
+      { logical: host, physical: host },
+      {
+        ...testOptions(systemClock, createSocketDialer(undefined)),
+        logger,
+        connectionTimeoutMs: options.connectionTimeoutMs ?? 10_000,
+        keepAliveIntervalMs: options.keepAliveIntervalMs ?? 30_000,
+        operationTimeoutMs: 10_000,
+        onClosed: (_connection, error) => ended.resolve(error),
+      },
+    );
   }
 }

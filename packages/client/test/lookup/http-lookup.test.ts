@@ -2,17 +2,17 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { DEFAULT_BACKOFF, silentLogger, systemClock } from "@pulsewire/protocol/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { TlsOptions } from "../../src/core/tls-options.ts";
 import { HttpLookup } from "../../src/lookup/http-lookup.ts";
-import { NodeHttpRequester } from "../../src/lookup/http-requester.ts";
+import { HttpRequester } from "../../src/lookup/http-requester.ts";
 import { ServiceHosts } from "../../src/lookup/service-hosts.ts";
 import { noAuthentication } from "../../src/security/auth/authentication.ts";
 import { TokenAuthentication } from "../../src/security/auth/token-authentication.ts";
 import { TlsContext } from "../../src/security/tls/tls-context.ts";
-import { Limiter } from "../../src/util/limiter.ts";
 import { pem } from "../security/tls/tls-peer.ts";
+import { testOptions } from "../test-kit.ts";
 
 const TOPIC = "persistent://public/default/a b?c";
 const OWNER = { brokerUrl: "pulsar://b1:6650", brokerUrlSsl: "pulsar+ssl://b1:6651", httpUrl: "http://b1:8080" };
@@ -20,7 +20,7 @@ const OWNER = { brokerUrl: "pulsar://b1:6650", brokerUrlSsl: "pulsar+ssl://b1:66
 let server: Server;
 let requests: IncomingMessage[];
 let answer: (request: IncomingMessage, response: ServerResponse) => void;
-const requesters: NodeHttpRequester[] = [];
+const requesters: HttpRequester[] = [];
 
 beforeEach(async () => {
   requests = [];
@@ -54,26 +54,23 @@ interface Given {
 
 function lookupWith(given: Given = {}): HttpLookup {
   const authentication = given.token === undefined ? noAuthentication : new TokenAuthentication(given.token);
-  const requester = new NodeHttpRequester({ authentication, tls: new TlsContext(given.tls ?? {}) });
+  const requester = new HttpRequester({ authentication, tls: new TlsContext(given.tls ?? {}) });
   requesters.push(requester);
   const hosts = (given.ports ?? [port()]).map((number) => ({
     host: given.tls === undefined ? "127.0.0.1" : "localhost",
     port: number,
   }));
-  return new HttpLookup({
+  return new HttpLookup(
+    {
+      ...testOptions(systemClock, () => Promise.reject(new Error("unexpected dial"))),
+      hosts: new ServiceHosts(hosts, () => 0),
+      usesTls: given.tls !== undefined,
+      listenerName: given.listenerName,
+      maxLookupRedirects: given.maxLookupRedirects ?? 20,
+      lookupTimeoutMs: given.lookupTimeoutMs ?? 5000,
+    },
     requester,
-    hosts: new ServiceHosts(hosts, () => 0),
-    usesTls: given.tls !== undefined,
-    listenerName: given.listenerName,
-    maxLookupRedirects: given.maxLookupRedirects ?? 20,
-    inFlight: new Limiter(10),
-    maxWaitingLookups: 10,
-    lookupTimeoutMs: given.lookupTimeoutMs ?? 5000,
-    backoff: DEFAULT_BACKOFF,
-    clock: systemClock,
-    random: () => 0,
-    logger: silentLogger,
-  });
+  );
 }
 
 function fail(status: number, reason: string): void {

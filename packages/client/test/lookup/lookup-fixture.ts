@@ -1,11 +1,10 @@
 import type { Command, CommandBodies } from "@pulsewire/protocol";
-import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
-import { ConnectionPool } from "../../src/connection/connection-pool.ts";
-import { BinaryLookup } from "../../src/lookup/binary-lookup.ts";
-import { ServiceHosts } from "../../src/lookup/service-hosts.ts";
-import { noAuthentication } from "../../src/security/auth/authentication.ts";
+import { ClusterLink } from "../../src/lookup/failover/cluster-link.ts";
+import type { LookupService } from "../../src/lookup/lookup-service.ts";
+import type { ServiceHosts } from "../../src/lookup/service-hosts.ts";
 import { Limiter } from "../../src/util/limiter.ts";
 import { FakeBroker, type FakePeer } from "../connection/fake-broker.ts";
+import { testOptions } from "../test-kit.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 /** The response to a LOOKUP, or undefined to send none. */
@@ -16,9 +15,9 @@ export class LookupFixture {
   readonly clock = new ManualClock();
   readonly broker = new FakeBroker();
   readonly hosts: ServiceHosts;
-  readonly pool: ConnectionPool;
+  readonly link: ClusterLink;
   readonly inFlight: Limiter;
-  readonly lookup: BinaryLookup;
+  readonly lookup: LookupService;
   onLookup: (host: string, body: CommandBodies["LOOKUP"]) => LookupResponse = () => undefined;
   onPartitions: (
     body: CommandBodies["PARTITIONED_METADATA"],
@@ -40,40 +39,25 @@ export class LookupFixture {
     } = {},
   ) {
     const { clock, broker } = this;
-    const names = options.hosts ?? ["entry"];
-    this.hosts = new ServiceHosts(
-      names.map((host) => ({ host, port: 6650 })),
-      () => 0,
-    );
-    this.pool = new ConnectionPool({
-      dialer: broker.dialer,
-      authentication: noAuthentication,
-      clock,
-      logger: silentLogger,
-      connectionTimeoutMs: 10_000,
-      keepAliveIntervalMs: 30_000,
-      requestTimeoutMs: 30_000,
-      connectionsPerBroker: 1,
-      connectionMaxIdleMs: 0,
-      maxNumberOfRejectedRequestPerConnection: 50,
-      random: () => 0,
-    });
-    this.inFlight = new Limiter(options.concurrent ?? 5000);
-    this.lookup = new BinaryLookup({
-      pool: this.pool,
-      hosts: this.hosts,
+    const { hosts = ["entry"], concurrent = 5000, maxWaiting = 45_000 } = options;
+    const defaults = testOptions(clock, broker.dialer);
+    const target = {
+      ...defaults.target,
+      hosts: hosts.map((host) => ({ host, port: 6650 })),
       usesTls: options.usesTls ?? false,
+    };
+    this.inFlight = new Limiter(concurrent);
+    this.link = new ClusterLink(target, {
+      ...defaults,
+      connectionMaxIdleMs: 0,
       listenerName: options.listenerName,
-      maxLookupRedirects: 20,
       inFlight: this.inFlight,
-      maxWaitingLookups: options.maxWaiting ?? 45_000,
+      concurrentLookupRequests: concurrent,
+      maxLookupRequests: concurrent + maxWaiting,
       lookupProperties: options.properties ?? {},
-      lookupTimeoutMs: 30_000,
-      backoff: DEFAULT_BACKOFF,
-      clock,
-      random: () => 0,
-      logger: silentLogger,
     });
+    this.hosts = this.link.hosts;
+    this.lookup = this.link.lookup;
     broker.onCommand = (peer, command) => queueMicrotask(() => this.#answer(peer, command));
   }
 

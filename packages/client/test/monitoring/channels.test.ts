@@ -1,16 +1,13 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { LookupType } from "@pulsewire/protocol";
 import { afterEach, describe, expect, it } from "vitest";
-import { resolveClientOptions } from "../../src/core/client-options.ts";
-import { createClientRuntime } from "../../src/core/client-runtime.ts";
-import { LookupConnector } from "../../src/lookup/lookup-connector.ts";
+import { PulsarClient } from "../../src/client.ts";
 import type { SendDiagnostics } from "../../src/monitoring/channels.ts";
-import { FakeBroker } from "../connection/fake-broker.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { single } from "../consumer/entries.ts";
 import { LookupFixture } from "../lookup/lookup-fixture.ts";
 import { FakeBroker as FakeProducerBroker } from "../producer/producer-fixture.ts";
-import { ManualClock } from "../util/manual-clock.ts";
+import { reactions } from "../util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
 const undo: (() => void)[] = [];
@@ -89,31 +86,25 @@ describe("pulsewire:message", () => {
 it("publishes connections on pulsewire:connection", async () => {
   const opened = listen("pulsewire:connection:opened");
   const closed = listen<{ readonly error: Error }>("pulsewire:connection:closed");
-  const broker = new FakeBroker();
+  const { broker, clock } = new LookupFixture();
   const events: string[] = [];
-  const { context, clusters } = createClientRuntime(
-    resolveClientOptions({ serviceUrl: "pulsar://entry" }),
-    { clock: new ManualClock(), dialer: broker.dialer, random: () => 0 },
-    {
-      onOpened: () => void events.push("opened"),
-      onClosed: () => void events.push("closed"),
-      onResourceClosed: () => {},
-    },
-  );
-  await context.serviceConnector?.connect(TOPIC, { signal: new AbortController().signal });
+  const client = new PulsarClient({ serviceUrl: "pulsar://entry" }, { clock, dialer: broker.dialer });
+  client.on("connected", () => void events.push("opened"));
+  client.on("disconnected", () => void events.push("closed"));
+  await client.getPartitionsForTopic(TOPIC);
   expect(opened).toEqual([{ connectionId: 1, remote: "entry:6650" }]);
   broker.peer.close();
   expect(closed).toMatchObject([{ connectionId: 1, remote: "entry:6650", error: { code: "NOT_CONNECTED" } }]);
+  await reactions();
   expect(events).toEqual(["opened", "closed"]);
-  clusters.close();
+  await client.close();
 });
 
 it("publishes lookups on pulsewire:lookup", async () => {
   const starts = listen("pulsewire:lookup:start");
   const ends = listen("pulsewire:lookup:end");
   const fixture = new LookupFixture();
-  const { lookup, pool, hosts } = fixture;
-  const connector = new LookupConnector({ lookup, pool, hosts, usesTls: false });
+  const connector = fixture.link;
   const { signal } = new AbortController();
   fixture.onLookup = () => ({ response: LookupType.Connect, brokerServiceUrl: "pulsar://b1:6650" });
   await connector.connect(TOPIC, { signal });

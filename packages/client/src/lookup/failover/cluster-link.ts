@@ -1,88 +1,114 @@
-import type { Clock, Random } from "@pulsewire/protocol/internal";
-import type { Connection } from "../../connection/connection.ts";
-import { ConnectionPool } from "../../connection/connection-pool.ts";
+import { type BrokerAddress, formatHostPort, isProxied } from "../../connection/broker-address.ts";
+import type { BrokerUrls, Connection } from "../../connection/connection.ts";
+import { ConnectionPool, type ConnectionPoolOptions } from "../../connection/connection-pool.ts";
 import type { Dialer } from "../../connection/dialer.ts";
 import { createSocketDialer } from "../../connection/socket-dialer.ts";
-import type { ResolvedClientOptions } from "../../core/client-options.ts";
 import type { PulsarError } from "../../errors.ts";
+import { type LookupDiagnostics, lookupEnd, lookupStart } from "../../monitoring/channels.ts";
 import { TlsContext, warnIfInsecure } from "../../security/tls/tls-context.ts";
 import type { TopicConnector } from "../../session/session-types.ts";
 import type { Limiter } from "../../util/limiter.ts";
 import { BinaryLookup } from "../binary-lookup.ts";
+import { selectBrokerUrl } from "../broker-url.ts";
 import { HttpLookup } from "../http-lookup.ts";
-import { NodeHttpRequester } from "../http-requester.ts";
-import { LookupConnector } from "../lookup-connector.ts";
+import { HttpRequester } from "../http-requester.ts";
 import type { LookupService } from "../lookup-service.ts";
-import { ServiceConnector } from "../service-connector.ts";
 import { ServiceHosts } from "../service-hosts.ts";
 import type { ServiceTarget } from "./service-target.ts";
 
-/** Shared by all links of a client. */
-export interface ClusterLinkOptions {
-  readonly options: ResolvedClientOptions;
-  readonly clock: Clock;
-  readonly random: Random;
+/** The client's options, plus the state that all its links share. */
+export interface ClusterLinkOptions extends Omit<ConnectionPoolOptions, "dialer" | "authentication"> {
   /** Overrides the socket dialer in tests. */
   readonly dialer: Dialer | undefined;
   /** Limits concurrent lookups across all links. */
   readonly inFlight: Limiter;
-  readonly nextConnectionId: () => number;
-  readonly onOpened: (connection: Connection) => void;
-  readonly onClosed: (connection: Connection, error: Error) => void;
 }
 
-/** The lookup service and connection pool for one service URL and its credentials. */
-export interface ClusterLink {
+/** The lookup service and connection pool for one service URL and its credentials. Connections open lazily. */
+export class ClusterLink implements TopicConnector {
   readonly lookup: LookupService;
-  readonly connector: TopicConnector;
-  /** Connects to any broker. Undefined for an HTTP service URL. */
-  readonly serviceConnector: TopicConnector | undefined;
-  /** Closes all connections with the given error. */
-  close(error: PulsarError): void;
-}
+  readonly hosts: ServiceHosts;
+  readonly #pool: ConnectionPool;
+  readonly #usesTls: boolean;
+  readonly #requester: HttpRequester | undefined;
+  /** Whether the last lookup went through a proxy. Hints do not carry this information. */
+  #isProxied = false;
 
-/** Creates a link. Connections open lazily. */
-export function createClusterLink(target: ServiceTarget, common: ClusterLinkOptions): ClusterLink {
-  const { options, clock, random, inFlight, nextConnectionId, onOpened, onClosed } = common;
-  const { usesTls, authentication } = target;
-  // As in Java, the Authentication's certificate overrides the one in the TLS options.
-  const getIdentity = authentication.getTlsIdentity?.bind(authentication);
-  const tls = new TlsContext(target.tls, { getIdentity, logger: options.logger });
-  if (usesTls) warnIfInsecure(target.tls, options.logger);
-  const dialer = common.dialer ?? createSocketDialer(usesTls ? tls : undefined);
-  const requestTimeoutMs = options.operationTimeoutMs;
-  const pool = new ConnectionPool({
-    ...options,
-    authentication,
-    dialer,
-    clock,
-    random,
-    requestTimeoutMs,
-    nextConnectionId,
-    onOpened,
-    onClosed,
-  });
-  const hosts = new ServiceHosts(target.hosts, random);
-  const maxWaitingLookups = Math.max(1, options.maxLookupRequests - options.concurrentLookupRequests);
-  const lookupOptions = { ...options, usesTls, hosts, inFlight, maxWaitingLookups, clock, random };
-  if (target.scheme === "http" || target.scheme === "https") {
-    const requester = new NodeHttpRequester({ authentication, tls });
-    const lookup = new HttpLookup({ ...lookupOptions, requester });
-    return {
-      lookup,
-      connector: new LookupConnector({ lookup, pool, hosts, usesTls }),
-      serviceConnector: undefined,
-      close: (error) => {
-        pool.close(error);
-        requester.close();
-      },
-    };
+  constructor(target: ServiceTarget, options: ClusterLinkOptions) {
+    const { usesTls, authentication } = target;
+    // As in Java, the Authentication's certificate overrides the one in the TLS options.
+    const getIdentity = authentication.getTlsIdentity?.bind(authentication);
+    const tls = new TlsContext(target.tls, { getIdentity, logger: options.logger });
+    if (usesTls) warnIfInsecure(target.tls, options.logger);
+    const dialer = options.dialer ?? createSocketDialer(usesTls ? tls : undefined);
+    this.#usesTls = usesTls;
+    this.#pool = new ConnectionPool({ ...options, authentication, dialer });
+    this.hosts = new ServiceHosts(target.hosts, options.random);
+    const settings = { ...options, usesTls, hosts: this.hosts };
+    if (target.scheme === "http" || target.scheme === "https") {
+      this.#requester = new HttpRequester({ authentication, tls });
+      this.lookup = new HttpLookup(settings, this.#requester);
+    } else this.lookup = new BinaryLookup(settings, this.#pool);
   }
-  const lookup = new BinaryLookup({ ...lookupOptions, pool });
-  return {
-    lookup,
-    connector: new LookupConnector({ lookup, pool, hosts, usesTls }),
-    serviceConnector: new ServiceConnector(pool, hosts),
-    close: (error) => pool.close(error),
-  };
+
+  get isHttp(): boolean {
+    return this.#requester !== undefined;
+  }
+
+  /** Finds a topic's broker from a redirect hint or a lookup and returns a pooled connection to it. */
+  async connect(
+    topic: string,
+    options: { readonly signal: AbortSignal; readonly hint?: BrokerUrls | undefined },
+  ): Promise<Connection> {
+    const { signal, hint } = options;
+    let address = hint === undefined ? undefined : this.#follow(hint, topic);
+    if (address === undefined) {
+      address =
+        lookupStart.hasSubscribers || lookupEnd.hasSubscribers
+          ? await this.#observedLookup(topic, signal)
+          : await this.lookup.lookup(topic, { signal });
+      this.#isProxied = isProxied(address);
+    }
+    return this.#pool.get(address, signal);
+  }
+
+  /** Returns a pooled connection to a host of a binary service URL, for requests that any broker can serve. */
+  async connectToService(signal: AbortSignal): Promise<Connection> {
+    const host = this.hosts.current;
+    try {
+      return await this.#pool.get({ logical: host, physical: host }, signal);
+    } catch (error) {
+      if (!signal.aborted) this.hosts.onFailed(host);
+      throw error;
+    }
+  }
+
+  /** Closes all connections with the given error. */
+  close(error: PulsarError): void {
+    this.#pool.close(error);
+    this.#requester?.close();
+  }
+
+  async #observedLookup(topic: string, signal: AbortSignal): Promise<BrokerAddress> {
+    const diagnostics: LookupDiagnostics = { topic };
+    lookupStart.publish(diagnostics);
+    try {
+      const address = await this.lookup.lookup(topic, { signal });
+      diagnostics.broker = formatHostPort(address.logical);
+      return address;
+    } catch (error) {
+      diagnostics.error = error;
+      throw error;
+    } finally {
+      lookupEnd.publish(diagnostics);
+    }
+  }
+
+  /** Returns the hinted address, or undefined if the hint has no URL for this scheme. */
+  #follow(hint: BrokerUrls, topic: string): BrokerAddress | undefined {
+    const url = this.#usesTls ? hint.brokerServiceUrlTls : hint.brokerServiceUrl;
+    if (url === undefined || url === "") return undefined;
+    const logical = selectBrokerUrl(hint, this.#usesTls, topic);
+    return { logical, physical: this.#isProxied ? this.hosts.current : logical };
+  }
 }

@@ -8,7 +8,7 @@ import {
 } from "../../errors.ts";
 import type { TopicConnector } from "../../session/session-types.ts";
 import type { LookupService } from "../lookup-service.ts";
-import { type ClusterLink, type ClusterLinkOptions, createClusterLink } from "./cluster-link.ts";
+import { ClusterLink, type ClusterLinkOptions } from "./cluster-link.ts";
 import { type ServiceTarget, toServiceTarget } from "./service-target.ts";
 
 /**
@@ -34,25 +34,24 @@ export class ClusterSwitch {
     schema: (topic, version) => this.#current.lookup.schema(topic, version),
   };
   readonly connector: TopicConnector = {
-    connect: async (topic, options) => this.#linkTo(options.cluster).connector.connect(topic, options),
+    connect: async (topic, options) => this.#linkTo(options.cluster).connect(topic, options),
   };
   readonly #serviceConnector: TopicConnector = {
     connect: async (topic, options) => {
-      const { serviceConnector } = this.#current;
-      if (serviceConnector !== undefined) return serviceConnector.connect(topic, options);
+      if (!this.#current.isHttp) return this.#current.connectToService(options.signal);
       throw new NotSupportedError("this operation is not supported with an HTTP service URL", { topic });
     },
   };
 
-  constructor(target: ServiceTarget, options: ClusterLinkOptions) {
+  constructor(options: ClusterLinkOptions) {
     this.#options = options;
-    this.#target = target;
-    this.#current = createClusterLink(target, options);
+    this.#target = options.target;
+    this.#current = new ClusterLink(options.target, options);
   }
 
   /** Connects to any broker. Undefined while the service URL is HTTP. */
   get serviceConnector(): TopicConnector | undefined {
-    return this.#current.serviceConnector === undefined ? undefined : this.#serviceConnector;
+    return this.#current.isHttp ? undefined : this.#serviceConnector;
   }
 
   /** Whether a target shares an address with the current one. The protocol has no other way to identify a cluster. */
@@ -67,7 +66,7 @@ export class ClusterSwitch {
     if (!this.isCurrentCluster(target)) this.epoch += 1;
     this.#target = target;
     this.#switches += 1;
-    this.#current = createClusterLink(target, this.#options);
+    this.#current = new ClusterLink(target, this.#options);
     this.#closeMigrated(switchedError());
     previous.close(switchedError());
   }
@@ -87,7 +86,7 @@ export class ClusterSwitch {
     if (serviceUrl === undefined || serviceUrl === "" || this.#isClosed) return this.#current;
     const known = this.#migrated.get(serviceUrl);
     if (known !== undefined) return known;
-    const link = createClusterLink(this.#movedTarget(serviceUrl), this.#options);
+    const link = new ClusterLink(this.#movedTarget(serviceUrl), this.#options);
     this.#migrated.set(serviceUrl, link);
     return link;
   }

@@ -5,7 +5,7 @@ import { noAuthentication } from "../../security/auth/authentication.ts";
 import { createAuthentication } from "../../security/auth/create-authentication.ts";
 import { TlsContext, warnIfInsecure } from "../../security/tls/tls-context.ts";
 import { anySignal } from "../../util/any-signal.ts";
-import { type HttpRequester, NodeHttpRequester } from "../http-requester.ts";
+import { HttpRequester } from "../http-requester.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "./service-url-provider.ts";
@@ -61,7 +61,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
-    this.#requester = new NodeHttpRequester({
+    this.#requester = new HttpRequester({
       authentication: { ...noAuthentication, getHttpHeaders: () => headers },
       tls: new TlsContext(this.#tls),
     });

@@ -5,8 +5,8 @@ import { resolveClientOptions } from "../../../src/core/client-options.ts";
 import type { NotConnectedError } from "../../../src/errors.ts";
 import { ClusterSwitch } from "../../../src/lookup/failover/cluster-switch.ts";
 import { toServiceTarget } from "../../../src/lookup/failover/service-target.ts";
-import { Limiter } from "../../../src/util/limiter.ts";
 import { FakeBroker } from "../../connection/fake-broker.ts";
+import { testOptions } from "../../test-kit.ts";
 import { ManualClock } from "../../util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
@@ -17,10 +17,9 @@ class Fixture {
   readonly closed: string[] = [];
   readonly options = resolveClientOptions({ serviceUrl: "pulsar://blue" });
   readonly clusters: ClusterSwitch;
-  #connections = 0;
 
   constructor() {
-    const { broker, options } = this;
+    const { broker } = this;
     broker.onCommand = (peer, command) => {
       const type: CommandType = command.type;
       if (type !== "LOOKUP") return;
@@ -28,14 +27,8 @@ class Fixture {
       const brokerServiceUrl = `pulsar://${peer.address.host}-broker:6650`;
       queueMicrotask(() => peer.send("LOOKUP_RESPONSE", { requestId, response: 1, brokerServiceUrl }));
     };
-    this.clusters = new ClusterSwitch(options.target, {
-      options,
-      clock: new ManualClock(),
-      random: () => 0,
-      dialer: broker.dialer,
-      inFlight: new Limiter(10),
-      nextConnectionId: () => ++this.#connections,
-      onOpened: () => {},
+    this.clusters = new ClusterSwitch({
+      ...testOptions(new ManualClock(), broker.dialer, "pulsar://blue"),
       onClosed: ({ remote }, error) => void this.closed.push(`${remote} ${(error as NotConnectedError).code}`),
     });
   }

@@ -1,10 +1,10 @@
-import { silentLogger, systemClock } from "@pulsewire/protocol/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
 import { afterEach, expect, it } from "vitest";
 import { BinaryConnection } from "../../../src/connection/binary-connection.ts";
 import { createSocketDialer } from "../../../src/connection/socket-dialer.ts";
 import type { TlsOptions } from "../../../src/core/tls-options.ts";
-import { noAuthentication } from "../../../src/security/auth/authentication.ts";
 import { TlsContext } from "../../../src/security/tls/tls-context.ts";
+import { testOptions } from "../../test-kit.ts";
 import { CA, TlsPeer } from "./tls-peer.ts";
 
 const peers: TlsPeer[] = [];
@@ -16,19 +16,16 @@ afterEach(async () => {
 async function endBehindProxy(certificate: string, tls: TlsOptions, connectionTimeoutMs = 10_000): Promise<unknown> {
   const proxy = await TlsPeer.listen(certificate);
   peers.push(proxy);
-  const connection = new BinaryConnection({
-    id: 1,
-    address: { logical: { host: "elsewhere.example", port: 6651 }, physical: { host: "localhost", port: proxy.port } },
-    dialer: createSocketDialer(new TlsContext(tls)),
-    authentication: noAuthentication,
-    clock: systemClock,
-    logger: silentLogger,
-    connectionTimeoutMs,
-    keepAliveIntervalMs: 30_000,
-    requestTimeoutMs: 10_000,
-    maxNumberOfRejectedRequestPerConnection: 50,
-    onClosed: () => {},
-  });
+  const connection = new BinaryConnection(
+    1,
+    { logical: { host: "elsewhere.example", port: 6651 }, physical: { host: "localhost", port: proxy.port } },
+    {
+      ...testOptions(systemClock, createSocketDialer(new TlsContext(tls))),
+      connectionTimeoutMs,
+      operationTimeoutMs: 10_000,
+      onClosed: () => {},
+    },
+  );
   return await connection.open().catch((reason: unknown) => reason);
 }
 

@@ -1,23 +1,29 @@
-import type { Clock, Logger, Random } from "@pulsewire/protocol/internal";
-import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
+import { TopicName } from "@pulsewire/protocol";
+import { Backoff, type Clock, type Random } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../connection/broker-address.ts";
-import { PulsarError, type PulsarErrorCode, TimeoutError, TooManyRequestsError } from "../errors.ts";
+import type { ResolvedClientOptions } from "../core/client-options.ts";
+import {
+  PulsarError,
+  type PulsarErrorCode,
+  TimeoutError,
+  TooManyRequestsError,
+  TopicNotFoundError,
+} from "../errors.ts";
 import { anySignal } from "../util/any-signal.ts";
 import type { Limiter } from "../util/limiter.ts";
 import { sleep } from "../util/sleep.ts";
+import type { TopicSchema } from "./lookup-service.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 
-export interface LookupCallsOptions {
+/** The client's options, plus the service URL to query. */
+export interface LookupSettings extends ResolvedClientOptions {
   readonly hosts: ServiceHosts;
   /** Limits concurrent lookups. The rest are queued. */
   readonly inFlight: Limiter;
-  /** Maximum number of queued lookups. */
-  readonly maxWaitingLookups: number;
-  readonly lookupTimeoutMs: number;
-  readonly backoff: BackoffOptions;
+  /** Whether the service URL uses TLS, which selects the brokers' TLS addresses. */
+  readonly usesTls: boolean;
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: Logger;
 }
 
 export interface LookupCall {
@@ -42,20 +48,59 @@ const HOST_FAILED: ReadonlySet<PulsarErrorCode> = new Set([
 // The host is overloaded or still starting: retry later, on another host if there is one.
 const HOST_BUSY: ReadonlySet<PulsarErrorCode> = new Set(["TOO_MANY_REQUESTS", "SERVICE_NOT_READY"] as const);
 
-/** Applies the concurrency limit, timeout and host failover to both binary and HTTP lookups. */
-export class LookupCalls {
-  readonly #options: LookupCallsOptions;
+const MAX_CACHED_SCHEMAS = 1000;
 
-  constructor(options: LookupCallsOptions) {
-    this.#options = options;
+/** Gives binary and HTTP lookups a concurrency limit, a timeout, host failover and a schema cache. */
+export abstract class BaseLookup {
+  protected readonly options: LookupSettings;
+  /** Schema versions, which are immutable, oldest first. Shared by a topic's partitions. */
+  readonly #schemas = new Map<string, Promise<TopicSchema | undefined>>();
+
+  constructor(options: LookupSettings) {
+    this.options = options;
   }
+
+  schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
+    if (version === undefined) return this.#findSchema(topic, version);
+    const key = `${TopicName.parse(topic).partitionedTopic.toString()} ${Buffer.from(version).toString("hex")}`;
+    const known = this.#schemas.get(key);
+    if (known !== undefined) return known;
+    const pending = this.#findSchema(topic, version);
+    const forget = (): void => {
+      if (this.#schemas.get(key) === pending) this.#schemas.delete(key);
+    };
+    const [oldest] = this.#schemas.keys();
+    if (oldest !== undefined && this.#schemas.size >= MAX_CACHED_SCHEMAS) this.#schemas.delete(oldest);
+    this.#schemas.set(key, pending);
+    // Misses and failures are not cached.
+    pending.then((schema) => {
+      if (schema === undefined) forget();
+    }, forget);
+    return pending;
+  }
+
+  async #findSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
+    try {
+      return await this.requestSchema(topic, version);
+    } catch (error) {
+      // Brokers also return this for an existing topic that has no schema.
+      if (error instanceof TopicNotFoundError) return undefined;
+      throw error;
+    }
+  }
+
+  protected abstract requestSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined>;
 
   /**
    * Runs a lookup once a slot is free. Rejects with TooManyRequestsError if the queue is full, TimeoutError, the
    * signal's reason or the lookup's own error.
    */
-  async run<T>(topic: string, signal: AbortSignal | undefined, request: (call: LookupCall) => Promise<T>): Promise<T> {
-    const { inFlight, lookupTimeoutMs, clock, hosts } = this.#options;
+  protected async run<T>(
+    topic: string,
+    signal: AbortSignal | undefined,
+    request: (call: LookupCall) => Promise<T>,
+  ): Promise<T> {
+    const { inFlight, lookupTimeoutMs, clock, hosts } = this.options;
     const call: LookupCall = { topic, signal, deadline: clock.monotonicNow() + lookupTimeoutMs, host: hosts.current };
     await this.#acquireSlot(call);
     try {
@@ -66,9 +111,9 @@ export class LookupCalls {
   }
 
   async #acquireSlot(call: LookupCall): Promise<void> {
-    const { inFlight, maxWaitingLookups, lookupTimeoutMs, clock } = this.#options;
+    const { inFlight, maxLookupRequests, concurrentLookupRequests, lookupTimeoutMs, clock } = this.options;
     if (inFlight.tryAcquire(1)) return;
-    if (inFlight.waiting >= maxWaitingLookups) {
+    if (inFlight.waiting >= Math.max(1, maxLookupRequests - concurrentLookupRequests)) {
       const message = `too many lookups: ${inFlight.used} in flight and ${inFlight.waiting} queued`;
       throw new TooManyRequestsError(message, { topic: call.topic });
     }
@@ -79,7 +124,7 @@ export class LookupCalls {
   }
 
   async #retry<T>(call: LookupCall, request: (call: LookupCall) => Promise<T>): Promise<T> {
-    const { hosts, clock, random, backoff, logger } = this.#options;
+    const { hosts, clock, random, backoff, logger } = this.options;
     const delays = new Backoff(backoff, random);
     let untried = hosts.count - 1;
     for (;;) {
@@ -106,11 +151,11 @@ export class LookupCalls {
   }
 
   /** Returns the time until the deadline, at least 1 ms. */
-  remainingMs(call: LookupCall): number {
-    return Math.max(1, call.deadline - this.#options.clock.monotonicNow());
+  protected remainingMs(call: LookupCall): number {
+    return Math.max(1, call.deadline - this.options.clock.monotonicNow());
   }
 
-  timeout(topic: string): PulsarError {
-    return new TimeoutError(`timed out after ${this.#options.lookupTimeoutMs} ms waiting for the lookup`, { topic });
+  protected timeout(topic: string): PulsarError {
+    return new TimeoutError(`timed out after ${this.options.lookupTimeoutMs} ms waiting for the lookup`, { topic });
   }
 }
