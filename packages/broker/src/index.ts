@@ -22,7 +22,7 @@ export type { BrokerConfig } from "./options/broker-config.ts";
 export type { AuthenticationOptions, TokenAuthenticationOptions } from "./auth/authentication-options.ts";
 export type { AuthorizationOptions } from "./auth/authorization-options.ts";
 export type { BacklogQuota, BacklogQuotaType, Policies } from "./catalog/policies.ts";
-export type { SchemaCompatibilityStrategy } from "./schema/schema-registry.ts";
+export type { SchemaCompatibilityStrategy } from "./schema/compatibility-strategy.ts";
 export type { LogFields, Logger } from "./util/logger.ts";
 
 // Time

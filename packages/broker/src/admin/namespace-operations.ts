@@ -1,12 +1,13 @@
 import { bundleBoundaries, bundleRangeOf, DEFAULT_BUNDLES } from "../catalog/bundles.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
 import type { Topic } from "../topic/topic.ts";
 import { brokerName } from "./brokers.ts";
 import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { bundlesDocument } from "./namespace-document.ts";
 import type { Route } from "./router.ts";
-import { existingNamespace, isPersistent } from "./topic-target.ts";
+import { existingNamespace } from "./topic-target.ts";
 
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
 

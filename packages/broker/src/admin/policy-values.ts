@@ -1,6 +1,6 @@
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BacklogQuota, BacklogQuotaType, Policies } from "../catalog/policies.ts";
-import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/schema-registry.ts";
+import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/compatibility-strategy.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import { httpError } from "./http-errors.ts";
 import { isObject, type JsonObject } from "./request-body.ts";

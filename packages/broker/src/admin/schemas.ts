@@ -1,6 +1,7 @@
 import { isSchemaType, parseDefinitionJson, type SchemaInfo, TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { SchemaCompatibilityStrategy, StoredSchema } from "../schema/schema-registry.ts";
+import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
+import type { StoredSchema } from "../schema/schema-documents.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";

@@ -1,6 +1,7 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import { EARLIEST, LATEST, type Position } from "../position/position.ts";
 import type { Subscription } from "../subscription/subscription.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
 import type { Topic } from "../topic/topic.ts";
 import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, NO_CONTENT } from "./http-exchange.ts";
@@ -10,7 +11,6 @@ import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import {
   existingPersistentTopic,
-  isPersistent,
   requireNonPartitioned,
   subscriptionsOf,
   topicOf,

@@ -2,7 +2,7 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { comparePositions, type Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { Subscription } from "../subscription/subscription.ts";
-import type { PersistentTopic } from "../topic/topic.ts";
+import type { PersistentTopic } from "../topic/persistent-topic.ts";
 import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
 import { messageResponse } from "./message-response.ts";

@@ -1,5 +1,6 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
 import { httpError, topicNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { messageIdToJson } from "./position-json.ts";
@@ -7,7 +8,6 @@ import type { Handler, Method, Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
 import {
   existingPersistentTopic,
-  isPersistent,
   partitionNames,
   requireNonPartitioned,
   topicOf,

@@ -1,12 +1,12 @@
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { PersistentTopic } from "../topic/topic.ts";
+import { isPersistent, type PersistentTopic } from "../topic/persistent-topic.ts";
 import { httpError, subscriptionNotFound } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { positionFromJson } from "./position-json.ts";
 import { asProperties, flag, readObject, readOptionalObject } from "./request-body.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
-import { isPersistent, subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
+import { subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
 
 export function topicSubscriptionRoutes(core: BrokerCore): Route[] {
   const one = "/subscription/:subscription";

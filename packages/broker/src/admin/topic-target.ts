@@ -1,7 +1,8 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Subscription } from "../subscription/subscription.ts";
-import type { PersistentTopic, Topic } from "../topic/topic.ts";
+import { isPersistent, type PersistentTopic } from "../topic/persistent-topic.ts";
+import type { Topic } from "../topic/topic.ts";
 import { httpError, subscriptionNotFound, topicNotFound } from "./http-errors.ts";
 import type { AdminRequest } from "./http-exchange.ts";
 
@@ -71,10 +72,6 @@ export function subscriptionsOf(
   });
   if (found.length === 0) throw subscriptionNotFound(subscription, name);
   return found;
-}
-
-export function isPersistent(topic: Topic): topic is PersistentTopic {
-  return topic.isPersistent;
 }
 
 export function isSystemTopic(name: string): boolean {

@@ -1,11 +1,12 @@
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import { httpError } from "./http-errors.ts";
 import { type AdminRequest, type HttpResponse, json } from "./http-exchange.ts";
 import { integerParam } from "./request-body.ts";
 import type { Route } from "./router.ts";
-import { existingTopic, isPersistent, topicOf } from "./topic-target.ts";
+import { existingTopic, topicOf } from "./topic-target.ts";
 
 const PATTERN = "/admin/v3/transactions";
 

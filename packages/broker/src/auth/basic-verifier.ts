@@ -1,5 +1,5 @@
 import { createHash, timingSafeEqual } from "node:crypto";
-import type { Principal } from "./authentication.ts";
+import type { Principal } from "./principal.ts";
 
 /** Returns the principal for a username and password, or undefined if they are invalid. */
 export type BasicVerifier = (credential: string) => Principal | undefined;

@@ -2,8 +2,8 @@ import { createPublicKey, type KeyObject } from "node:crypto";
 import type { JWTPayload } from "jose";
 import { BrokerError } from "../errors.ts";
 import type { Clock } from "../util/clock.ts";
-import type { Principal } from "./authentication.ts";
 import type { TokenAuthenticationOptions } from "./authentication-options.ts";
+import type { Principal } from "./principal.ts";
 
 const HMAC_ALGORITHMS = ["HS256", "HS384", "HS512"];
 const RSA_ALGORITHMS = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512"];

@@ -1,4 +1,4 @@
-import type { SchemaCompatibilityStrategy } from "../schema/schema-registry.ts";
+import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 
 export type BacklogQuotaType = "destination_storage" | "message_age";
 

@@ -1,24 +1,18 @@
 import type { Authentication } from "../auth/authentication.ts";
 import type { Authorization } from "../auth/authorization.ts";
-import type { Catalog, TopicRegistry } from "../catalog/catalog.ts";
+import type { Catalog } from "../catalog/catalog.ts";
 import type { Ownership } from "../catalog/ownership.ts";
+import type { TopicRegistry } from "../catalog/topic-registry.ts";
 import type { FaultInjector } from "../faults/fault-injector.ts";
-import type { BrokerConfig } from "../options/broker-config.ts";
 import type { SchemaRegistry } from "../schema/schema-registry.ts";
-import type { Storage } from "../storage/storage.ts";
 import type { TransactionCoordinator } from "../transaction/transaction-coordinator.ts";
-import type { Clock } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
+import type { BrokerContext } from "./broker-context.ts";
 
 /**
  * The services shared by all endpoints of a broker or embedded cluster. Services that depend on each other receive this
- * object and must not use it until `createBrokerCore` has returned.
+ * object and must not use it until it is fully constructed.
  */
-export interface BrokerCore {
-  readonly config: BrokerConfig;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly storage: Storage;
+export interface BrokerCore extends BrokerContext {
   readonly catalog: Catalog;
   readonly topics: TopicRegistry;
   readonly ownership: Ownership;

@@ -1,19 +1,19 @@
 import type { BrokerAddress } from "../catalog/ownership.ts";
 import { BrokerError } from "../errors.ts";
-import { createFaultInjector, type FaultControl } from "../faults/create-fault-injector.ts";
+import { FaultInjector } from "../faults/fault-injector.ts";
 import type { ResolvedBrokerOptions } from "../options/resolve-options.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
-import { createMemoryStorage } from "../storage/memory-storage.ts";
+import { MemoryStorage } from "../storage/memory-storage.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { BrokerCore } from "./broker-core.ts";
 import { type BrokerEndpoint, type EndpointPorts, startEndpoint } from "./broker-endpoint.ts";
 import type { BrokerEvents } from "./broker-events.ts";
-import { type ComposedCore, createBrokerCore } from "./create-broker-core.ts";
+import { ComposedCore } from "./composed-core.ts";
 import { DetachableStorage } from "./detachable-storage.ts";
 import { startMaintenance } from "./maintenance.ts";
 
 interface Running {
-  readonly core: ComposedCore;
+  readonly core: BrokerCore;
   readonly storage: DetachableStorage;
   readonly brokers: BrokerAddress[];
   readonly endpoints: Map<number, BrokerEndpoint>;
@@ -34,7 +34,7 @@ type State =
  */
 export class BrokerRuntime {
   readonly options: ResolvedBrokerOptions;
-  readonly faults: FaultControl;
+  readonly faults: FaultInjector;
   /** A live view of the current core. @throws BrokerError ALREADY_CLOSED on access if it is not running */
   readonly parts: RuntimeParts;
   readonly #events: BrokerEvents;
@@ -56,7 +56,7 @@ export class BrokerRuntime {
     this.parts = liveParts(() => this.#running().core);
     this.#storage = storage;
     this.#ports = [...ports];
-    this.faults = createFaultInjector(options.clock);
+    this.faults = new FaultInjector(options.clock);
   }
 
   /** @throws BrokerError ADDRESS_IN_USE, LISTEN_FAILED, STORAGE_IN_USE, STORAGE_CORRUPT, STORAGE_IO */
@@ -167,7 +167,7 @@ export class BrokerRuntime {
   async #start(): Promise<void> {
     const brokers: BrokerAddress[] = [];
     const storage = new DetachableStorage(this.#storage);
-    const core = createBrokerCore({ options: this.options, storage, faults: this.faults, brokers });
+    const core = new ComposedCore(this.options, storage, this.faults, brokers);
     const endpoints = new Map<number, BrokerEndpoint>();
     try {
       for (const [brokerId, ports] of this.#ports.entries()) {
@@ -225,7 +225,7 @@ export class BrokerRuntime {
 }
 
 async function openStorage({ dataDir, fsync, maxMemoryBytes, logger }: ResolvedBrokerOptions): Promise<Storage> {
-  if (dataDir === undefined) return createMemoryStorage({ maxBytes: maxMemoryBytes });
+  if (dataDir === undefined) return new MemoryStorage(maxMemoryBytes);
   // Loaded on demand: most brokers keep everything in memory.
   const { openFileStorage } = await import("../storage/file/file-storage.ts");
   return openFileStorage({ dataDir, fsync, maxBytes: maxMemoryBytes, logger });

@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
-import type { PersistentTopic, Topic } from "../topic/topic.ts";
-import type { TransactionParticipants } from "../transaction/transaction-coordinator.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
+import type { TransactionParticipants } from "../transaction/transaction-finisher.ts";
 import type { BrokerCore } from "./broker-core.ts";
 
 /** Lets the coordinator end a transaction on its topics and subscriptions. Skips any that were deleted. */
@@ -14,8 +14,4 @@ export function createTransactionParticipants(core: Pick<BrokerCore, "topics">):
       core.topics.get(name)?.subscriptions.get(subscription)?.endTransaction(txn, action);
     },
   };
-}
-
-function isPersistent(topic: Topic): topic is PersistentTopic {
-  return topic.isPersistent;
 }

@@ -5,8 +5,8 @@ import type { ClientConnection } from "../server/client-connection.ts";
 import { type CommandFault, type IncomingFault, incomingFault, outgoingFault } from "./command-fault.ts";
 import { matchesTopic } from "./command-subject.ts";
 import type { IncomingCommand, OutgoingCommand } from "./command-types.ts";
-import type { FaultControl } from "./create-fault-injector.ts";
 import type { FaultHandle } from "./fault-handle.ts";
+import type { FaultInjector } from "./fault-injector.ts";
 import {
   checkCount,
   checkDelay,
@@ -65,7 +65,7 @@ export interface BrokerFaults {
 
 export interface FaultsContext {
   readonly core: Pick<BrokerCore, "topics" | "catalog" | "config">;
-  readonly injector: FaultControl;
+  readonly injector: FaultInjector;
   readonly connections: () => Iterable<ClientConnection>;
 }
 
@@ -113,7 +113,7 @@ export function createBrokerFaults({ core, injector, connections }: FaultsContex
 /** A lookup response has no topic field, so filtering by topic requires tracking request ids. */
 function redirectLookups(
   core: FaultsContext["core"],
-  injector: FaultControl,
+  injector: FaultInjector,
   to: { readonly serviceUrl: string; readonly serviceUrlTls?: string | undefined },
   { times = 1, topic }: LookupFaultOptions,
 ): FaultHandle {
@@ -146,7 +146,7 @@ function redirectLookups(
 }
 
 function trackLookups(
-  injector: FaultControl,
+  injector: FaultInjector,
   matches: (connection: ClientConnection, body: unknown) => boolean,
   requests: Set<string>,
 ): FaultHandle {

@@ -1,9 +1,8 @@
 import type { CommandType } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { commandsOf, type IncomingCommand, type OutgoingCommand } from "./command-types.ts";
-import type { CommandDirection, FaultControl } from "./create-fault-injector.ts";
 import type { FaultHandle } from "./fault-handle.ts";
-import type { FaultAction } from "./fault-injector.ts";
+import type { CommandDirection, FaultAction, FaultInjector } from "./fault-injector.ts";
 import {
   checkCount,
   checkDelay,
@@ -39,7 +38,7 @@ export interface IncomingFault extends CommandFault {
 /** @throws BrokerError INVALID_OPTIONS */
 export function incomingFault<T extends IncomingCommand>(
   core: Pick<BrokerCore, "topics">,
-  injector: FaultControl,
+  injector: FaultInjector,
   type: T,
   options: FaultOptions<T>,
 ): IncomingFault {
@@ -54,7 +53,7 @@ export function incomingFault<T extends IncomingCommand>(
 /** @throws BrokerError INVALID_OPTIONS */
 export function outgoingFault<T extends OutgoingCommand>(
   core: Pick<BrokerCore, "topics">,
-  injector: FaultControl,
+  injector: FaultInjector,
   type: T,
   options: FaultOptions<T>,
 ): CommandFault {
@@ -77,7 +76,7 @@ function commandFault(add: (action: FaultAction) => FaultHandle): CommandFault {
 
 function adder<T extends CommandType>(
   core: Pick<BrokerCore, "topics">,
-  injector: FaultControl,
+  injector: FaultInjector,
   direction: CommandDirection,
   type: T,
   options: FaultOptions<T>,

@@ -1,5 +1,5 @@
 import type { CommandType } from "@pulsewire/protocol";
-import type { CommandDirection } from "./create-fault-injector.ts";
+import type { CommandDirection } from "./fault-injector.ts";
 
 /** A command that a client can send. */
 export type IncomingCommand = Extract<

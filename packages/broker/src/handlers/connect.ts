@@ -1,6 +1,6 @@
 import { type CommandAuthResponse, type CommandConnect, ServerError } from "@pulsewire/protocol";
-import type { Principal } from "../auth/authentication.ts";
 import { CredentialRefresh } from "../auth/credential-refresh.ts";
+import type { Principal } from "../auth/principal.ts";
 import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { MinProtocolVersion, PROTOCOL_VERSION, PULSAR_VERSION } from "../versions.ts";

@@ -12,7 +12,7 @@ import {
 } from "@pulsewire/protocol";
 import { ServerFailure } from "../server-failure.ts";
 import { txnOf } from "../subscription/acknowledgement.ts";
-import { formatTxnId, type TxnId } from "../transaction/transaction-buffer.ts";
+import { formatTxnId, type TxnId } from "../transaction/txn-id.ts";
 import type { OpenConsumer } from "./consumer-slots.ts";
 import type { Session } from "./session.ts";
 

@@ -9,7 +9,7 @@ import {
   schemaVersionToBytes,
   TopicName,
 } from "@pulsewire/protocol";
-import type { StoredSchema } from "../schema/schema-registry.ts";
+import type { StoredSchema } from "../schema/schema-documents.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { checkMayUse } from "./request-checks.ts";
 import { schemaOf } from "./request-fields.ts";

@@ -10,10 +10,10 @@ import {
   TopicName,
   TxnAction,
 } from "@pulsewire/protocol";
-import { TRANSACTION_COORDINATOR_TOPIC } from "../catalog/seed-catalog.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { PersistentTopic, Topic } from "../topic/topic.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import { isPersistent } from "../topic/persistent-topic.ts";
+import { TRANSACTION_COORDINATOR_TOPIC } from "../transaction/transaction-coordinator.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import { checkOwned, checkSuperUser, isSuperUser } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 
@@ -82,10 +82,6 @@ export async function onEndTxnOnPartition(session: Session, body: CommandEndTxnO
   const topic = session.core.topics.get(name);
   if (topic !== undefined && isPersistent(topic)) await topic.endTransaction(txn, txnActionOf(body.txnAction));
   session.connection.send("END_TXN_ON_PARTITION_RESPONSE", responseTo(body, txn));
-}
-
-function isPersistent(topic: Topic): topic is PersistentTopic {
-  return topic.isPersistent;
 }
 
 /** A broker-to-broker command. Succeeds if the subscription no longer exists. */

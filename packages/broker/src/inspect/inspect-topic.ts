@@ -3,7 +3,8 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
 import type { Entry } from "../storage/entry.ts";
 import type { Subscription } from "../subscription/subscription.ts";
-import type { AttachedProducer, PersistentTopic, Topic } from "../topic/topic.ts";
+import { isPersistent, type PersistentTopic } from "../topic/persistent-topic.ts";
+import type { AttachedProducer, Topic } from "../topic/topic.ts";
 import { decodeMessages } from "./decode-messages.ts";
 import { clientOf } from "./inspected-client.ts";
 import type { InspectedMessage } from "./inspected-message.ts";
@@ -141,7 +142,7 @@ class TopicView implements InspectedTopic {
   }
 
   #stored(): readonly PersistentTopic[] {
-    return this.#topics().filter((topic): topic is PersistentTopic => topic.isPersistent);
+    return this.#topics().filter(isPersistent);
   }
 
   #findSubscription(name: string): InspectedSubscription | undefined {

@@ -3,9 +3,9 @@ import { type AvroSchema, AvroSchemaError } from "./avro/avro-schema.ts";
 import { avroText } from "./avro/avro-text.ts";
 import { canRead } from "./avro/can-read.ts";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
+import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { incompatible } from "./schema-failure.ts";
-import type { SchemaCompatibilityStrategy } from "./schema-registry.ts";
 import { isAvroDefined, schemaText } from "./schema-text.ts";
 import { keyValueOf, rootMessageOf } from "./validate-schema-data.ts";
 

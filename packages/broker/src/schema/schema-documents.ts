@@ -1,7 +1,15 @@
 import { isSchemaType, type SchemaInfo, TopicName } from "@pulsewire/protocol";
 import { readObject } from "../catalog/metadata-paths.ts";
 import type { MetadataStore } from "../storage/storage.ts";
-import type { StoredSchema } from "./schema-registry.ts";
+
+export interface StoredSchema {
+  /** Starts at 0. */
+  readonly version: number;
+  readonly schema: SchemaInfo;
+  readonly timestampMs: number;
+  readonly isDeleted: boolean;
+  readonly user: string;
+}
 
 /** Returns the storage key `tenant/namespace/topic`, which all partitions share. */
 export function schemaIdOf(topic: string): string {

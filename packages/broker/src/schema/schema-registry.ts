@@ -1,35 +1,61 @@
-import type { SchemaInfo } from "@pulsewire/protocol";
+import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
+import type { BrokerContext } from "../core/broker-context.ts";
+import { ServerFailure } from "../server-failure.ts";
+import { findInvalidDefault } from "./avro/avro-defaults.ts";
+import { avroIdentity } from "./avro/avro-identity.ts";
+import { AvroSchemaError } from "./avro/avro-schema.ts";
+import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
+import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
+import { checkCompatible } from "./schema-compatibility.ts";
+import { deleteSchemas, putSchema, readSchemas, type StoredSchema, schemaIdOf } from "./schema-documents.ts";
+import { incompatible } from "./schema-failure.ts";
+import { isAvroDefined, isSameDefinition, schemaText } from "./schema-text.ts";
+import { validateSchemaData } from "./validate-schema-data.ts";
 
-/** Pulsar's schema compatibility strategies. */
-export const SCHEMA_COMPATIBILITY_STRATEGIES = [
-  "UNDEFINED",
-  "ALWAYS_INCOMPATIBLE",
-  "ALWAYS_COMPATIBLE",
+type SchemaRegistryCore = Pick<BrokerContext, "storage" | "clock">;
+
+const MAX_CACHED_TOPICS = 10_000;
+
+/** Strategies that only require a consumer to be able to read the latest schema. */
+const READ_LATEST: ReadonlySet<SchemaCompatibilityStrategy> = new Set([
   "BACKWARD",
   "FORWARD",
-  "FULL",
-  "BACKWARD_TRANSITIVE",
   "FORWARD_TRANSITIVE",
-  "FULL_TRANSITIVE",
-] as const;
-export type SchemaCompatibilityStrategy = (typeof SCHEMA_COMPATIBILITY_STRATEGIES)[number];
+  "FULL",
+  "UNDEFINED",
+]);
 
-export interface StoredSchema {
-  /** Starts at 0. */
-  readonly version: number;
-  readonly schema: SchemaInfo;
-  readonly timestampMs: number;
-  readonly isDeleted: boolean;
-  readonly user: string;
-}
+/**
+ * Topic schemas, backed by the metadata store. Partitions share their partitioned topic's schemas.
+ *
+ * Methods accept full, short and partition topic names.
+ */
+export class SchemaRegistry {
+  readonly #core: SchemaRegistryCore;
+  readonly #cache = new Map<string, StoredSchema[]>();
 
-/** Topic schemas, backed by the metadata store. Partitions share their partitioned topic's schemas. */
-export interface SchemaRegistry {
-  latest(topic: string): StoredSchema | undefined;
-  byVersion(topic: string, version: number): StoredSchema | undefined;
-  all(topic: string): readonly StoredSchema[];
+  constructor(core: SchemaRegistryCore) {
+    this.#core = core;
+  }
+
+  latest(topic: string): StoredSchema | undefined {
+    const latest = this.#versions(schemaIdOf(topic)).at(-1);
+    return latest?.isDeleted === true ? undefined : latest;
+  }
+
+  byVersion(topic: string, version: number): StoredSchema | undefined {
+    return this.all(topic).find((stored) => stored.version === version);
+  }
+
+  all(topic: string): readonly StoredSchema[] {
+    return sinceTombstone(this.#versions(schemaIdOf(topic)));
+  }
+
   /** Returns the version of an identical stored schema. */
-  versionOf(topic: string, schema: SchemaInfo): number | undefined;
+  versionOf(topic: string, schema: SchemaInfo): number | undefined {
+    return this.all(topic).find((stored) => isSameDefinition(stored.schema, schema))?.version;
+  }
+
   /**
    * Returns the schema's version, first adding it if it is new and compatible.
    * @throws ServerFailure IncompatibleSchema if it conflicts with a stored version, or is new and `mayAdd` is false
@@ -39,11 +65,150 @@ export interface SchemaRegistry {
     schema: SchemaInfo,
     strategy: SchemaCompatibilityStrategy,
     mayAdd: boolean,
-    user?: string,
-  ): number;
+    user = "",
+  ): number {
+    const schemaId = schemaIdOf(topic);
+    if (mayAdd) validateSchemaData(schema);
+    const versions = this.#versions(schemaId);
+    const existing = sinceTombstone(versions);
+    const known = findEqual(existing, schema);
+    if (known !== undefined) return known.version;
+    if (!mayAdd) throw incompatible("Schema not found and schema auto updating is disabled.");
+    this.#check(existing, schema, strategy);
+    return this.#append(schemaId, versions, schema, false, user);
+  }
+
   /** Checks a consumer's schema. @throws ServerFailure IncompatibleSchema */
-  checkConsumer(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void;
-  isCompatible(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): boolean;
+  checkConsumer(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
+    if (strategy === "ALWAYS_COMPATIBLE") return;
+    const existing = this.all(topic);
+    if (existing.length === 0) {
+      throw incompatible(
+        `Failed to add schema to an active topic with empty(BYTES) schema: new schema type ${schema.type}`,
+      );
+    }
+    if (READ_LATEST.has(strategy)) checkLatest(existing, schema, "BACKWARD");
+    else checkAll(existing, schema, strategy);
+  }
+
+  isCompatible(topic: string, schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): boolean {
+    validateSchemaData(schema);
+    try {
+      this.#check(this.all(topic), schema, strategy);
+      return true;
+    } catch (error) {
+      if (error instanceof ServerFailure) return false;
+      throw error;
+    }
+  }
+
   /** Appends a tombstone and returns its version. With `force`, deletes all versions instead. */
-  delete(topic: string, force: boolean): number;
+  delete(topic: string, force: boolean): number {
+    const schemaId = schemaIdOf(topic);
+    const versions = this.#versions(schemaId);
+    if (force) {
+      deleteSchemas(this.#core.storage.metadata, schemaId);
+      this.#cache.delete(schemaId);
+      return versions.at(-1)?.version ?? 0;
+    }
+    const none: SchemaInfo = { name: schemaId, type: "NONE", schemaData: Buffer.alloc(0), properties: {} };
+    return this.#append(schemaId, versions, none, true, "");
+  }
+
+  #check(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
+    if (existing.length === 0 || strategy === "ALWAYS_COMPATIBLE") return;
+    // FULL is Pulsar's default.
+    const decided = strategy === "UNDEFINED" ? "FULL" : strategy;
+    if (decided.endsWith("_TRANSITIVE")) checkAll(existing, schema, decided);
+    else checkLatest(existing, schema, decided);
+  }
+
+  #append(schemaId: string, versions: StoredSchema[], schema: SchemaInfo, isDeleted: boolean, user: string): number {
+    const { type, schemaData, properties } = schema;
+    const stored: StoredSchema = {
+      version: (versions.at(-1)?.version ?? -1) + 1,
+      // Copy the bytes, which may be a view into a frame.
+      schema: { name: schemaId, type, schemaData: Buffer.from(schemaData), properties: { ...properties } },
+      timestampMs: this.#core.clock.now(),
+      isDeleted,
+      user,
+    };
+    putSchema(this.#core.storage.metadata, schemaId, stored);
+    versions.push(stored);
+    return stored.version;
+  }
+
+  #versions(schemaId: string): StoredSchema[] {
+    const cached = this.#cache.get(schemaId);
+    if (cached !== undefined) return cached;
+    if (this.#cache.size >= MAX_CACHED_TOPICS) {
+      for (const oldest of this.#cache.keys()) {
+        this.#cache.delete(oldest);
+        break;
+      }
+    }
+    const versions = readSchemas(this.#core.storage.metadata, schemaId);
+    this.#cache.set(schemaId, versions);
+    return versions;
+  }
 }
+
+/** Returns the versions added since the last deletion. */
+function sinceTombstone(versions: readonly StoredSchema[]): readonly StoredSchema[] {
+  const last = versions.findLastIndex((stored) => stored.isDeleted);
+  return last < 0 ? versions : versions.slice(last + 1);
+}
+
+function checkLatest(
+  existing: readonly StoredSchema[],
+  schema: SchemaInfo,
+  strategy: SchemaCompatibilityStrategy,
+): void {
+  const latest = existing.at(-1);
+  if (latest === undefined) return;
+  requireSameType(latest, schema);
+  if (!isSameDefinition(latest.schema, schema)) checkCompatible([latest.schema], schema, strategy);
+}
+
+function checkAll(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
+  for (const stored of existing) requireSameType(stored, schema);
+  checkCompatible(
+    existing.map((stored) => stored.schema),
+    schema,
+    strategy,
+  );
+}
+
+function requireSameType({ schema: { type } }: StoredSchema, schema: SchemaInfo): void {
+  if (type === schema.type) return;
+  throw incompatible(`Incompatible schema: exists schema type ${type}, new schema type ${schema.type}`);
+}
+
+/** Finds an equal stored schema. Compares Avro definitions semantically and others byte for byte. */
+function findEqual(existing: readonly StoredSchema[], schema: SchemaInfo): StoredSchema | undefined {
+  if (!isAvroDefined(schema) || existing.length === 0) {
+    return existing.find((stored) => isSameDefinition(stored.schema, schema));
+  }
+  const identity = strictIdentity(schema);
+  return existing.find(
+    (stored) =>
+      isAvroDefined(stored.schema) && strictIdentity(stored.schema) === identity && stored.schema.type === schema.type,
+  );
+}
+
+/** When Pulsar compares schemas, it also validates defaults and reports failures as Avro exceptions. */
+function strictIdentity(schema: SchemaInfo): string {
+  try {
+    const avro = parsedAvroSchema(schemaText(schema));
+    const field = findInvalidDefault(avro);
+    if (field === undefined) return avroIdentity(avro);
+    throw new AvroSchemaError(`Invalid default for field ${field.name}: ${JSON.stringify(field.default)}`, false);
+  } catch (error) {
+    if (error instanceof RangeError) throw incompatible("The definition is too complex to check");
+    if (!(error instanceof AvroSchemaError)) throw error;
+    const kind = error.isParseError ? "SchemaParseException" : "AvroTypeException";
+    throw new ServerFailure(ServerError.UnknownError, `org.apache.avro.${kind}: ${error.message}`);
+  }
+}
+
+export { SCHEMA_COMPATIBILITY_STRATEGIES, type SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";

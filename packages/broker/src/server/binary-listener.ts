@@ -11,7 +11,7 @@ import { clearTimeout, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
 import { Connection } from "./connection.ts";
 import { NO_REQUEST_ID } from "./error-responses.ts";
-import { peerAddress } from "./peer-address.ts";
+import { peerAddress } from "./peer.ts";
 
 /** Extra sockets allowed above the connection limit, for TLS handshakes and clients being rejected. */
 const SPARE_SOCKETS = 1000;

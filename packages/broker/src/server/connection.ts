@@ -26,7 +26,7 @@ import {
   pushMessage,
   visibleEntryBytes,
 } from "./message-bytes.ts";
-import { peerAddress } from "./peer-address.ts";
+import { peerAddress } from "./peer.ts";
 import { WriteQueue } from "./write-queue.ts";
 
 /** Frame size limit until the client has authenticated. */

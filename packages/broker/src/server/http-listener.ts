@@ -8,8 +8,8 @@ import { BrokerError } from "../errors.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
 import type { ResolvedTlsOptions } from "../options/resolve-options.ts";
 import { readHttpBody } from "./http-body.ts";
-import { peerCertificate } from "./http-peer.ts";
 import { type UpgradeHandler, UpgradeMounts } from "./http-upgrades.ts";
+import { peerCertificate } from "./peer.ts";
 
 export interface HttpListenerOptions {
   readonly brokerId: number;

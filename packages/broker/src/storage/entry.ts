@@ -36,3 +36,13 @@ export class Entry {
     return this.metadata.numMessagesInBatch !== undefined;
   }
 }
+
+/** Reads entries in order, from a topic's ledgers or its compacted view. */
+export interface EntryReader {
+  /**
+   * Returns the first confirmed entry at or after `from`, if any.
+   *
+   * @throws BrokerError STORAGE_IO or STORAGE_CORRUPT if the entry cannot be read
+   */
+  readFrom(from: Position): Entry | undefined;
+}

@@ -1,6 +1,14 @@
 import type { Position } from "../position/position.ts";
-import type { LedgerInfo } from "./ledger.ts";
 import type { OnStored } from "./storage.ts";
+
+/** A ledger as reported by the admin API. */
+export interface LedgerInfo {
+  readonly ledgerId: number;
+  readonly entries: number;
+  readonly sizeBytes: number;
+  /** Epoch milliseconds, or undefined while the ledger is open. */
+  readonly closedAtMs: number | undefined;
+}
 
 /** A ledger and the state of its appends. */
 export interface ChainLedger {

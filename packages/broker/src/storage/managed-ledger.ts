@@ -1,18 +1,15 @@
 import type { MessageMetadata } from "@pulsewire/protocol";
-import type { BrokerCore } from "../core/broker-core.ts";
+import type { BrokerContext } from "../core/broker-context.ts";
 import { BrokerError } from "../errors.ts";
 import { comparePositions, type Position } from "../position/position.ts";
-import { Entry } from "./entry.ts";
+import { Entry, type EntryReader } from "./entry.ts";
 import { EntryBlocks } from "./entry-blocks.ts";
-import type { LedgerInfo, ManagedLedger } from "./ledger.ts";
-import { type ChainLedger, LedgerChain, toLedgerInfo } from "./ledger-chain.ts";
+import { type ChainLedger, LedgerChain, type LedgerInfo, toLedgerInfo } from "./ledger-chain.ts";
 import { fromLedgerDocument, ledgerListPath, toLedgerDocument } from "./ledger-document.ts";
 import { sizeOfEntry } from "./owned-bytes.ts";
 import { PendingAppends } from "./pending-appends.ts";
 import { RecentEntries } from "./recent-entries.ts";
 import type { NewEntry } from "./storage.ts";
-
-type LedgerCore = Pick<BrokerCore, "storage" | "clock" | "config" | "logger">;
 
 type OnAppended = (error: Error | undefined, position: Position) => void;
 
@@ -24,17 +21,12 @@ const LEDGERS_PER_STORAGE = 16;
 const PRESSURE_RATIO = 0.75;
 
 /**
- * Recovers a topic's ledgers, drops empty ones, and starts a new one unless the topic is terminated.
- *
- * @throws BrokerError STORAGE_CORRUPT if the ledger list is invalid
+ * A topic's sequence of ledgers. As in Pulsar, opening it starts a new ledger and drops an empty last one. An entry
+ * becomes readable once it and all earlier entries are stored.
  */
-export function openManagedLedger(core: LedgerCore, name: string): ManagedLedger {
-  return new StoredManagedLedger(core, name);
-}
-
-class StoredManagedLedger implements ManagedLedger {
+export class ManagedLedger implements EntryReader {
   readonly name: string;
-  readonly #core: LedgerCore;
+  readonly #core: BrokerContext;
   readonly #chain = new LedgerChain();
   readonly #pending = new PendingAppends();
   readonly #recent = new RecentEntries();
@@ -47,7 +39,12 @@ class StoredManagedLedger implements ManagedLedger {
   #closing: Promise<void> | undefined;
   #onSettledAll: (() => void) | undefined;
 
-  constructor(core: LedgerCore, name: string) {
+  /**
+   * Recovers a topic's ledgers, drops empty ones, and starts a new one unless the topic is terminated.
+   *
+   * @throws BrokerError STORAGE_CORRUPT if the ledger list is invalid
+   */
+  constructor(core: BrokerContext, name: string) {
     this.#core = core;
     this.name = name;
     this.#maxLedgerBytes = Math.min(MAX_LEDGER_BYTES, core.storage.maxBytes / LEDGERS_PER_STORAGE);
@@ -67,10 +64,12 @@ class StoredManagedLedger implements ManagedLedger {
     return this.#chain.sizeBytes;
   }
 
+  /** Number of readable entries. */
   get entryCount(): number {
     return this.#chain.entryCount;
   }
 
+  /** The last confirmed entry, or entry -1 of the current ledger if there is none. */
   get lastConfirmed(): Position {
     return this.#lastConfirmed;
   }
@@ -79,6 +78,10 @@ class StoredManagedLedger implements ManagedLedger {
     return this.#isTerminated;
   }
 
+  /**
+   * Appends an entry and returns its position. `onStored` runs in append order, possibly synchronously, after
+   * `lastConfirmed` has advanced. After a failure, later appends fail until the ledger rolls over automatically.
+   */
   append(entry: NewEntry, metadata: MessageMetadata, onStored: OnAppended): Position {
     if (this.#state !== "open") return this.#rejectAppend(entry, metadata, onStored);
     if (this.#chain.current.failure !== undefined || this.#isFull(this.#chain.current)) this.#rollCurrent();
@@ -110,6 +113,7 @@ class StoredManagedLedger implements ManagedLedger {
     return position && this.read(position);
   }
 
+  /** Returns the first readable position, or the next append's position if there are no entries. */
   firstPosition(): Position {
     for (const ledger of this.#chain.all) {
       if (ledger.appended > 0) return { ledgerId: ledger.id, entryId: 0 };
@@ -117,18 +121,25 @@ class StoredManagedLedger implements ManagedLedger {
     return { ledgerId: this.#chain.current.id, entryId: 0 };
   }
 
+  /**
+   * Returns the position of the next entry, which may not exist yet. Crosses ledger boundaries and skips trimmed
+   * ledgers.
+   */
   next(position: Position): Position {
     return this.#chain.next(position);
   }
 
+  /** Returns the previous entry, or entry -1 of the same ledger if there is none. */
   previous(position: Position): Position {
     return this.#chain.previous(position);
   }
 
+  /** Number of entries p with after < p <= upTo. */
   countBetween(after: Position, upTo: Position): number {
     return this.#chain.countBetween(after, upTo);
   }
 
+  /** Finds the first matching entry by binary search. The predicate must be monotonic. */
   findFirst(predicate: (entry: Entry) => boolean): Position | undefined {
     let low = 0;
     let high = this.#chain.entryCount;
@@ -142,10 +153,16 @@ class StoredManagedLedger implements ManagedLedger {
     return this.#chain.entryAt(low);
   }
 
+  /** Closes the current ledger and starts a new one. */
   roll(): void {
     if (this.#state === "open" && this.#chain.current.appended > 0) this.#rollCurrent();
   }
 
+  /**
+   * Deletes closed ledgers, oldest first, while they end at or before `upTo` and `mayDelete` returns true. First rolls
+   * over the current ledger if it is full, or if it is fully consumed and storage is low. Returns the number of bytes
+   * freed.
+   */
   trim(upTo: Position, mayDelete: (ledger: LedgerInfo) => boolean): number {
     if (this.#state === "closed" || this.#state === "deleted") return 0;
     if (this.#state === "open" && this.#shouldRollBeforeTrim(upTo)) this.#rollCurrent();
@@ -164,6 +181,7 @@ class StoredManagedLedger implements ManagedLedger {
     return freed;
   }
 
+  /** Rejects further appends and returns the last position. */
   terminate(): Position {
     if (this.#state === "open") {
       this.#state = "terminated";
@@ -174,6 +192,7 @@ class StoredManagedLedger implements ManagedLedger {
     return this.#pending.newest?.position ?? this.#lastConfirmed;
   }
 
+  /** Deletes the ledgers and their metadata. */
   delete(): void {
     if (this.#state === "deleted") return;
     this.#state = "deleted";
@@ -182,6 +201,7 @@ class StoredManagedLedger implements ManagedLedger {
     for (const ledger of this.#chain.all) this.#core.storage.ledgers.deleteLedger(ledger.id);
   }
 
+  /** Rejects further appends. Resolves once pending ones are stored. */
   close(): Promise<void> {
     this.#closing ??= this.#closeWhenSettled();
     return this.#closing;

@@ -4,19 +4,10 @@ import { MemoryLedger } from "./memory-ledger.ts";
 import { ownedEntry, sizeOfEntry } from "./owned-bytes.ts";
 import type { JsonValue, LedgerStore, MetadataStore, NewEntry, OnStored, Storage } from "./storage.ts";
 
-export interface MemoryStorageOptions {
-  /** Maximum total size of entries, including overhead. Further publishes fail. Default: no limit. */
-  readonly maxBytes?: number;
-}
-
 // Estimated cost of an entry's index slots and its share of unused block space.
 const ENTRY_OVERHEAD_BYTES = 256;
 
-export function createMemoryStorage(options: MemoryStorageOptions = {}): Storage {
-  return new MemoryStorage(options.maxBytes ?? Number.POSITIVE_INFINITY);
-}
-
-class MemoryStorage implements Storage, LedgerStore {
+export class MemoryStorage implements Storage, LedgerStore {
   readonly metadata: MetadataStore = createMemoryMetadataStore();
   readonly maxBytes: number;
   onPressure: (() => void) | undefined;
@@ -25,7 +16,8 @@ class MemoryStorage implements Storage, LedgerStore {
   #usedBytes = 0;
   #isClosed = false;
 
-  constructor(maxBytes: number) {
+  /** @param maxBytes maximum total size of entries, including overhead. Further publishes fail. */
+  constructor(maxBytes: number = Number.POSITIVE_INFINITY) {
     this.maxBytes = maxBytes;
   }
 

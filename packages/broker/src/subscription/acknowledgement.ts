@@ -1,7 +1,8 @@
 import { AckType, type CommandAck, type MessageIdData, ServerError } from "@pulsewire/protocol";
 import { comparePositions, formatPosition, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { PendingAcks, TxnId } from "../transaction/transaction-buffer.ts";
+import type { PendingAcks } from "../transaction/pending-acks.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import type { Consumer } from "./consumer/consumer.ts";
 import type { Cursor } from "./cursor/cursor.ts";
 import type { Dispatcher } from "./dispatch/dispatcher.ts";

@@ -1,5 +1,5 @@
 import type { Position } from "../position/position.ts";
-import type { PersistentTopic } from "../topic/topic.ts";
+import type { ReadableTopic } from "../topic/topic.ts";
 import { fromCursorJson } from "./cursor/cursor-document.ts";
 import { cursorsPath } from "./cursor/cursor-store.ts";
 import type { SubscriptionCore } from "./dispatch/dispatch-source.ts";
@@ -14,7 +14,7 @@ import type { Subscription } from "./subscription.ts";
  */
 export function createDurableSubscription(
   core: SubscriptionCore,
-  topic: PersistentTopic,
+  topic: ReadableTopic,
   name: string,
   start: Position | "earliest" | "latest",
   properties: Readonly<Record<string, string>> = {},
@@ -27,7 +27,7 @@ export function createDurableSubscription(
 }
 
 /** Loads a topic's durable subscriptions. Logs and skips unreadable cursors without deleting them. */
-export function openDurableSubscriptions(core: SubscriptionCore, topic: PersistentTopic): Subscription[] {
+export function openDurableSubscriptions(core: SubscriptionCore, topic: ReadableTopic): Subscription[] {
   const { metadata } = core.storage;
   const prefix = cursorsPath(topic.name);
   const subscriptions: Subscription[] = [];

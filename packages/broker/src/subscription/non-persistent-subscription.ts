@@ -13,24 +13,15 @@ import { checkConsumerLimit } from "./dispatch/consumer-limit.ts";
 import type { SubscriptionCore } from "./dispatch/dispatch-source.ts";
 import { assignKeys, createSelector } from "./key-shared/create-selector.ts";
 import type { StickyKeySelector } from "./key-shared/sticky-key-selector.ts";
-import type { AttachedConsumer, NonPersistentSubscription } from "./subscription.ts";
+import type { AttachedConsumer } from "./subscription.ts";
 import { EMPTY_SUBSCRIPTION_STATS } from "./subscription-stats.ts";
 import { checkSameMode, checkSubscribeRequest, type SharingMode, sharingModeOf } from "./subscription-type.ts";
 
 // Limits retries when the exclusive slot is still taken after closing a dead consumer.
 const MAX_LIVENESS_CHECKS = 5;
 
-/** The caller registers the subscription with the topic. */
-export function createNonPersistentSubscription(
-  core: SubscriptionCore,
-  topic: Topic,
-  name: string,
-): NonPersistentSubscription {
-  return new LossySubscription(core, topic, name);
-}
-
 /** Sends each message to a consumer with permits, or drops it. Has no cursor, backlog or acknowledgements. */
-class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
+export class NonPersistentSubscription implements ConsumerOwner {
   readonly name: string;
   readonly isDurable = false;
   readonly markDeletePosition: Position = EARLIEST;
@@ -48,6 +39,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
   #isClosed = false;
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
+  /** The caller registers the subscription with the topic. */
   constructor(core: SubscriptionCore, topic: Topic, name: string) {
     this.#core = core;
     this.#topic = topic;
@@ -105,6 +97,7 @@ class LossySubscription implements NonPersistentSubscription, ConsumerOwner {
     return consumer;
   }
 
+  /** Sends an entry to an eligible consumer with permits, or counts it as dropped. */
   onPublished(entry: Entry): void {
     if (this.#consumers.length === 0) return;
     const messages = Math.max(1, entry.messageCount);

@@ -2,9 +2,8 @@ import { type CommandAck, type MessageIdData, ServerError } from "@pulsewire/pro
 import { comparePositions, LATEST, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import type { PersistentTopic, SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
-import { createPendingAcks } from "../transaction/create-pending-acks.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import type { ReadableTopic, SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import { type AcknowledgementTarget, applyAck, applyTransactionAck, txnOf } from "./acknowledgement.ts";
 import { Consumer, type ConsumerOwner } from "./consumer/consumer.ts";
 import { Cursor, type CursorState } from "./cursor/cursor.ts";
@@ -35,7 +34,7 @@ type AckWords = readonly (number | bigint)[];
  */
 export class PersistentSubscription implements ConsumerOwner, DispatchHost, AcknowledgementTarget {
   readonly core: SubscriptionCore;
-  readonly topic: PersistentTopic;
+  readonly topic: ReadableTopic;
   readonly name: string;
   readonly isDurable: boolean;
   readonly cursor: Cursor;
@@ -58,7 +57,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
 
   constructor(
     core: SubscriptionCore,
-    topic: PersistentTopic,
+    topic: ReadableTopic,
     name: string,
     isDurable: boolean,
     start: Position | CursorState,
@@ -142,9 +141,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   }
 
   openPendingAcks(): RecordedPendingAcks {
-    this.#pendingAcks ??= new RecordedPendingAcks(
-      createPendingAcks({ topic: this.topic.name.toString(), subscription: this.name }),
-    );
+    this.#pendingAcks ??= new RecordedPendingAcks({ topic: this.topic.name.toString(), subscription: this.name });
     return this.#pendingAcks;
   }
 

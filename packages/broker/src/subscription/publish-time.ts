@@ -1,7 +1,7 @@
 import { decodeBrokerEntryMetadata } from "@pulsewire/protocol";
 import type { Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 
 /** Returns the first entry published at or after `timeMs`, if any. */
 export function firstPublishedFrom(ledger: ManagedLedger, timeMs: number): Position | undefined {

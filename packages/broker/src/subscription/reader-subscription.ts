@@ -1,5 +1,5 @@
 import type { Position } from "../position/position.ts";
-import type { PersistentTopic, SubscribeRequest } from "../topic/topic.ts";
+import type { ReadableTopic, SubscribeRequest } from "../topic/topic.ts";
 import type { SubscriptionCore } from "./dispatch/dispatch-source.ts";
 import { PersistentSubscription } from "./persistent-subscription.ts";
 import { firstPublishedFrom } from "./publish-time.ts";
@@ -12,7 +12,7 @@ import type { Subscription } from "./subscription.ts";
  */
 export function createReaderSubscription(
   core: SubscriptionCore,
-  topic: PersistentTopic,
+  topic: ReadableTopic,
   name: string,
   request: SubscribeRequest,
 ): Subscription {
@@ -23,7 +23,7 @@ export function createReaderSubscription(
 
 function readerStart(
   { clock }: SubscriptionCore,
-  { ledger }: PersistentTopic,
+  { ledger }: ReadableTopic,
   { startPosition, startMessageRollbackDurationMs, initialPosition, readCompacted }: SubscribeRequest,
 ): Position | "earliest" | "latest" {
   if (startMessageRollbackDurationMs > 0) {

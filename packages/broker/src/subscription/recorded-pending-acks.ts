@@ -1,6 +1,7 @@
 import type { Position } from "../position/position.ts";
 import type { JsonValue } from "../storage/storage.ts";
-import { formatTxnId, type PendingAckSet, type PendingAcks, type TxnId } from "../transaction/transaction-buffer.ts";
+import { type PendingAckSet, PendingAcks } from "../transaction/pending-acks.ts";
+import { formatTxnId, type TxnId } from "../transaction/txn-id.ts";
 
 type Words = readonly (number | bigint)[];
 
@@ -17,35 +18,22 @@ interface TxnRecord {
 }
 
 /** Makes pending acknowledgements serializable, because open transactions survive a topic unload. */
-export class RecordedPendingAcks implements PendingAcks {
-  readonly #pending: PendingAcks;
+export class RecordedPendingAcks extends PendingAcks {
   readonly #records = new Map<string, TxnRecord>();
 
-  constructor(pending: PendingAcks) {
-    this.#pending = pending;
-  }
-
-  individual(txn: TxnId, position: Position, words: Words, batchSize: number): void {
-    this.#pending.individual(txn, position, words, batchSize);
+  override individual(txn: TxnId, position: Position, words: Words, batchSize: number): void {
+    super.individual(txn, position, words, batchSize);
     this.#recordOf(txn).individual.push({ position, words, batchSize });
   }
 
-  cumulative(txn: TxnId, position: Position, words: Words): void {
-    this.#pending.cumulative(txn, position, words);
+  override cumulative(txn: TxnId, position: Position, words: Words): void {
+    super.cumulative(txn, position, words);
     this.#recordOf(txn).cumulative = { position, words, batchSize: 0 };
   }
 
-  isPending(position: Position): boolean {
-    return this.#pending.isPending(position);
-  }
-
-  pendingAckSet(position: Position): readonly bigint[] | undefined {
-    return this.#pending.pendingAckSet(position);
-  }
-
-  end(txn: TxnId): PendingAckSet | undefined {
+  override end(txn: TxnId): PendingAckSet | undefined {
     this.#records.delete(formatTxnId(txn));
-    return this.#pending.end(txn);
+    return super.end(txn);
   }
 
   /** Returns one item per transaction, with 64-bit integers as strings. */

@@ -1,5 +1,5 @@
 import { comparePositions, EARLIEST, type Position } from "../position/position.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 
 /**
  * Returns the mark-delete position that makes `start` the next entry. Clamps to the topic's bounds, except that

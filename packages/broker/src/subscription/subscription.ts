@@ -1,10 +1,9 @@
 import type { CommandAck, CommandConsumerStatsResponse, MessageIdData } from "@pulsewire/protocol";
 import type { Position } from "../position/position.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
-import type { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { SubscribeRequest, SubscriptionType } from "../topic/topic.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import type { DeliveryTotals } from "./delivery-totals.ts";
 
 /** The consumer interface used by command handlers. */
@@ -78,10 +77,4 @@ export interface Subscription {
   stats(options?: StatsOptions): { readonly [key: string]: JsonValue };
   /** Returns this subscription's entry in `cursors` of the topic's internal stats. */
   internalStats(): { readonly [key: string]: JsonValue };
-}
-
-/** Forwards messages as they are published, without storing them. */
-export interface NonPersistentSubscription extends Subscription {
-  /** Sends an entry to an eligible consumer with permits, or counts it as dropped. */
-  onPublished(entry: Entry): void;
 }

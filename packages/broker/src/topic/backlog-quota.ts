@@ -1,7 +1,7 @@
 import { ServerError } from "@pulsewire/protocol";
 import type { BacklogQuota, BacklogQuotaType, Policies } from "../catalog/policies.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import { bytesAfter } from "./retention.ts";
 

@@ -1,6 +1,5 @@
 import { comparePositions, type Position } from "../position/position.ts";
-import { Entry } from "../storage/entry.ts";
-import type { EntryReader } from "../storage/ledger.ts";
+import { Entry, type EntryReader } from "../storage/entry.ts";
 import type { LedgerStore } from "../storage/storage.ts";
 
 /** Each entry is prefixed with its original ledger id and entry id, 8 bytes each. */

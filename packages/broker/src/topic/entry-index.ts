@@ -1,5 +1,5 @@
 import { decodeBrokerEntryMetadata } from "@pulsewire/protocol";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { TopicDocuments } from "./topic-documents.ts";
 
 /**

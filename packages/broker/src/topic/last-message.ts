@@ -1,7 +1,7 @@
 import { isMarker } from "@pulsewire/protocol";
 import { comparePositions, type Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { CompactedLedger } from "./compacted-ledger.ts";
 import type { LastMessage } from "./topic.ts";

@@ -6,13 +6,8 @@ import { ServerFailure } from "../server-failure.ts";
 import { Entry } from "../storage/entry.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
-import { createNonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
-import type {
-  AttachedConsumer,
-  NonPersistentSubscription,
-  StatsOptions,
-  Subscription,
-} from "../subscription/subscription.ts";
+import { NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
+import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import { topicFenced, topicInUse } from "./broker-exceptions.ts";
 import { createTopicProducer, type ProducerContext } from "./create-topic-producer.ts";
 import { MessageRate } from "./message-rate.ts";
@@ -26,22 +21,8 @@ import { commonTopicStats, EMPTY_TOPIC_STATS, sum, updateProducerRates } from ".
 /** Non-persistent entries all share this position. */
 const NON_PERSISTENT_POSITION: Position = { ledgerId: 0, entryId: 0 };
 
-export type NonPersistentSubscriptionFactory = (
-  core: BrokerCore,
-  topic: Topic,
-  name: string,
-) => NonPersistentSubscription;
-
-/** Creates a topic that stores nothing and delivers only to consumers that are ready to receive. */
-export function createNonPersistentTopic(
-  core: BrokerCore,
-  name: TopicName,
-  subscriptions: NonPersistentSubscriptionFactory = createNonPersistentSubscription,
-): Topic {
-  return new NonPersistentTopic(core, name, subscriptions);
-}
-
-class NonPersistentTopic implements Topic, ProducerContext {
+/** A topic that stores nothing and delivers only to consumers that are ready to receive. */
+export class NonPersistentTopic implements Topic, ProducerContext {
   readonly isPersistent = false;
   readonly isTerminated = false;
   readonly quotas = undefined;
@@ -49,9 +30,8 @@ class NonPersistentTopic implements Topic, ProducerContext {
   readonly core: BrokerCore;
   readonly schema: TopicSchema;
   readonly attachedProducers: TopicProducers;
-  readonly subscriptions = new Map<string, NonPersistentSubscription>();
+  readonly subscriptions: Map<string, NonPersistentSubscription> = new Map();
   policies: Policies;
-  readonly #createSubscription: NonPersistentSubscriptionFactory;
   readonly #rate: MessageRate;
   readonly #createdAtMs: number;
   #lastUsedMs: number;
@@ -59,10 +39,9 @@ class NonPersistentTopic implements Topic, ProducerContext {
   #isOpen = true;
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
-  constructor(core: BrokerCore, name: TopicName, factory: NonPersistentSubscriptionFactory) {
+  constructor(core: BrokerCore, name: TopicName) {
     this.core = core;
     this.name = name;
-    this.#createSubscription = factory;
     this.#createdAtMs = core.clock.now();
     this.#lastUsedMs = this.#createdAtMs;
     this.#rate = new MessageRate(this.#createdAtMs);
@@ -276,7 +255,7 @@ class NonPersistentTopic implements Topic, ProducerContext {
   #subscriptionOf(name: string): NonPersistentSubscription {
     let subscription = this.subscriptions.get(name);
     if (subscription === undefined) {
-      subscription = this.#createSubscription(this.core, this, name);
+      subscription = new NonPersistentSubscription(this.core, this, name);
       this.subscriptions.set(name, subscription);
     }
     return subscription;

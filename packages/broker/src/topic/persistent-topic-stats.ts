@@ -1,5 +1,5 @@
 import { formatPosition } from "../position/position.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";

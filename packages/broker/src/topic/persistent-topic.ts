@@ -1,14 +1,14 @@
-import type { CommandSend, MessageMetadata, TopicName } from "@pulsewire/protocol";
+import type { CommandSend, TopicName } from "@pulsewire/protocol";
 import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { comparePositions, type Position } from "../position/position.ts";
 import type { ServerFailure } from "../server-failure.ts";
-import type { EntryReader, ManagedLedger } from "../storage/ledger.ts";
-import { openManagedLedger } from "../storage/managed-ledger.ts";
+import type { EntryReader } from "../storage/entry.ts";
+import { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
-import { createTransactionBuffer } from "../transaction/create-transaction-buffer.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import { TransactionBuffer } from "../transaction/transaction-buffer.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import { BacklogQuotas } from "./backlog-quota.ts";
 import { topicFenced, topicInUse, topicTerminated } from "./broker-exceptions.ts";
 import { Compaction } from "./compaction.ts";
@@ -17,11 +17,17 @@ import { Deduplication } from "./deduplication.ts";
 import { EntryIndex } from "./entry-index.ts";
 import { findLastMessage } from "./last-message.ts";
 import { persistentInternalStats, persistentTopicStats, type StatsParts } from "./persistent-topic-stats.ts";
-import type { SubscriptionFactories } from "./subscription-factories.ts";
-import type { AttachedProducer, LastMessage, PersistentTopic, ProducerRequest, SubscribeRequest } from "./topic.ts";
+import type {
+  AttachedProducer,
+  LastMessage,
+  ProducerRequest,
+  ReadableTopic,
+  SubscribeRequest,
+  Topic,
+} from "./topic.ts";
 import { TopicDocuments } from "./topic-documents.ts";
 import { TopicMaintenance } from "./topic-maintenance.ts";
-import type { ProducerHost, TopicProducer } from "./topic-producer.ts";
+import type { TopicProducer } from "./topic-producer.ts";
 import { TopicProducers } from "./topic-producers.ts";
 import { type PublisherTopic, TopicPublisher } from "./topic-publisher.ts";
 import { entriesAfter } from "./topic-recovery.ts";
@@ -32,28 +38,15 @@ import { TransactionMarkers } from "./transaction-markers.ts";
 import { TransactionSnapshots } from "./transaction-snapshots.ts";
 
 /**
- * Opens a persistent topic and recovers any stored state.
- *
- * @throws BrokerError STORAGE_CORRUPT
- */
-export function openPersistentTopic(
-  core: BrokerCore,
-  name: TopicName,
-  subscriptions: SubscriptionFactories,
-): PersistentTopic {
-  return new StoredTopic(core, name, subscriptions);
-}
-
-/**
  * A persistent topic. Owns the managed ledger and coordinates producers, subscriptions, publishing, deduplication,
  * transactions, quotas, retention and compaction.
  */
-class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, ProducerContext {
+export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerContext {
   readonly isPersistent = true;
   readonly name: TopicName;
   readonly core: BrokerCore;
   readonly ledger: ManagedLedger;
-  readonly transactionBuffer = createTransactionBuffer();
+  readonly transactionBuffer: TransactionBuffer = new TransactionBuffer();
   readonly deduplication: Deduplication;
   readonly index: EntryIndex;
   readonly schema: TopicSchema;
@@ -75,13 +68,18 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
   #boundedBy: Position | undefined;
   #bound: Position | undefined;
 
-  constructor(core: BrokerCore, name: TopicName, factories: SubscriptionFactories) {
+  /**
+   * Recovers any stored entries, subscriptions, deduplication state, transactions and compacted ledger.
+   *
+   * @throws BrokerError STORAGE_CORRUPT
+   */
+  constructor(core: BrokerCore, name: TopicName) {
     this.core = core;
     this.name = name;
     this.#createdAtMs = core.clock.now();
     this.#lastUsedMs = this.#createdAtMs;
     this.policies = core.catalog.policiesOf(name);
-    this.ledger = openManagedLedger(
+    this.ledger = new ManagedLedger(
       core,
       `${name.namespace.toString()}/persistent/${encodeURIComponent(name.localName)}`,
     );
@@ -111,7 +109,7 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
         save: (epoch) => this.#documents.put("epoch", epoch),
       },
     );
-    this.topicSubscriptions = new TopicSubscriptions(core, this, factories);
+    this.topicSubscriptions = new TopicSubscriptions(core, this);
     this.#maintenance = new TopicMaintenance(core, this);
     this.#transactionSnapshots = new TransactionSnapshots(this.transactionBuffer, this.ledger, this.#documents);
     this.#transactionSnapshots.recover((txn) => core.transactions.metadata(txn) !== undefined);
@@ -158,7 +156,8 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     return comparePositions(this.#bound, lastConfirmed) < 0 ? this.#bound : lastConfirmed;
   }
 
-  get compactionStatus(): PersistentTopic["compactionStatus"] {
+  /** The body of `GET .../compaction`. */
+  get compactionStatus(): Compaction["status"] {
     return this.compaction.status;
   }
 
@@ -267,19 +266,13 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
     return readCompacted ? this.compaction : this.ledger;
   }
 
+  /** Starts compaction. @throws ServerFailure 409 if it is already running */
   compact(): void {
     this.#checkOpen();
     this.compaction.start(() => this.#maintenance.trim());
   }
 
-  appendMarker(
-    metadata: MessageMetadata,
-    payload: Buffer,
-    onStored: (error: Error | undefined, position: Position) => void,
-  ): void {
-    this.#markers.append(metadata, payload, onStored);
-  }
-
+  /** Ends a transaction on this topic: writes the marker, then makes its messages visible or drops them. */
   endTransaction(txn: TxnId, action: "commit" | "abort"): Promise<void> {
     return this.#markers.end(txn, action);
   }
@@ -359,4 +352,8 @@ class StoredTopic implements PersistentTopic, ProducerHost, PublisherTopic, Prod
       nowMs: this.now(),
     };
   }
+}
+
+export function isPersistent(topic: Topic): topic is PersistentTopic {
+  return topic.isPersistent;
 }

@@ -1,6 +1,6 @@
 import type { MessageMetadata } from "@pulsewire/protocol";
 import type { ServerErrorCode } from "../server-failure.ts";
-import type { TxnId } from "../transaction/transaction-buffer.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import type { TopicProducer } from "./topic-producer.ts";
 
 /** `dropped` means that no response is sent because the connection is closing. */

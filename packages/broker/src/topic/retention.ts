@@ -1,6 +1,7 @@
 import type { Policies } from "../catalog/policies.ts";
 import { comparePositions, type Position } from "../position/position.ts";
-import type { LedgerInfo, ManagedLedger } from "../storage/ledger.ts";
+import type { LedgerInfo } from "../storage/ledger-chain.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { Subscription } from "../subscription/subscription.ts";
 
 const MINUTE_MS = 60_000;

@@ -1,7 +1,7 @@
 import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { comparePositions, EARLIEST, type Position } from "../position/position.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 import type { BacklogQuotas } from "./backlog-quota.ts";
 import type { Compaction } from "./compaction.ts";

@@ -1,6 +1,6 @@
 import type { Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 
 /** Yields the stored entries after a position, to bring a snapshot up to date. */
 export function* entriesAfter(ledger: ManagedLedger, after: Position): Generator<Entry> {

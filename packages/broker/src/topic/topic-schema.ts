@@ -1,7 +1,7 @@
 import { type SchemaInfo, ServerError, schemaVersionToBytes, type TopicName } from "@pulsewire/protocol";
 import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
-import type { SchemaCompatibilityStrategy } from "../schema/schema-registry.ts";
+import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 import { ServerFailure } from "../server-failure.ts";
 
 const EXCEPTION = "org.apache.pulsar.broker.service.schema.exceptions.IncompatibleSchemaException";

@@ -4,9 +4,10 @@ import type { BrokerCore } from "../core/broker-core.ts";
 import type { Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscription/delivery-totals.ts";
+import { createDurableSubscription, openDurableSubscriptions } from "../subscription/durable-subscription.ts";
+import { createReaderSubscription } from "../subscription/reader-subscription.ts";
 import type { AttachedConsumer, Subscription } from "../subscription/subscription.ts";
-import type { SubscriptionFactories } from "./subscription-factories.ts";
-import type { PersistentTopic, SubscribeRequest } from "./topic.ts";
+import type { ReadableTopic, SubscribeRequest } from "./topic.ts";
 
 /** Reserved subscription names. */
 const DEDUPLICATION_CURSOR = "pulsar.dedup";
@@ -15,19 +16,17 @@ const REPLICATOR_PREFIX = "pulsar.repl";
 /** Loads, creates and deletes a persistent topic's subscriptions. */
 export class TopicSubscriptions {
   readonly #core: BrokerCore;
-  readonly #topic: PersistentTopic;
-  readonly #factories: SubscriptionFactories;
+  readonly #topic: ReadableTopic;
   readonly #byName = new Map<string, Subscription>();
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
-  constructor(core: BrokerCore, topic: PersistentTopic, factories: SubscriptionFactories) {
+  constructor(core: BrokerCore, topic: ReadableTopic) {
     this.#core = core;
     this.#topic = topic;
-    this.#factories = factories;
   }
 
   load(): void {
-    for (const subscription of this.#factories.open(this.#core, this.#topic)) {
+    for (const subscription of openDurableSubscriptions(this.#core, this.#topic)) {
       this.#byName.set(subscription.name, subscription);
     }
   }
@@ -75,7 +74,7 @@ export class TopicSubscriptions {
       throw new ServerFailure(ServerError.NotAllowedError, "Subscription already exists for topic", 409);
     }
     checkName(name);
-    const subscription = this.#factories.durable(this.#core, this.#topic, name, position, properties, false);
+    const subscription = createDurableSubscription(this.#core, this.#topic, name, position, properties, false);
     this.#byName.set(name, subscription);
     return subscription;
   }
@@ -141,7 +140,7 @@ export class TopicSubscriptions {
     let subscription: Subscription;
     if (request.isDurable) {
       const start = initialPosition === "Earliest" ? "earliest" : "latest";
-      subscription = this.#factories.durable(
+      subscription = createDurableSubscription(
         this.#core,
         this.#topic,
         name,
@@ -149,7 +148,7 @@ export class TopicSubscriptions {
         request.subscriptionProperties,
         request.readCompacted,
       );
-    } else subscription = this.#factories.reader(this.#core, this.#topic, name, request);
+    } else subscription = createReaderSubscription(this.#core, this.#topic, name, request);
     this.#byName.set(name, subscription);
     if (request.isDurable && rollbackMs > 0) {
       subscription.reset({ publishTimeMs: this.#core.clock.now() - rollbackMs });

@@ -1,11 +1,12 @@
-import type { CommandSend, KeySharedMeta, MessageMetadata, SchemaInfo, TopicName } from "@pulsewire/protocol";
+import type { CommandSend, KeySharedMeta, SchemaInfo, TopicName } from "@pulsewire/protocol";
 import type { Position } from "../position/position.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { ServerFailure } from "../server-failure.ts";
-import type { EntryReader, ManagedLedger } from "../storage/ledger.ts";
+import type { EntryReader } from "../storage/entry.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
-import type { TransactionBuffer, TxnId } from "../transaction/transaction-buffer.ts";
+import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
 
 /** A producer access mode, as named in the protocol. */
 export type AccessMode = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
@@ -133,7 +134,8 @@ export interface Topic {
   internalStats(): { readonly [key: string]: JsonValue };
 }
 
-export interface PersistentTopic extends Topic {
+/** The part of a persistent topic that its subscriptions use. */
+export interface ReadableTopic extends Topic {
   readonly ledger: ManagedLedger;
   readonly transactionBuffer: TransactionBuffer;
   /**
@@ -143,20 +145,6 @@ export interface PersistentTopic extends Topic {
   readonly maxReadPosition: Position;
   /** With `readCompacted`, reads the compacted view if there is one. */
   entryReader(readCompacted: boolean): EntryReader;
-  /** Starts compaction. @throws ServerFailure 409 if it is already running */
-  compact(): void;
-  /** The body of `GET .../compaction`. */
-  readonly compactionStatus: {
-    readonly status: "NOT_RUN" | "RUNNING" | "SUCCESS" | "ERROR";
-    readonly lastError: string;
-  };
-  appendMarker(
-    metadata: MessageMetadata,
-    payload: Buffer,
-    onStored: (error: Error | undefined, position: Position) => void,
-  ): void;
-  /** Ends a transaction on this topic: writes the marker, then makes its messages visible or drops them. */
-  endTransaction(txn: TxnId, action: "commit" | "abort"): Promise<void>;
   /** Called when a cursor moves, so that consumed ledgers can be trimmed. */
   onCursorMoved(): void;
 }

@@ -1,8 +1,9 @@
 import { MarkerType, type MessageMetadata } from "@pulsewire/protocol";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Position } from "../position/position.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
-import type { TransactionBuffer, TxnId } from "../transaction/transaction-buffer.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
+import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import type { EntryIndex } from "./entry-index.ts";
 import { encodePayloadPart } from "./payload-part-encoder.ts";
 
@@ -19,7 +20,7 @@ type OnStored = (error: Error | undefined, position: Position) => void;
 const MARKER_PRODUCER = "pulsar.marker";
 const NO_PAYLOAD = Buffer.alloc(0);
 
-/** Appends broker-generated markers, mainly for transaction commits and aborts. */
+/** Appends the markers for transaction commits and aborts. */
 export class TransactionMarkers {
   readonly #core: BrokerCore;
   readonly #topic: MarkerTopic;
@@ -29,7 +30,7 @@ export class TransactionMarkers {
     this.#topic = topic;
   }
 
-  append(metadata: MessageMetadata, payload: Buffer, onStored: OnStored): void {
+  #append(metadata: MessageMetadata, payload: Buffer, onStored: OnStored): void {
     const { ledger, index } = this.#topic;
     const brokerEntryMetadata = this.#core.config.brokerEntryMetadataEnabled
       ? index.next(this.#core.clock.now(), 1)
@@ -52,7 +53,7 @@ export class TransactionMarkers {
       txnidLeastBits: txn.leastBits,
     };
     return new Promise((resolve, reject) => {
-      this.append(metadata, NO_PAYLOAD, (error) => {
+      this.#append(metadata, NO_PAYLOAD, (error) => {
         if (error !== undefined) {
           reject(error);
           return;

@@ -1,8 +1,9 @@
 import { MarkerType } from "@pulsewire/protocol";
 import { comparePositions, EARLIEST, type Position } from "../position/position.ts";
 import type { Entry } from "../storage/entry.ts";
-import type { ManagedLedger } from "../storage/ledger.ts";
-import type { TransactionBuffer, TxnExtent, TxnId } from "../transaction/transaction-buffer.ts";
+import type { ManagedLedger } from "../storage/managed-ledger.ts";
+import type { TransactionBuffer, TxnExtent } from "../transaction/transaction-buffer.ts";
+import type { TxnId } from "../transaction/txn-id.ts";
 import type { TopicDocuments } from "./topic-documents.ts";
 import { entriesAfter } from "./topic-recovery.ts";
 

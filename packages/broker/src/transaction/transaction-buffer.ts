@@ -1,15 +1,5 @@
-import type { Position } from "../position/position.ts";
-
-/** `mostBits` identifies the coordinator and `leastBits` is a counter. */
-export interface TxnId {
-  readonly mostBits: number | bigint;
-  readonly leastBits: number | bigint;
-}
-
-/** Returns `(most,least)`, Pulsar's format. Also usable as a Map key. */
-export function formatTxnId({ mostBits, leastBits }: TxnId): string {
-  return `(${mostBits},${leastBits})`;
-}
+import { comparePositions, type Position } from "../position/position.ts";
+import { formatTxnId, type TxnId } from "./txn-id.ts";
 
 /** The first and last entry of a transaction in a topic. */
 export interface TxnExtent {
@@ -18,49 +8,67 @@ export interface TxnExtent {
   last: Position;
 }
 
-/** Tracks a persistent topic's open and aborted transactions. Performs no I/O. */
-export interface TransactionBuffer {
-  /** Open transactions by {@link formatTxnId}, oldest first. */
-  readonly open: ReadonlyMap<string, TxnExtent>;
+/**
+ * Tracks a persistent topic's open and aborted transactions. Performs no I/O.
+ *
+ * Holds one small record for each open transaction, and for each aborted one that still has stored entries.
+ */
+export class TransactionBuffer {
+  /** Open transactions by {@link formatTxnId}, oldest first because entries arrive in topic order. */
+  readonly open: Map<string, TxnExtent> = new Map();
   /** Aborted transactions that still have stored entries. */
-  readonly aborted: ReadonlyMap<string, TxnExtent>;
+  readonly aborted: Map<string, TxnExtent> = new Map();
   /** Number of ended transactions, for the topic's stats. */
-  readonly endCounts: Record<"commit" | "abort", number>;
-  /** Called when a transactional entry is appended or replayed during recovery. */
-  onAppended(txn: TxnId, position: Position): void;
-  /** Called when a commit or abort marker is stored. */
-  onEnded(txn: TxnId, action: "commit" | "abort"): void;
-  /** An aborted transaction's entries must not be delivered. */
-  isAborted(txn: TxnId): boolean;
-  isOpen(txn: TxnId): boolean;
+  readonly endCounts = { commit: 0, abort: 0 };
+  #firstOpenPosition: Position | undefined;
+
   /** The first entry of the oldest open transaction, if any. Delivery stops before it. */
-  readonly firstOpenPosition: Position | undefined;
+  get firstOpenPosition(): Position | undefined {
+    return this.#firstOpenPosition;
+  }
+
+  /** Called when a transactional entry is appended or replayed during recovery. */
+  onAppended(txn: TxnId, position: Position): void {
+    const key = formatTxnId(txn);
+    // An entry after the abort marker must not reopen the transaction, which would block readers.
+    const known = this.open.get(key) ?? this.aborted.get(key);
+    if (known !== undefined) {
+      known.last = position;
+      return;
+    }
+    this.open.set(key, { txn, first: position, last: position });
+    this.#firstOpenPosition ??= position;
+  }
+
+  /** Called when a commit or abort marker is stored. */
+  onEnded(txn: TxnId, action: "commit" | "abort"): void {
+    this.endCounts[action]++;
+    const key = formatTxnId(txn);
+    const extent = this.open.get(key);
+    if (extent === undefined) return;
+    this.open.delete(key);
+    if (action === "abort") this.aborted.set(key, extent);
+    if (this.#firstOpenPosition === extent.first) this.#firstOpenPosition = this.#oldest();
+  }
+
+  /** An aborted transaction's entries must not be delivered. */
+  isAborted(txn: TxnId): boolean {
+    return this.aborted.size > 0 && this.aborted.has(formatTxnId(txn));
+  }
+
+  isOpen(txn: TxnId): boolean {
+    return this.open.has(formatTxnId(txn));
+  }
+
   /** Drops aborted transactions whose entries all precede `firstPosition`. */
-  onTrimmed(firstPosition: Position): void;
-}
+  onTrimmed(firstPosition: Position): void {
+    for (const [key, { last }] of this.aborted) {
+      if (comparePositions(last, firstPosition) < 0) this.aborted.delete(key);
+    }
+  }
 
-/** A subscription's uncommitted acknowledgements. Performs no I/O: the subscription applies the outcome. */
-export interface PendingAcks {
-  /**
-   * Adds an individual acknowledgement to a transaction.
-   * @param ackSet the batch indexes that remain unacknowledged, or empty to acknowledge the whole entry
-   * @throws ServerFailure TransactionConflict if the acknowledgement is already pending
-   */
-  individual(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[], batchSize: number): void;
-  /** @throws ServerFailure TransactionConflict */
-  cumulative(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[]): void;
-  /** Whether open transactions have acknowledged the whole entry, which prevents its redelivery. */
-  isPending(position: Position): boolean;
-  /**
-   * Returns the batch indexes that open transactions leave unacknowledged, to be ANDed with the cursor's before
-   * delivery. Empty if the whole entry is pending, and undefined if none of it is.
-   */
-  pendingAckSet(position: Position): readonly bigint[] | undefined;
-  /** Removes and returns a transaction's acknowledgements, to apply on commit or redeliver on abort. */
-  end(txn: TxnId): PendingAckSet | undefined;
-}
-
-export interface PendingAckSet {
-  readonly individual: readonly { readonly position: Position; readonly ackSet: readonly (number | bigint)[] }[];
-  readonly cumulative: { readonly position: Position; readonly ackSet: readonly (number | bigint)[] } | undefined;
+  #oldest(): Position | undefined {
+    for (const { first } of this.open.values()) return first;
+    return undefined;
+  }
 }

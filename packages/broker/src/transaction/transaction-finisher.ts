@@ -1,11 +1,15 @@
 import { ServerError, TopicName } from "@pulsewire/protocol";
-import type { BrokerCore } from "../core/broker-core.ts";
+import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Timer } from "../util/clock.ts";
-import type { TxnId } from "./transaction-buffer.ts";
-import { formatTxnId } from "./transaction-buffer.ts";
-import type { TransactionParticipants } from "./transaction-coordinator.ts";
 import type { TransactionRecord } from "./transaction-record.ts";
+import { formatTxnId, type TxnId } from "./txn-id.ts";
+
+/** Decouples the coordinator from topics so that it can be tested in isolation. */
+export interface TransactionParticipants {
+  endOnTopic(topic: TopicName, txn: TxnId, action: "commit" | "abort"): Promise<void>;
+  endOnSubscription(topic: TopicName, subscription: string, txn: TxnId, action: "commit" | "abort"): Promise<void>;
+}
 
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 60_000;
@@ -30,7 +34,7 @@ type Participant = () => Promise<void>;
  * timer. The coordinator creates and closes it.
  */
 export class TransactionFinisher {
-  readonly #core: Pick<BrokerCore, "storage" | "clock" | "logger">;
+  readonly #core: Pick<BrokerContext, "storage" | "clock" | "logger">;
   readonly #txn: TxnId;
   readonly #onFinished: () => void;
   #waiters: Waiter[] = [];
@@ -41,7 +45,7 @@ export class TransactionFinisher {
   #isClosed = false;
 
   constructor(
-    core: Pick<BrokerCore, "storage" | "clock" | "logger">,
+    core: Pick<BrokerContext, "storage" | "clock" | "logger">,
     participants: TransactionParticipants,
     record: TransactionRecord,
     action: "commit" | "abort",

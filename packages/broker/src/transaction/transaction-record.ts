@@ -1,6 +1,8 @@
 import { readObject } from "../catalog/metadata-paths.ts";
 import type { JsonValue, MetadataStore } from "../storage/storage.ts";
-import type { TransactionStatus } from "./transaction-coordinator.ts";
+
+/** As reported by `GET /admin/v3/transactions/transactionMetadata/...`. */
+export type TransactionStatus = "OPEN" | "COMMITTING" | "COMMITTED" | "ABORTING" | "ABORTED" | "TIME_OUT";
 
 export interface TransactionSubscription {
   readonly topic: string;

@@ -3,7 +3,7 @@ import { TopicName } from "@pulsewire/protocol";
 import { endpointTopicName } from "@pulsewire/protocol/websocket";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
-import { peerCertificate } from "../server/http-peer.ts";
+import { peerCertificate } from "../server/peer.ts";
 
 const UNAUTHENTICATED: Refusal = { status: 401, reason: "Authentication required" };
 const UNAUTHORIZED: Refusal = { status: 403, reason: "Not authorized" };

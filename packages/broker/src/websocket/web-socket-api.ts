@@ -3,7 +3,7 @@ import type { WebSocketGateway } from "@pulsewire/gateway";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { BrokerWebSocketOptions } from "../options/broker-options.ts";
 import type { HttpListener } from "../server/http-listener.ts";
-import { peerCertificate } from "../server/http-peer.ts";
+import { peerCertificate } from "../server/peer.ts";
 
 /** An endpoint's WebSocket API, mounted at `/ws` on its HTTP listeners. */
 export interface WebSocketApi {

@@ -8,14 +8,14 @@ import {
 import { afterEach } from "vitest";
 import type { BrokerAddress } from "../../src/catalog/ownership.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
-import { createBrokerCore } from "../../src/core/create-broker-core.ts";
-import { createFaultInjector } from "../../src/faults/create-fault-injector.ts";
+import { ComposedCore } from "../../src/core/composed-core.ts";
+import { FaultInjector } from "../../src/faults/fault-injector.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import { resolveOptions } from "../../src/options/resolve-options.ts";
 import type { Position } from "../../src/position/position.ts";
 import { type HttpListener, startHttpListener } from "../../src/server/http-listener.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
-import type { PersistentTopic, Topic } from "../../src/topic/topic.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
+import { isPersistent, type PersistentTopic } from "../../src/topic/persistent-topic.ts";
 
 export interface Answer {
   readonly status: number;
@@ -47,12 +47,7 @@ afterEach(async () => {
 export async function startAdmin(options: BrokerOptions = {}, endpoints = 1): Promise<AdminFixture> {
   const resolved = resolveOptions(options);
   const brokers: BrokerAddress[] = [];
-  const core = createBrokerCore({
-    options: resolved,
-    storage: createMemoryStorage(),
-    faults: createFaultInjector(resolved.clock),
-    brokers,
-  });
+  const core = new ComposedCore(resolved, new MemoryStorage(), new FaultInjector(resolved.clock), brokers);
   const listeners: HttpListener[] = [];
   for (let brokerId = 0; brokerId < endpoints; brokerId += 1) {
     const listener = await startHttpListener(core, { brokerId, host: "127.0.0.1", port: 0 });
@@ -98,12 +93,8 @@ function tryJson(text: string): unknown {
 
 export function storedTopic(core: BrokerCore, name: string): PersistentTopic {
   const topic = core.topics.get(TopicName.parse(name));
-  if (topic === undefined || !isStored(topic)) throw new Error(`${name} is not a persistent topic`);
+  if (topic === undefined || !isPersistent(topic)) throw new Error(`${name} is not a persistent topic`);
   return topic;
-}
-
-function isStored(topic: Topic): topic is PersistentTopic {
-  return topic.isPersistent;
 }
 
 /** Stores a message on a topic without a producer. Resolves with its position. */

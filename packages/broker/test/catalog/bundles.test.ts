@@ -1,8 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { createOwnership } from "../../src/catalog/bundle-ownership.ts";
 import { bundleBoundaries, bundleRangeOf } from "../../src/catalog/bundles.ts";
-import type { BrokerAddress } from "../../src/catalog/ownership.ts";
+import { type BrokerAddress, Ownership } from "../../src/catalog/ownership.ts";
 
 const broker = (brokerId: number): BrokerAddress => ({
   brokerId,
@@ -32,25 +31,25 @@ describe("ownership", () => {
   const topics = Array.from({ length: 40 }, (_, index) => TopicName.parse(`topic-${index}`));
 
   it("has no owner before the first lookup, and keeps the owner after it", () => {
-    const ownership = createOwnership([broker(0)]);
+    const ownership = new Ownership([broker(0)]);
     expect(ownership.ownerOf(TopicName.parse("a"))).toBeUndefined();
     expect(ownership.acquire(TopicName.parse("a"), 0).brokerId).toBe(0);
     expect(ownership.ownerOf(TopicName.parse("a"))?.brokerId).toBe(0);
   });
 
   it("spreads bundles over brokers when all lookups go to one", () => {
-    const ownership = createOwnership([broker(0), broker(1)]);
+    const ownership = new Ownership([broker(0), broker(1)]);
     const owners = new Set(topics.map((topic) => ownership.acquire(topic, 0).brokerId));
     expect(owners).toEqual(new Set([0, 1]));
   });
 
   it("breaks ties in favour of the broker that received the lookup", () => {
-    const ownership = createOwnership([broker(0), broker(1), broker(2)]);
+    const ownership = new Ownership([broker(0), broker(1), broker(2)]);
     expect(ownership.acquire(TopicName.parse("a"), 2).brokerId).toBe(2);
   });
 
   it("transfers or releases a bundle", () => {
-    const ownership = createOwnership([broker(0), broker(1)]);
+    const ownership = new Ownership([broker(0), broker(1)]);
     const topic = TopicName.parse("a");
     ownership.acquire(topic, 0);
     ownership.release(topic, 1);

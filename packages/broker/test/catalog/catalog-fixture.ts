@@ -1,6 +1,6 @@
 import type { TopicName } from "@pulsewire/protocol";
-import { createTopicRegistry } from "../../src/catalog/loaded-topic-registry.ts";
-import { createCatalog } from "../../src/catalog/metadata-catalog.ts";
+import { Catalog } from "../../src/catalog/catalog.ts";
+import { TopicRegistry } from "../../src/catalog/topic-registry.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
@@ -45,7 +45,7 @@ export function catalogFixture(
   metadata: MetadataStore = mapMetadata(),
 ): CatalogFixture {
   const opened: RecordingTopic[] = [];
-  const open = (_core: unknown, name: TopicName): Topic => {
+  const open = (name: TopicName): Topic => {
     const noted: RecordingTopic = {
       name,
       calls: [],
@@ -87,8 +87,8 @@ export function catalogFixture(
     storage: { metadata },
     schemas: { latest: () => undefined },
   } as unknown as { -readonly [K in keyof BrokerCore]: BrokerCore[K] };
-  core.topics = createTopicRegistry(core, { persistent: open, nonPersistent: open });
-  core.catalog = createCatalog(core);
+  core.topics = new TopicRegistry(core, open);
+  core.catalog = new Catalog(core);
   fixture.core = core;
   return fixture;
 }

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { DetachableStorage } from "../../src/core/detachable-storage.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 
 const entry = { bytes: Buffer.from("x"), brokerEntryMetadata: undefined };
 
 it("forwards calls while attached", async () => {
-  const storage = createMemoryStorage({ maxBytes: 1000 });
+  const storage = new MemoryStorage(1000);
   const view = new DetachableStorage(storage);
   view.metadata.put("/a/b", 1);
   const ledgerId = view.ledgers.newLedgerId();
@@ -21,7 +21,7 @@ it("forwards calls while attached", async () => {
 });
 
 it("discards metadata writes and rejects entries once detached", () => {
-  const storage = createMemoryStorage();
+  const storage = new MemoryStorage();
   const view = new DetachableStorage(storage);
   const ledgerId = view.ledgers.newLedgerId();
   view.metadata.put("/a", 1);

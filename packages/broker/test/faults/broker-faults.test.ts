@@ -2,7 +2,7 @@ import { LookupType, ServerError, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerFaults, createBrokerFaults } from "../../src/faults/broker-faults.ts";
-import { createFaultInjector, type FaultControl } from "../../src/faults/create-fault-injector.ts";
+import { FaultInjector } from "../../src/faults/fault-injector.ts";
 import type { ClientConnection } from "../../src/server/client-connection.ts";
 import type { Topic } from "../../src/topic/topic.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
@@ -10,7 +10,7 @@ import { fakeConnection } from "./fake-connection.ts";
 
 interface Setting {
   readonly faults: BrokerFaults;
-  readonly injector: FaultControl;
+  readonly injector: FaultInjector;
   readonly connection: ClientConnection;
   readonly other: ClientConnection;
   readonly closed: string[];
@@ -38,7 +38,7 @@ function setUp(): Setting {
     },
     catalog: { partitions: (name: TopicName) => (name.localName === "t" ? 2 : undefined) },
   } as unknown as BrokerCore;
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const faults = createBrokerFaults({ core, injector, connections: () => [connection, other] });
   return { faults, injector, connection, other, closed, calls };
 }

@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { createAuthentication } from "../../src/auth/create-authentication.ts";
+import { createAuthentication } from "../../src/auth/authentication.ts";
 import type { Clock } from "../../src/util/clock.ts";
 import { startFixture } from "../server/listener-fixture.ts";
 import type { RawClient } from "../server/raw-client.ts";

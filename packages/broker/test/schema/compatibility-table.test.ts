@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { findInvalidDefault } from "../../src/schema/avro/avro-defaults.ts";
 import { avroIdentity } from "../../src/schema/avro/avro-identity.ts";
 import { parseAvroSchema } from "../../src/schema/avro/parse-avro-schema.ts";
+import type { SchemaCompatibilityStrategy } from "../../src/schema/compatibility-strategy.ts";
 import { checkCompatible } from "../../src/schema/schema-compatibility.ts";
-import type { SchemaCompatibilityStrategy } from "../../src/schema/schema-registry.ts";
 import { validateSchemaData } from "../../src/schema/validate-schema-data.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
 

@@ -1,19 +1,17 @@
 import { type NamespaceName, ServerError, type TopicName } from "@pulsewire/protocol";
-import type { Authentication } from "../../src/auth/authentication.ts";
-import type { Authorization } from "../../src/auth/authorization.ts";
-import { createAuthentication } from "../../src/auth/create-authentication.ts";
-import { createAuthorization } from "../../src/auth/create-authorization.ts";
+import { type Authentication, createAuthentication } from "../../src/auth/authentication.ts";
+import { type Authorization, createAuthorization } from "../../src/auth/authorization.ts";
 import type { Policies } from "../../src/catalog/policies.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import type { FaultAction, FaultInjector } from "../../src/faults/fault-injector.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
-import type { StoredSchema } from "../../src/schema/schema-registry.ts";
+import type { StoredSchema } from "../../src/schema/schema-documents.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeTopic } from "./fake-topic.ts";
 
 /** A fault injector that the test controls directly. */
-export class FakeFaults implements FaultInjector {
+export class FakeFaults implements Omit<FaultInjector, "add" | "stall" | "clear"> {
   isArmed = false;
   stalled = false;
   onIncoming: (type: string, body: unknown) => FaultAction = () => ({ kind: "pass" });
@@ -70,10 +68,10 @@ export class FakeCore {
       config: { ...DEFAULT_BROKER_CONFIG, ...options.config },
       clock: this.clock,
       logger: { debug: log("debug"), info: log("info"), warn: log("warn"), error: log("error") },
-      faults: this.faults,
       authentication: options.authentication ?? createAuthentication(undefined, this.clock),
     };
     const fakes = {
+      faults: this.faults,
       catalog: {
         hasNamespace: (namespace: NamespaceName) => this.namespaces.has(namespace.toString()),
         policiesOf: () => this.policies,

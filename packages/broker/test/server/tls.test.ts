@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { createAuthentication } from "../../src/auth/create-authentication.ts";
+import { createAuthentication } from "../../src/auth/authentication.ts";
 import { systemClock } from "../../src/util/clock.ts";
 import { startFixture } from "./listener-fixture.ts";
 import { RawClient } from "./raw-client.ts";

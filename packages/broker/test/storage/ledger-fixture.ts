@@ -1,8 +1,7 @@
 import type { MessageMetadata } from "@pulsewire/protocol";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { Position } from "../../src/position/position.ts";
-import type { ManagedLedger } from "../../src/storage/ledger.ts";
-import { openManagedLedger } from "../../src/storage/managed-ledger.ts";
+import { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import type { LedgerStore, NewEntry, OnStored, Storage } from "../../src/storage/storage.ts";
 import type { Clock } from "../../src/util/clock.ts";
 import { silentLogger } from "../../src/util/logger.ts";
@@ -34,7 +33,7 @@ export function openLedger(
   clock = new FixedClock(),
 ): ManagedLedger {
   const core = { storage, clock, logger: silentLogger, config: { ...DEFAULT_BROKER_CONFIG, ...config } };
-  return openManagedLedger(core, "public/default/persistent/t");
+  return new ManagedLedger(core, "public/default/persistent/t");
 }
 
 /** Appends an entry and resolves with its position. */

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { comparePositions, EARLIEST, LATEST, type Position } from "../../src/position/position.ts";
-import type { ManagedLedger } from "../../src/storage/ledger.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import type { ManagedLedger } from "../../src/storage/managed-ledger.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import { entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 interface ModelEntry {
@@ -54,7 +54,7 @@ function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (b
 async function run(seed: number): Promise<void> {
   const random = createRandom(seed);
   const clock = new FixedClock();
-  const storage = new LateStore(createMemoryStorage());
+  const storage = new LateStore(new MemoryStorage());
   const config = { maxEntriesPerLedger: 7, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 60_000 };
   let ledger = openLedger(storage, config, clock);
   let confirmed: ModelEntry[] = [];

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { formatPosition, LATEST, type Position } from "../../src/position/position.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import { appended, entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 const EVERY = (): boolean => true;
 
 describe("managed ledger", () => {
   it("starts a new ledger on each opening and drops one that stayed empty", async () => {
-    const storage = createMemoryStorage();
+    const storage = new MemoryStorage();
     const first = openLedger(storage);
     await appended(first, "a");
     await first.close();
@@ -22,7 +22,7 @@ describe("managed ledger", () => {
   });
 
   it("makes an entry readable only after the store confirms it", () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const ledger = openLedger(storage);
     const position = ledger.append(entryOf("a"), METADATA, () => {});
     expect(ledger.readFrom(position)).toBeUndefined();
@@ -34,7 +34,7 @@ describe("managed ledger", () => {
   });
 
   it("completes appends in order across a rollover", () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const ledger = openLedger(storage);
     const answers: string[] = [];
     const append = (text: string): Position =>
@@ -52,7 +52,7 @@ describe("managed ledger", () => {
   });
 
   it("fails pending appends after an error and continues in a new ledger", () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const ledger = openLedger(storage);
     const answers: string[] = [];
     const append = (text: string): Position =>
@@ -73,7 +73,7 @@ describe("managed ledger", () => {
   });
 
   it("drops a ledger whose first append failed", () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const ledger = openLedger(storage);
     storage.nextError = new BrokerError("STORAGE_IO", "disk");
     ledger.append(entryOf("a"), METADATA, () => {});
@@ -84,7 +84,7 @@ describe("managed ledger", () => {
   });
 
   it("continues in the same ledger after the storage was full", async () => {
-    const storage = createMemoryStorage({ maxBytes: 2000 });
+    const storage = new MemoryStorage(2000);
     const ledger = openLedger(storage, { maxEntriesPerLedger: 1, minLedgerRolloverMs: 0 });
     const positions = [];
     for (const text of ["a", "b", "c"]) positions.push(await appended(ledger, text));
@@ -100,7 +100,7 @@ describe("managed ledger", () => {
   });
 
   it("trims unneeded ledgers under storage pressure", async () => {
-    const storage = createMemoryStorage({ maxBytes: 100_000 });
+    const storage = new MemoryStorage(100_000);
     const ledger = openLedger(storage);
     let calls = 0;
     storage.onPressure = () => {
@@ -114,7 +114,7 @@ describe("managed ledger", () => {
   });
 
   it("keeps the last position when everything before it was trimmed", async () => {
-    const ledger = openLedger(createMemoryStorage());
+    const ledger = openLedger(new MemoryStorage());
     const last = await appended(ledger, "a");
     ledger.roll();
     expect(ledger.trim(last, EVERY)).toBe(1);
@@ -128,7 +128,7 @@ describe("managed ledger", () => {
   });
 
   it("never trims the current ledger or past a retained one", async () => {
-    const ledger = openLedger(createMemoryStorage());
+    const ledger = openLedger(new MemoryStorage());
     for (const text of ["a", "b", "c", "d"]) {
       await appended(ledger, text);
       if (text !== "d") ledger.roll();
@@ -143,7 +143,7 @@ describe("managed ledger", () => {
   it("rolls when a ledger is full and old enough, or too old", async () => {
     const clock = new FixedClock();
     const config = { maxEntriesPerLedger: 2, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 5000 };
-    const ledger = openLedger(createMemoryStorage(), config, clock);
+    const ledger = openLedger(new MemoryStorage(), config, clock);
     for (const text of ["a", "b", "c"]) await appended(ledger, text);
     expect(ledger.ledgers).toHaveLength(1);
     clock.nowMs += 1000;
@@ -155,7 +155,7 @@ describe("managed ledger", () => {
   });
 
   it("rejects appends once terminated, even after reopening", async () => {
-    const storage = createMemoryStorage();
+    const storage = new MemoryStorage();
     const ledger = openLedger(storage);
     const last = await appended(ledger, "a");
     expect(ledger.terminate()).toEqual(last);
@@ -169,7 +169,7 @@ describe("managed ledger", () => {
   });
 
   it("leaves nothing behind when it is deleted", async () => {
-    const storage = createMemoryStorage();
+    const storage = new MemoryStorage();
     const ledger = openLedger(storage);
     await appended(ledger, "a");
     ledger.roll();
@@ -182,7 +182,7 @@ describe("managed ledger", () => {
   });
 
   it("waits for pending appends before closing", async () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const ledger = openLedger(storage);
     const events: string[] = [];
     ledger.append(entryOf("a"), METADATA, () => events.push("stored"));
@@ -195,7 +195,7 @@ describe("managed ledger", () => {
   });
 
   it("survives a callback that throws and one that appends", async () => {
-    const ledger = openLedger(createMemoryStorage());
+    const ledger = openLedger(new MemoryStorage());
     ledger.append(entryOf("a"), METADATA, () => {
       ledger.append(entryOf("b"), METADATA, () => {});
       throw new Error("of the caller");

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 
 describe("memory storage", () => {
   it("does not retain the large buffer behind a small slice", () => {
-    const { ledgers } = createMemoryStorage();
+    const { ledgers } = new MemoryStorage();
     const id = ledgers.newLedgerId();
     const chunk = Buffer.allocUnsafeSlow(1024 * 1024).fill(1);
     ledgers.append(id, 0, { bytes: chunk.subarray(10, 20), brokerEntryMetadata: chunk.subarray(0, 4) }, () => {});
@@ -15,7 +15,7 @@ describe("memory storage", () => {
   });
 
   it("calls onPressure before rejecting an entry", () => {
-    const storage = createMemoryStorage({ maxBytes: 1000 });
+    const storage = new MemoryStorage(1000);
     const { ledgers } = storage;
     const first = ledgers.newLedgerId();
     const second = ledgers.newLedgerId();
@@ -29,7 +29,7 @@ describe("memory storage", () => {
   });
 
   it("lists documents below a path at any depth, sorted, and forgets deleted ones", () => {
-    const { metadata } = createMemoryStorage();
+    const { metadata } = new MemoryStorage();
     for (const path of ["/a/c", "/a/b/d", "/a", "/ab/c", "/a/b"]) metadata.put(path, path);
     expect(metadata.list("/a")).toEqual(["/a/b", "/a/b/d", "/a/c"]);
     metadata.delete("/a/b");

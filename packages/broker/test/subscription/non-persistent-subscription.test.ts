@@ -1,15 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { EARLIEST, type Position } from "../../src/position/position.ts";
 import { Entry } from "../../src/storage/entry.ts";
-import { createNonPersistentSubscription } from "../../src/subscription/non-persistent-subscription.ts";
-import type { NonPersistentSubscription } from "../../src/subscription/subscription.ts";
+import { NonPersistentSubscription } from "../../src/subscription/non-persistent-subscription.ts";
 import { FakeConnection, subscribeRequest, TopicFixture } from "./subscription-fixture.ts";
 
 const POSITION: Position = { ledgerId: 0, entryId: 0 };
 
 function open(): { topic: TopicFixture; subscription: NonPersistentSubscription } {
   const topic = new TopicFixture({ topic: "non-persistent://public/default/t" });
-  return { topic, subscription: topic.keep(createNonPersistentSubscription(topic.core, topic.asTopic, "s")) };
+  return { topic, subscription: topic.keep(new NonPersistentSubscription(topic.core, topic.asTopic, "s")) };
 }
 
 function entryOf(key: string, numMessagesInBatch?: number): Entry {

@@ -5,14 +5,13 @@ import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/brok
 import type { Position } from "../../src/position/position.ts";
 import type { ClientConnection } from "../../src/server/client-connection.ts";
 import type { Entry } from "../../src/storage/entry.ts";
-import type { ManagedLedger } from "../../src/storage/ledger.ts";
-import { openManagedLedger } from "../../src/storage/managed-ledger.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { ManagedLedger } from "../../src/storage/managed-ledger.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import type { SubscriptionCore } from "../../src/subscription/dispatch/dispatch-source.ts";
 import type { Subscription } from "../../src/subscription/subscription.ts";
-import type { PersistentTopic, SubscribeRequest } from "../../src/topic/topic.ts";
-import { createTransactionBuffer } from "../../src/transaction/create-transaction-buffer.ts";
+import type { ReadableTopic, SubscribeRequest } from "../../src/topic/topic.ts";
+import { TransactionBuffer } from "../../src/transaction/transaction-buffer.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
@@ -95,7 +94,7 @@ export class TopicFixture {
   readonly name: TopicName;
   ledger: ManagedLedger;
   readonly subscriptions = new Map<string, Subscription>();
-  readonly transactionBuffer = createTransactionBuffer();
+  readonly transactionBuffer = new TransactionBuffer();
   policies: Policies;
   isTerminated = false;
   maxRead: Position | undefined;
@@ -103,7 +102,7 @@ export class TopicFixture {
   #sequenceId = 0;
 
   constructor(options: FixtureOptions = {}) {
-    this.storage = options.storage ?? createMemoryStorage();
+    this.storage = options.storage ?? new MemoryStorage();
     this.policies = options.policies ?? {};
     this.name = TopicName.parse(options.topic ?? "t");
     this.core = {
@@ -116,8 +115,8 @@ export class TopicFixture {
     this.ledger = this.openLedger();
   }
 
-  get asTopic(): PersistentTopic {
-    return this as unknown as PersistentTopic;
+  get asTopic(): ReadableTopic {
+    return this as unknown as ReadableTopic;
   }
 
   get maxReadPosition(): Position {
@@ -125,7 +124,7 @@ export class TopicFixture {
   }
 
   openLedger(): ManagedLedger {
-    return openManagedLedger(this.core, this.name.toString());
+    return new ManagedLedger(this.core, this.name.toString());
   }
 
   entryReader(): ManagedLedger {

@@ -3,7 +3,8 @@ import { describe, expect, it, vi } from "vitest";
 import { EARLIEST } from "../../src/position/position.ts";
 import type { Entry } from "../../src/storage/entry.ts";
 import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
-import type { AttachedProducer, PersistentTopic } from "../../src/topic/topic.ts";
+import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
+import type { AttachedProducer } from "../../src/topic/topic.ts";
 import {
   FakeConnection,
   HeldStorage,

@@ -1,6 +1,6 @@
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import { LateStore } from "../storage/ledger-fixture.ts";
 import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
@@ -100,7 +100,7 @@ describe("deduplication", () => {
   });
 
   it("leaves no state behind when a topic is deleted with pending messages", async () => {
-    const storage = new LateStore(createMemoryStorage());
+    const storage = new LateStore(new MemoryStorage());
     const fixture = deduplicating(storage);
     const { topic, producer } = await attach(fixture);
     for (let id = 0; id < 1000; id++) publish(producer, id);

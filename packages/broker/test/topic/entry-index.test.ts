@@ -1,6 +1,6 @@
 import { decodeBrokerEntryMetadata } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
-import type { ManagedLedger } from "../../src/storage/ledger.ts";
+import type { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import { EntryIndex } from "../../src/topic/entry-index.ts";
 import type { TopicDocuments } from "../../src/topic/topic-documents.ts";
 

@@ -1,11 +1,11 @@
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it, vi } from "vitest";
-import { createNonPersistentTopic } from "../../src/topic/non-persistent-topic.ts";
+import { NonPersistentTopic } from "../../src/topic/non-persistent-topic.ts";
 import { FakeConnection, producerRequest, publish, subscribeRequest, TopicFixture } from "./topic-fixture.ts";
 
 function open() {
   const fixture = new TopicFixture({ name: "non-persistent://public/default/t" });
-  return { fixture, topic: createNonPersistentTopic(fixture.core, fixture.name) };
+  return { fixture, topic: new NonPersistentTopic(fixture.core, fixture.name) };
 }
 
 describe("a non-persistent topic", () => {

@@ -1,6 +1,7 @@
 import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { AttachedProducer, PersistentTopic, ProducerRequest } from "../../src/topic/topic.ts";
+import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
+import type { AttachedProducer, ProducerRequest } from "../../src/topic/topic.ts";
 import { FakeConnection, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
 
 const BROKER = "org.apache.pulsar.broker.service.BrokerServiceException";

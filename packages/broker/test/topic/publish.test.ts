@@ -1,7 +1,7 @@
 import { decodeBrokerEntryMetadata, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
 import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
 
@@ -208,7 +208,7 @@ describe("unloading and deleting", () => {
   });
 
   it("requires force to delete a topic in use, then removes all its data", async () => {
-    const fixture = new TopicFixture({ storage: createMemoryStorage() });
+    const fixture = new TopicFixture({ storage: new MemoryStorage() });
     const { topic, producer } = await attached(fixture);
     publish(producer, 0);
     topic.createSubscription("s", "earliest");

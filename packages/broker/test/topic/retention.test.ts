@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { AttachedProducer, PersistentTopic } from "../../src/topic/topic.ts";
+import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
+import type { AttachedProducer } from "../../src/topic/topic.ts";
 import { FakeConnection, producerRequest, publish, subscribeRequest, TopicFixture } from "./topic-fixture.ts";
 
 const MINUTE_MS = 60_000;

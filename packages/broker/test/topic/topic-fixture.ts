@@ -1,17 +1,22 @@
-import type { CommandBodies, CommandSend, CommandType, MessageMetadata, TopicName } from "@pulsewire/protocol";
-import { TopicName as TopicNames } from "@pulsewire/protocol";
+import {
+  type CommandBodies,
+  type CommandSend,
+  type CommandType,
+  type MessageMetadata,
+  type TopicName,
+  TopicName as TopicNames,
+} from "@pulsewire/protocol";
 import type { Policies } from "../../src/catalog/policies.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { ClientConnection } from "../../src/server/client-connection.ts";
 import type { Entry } from "../../src/storage/entry.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { LedgerStore, NewEntry, OnStored, Storage } from "../../src/storage/storage.ts";
-import { createPersistentTopic } from "../../src/topic/create-persistent-topic.ts";
 import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
-import type { AttachedProducer, PersistentTopic, ProducerRequest, SubscribeRequest } from "../../src/topic/topic.ts";
-import type { TxnId } from "../../src/transaction/transaction-buffer.ts";
-import { formatTxnId } from "../../src/transaction/transaction-buffer.ts";
+import { PersistentTopic } from "../../src/topic/persistent-topic.ts";
+import type { AttachedProducer, ProducerRequest, SubscribeRequest } from "../../src/topic/topic.ts";
+import { formatTxnId, type TxnId } from "../../src/transaction/txn-id.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
@@ -85,7 +90,7 @@ export class FakeConnection implements ClientConnection {
 
 /** Holds appends until `release` is called. */
 export class HeldStorage implements Storage, LedgerStore {
-  readonly #inner = createMemoryStorage();
+  readonly #inner = new MemoryStorage();
   readonly #held: (() => void)[] = [];
   isHolding = true;
   failWith: Error | undefined;
@@ -169,7 +174,7 @@ export class TopicFixture {
       config: { ...DEFAULT_BROKER_CONFIG, ...options.config },
       clock: this.clock,
       logger: silentLogger,
-      storage: options.storage ?? createMemoryStorage(),
+      storage: options.storage ?? new MemoryStorage(),
       catalog: { policiesOf: () => this.policies },
       ownership: { brokers: [] },
       schemas,
@@ -183,7 +188,7 @@ export class TopicFixture {
 
   /** Loads the topic from storage. */
   open(): PersistentTopic {
-    return createPersistentTopic(this.core, this.name);
+    return new PersistentTopic(this.core, this.name);
   }
 }
 

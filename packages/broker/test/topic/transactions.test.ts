@@ -1,6 +1,7 @@
 import { MarkerType, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it, vi } from "vitest";
-import type { AttachedProducer, PersistentTopic } from "../../src/topic/topic.ts";
+import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
+import type { AttachedProducer } from "../../src/topic/topic.ts";
 import { TopicDocuments } from "../../src/topic/topic-documents.ts";
 import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
 

@@ -40,12 +40,7 @@ const MAX_SEGMENT_BYTES = 1024 * 1024 * 1024;
  * @throws BrokerError STORAGE_IN_USE if it is locked, STORAGE_CORRUPT if it is corrupt or has an unsupported format, or
  * STORAGE_IO on an I/O error
  */
-export function openFileStorage(options: FileStorageOptions): Promise<Storage> {
-  return openFileStorageOn(logFiles, options);
-}
-
-/** Like {@link openFileStorage}, with custom file operations. */
-export async function openFileStorageOn(files: LogFiles, options: FileStorageOptions): Promise<Storage> {
+export async function openFileStorage(options: FileStorageOptions, files: LogFiles = logFiles): Promise<Storage> {
   const { dataDir: folder, logger } = options;
   let lock: FolderLock | undefined;
   try {

@@ -1,6 +1,6 @@
 import { AckSet } from "@pulsewire/protocol";
 import { comparePositions, type Position } from "../../position/position.ts";
-import type { ManagedLedger } from "../../storage/ledger.ts";
+import type { ManagedLedger } from "../../storage/managed-ledger.ts";
 import { EntryRanges } from "./entry-ranges.ts";
 import { PositionMap } from "./position-map.ts";
 

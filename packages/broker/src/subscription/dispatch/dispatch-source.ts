@@ -1,10 +1,9 @@
 import { isMarker } from "@pulsewire/protocol";
 import type { BrokerCore } from "../../core/broker-core.ts";
 import { comparePositions, type Position } from "../../position/position.ts";
-import type { Entry } from "../../storage/entry.ts";
-import type { EntryReader } from "../../storage/ledger.ts";
-import type { PersistentTopic } from "../../topic/topic.ts";
-import type { PendingAcks } from "../../transaction/transaction-buffer.ts";
+import type { Entry, EntryReader } from "../../storage/entry.ts";
+import type { ReadableTopic } from "../../topic/topic.ts";
+import type { PendingAcks } from "../../transaction/pending-acks.ts";
 import type { Cursor } from "../cursor/cursor.ts";
 
 export type SubscriptionCore = Pick<BrokerCore, "config" | "clock" | "logger" | "storage" | "catalog">;
@@ -12,7 +11,7 @@ export type SubscriptionCore = Pick<BrokerCore, "config" | "clock" | "logger" | 
 /** The subscription state that a dispatcher uses. */
 export interface DispatchHost {
   readonly core: SubscriptionCore;
-  readonly topic: PersistentTopic;
+  readonly topic: ReadableTopic;
   readonly name: string;
   readonly cursor: Cursor;
   /** Undefined until the first transactional acknowledgement. */

@@ -2,7 +2,7 @@ import fs from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
-import { type FileStorageOptions, openFileStorageOn } from "../../../src/storage/file/file-storage.ts";
+import { type FileStorageOptions, openFileStorage } from "../../../src/storage/file/file-storage.ts";
 import { type LogFiles, logFiles } from "../../../src/storage/file/log-files.ts";
 import type { Storage } from "../../../src/storage/storage.ts";
 import { type Logger, silentLogger } from "../../../src/util/logger.ts";
@@ -28,7 +28,7 @@ export function open(
   options: Partial<FileStorageOptions> = {},
   files: LogFiles = logFiles,
 ): Promise<Storage> {
-  return openFileStorageOn(files, { dataDir, logger: silentLogger, ...options });
+  return openFileStorage({ dataDir, logger: silentLogger, ...options }, files);
 }
 
 /** Segments, oldest first. */

@@ -1,6 +1,6 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import { createCatalog } from "../../src/catalog/metadata-catalog.ts";
+import { Catalog } from "../../src/catalog/catalog.ts";
 import { catalogFixture, failureOf, mapMetadata } from "./catalog-fixture.ts";
 
 const PUBLIC_DEFAULT = NamespaceName.parse("public/default");
@@ -114,6 +114,6 @@ describe("catalog", () => {
   it("keeps existing policies when reopened", () => {
     const { core } = catalogFixture();
     core.catalog.setNamespacePolicies(PUBLIC_DEFAULT, { messageTtlInSeconds: 5 });
-    expect(createCatalog(core).namespacePolicies(PUBLIC_DEFAULT).messageTtlInSeconds).toBe(5);
+    expect(new Catalog(core).namespacePolicies(PUBLIC_DEFAULT).messageTtlInSeconds).toBe(5);
   });
 });

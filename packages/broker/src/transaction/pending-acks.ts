@@ -2,7 +2,12 @@ import { ServerError } from "@pulsewire/protocol";
 import { comparePositions, formatPosition, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
 import { type AckWords, ackWordsOverlap, andAckWords, firstUnacknowledged, toAckWords } from "./ack-words.ts";
-import { formatTxnId, type PendingAckSet, type PendingAcks, type TxnId } from "./transaction-buffer.ts";
+import { formatTxnId, type TxnId } from "./txn-id.ts";
+
+export interface PendingAckSet {
+  readonly individual: readonly { readonly position: Position; readonly ackSet: readonly (number | bigint)[] }[];
+  readonly cumulative: { readonly position: Position; readonly ackSet: readonly (number | bigint)[] } | undefined;
+}
 
 /** Per subscription, across all open transactions. */
 const MAX_PENDING_ENTRIES = 1_000_000;
@@ -11,15 +16,6 @@ const MAX_PENDING_ENTRIES = 1_000_000;
 export interface PendingAcksOwner {
   readonly topic: string;
   readonly subscription: string;
-}
-
-/**
- * As in Pulsar, acknowledging a pending message is a conflict even within the same transaction, and individual and
- * cumulative acknowledgements are not checked against each other. The caller must first check whether the message is
- * already acknowledged.
- */
-export function createPendingAcks(owner?: PendingAcksOwner): PendingAcks {
-  return new SubscriptionPendingAcks(owner === undefined ? "" : `[${owner.topic}][${owner.subscription}] `);
 }
 
 /** The indexes of an entry that each transaction leaves unacknowledged. */
@@ -37,16 +33,28 @@ interface PendingCumulative {
   readonly left: AckWords;
 }
 
-class SubscriptionPendingAcks implements PendingAcks {
+/**
+ * A subscription's uncommitted acknowledgements. Performs no I/O: the subscription applies the outcome.
+ *
+ * As in Pulsar, acknowledging a pending message is a conflict even within the same transaction, and individual and
+ * cumulative acknowledgements are not checked against each other. The caller must first check whether the message is
+ * already acknowledged.
+ */
+export class PendingAcks {
   readonly #label: string;
   readonly #entries = new Map<string, PendingEntry>();
   readonly #positionsByTxn = new Map<string, Set<string>>();
   #cumulative: PendingCumulative | undefined;
 
-  constructor(label: string) {
-    this.#label = label;
+  constructor(owner?: PendingAcksOwner) {
+    this.#label = owner === undefined ? "" : `[${owner.topic}][${owner.subscription}] `;
   }
 
+  /**
+   * Adds an individual acknowledgement to a transaction.
+   * @param ackSet the batch indexes that remain unacknowledged, or empty to acknowledge the whole entry
+   * @throws ServerFailure TransactionConflict if the acknowledgement is already pending
+   */
   individual(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[], batchSize: number): void {
     const key = formatPosition(position);
     const left = toAckWords(ackSet, batchSize);
@@ -66,6 +74,7 @@ class SubscriptionPendingAcks implements PendingAcks {
     else positions.add(key);
   }
 
+  /** @throws ServerFailure TransactionConflict */
   cumulative(txn: TxnId, position: Position, ackSet: readonly (number | bigint)[]): void {
     const txnKey = formatTxnId(txn);
     const next: PendingCumulative = { txnKey, position, left: toAckWords(ackSet, 0) };
@@ -79,16 +88,22 @@ class SubscriptionPendingAcks implements PendingAcks {
     this.#cumulative = next;
   }
 
+  /** Whether open transactions have acknowledged the whole entry, which prevents its redelivery. */
   isPending(position: Position): boolean {
     return this.pendingAckSet(position)?.length === 0;
   }
 
+  /**
+   * Returns the batch indexes that open transactions leave unacknowledged, to be ANDed with the cursor's before
+   * delivery. Empty if the whole entry is pending, and undefined if none of it is.
+   */
   pendingAckSet(position: Position): readonly bigint[] | undefined {
     if (this.#entries.size === 0) return undefined;
     const entry = this.#entries.get(formatPosition(position));
     return entry?.left;
   }
 
+  /** Removes and returns a transaction's acknowledgements, to apply on commit or redeliver on abort. */
   end(txn: TxnId): PendingAckSet | undefined {
     const txnKey = formatTxnId(txn);
     const individual: PendingAckSet["individual"][number][] = [];

@@ -1,8 +1,8 @@
 import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import type { Position } from "../../src/position/position.ts";
-import { createPendingAcks } from "../../src/transaction/create-pending-acks.ts";
-import type { TxnId } from "../../src/transaction/transaction-buffer.ts";
+import { PendingAcks } from "../../src/transaction/pending-acks.ts";
+import type { TxnId } from "../../src/transaction/txn-id.ts";
 
 const A: TxnId = { mostBits: 0, leastBits: 1 };
 const B: TxnId = { mostBits: 0, leastBits: 2 };
@@ -10,7 +10,7 @@ const at = (entryId: number, ledgerId = 3): Position => ({ ledgerId, entryId });
 const conflict = expect.objectContaining({ serverError: ServerError.TransactionConflict });
 
 it("rejects an entry that is pending in another transaction", () => {
-  const acks = createPendingAcks({ topic: "persistent://public/default/t", subscription: "s" });
+  const acks = new PendingAcks({ topic: "persistent://public/default/t", subscription: "s" });
   acks.individual(A, at(0), [], 0);
   expect(() => acks.individual(B, at(0), [], 0)).toThrow(conflict);
   expect(() => acks.individual(B, at(0), [], 0)).toThrow(
@@ -21,13 +21,13 @@ it("rejects an entry that is pending in another transaction", () => {
 });
 
 it("rejects a repeated acknowledgement in the same transaction, as Pulsar does", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(0), [], 0);
   expect(() => acks.individual(A, at(0), [], 0)).toThrow(conflict);
 });
 
 it("lets transactions share a batch as long as no index is acknowledged twice", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(0), [0b1110], 4);
   acks.individual(B, at(0), [0b1101], 4);
   expect(() => acks.individual(B, at(0), [0b1010], 4)).toThrow(conflict);
@@ -43,7 +43,7 @@ it("lets transactions share a batch as long as no index is acknowledged twice", 
 });
 
 it("rejects an overlap between a whole entry and part of its batch", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(0), [0b10], 2);
   expect(() => acks.individual(B, at(0), [], 0)).toThrow(conflict);
   acks.individual(A, at(1), [], 2);
@@ -51,7 +51,7 @@ it("rejects an overlap between a whole entry and part of its batch", () => {
 });
 
 it("treats omitted ack set words as acknowledged when checking for overlap", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(0), [-1n], 100);
   expect(() => acks.individual(B, at(0), [-2n], 100)).toThrow(conflict);
   acks.individual(B, at(0), [-2n, -1n], 100);
@@ -59,7 +59,7 @@ it("treats omitted ack set words as acknowledged when checking for overlap", () 
 });
 
 it("returns acknowledgements in position order", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(5, 4), [], 0);
   acks.individual(A, at(10), [], 0);
   acks.individual(A, at(9), [], 0);
@@ -68,7 +68,7 @@ it("returns acknowledgements in position order", () => {
 });
 
 it("accepts advancing cumulative acknowledgements from one transaction at a time", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.cumulative(A, at(4), []);
   expect(() => acks.cumulative(B, at(9), [])).toThrow(conflict);
   expect(() => acks.cumulative(A, at(4), [])).toThrow(conflict);
@@ -86,7 +86,7 @@ it("accepts advancing cumulative acknowledgements from one transaction at a time
 });
 
 it("tracks individual and cumulative acknowledgements separately", () => {
-  const acks = createPendingAcks();
+  const acks = new PendingAcks();
   acks.individual(A, at(0), [], 0);
   acks.cumulative(B, at(3), []);
   acks.individual(A, at(2), [], 0);

@@ -1,44 +1,38 @@
 import { type NamespaceName, ServerError, type TopicName } from "@pulsewire/protocol";
-import type { BrokerCore } from "../core/broker-core.ts";
+import type { BrokerContext } from "../core/broker-context.ts";
+import type { SchemaRegistry } from "../schema/schema-registry.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Topic } from "../topic/topic.ts";
-import { autoCreationOf } from "./auto-creation.ts";
-import type { TopicRegistry } from "./catalog.ts";
-import { isInactive } from "./inactive-topics.ts";
+import type { Catalog } from "./catalog.ts";
 import { metadataPaths as paths, topicsWithDocument } from "./metadata-paths.ts";
 import { TopicWatchers } from "./topic-watchers.ts";
 
-/** Creates a topic instance, restoring any stored state. */
-export type OpenTopic = (core: BrokerCore, name: TopicName) => Topic;
+const MINUTE_MS = 60_000;
 
-/** Stored topics are loaded on first use. */
-export function createTopicRegistry(
-  core: BrokerCore,
-  open: { readonly persistent: OpenTopic; readonly nonPersistent: OpenTopic },
-): TopicRegistry {
-  return new LoadedTopicRegistry(core, (name) =>
-    (name.isPersistent ? open.persistent : open.nonPersistent)(core, name),
-  );
-}
+type RegistryCore = BrokerContext & { readonly catalog: Catalog; readonly schemas: SchemaRegistry };
 
 /**
+ * Creates, loads, lists and deletes topics. Stored topics are loaded on first use.
+ *
  * A persistent topic exists if it has a metadata document, a non-persistent one while it is loaded. Each topic has at
  * most one instance, so it cannot be loaded while it is still unloading.
  */
-class LoadedTopicRegistry implements TopicRegistry {
-  readonly #core: BrokerCore;
+export class TopicRegistry {
+  readonly #core: RegistryCore;
   readonly #open: (name: TopicName) => Topic;
   readonly #loaded = new Map<string, Topic>();
   readonly #unloading = new Map<string, Promise<void>>();
   readonly #watchers: TopicWatchers;
   #isClosed = false;
 
-  constructor(core: BrokerCore, open: (name: TopicName) => Topic) {
+  /** @param open creates a topic instance, restoring any stored state */
+  constructor(core: RegistryCore, open: (name: TopicName) => Topic) {
     this.#core = core;
     this.#open = open;
     this.#watchers = new TopicWatchers(core.logger);
   }
 
+  /** Returns the topic, loading it if necessary, or undefined if it does not exist. */
   get loaded(): Iterable<Topic> {
     return this.#loaded.values();
   }
@@ -47,6 +41,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#loaded.get(topic.toString());
   }
 
+  /** Whether the topic is loaded or stored. For a partitioned topic, check its partitions. */
   has(topic: TopicName): boolean {
     return this.#loaded.has(topic.toString()) || this.#isStored(topic);
   }
@@ -57,6 +52,10 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#isStored(topic) ? this.#load(topic) : undefined;
   }
 
+  /**
+   * Returns the topic, creating it if `mayCreate` is set and the policies allow it.
+   * @throws ServerFailure TopicNotFound, including for an out-of-range partition or a missing namespace
+   */
   getOrCreate(topic: TopicName, mayCreate: boolean): Topic {
     const present = this.get(topic);
     if (present !== undefined) return present;
@@ -70,6 +69,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#create(topic);
   }
 
+  /** Creates a topic regardless of the auto-creation policy. @throws ServerFailure 409 */
   create(topic: TopicName): Topic {
     this.#checkNamespace(topic);
     this.#checkPartitionName(topic);
@@ -79,12 +79,19 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#create(topic);
   }
 
+  /** Stores topics, such as new partitions, without loading them. Skips existing topics. */
   store(topics: readonly TopicName[]): void {
     const created = topics.filter((topic) => topic.isPersistent && !this.has(topic));
     for (const topic of created) this.#core.storage.metadata.put(paths.topic(topic), {});
     this.#watchers.notify("created", created);
   }
 
+  /**
+   * Returns the partition count to report to a client, or 0 for a non-partitioned topic. With `mayCreate`, auto-creates
+   * a missing topic if the policies call for a partitioned one.
+   * @throws ServerFailure TopicNotFound for a missing topic without `mayCreate`, a missing namespace or an out-of-range
+   * partition
+   */
   partitionsOrCreate(topic: TopicName, mayCreate: boolean): number {
     const { catalog } = this.#core;
     this.#checkNamespace(topic);
@@ -106,6 +113,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return auto.partitions;
   }
 
+  /** @throws ServerFailure TopicNotFound, or 412 if the topic is in use and `force` is false */
   delete(topic: TopicName, force: boolean): void {
     const present = this.get(topic);
     if (present === undefined) throw notFound(`Topic ${topic.toString()} not found`);
@@ -132,6 +140,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return done;
   }
 
+  /** Returns a namespace's sorted topic names. Partitions are listed individually. */
   list(namespace: NamespaceName, mode: "PERSISTENT" | "NON_PERSISTENT" | "ALL"): string[] {
     const names: string[] = [];
     if (mode !== "NON_PERSISTENT") {
@@ -146,6 +155,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return names.sort();
   }
 
+  /** Reports topics created or deleted in a namespace. Returns an unsubscribe function. */
   watch(
     namespace: NamespaceName,
     onChange: (created: readonly string[], deleted: readonly string[]) => void,
@@ -153,6 +163,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     return this.#watchers.add(namespace, onChange);
   }
 
+  /** Runs maintenance on all loaded topics and deletes inactive ones. */
   runMaintenance(): void {
     for (const topic of Array.from(this.#loaded.values())) {
       try {
@@ -164,6 +175,7 @@ class LoadedTopicRegistry implements TopicRegistry {
     }
   }
 
+  /** Unloads all topics. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const unloads = [...this.#loaded.values()].map(({ name }) => this.unload(name));
@@ -237,4 +249,35 @@ class LoadedTopicRegistry implements TopicRegistry {
 
 function notFound(message: string): ServerFailure {
   return new ServerFailure(ServerError.TopicNotFound, message, 404);
+}
+
+/** How to handle a request for a topic that does not exist. */
+type AutoCreation =
+  | { readonly kind: "refused" }
+  | { readonly kind: "non-partitioned" }
+  | { readonly kind: "partitioned"; readonly partitions: number };
+
+/** Resolves the namespace's auto-creation policy, falling back to the broker configuration. */
+function autoCreationOf({ catalog, config }: RegistryCore, topic: TopicName): AutoCreation {
+  const policy = catalog.policiesOf(topic).autoTopicCreation;
+  const isAllowed = policy?.allowAutoTopicCreation ?? config.allowAutoTopicCreation;
+  if (!isAllowed) return { kind: "refused" };
+  const type = policy?.topicType ?? config.allowAutoTopicCreationType;
+  if (type === "non-partitioned") return { kind: "non-partitioned" };
+  return { kind: "partitioned", partitions: policy?.defaultNumPartitions ?? config.defaultNumPartitions };
+}
+
+/** Whether the topic has been idle long enough to be deleted. */
+function isInactive({ catalog, clock, config }: RegistryCore, topic: Topic): boolean {
+  const { inactiveTopicPolicies: policy, retentionPolicies } = catalog.policiesOf(topic.name);
+  if (!(policy?.deleteWhileInactive ?? config.inactiveTopicDeletionEnabled)) return false;
+  const since = topic.inactiveSinceMs;
+  if (since === undefined) return false;
+  const limitMs = policy === undefined ? config.inactiveTopicMaxDurationMs : policy.maxInactiveDurationSeconds * 1000;
+  // Keep the topic while its messages are retained. A negative retention time means forever.
+  const retainedMs = topic.isPersistent ? (retentionPolicies?.retentionTimeInMinutes ?? 0) * MINUTE_MS : 0;
+  if (retainedMs < 0 || clock.now() - since < Math.max(limitMs, retainedMs)) return false;
+  if (topic.subscriptions.size === 0) return true;
+  if (policy?.inactiveTopicDeleteMode !== "delete_when_subscriptions_caught_up") return false;
+  return [...topic.subscriptions.values()].every(({ backlog, consumers }) => backlog === 0 && consumers.length === 0);
 }

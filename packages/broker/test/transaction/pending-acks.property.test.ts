@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createPendingAcks } from "../../src/transaction/create-pending-acks.ts";
+import { PendingAcks } from "../../src/transaction/pending-acks.ts";
 
 const TXNS = 4;
 const ENTRIES = 3;
@@ -59,7 +59,7 @@ it("matches a per-message model", () => {
   for (let seed = 1; seed <= 150; seed++) {
     const next = random(seed);
     const sizes = Array.from({ length: ENTRIES }, () => [1, 3, 64, 65, 130][next(5)] ?? 1);
-    const acks = createPendingAcks();
+    const acks = new PendingAcks();
     const naive = new NaivePendingAcks();
     for (let step = 0; step < 60; step++) {
       const txn = next(TXNS);

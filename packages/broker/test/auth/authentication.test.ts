@@ -1,9 +1,8 @@
 import { createHmac, generateKeyPairSync, type KeyObject, sign } from "node:crypto";
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { Authentication } from "../../src/auth/authentication.ts";
+import { type Authentication, createAuthentication } from "../../src/auth/authentication.ts";
 import type { AuthenticationOptions } from "../../src/auth/authentication-options.ts";
-import { createAuthentication } from "../../src/auth/create-authentication.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
 const SECRET = Buffer.from("0123456789abcdef0123456789abcdef");

@@ -1,8 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { Authorization } from "../../src/auth/authorization.ts";
+import { type Authorization, createAuthorization } from "../../src/auth/authorization.ts";
 import type { AuthorizationOptions } from "../../src/auth/authorization-options.ts";
-import { createAuthorization } from "../../src/auth/create-authorization.ts";
 
 const TOPIC = TopicName.parse("persistent://tenant/ns/t");
 const OTHER = TopicName.parse("persistent://tenant/ns/other");

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import type { Position } from "../../src/position/position.ts";
-import { createTransactionBuffer } from "../../src/transaction/create-transaction-buffer.ts";
-import type { TxnId } from "../../src/transaction/transaction-buffer.ts";
+import { TransactionBuffer } from "../../src/transaction/transaction-buffer.ts";
+import type { TxnId } from "../../src/transaction/txn-id.ts";
 
 const txn = (leastBits: number | bigint): TxnId => ({ mostBits: 0, leastBits });
 const at = (entryId: number, ledgerId = 1): Position => ({ ledgerId, entryId });
 
 it("holds readers back at the first entry of the oldest open transaction", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   expect(buffer.firstOpenPosition).toBeUndefined();
   buffer.onAppended(txn(1), at(3));
   buffer.onAppended(txn(2), at(4));
@@ -23,7 +23,7 @@ it("holds readers back at the first entry of the oldest open transaction", () =>
 });
 
 it("tracks open and aborted transactions, but not committed ones", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onAppended(txn(2), at(1));
   expect([buffer.isOpen(txn(1)), buffer.isAborted(txn(1))]).toEqual([true, false]);
@@ -34,13 +34,13 @@ it("tracks open and aborted transactions, but not committed ones", () => {
 });
 
 it("accepts number and bigint ids", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   buffer.onAppended(txn(7n), at(0));
   expect(buffer.isOpen(txn(7))).toBe(true);
 });
 
 it("treats entries after an abort marker as aborted", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onEnded(txn(1), "abort");
   buffer.onAppended(txn(1), at(2));
@@ -49,7 +49,7 @@ it("treats entries after an abort marker as aborted", () => {
 });
 
 it("forgets an aborted transaction only after its last entry is trimmed", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   buffer.onAppended(txn(1), at(0));
   buffer.onAppended(txn(1), at(4));
   buffer.onEnded(txn(1), "abort");
@@ -60,7 +60,7 @@ it("forgets an aborted transaction only after its last entry is trimmed", () => 
 });
 
 it("ignores the end of an unknown transaction", () => {
-  const buffer = createTransactionBuffer();
+  const buffer = new TransactionBuffer();
   buffer.onEnded(txn(9), "abort");
   expect(buffer.isAborted(txn(9))).toBe(false);
 });

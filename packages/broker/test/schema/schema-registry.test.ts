@@ -1,15 +1,14 @@
 import { packKeyValueSchema, type SchemaInfo, type SchemaType, ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
-import { createSchemaRegistry } from "../../src/schema/create-schema-registry.ts";
-import type { SchemaRegistry } from "../../src/schema/schema-registry.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { SchemaRegistry } from "../../src/schema/schema-registry.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
 
-function registry(storage: Storage = createMemoryStorage()): SchemaRegistry {
-  return createSchemaRegistry({ storage, clock: new ManualClock(1_000_000) });
+function registry(storage: Storage = new MemoryStorage()): SchemaRegistry {
+  return new SchemaRegistry({ storage, clock: new ManualClock(1_000_000) });
 }
 
 function info(type: SchemaType, definition: unknown = "", properties: Record<string, string> = {}): SchemaInfo {
@@ -123,7 +122,7 @@ it("hides versions before a tombstone and continues the numbering", () => {
 });
 
 it("deletes the whole history with force", () => {
-  const storage = createMemoryStorage();
+  const storage = new MemoryStorage();
   const schemas = registry(storage);
   schemas.getOrAdd(TOPIC, info("STRING"), "FULL", true);
   schemas.delete(TOPIC, true);
@@ -132,7 +131,7 @@ it("deletes the whole history with force", () => {
 });
 
 it("restores all versions after a restart", () => {
-  const storage = createMemoryStorage();
+  const storage = new MemoryStorage();
   const before = registry(storage);
   before.getOrAdd(TOPIC, info("STRING"), "FULL", true);
   before.delete(TOPIC, false);

@@ -1,14 +1,11 @@
 import { ServerError } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import { ServerFailure } from "../../src/server-failure.ts";
-import { createMemoryStorage } from "../../src/storage/memory-storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
-import {
-  createTransactionCoordinator,
-  type TransactionLimits,
-} from "../../src/transaction/create-transaction-coordinator.ts";
-import { formatTxnId, type TxnId } from "../../src/transaction/transaction-buffer.ts";
-import type { TransactionCoordinator, TransactionParticipants } from "../../src/transaction/transaction-coordinator.ts";
+import { TransactionCoordinator, type TransactionLimits } from "../../src/transaction/transaction-coordinator.ts";
+import type { TransactionParticipants } from "../../src/transaction/transaction-finisher.ts";
+import { formatTxnId, type TxnId } from "../../src/transaction/txn-id.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 
@@ -53,10 +50,10 @@ interface Bench {
   restart(): Bench;
 }
 
-function bench(storage = createMemoryStorage(), clock = new ManualClock(1_000_000), limits?: TransactionLimits): Bench {
+function bench(storage = new MemoryStorage(), clock = new ManualClock(1_000_000), limits?: TransactionLimits): Bench {
   const participants = new RecordingParticipants();
   const core = { storage, clock, logger: silentLogger };
-  const coordinator = createTransactionCoordinator(core, participants, limits);
+  const coordinator = new TransactionCoordinator(core, participants, limits);
   return { clock, storage, participants, coordinator, restart: () => bench(storage, clock, limits) };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createFaultInjector, type FaultRule } from "../../src/faults/create-fault-injector.ts";
+import { FaultInjector, type FaultRule } from "../../src/faults/fault-injector.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
 import { fakeConnection } from "./fake-connection.ts";
 
@@ -14,14 +14,14 @@ const swallowSend: FaultRule = {
 };
 
 it("passes everything and is not armed when nothing is set", () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   expect(injector.isArmed).toBe(false);
   expect(injector.incoming(fakeConnection(1), "SEND", {})).toEqual({ kind: "pass" });
   expect(injector.isStalled(fakeConnection(1))).toBe(false);
 });
 
 it("triggers from the nth match, the given number of times, then disarms", () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, nth: 2, times: 2 });
   const actions = Array.from({ length: 5 }, () => injector.incoming(fakeConnection(1), "SEND", {}).kind);
   expect(actions).toEqual(["pass", "swallow", "swallow", "pass", "pass"]);
@@ -31,7 +31,7 @@ it("triggers from the nth match, the given number of times, then disarms", () =>
 });
 
 it("ignores commands that do not match", () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, matches: ({ id }) => id === 7 });
   expect(injector.outgoing(fakeConnection(7), "SEND", {}).kind).toBe("pass");
   expect(injector.incoming(fakeConnection(7), "ACK", {}).kind).toBe("pass");
@@ -41,7 +41,7 @@ it("ignores commands that do not match", () => {
 });
 
 it("applies one fault per command, in order", () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   injector.add(swallowSend);
   injector.add({ ...swallowSend, action: () => ({ kind: "duplicate" }) });
   const actions = Array.from({ length: 3 }, () => injector.incoming(fakeConnection(1), "SEND", {}).kind);
@@ -49,7 +49,7 @@ it("applies one fault per command, in order", () => {
 });
 
 it("resolves hit() when the count is reached", async () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, times: 2 });
   const second = handle.hit(2);
   injector.incoming(fakeConnection(1), "SEND", {});
@@ -60,7 +60,7 @@ it("resolves hit() when the count is reached", async () => {
 });
 
 it("rejects hit() and calls onEnded once when a fault is removed", async () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   let ended = 0;
   const handle = injector.add({ ...swallowSend, onEnded: () => ended++ });
   const hit = handle.hit();
@@ -72,7 +72,7 @@ it("rejects hit() and calls onEnded once when a fault is removed", async () => {
 });
 
 it("removes a fault whose predicate throws and passes the command", async () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({
     ...swallowSend,
     matches: () => {
@@ -86,7 +86,7 @@ it("removes a fault whose predicate throws and passes the command", async () => 
 });
 
 it("stalls matching connections until removed, and notifies once", () => {
-  const injector = createFaultInjector(new ManualClock());
+  const injector = new FaultInjector(new ManualClock());
   const handle = injector.stall(({ id }) => id === 1, undefined);
   let changes = 0;
   injector.onceChanged(() => changes++);
@@ -103,7 +103,7 @@ it("stalls matching connections until removed, and notifies once", () => {
 
 it("times a stall with the broker's clock", () => {
   const clock = new ManualClock(0);
-  const injector = createFaultInjector(clock);
+  const injector = new FaultInjector(clock);
   let changes = 0;
   injector.stall(() => true, 100);
   injector.onceChanged(() => changes++);
@@ -116,7 +116,7 @@ it("times a stall with the broker's clock", () => {
 
 it("clears both rules and stalls", () => {
   const clock = new ManualClock(0);
-  const injector = createFaultInjector(clock);
+  const injector = new FaultInjector(clock);
   const handles = [injector.add(swallowSend), injector.stall(() => true, 100)];
   injector.clear();
   expect(handles.map(({ isActive }) => isActive)).toEqual([false, false]);
