@@ -42,8 +42,11 @@ export class MessageSchemas {
     const topic = this.#topic;
     const timeoutMs = this.#context.operationTimeoutMs;
     const schema = schemaInfoToWire(info);
+    const versions = this.#versions;
     const request = async (): Promise<Uint8Array> => {
       const connection = await this.#session.whenReady({ timeoutMs });
+      // After a reconnect, the held message has already started a new registration.
+      if (versions !== this.#versions) return this.versionOf(info);
       const { schemaVersion } = await connection.request("GET_OR_CREATE_SCHEMA", { topic, schema }, { topic });
       return schemaVersion === undefined ? NO_VERSION : Uint8Array.from(schemaVersion);
     };
