@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { NotConnectedError } from "../../src/errors.ts";
-import { brokerError } from "./fake-connection.ts";
+import { brokerError } from "../test-kit.ts";
 import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 it.each([

@@ -1,6 +1,7 @@
 import { inflateSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 const CHUNKS_OF_4 = { chunkingEnabled: true, chunkMaxMessageSizeBytes: 4, batchingEnabled: false } as const;
 

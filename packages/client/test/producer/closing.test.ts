@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { ConnectError } from "../../src/errors.ts";
+import { brokerError, outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { brokerError } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("closing a producer", () => {
   const unhandled: unknown[] = [];
@@ -27,7 +27,7 @@ describe("closing a producer", () => {
     expect(broker.connection.closeProducerRequests).toBe(1);
     expect(producer.state).toBe("closed");
     expect(broker.clock.pendingTimers).toBe(0);
-    expect(broker.closedProducers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 
   it("drains blocked sends", async () => {

@@ -10,10 +10,9 @@ import {
   ServerError,
   type SingleMessageMetadata,
 } from "@pulsewire/protocol";
-import type { BrokerUrls, Connection, ProducerHandler, RequestOptions } from "../../src/connection/connection.ts";
-import type { RequestType, ResponseBody } from "../../src/connection/request-types.ts";
-import { fromServerError } from "../../src/connection/server-errors.ts";
-import { NotConnectedError } from "../../src/errors.ts";
+import type { BrokerUrls, RequestOptions } from "../../src/connection/connection.ts";
+import type { RequestType } from "../../src/connection/request-types.ts";
+import { TestConnection } from "../test-kit.ts";
 
 /** A message within a written entry. */
 export interface WrittenMessage {
@@ -40,14 +39,7 @@ type SuccessBody = CommandBodies["PRODUCER_SUCCESS"];
 export type ProducerAnswer = Partial<SuccessBody> | Error | "never";
 
 /** Records written frames and lets a test send the broker's responses. */
-export class FakeConnection implements Connection {
-  readonly id = 1;
-  readonly remote = "broker:6650";
-  readonly protocolVersion = 21;
-  readonly features = {};
-  isOpen = true;
-  maxMessageSizeBytes = 5 * 1024 * 1024;
-  queuedBytes = 0;
+export class FakeConnection extends TestConnection {
   /** The result of write(). False signals backpressure. */
   isWritable = true;
   /** The response to every later PRODUCER request. */
@@ -58,34 +50,27 @@ export class FakeConnection implements Connection {
   readonly producerRequests: ProducerBody[] = [];
   readonly producerOptions: RequestOptions[] = [];
   closeProducerRequests = 0;
-  #handler: ProducerHandler | undefined;
   /** Answers GET_OR_CREATE_SCHEMA with a version. */
   registerSchema: (body: CommandGetOrCreateSchema) => Promise<Uint8Array> = () =>
     Promise.reject(new Error("unexpected call"));
   #drained: (() => void)[] = [];
-  #requestId = 0;
 
-  async request<T extends RequestType>(
-    type: T,
-    body: Omit<CommandBodies[T], "requestId">,
-    options: RequestOptions = {},
-  ): Promise<ResponseBody<T>> {
-    if (!this.isOpen) throw new NotConnectedError("closed");
+  override async respond(type: RequestType, body: unknown, options: RequestOptions): Promise<unknown> {
     if (type === "CLOSE_PRODUCER") {
       this.closeProducerRequests += 1;
-      return { requestId: 0 } as ResponseBody<T>;
+      return { requestId: 0 };
     }
     if (type === "GET_OR_CREATE_SCHEMA") {
-      const schemaVersion = await this.registerSchema(body as unknown as CommandGetOrCreateSchema);
-      return { requestId: 0, schemaVersion } as unknown as ResponseBody<T>;
+      const schemaVersion = await this.registerSchema(body as CommandGetOrCreateSchema);
+      return { requestId: 0, schemaVersion };
     }
     if (type !== "PRODUCER") throw new Error(`unexpected ${type}`);
-    const producer = body as unknown as ProducerBody;
+    const producer = body as ProducerBody;
     this.producerRequests.push(producer);
     this.producerOptions.push(options);
     const answer = this.producerAnswer;
     if (answer instanceof Error) throw answer;
-    if (answer === "never") return new Promise((_, reject) => this.#rejectOnAbort(options.signal, reject));
+    if (answer === "never") return new Promise(() => {});
     const success: SuccessBody = {
       requestId: 0,
       producerName: producer.producerName ?? "standalone-0-1",
@@ -93,15 +78,10 @@ export class FakeConnection implements Connection {
       producerReady: true,
       ...answer,
     };
-    return success as ResponseBody<T>;
+    return success;
   }
 
-  nextRequestId(): Int64 {
-    this.#requestId += 1;
-    return this.#requestId;
-  }
-
-  write(frame: Uint8Array): boolean {
+  override write(frame: Uint8Array): boolean {
     // Copy like a real socket, because the producer may reuse the buffer after the receipt.
     if (!this.isOpen) return this.isWritable;
     this.originals.push(frame);
@@ -109,7 +89,7 @@ export class FakeConnection implements Connection {
     return this.isWritable;
   }
 
-  onceDrained(callback: () => void): void {
+  override onceDrained(callback: () => void): void {
     this.#drained.push(callback);
   }
 
@@ -120,35 +100,12 @@ export class FakeConnection implements Connection {
     for (const callback of callbacks) callback();
   }
 
-  attachProducer(_producerId: number, handler: ProducerHandler): void {
-    this.#handler = handler;
-  }
-
-  detachProducer(): void {
-    this.#handler = undefined;
-  }
-
-  attachConsumer(): void {}
-  detachConsumer(): void {}
-
-  attachTopicListWatcher(): void {}
-  detachTopicListWatcher(): void {}
-
-  /** Simulates a lost socket. */
-  close(error: NotConnectedError = new NotConnectedError("connection reset")): void {
-    if (!this.isOpen) return;
-    this.isOpen = false;
-    const handler = this.#handler;
-    this.#handler = undefined;
-    handler?.onConnectionClosed(error);
-  }
-
   get hasProducer(): boolean {
-    return this.#handler !== undefined;
+    return this.producer !== undefined;
   }
 
   receipt(sequenceId: Int64, ledgerId: Int64 = 7, entryId: Int64 = 0): void {
-    this.#handler?.onSendReceipt({ producerId: 1, sequenceId, messageId: { ledgerId, entryId } });
+    this.producer?.onSendReceipt({ producerId: 1, sequenceId, messageId: { ledgerId, entryId } });
   }
 
   /** Sends a receipt for every frame from this index on. */
@@ -159,19 +116,19 @@ export class FakeConnection implements Connection {
   }
 
   sendError(sequenceId: Int64, error: keyof typeof ServerError): void {
-    this.#handler?.onSendError({ producerId: 1, sequenceId, error: ServerError[error], message: `test ${error}` });
+    this.producer?.onSendError({ producerId: 1, sequenceId, error: ServerError[error], message: `test ${error}` });
   }
 
   /** Simulates CLOSE_PRODUCER from the broker, as after an unload. */
   closeProducer(hint?: BrokerUrls): void {
-    const handler = this.#handler;
-    this.#handler = undefined;
+    const handler = this.producer;
+    this.producer = undefined;
     handler?.onClosedByBroker(hint);
   }
 
   /** Simulates TOPIC_MIGRATED. */
   migrate(urls: BrokerUrls): void {
-    this.#handler?.onTopicMigrated(urls);
+    this.producer?.onTopicMigrated(urls);
   }
 
   /** Decodes all written frames and verifies their checksums. */
@@ -183,15 +140,6 @@ export class FakeConnection implements Connection {
   texts(): string[] {
     return this.sends().flatMap((send) => send.messages.map((message) => message.text));
   }
-
-  #rejectOnAbort(signal: AbortSignal | undefined, reject: (error: unknown) => void): void {
-    signal?.addEventListener("abort", () => reject(signal.reason));
-  }
-}
-
-/** Creates the client error for a broker error code. */
-export function brokerError(error: keyof typeof ServerError): Error {
-  return fromServerError(ServerError[error], `test ${error}`);
 }
 
 function decodeSend(frame: Uint8Array): WrittenSend {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("flush", () => {
   it("sends the open batch immediately and waits for its receipt", async () => {

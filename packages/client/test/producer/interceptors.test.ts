@@ -5,8 +5,8 @@ import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerInterceptor } from "../../src/producer/producer-interceptor.ts";
 import { resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { brokerError } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
+import { brokerError, outcome, TOPIC } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 function create(
   broker: FakeBroker,

@@ -3,9 +3,9 @@ import { createPartitionedProducer } from "../../src/producer/create-producer.ts
 import type { Producer } from "../../src/producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
+import { brokerError, outcome, TOPIC } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { brokerError } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 /** Creates a lazy producer with 3 partitions and the first one started. The key selects the partition. */
 function create(broker: FakeBroker, options: Partial<ProducerOptions<string>> = {}): Promise<Producer<string>> {

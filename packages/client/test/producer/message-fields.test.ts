@@ -1,7 +1,8 @@
 import type { MessageMetadata, SingleMessageMetadata } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { ProducerMessage } from "../../src/producer/producer-message.ts";
-import { FakeBroker, outcome, send } from "./producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeBroker, send } from "./producer-fixture.ts";
 
 type Fields = Partial<Omit<SingleMessageMetadata, "payloadSize">>;
 

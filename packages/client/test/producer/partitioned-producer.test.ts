@@ -4,9 +4,10 @@ import { createPartitionedProducer } from "../../src/producer/create-producer.ts
 import type { Producer } from "../../src/producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
+import { brokerError, outcome, TOPIC } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { brokerError, type FakeConnection } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
+import type { FakeConnection } from "./fake-connection.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 /** A fake broker with one connection per partition. */
 class PartitionedFixture {

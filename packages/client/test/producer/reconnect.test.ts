@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NotConnectedError } from "../../src/errors.ts";
-import { brokerError } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { brokerError, outcome } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("a producer that loses its connection", () => {
   it("resends pending messages unchanged and in order, before new ones", async () => {
@@ -251,7 +251,7 @@ describe("a producer that loses its connection", () => {
     const attempts = broker.connections.length;
     await broker.clock.advance(120_000);
     expect(broker.connections).toHaveLength(attempts);
-    expect(broker.closedProducers).toBe(1);
+    expect(broker.closedResources).toBe(1);
     await producer.close();
   });
 });

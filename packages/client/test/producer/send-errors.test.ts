@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { brokerError } from "./fake-connection.ts";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { brokerError, outcome } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("SEND_ERROR", () => {
   it("fails only the affected entry on NotAllowedError", async () => {

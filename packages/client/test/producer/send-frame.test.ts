@@ -1,7 +1,8 @@
 import { type CompressionType, compressionRegistry, decodeEntry } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { STORE_OVERHEAD_BYTES } from "../../src/producer/send-frame.ts";
-import { FakeBroker, outcome, send } from "./producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeBroker, send } from "./producer-fixture.ts";
 
 const MAX = 100_000;
 

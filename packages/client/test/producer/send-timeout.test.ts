@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ConnectError } from "../../src/errors.ts";
-import { FakeBroker, outcome, outcomes, send } from "./producer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("the send timeout", () => {
   it("rejects a message without a receipt and ignores the late receipt", async () => {

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import type { Producer } from "../../src/producer/producer.ts";
 import type { ClientTransaction } from "../../src/transaction/client-transaction.ts";
+import { outcome, TOPIC } from "../test-kit.ts";
 import { FakeCoordinators, openTransaction } from "../transaction/transaction-fixture.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeBroker, outcome, outcomes, send, TOPIC } from "./producer-fixture.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 const IDS = { txnidMostBits: 0, txnidLeastBits: 5 };
 
