@@ -158,6 +158,18 @@ export class FlowControl {
     if (this.#waiting.length > 0) this.#drain();
   }
 
+  /** Unblocks no message until `action` returns. Otherwise one could overtake those that `action` is still sending. */
+  deferUnblocking(action: () => void): void {
+    const wasDraining = this.#isDraining;
+    this.#isDraining = true;
+    try {
+      action();
+    } finally {
+      this.#isDraining = wasDraining;
+    }
+    this.#drain();
+  }
+
   #hasSlot(): boolean {
     const maxPendingMessages = this.#maxPendingMessages;
     return maxPendingMessages === 0 || this.#pendingMessages < maxPendingMessages;
@@ -202,8 +214,7 @@ export class FlowControl {
           return;
         }
         this.#acquisition = undefined;
-        this.#accept(message);
-        this.#drain();
+        this.deferUnblocking(() => this.#accept(message));
       },
       () => {},
     );

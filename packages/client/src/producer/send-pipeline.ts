@@ -221,12 +221,15 @@ export class SendPipeline {
   /** @param failed a held message to reject instead of sending */
   #releaseHeld(failed?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
     const held = this.#held;
+    if (held === undefined) return;
     this.#held = undefined;
-    for (const message of held?.takeAll() ?? []) {
-      if (message === failed?.message) this.#rejectMessage(message, failed.error);
-      else this.#accept(message);
-    }
-    held?.notifyDrained();
+    this.flowControl.deferUnblocking(() => {
+      for (const message of held.takeAll()) {
+        if (message === failed?.message) this.#rejectMessage(message, failed.error);
+        else this.#accept(message);
+      }
+      held.notifyDrained();
+    });
   }
 
   // Broker responses

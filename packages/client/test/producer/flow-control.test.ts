@@ -177,3 +177,20 @@ describe("producer flow control", () => {
     expect(broker.memory.used).toBe(0);
   });
 });
+
+it("keeps blocked messages in order when the batch before them fails to encode", async () => {
+  const broker = new FakeBroker(10_000);
+  const producer = await broker.create({ blockIfQueueFull: true, batchingMaxPublishDelayMs: 1000 });
+  const tooBig = send(producer, { value: "x".repeat(6000) });
+  broker.prepare = (connection) => {
+    connection.maxMessageSizeBytes = 5000;
+  };
+  broker.connection.close();
+  await broker.reconnect();
+  expect(broker.memory.tryAcquire(3700)).toBe(true);
+  for (const value of ["first", "second"]) void send(producer, { value });
+  broker.memory.release(3700);
+  expect(await outcome(tooBig)).toBe("MESSAGE_TOO_BIG");
+  await broker.clock.advance(1000);
+  expect(broker.connection.texts()).toEqual(["first", "second"]);
+});

@@ -2,8 +2,9 @@ import type { CommandGetOrCreateSchema, Schema } from "@pulsewire/protocol";
 import { beforeEach, expect, it } from "vitest";
 import { IncompatibleSchemaError } from "../../src/errors.ts";
 import { Schema as BuiltIn } from "../../src/schema/schema.ts";
+import { brokerError, outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeBroker, outcomes } from "./producer-fixture.ts";
+import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 const VERSION = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 7);
 
@@ -112,4 +113,15 @@ it("retries schema registration after a reconnect", async () => {
   await reactions();
   broker.connection.receiptAll();
   expect(await outcomes([sent])).toEqual(["sent"]);
+});
+
+it("keeps blocked messages behind held ones when a schema is rejected", async () => {
+  const broker = new FakeBroker();
+  const producer = await broker.create({ batchingEnabled: false, maxPendingMessages: 2, blockIfQueueFull: true });
+  broker.connection.registerSchema = () => Promise.reject(brokerError("IncompatibleSchema"));
+  const rejected = producer.send({ value: 1, schema: BuiltIn.int32 });
+  void send(producer, { value: "held" });
+  void send(producer, { value: "blocked" });
+  expect(await outcome(rejected)).toBe("INCOMPATIBLE_SCHEMA");
+  expect(broker.connection.texts()).toEqual(["held", "blocked"]);
 });
