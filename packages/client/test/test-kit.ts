@@ -24,7 +24,10 @@ import { ManualClock, reactions } from "./util/manual-clock.ts";
 export const TOPIC = "persistent://public/default/t";
 
 /** Creates a client context with default settings, no jitter and only non-partitioned topics. */
-export function testContext(clock: Clock, overrides: Partial<ClientContext> = {}): ClientContext {
+export function testContext(
+  clock: Clock,
+  overrides: Partial<Omit<ClientContext, "lookup">> & { lookup?: Partial<ClientContext["lookup"]> } = {},
+): ClientContext {
   const unexpected = (): Promise<never> => Promise.reject(new Error("unexpected call"));
   return {
     clock,
@@ -39,8 +42,14 @@ export function testContext(clock: Clock, overrides: Partial<ClientContext> = {}
     onClosed: () => {},
     connector: { connect: unexpected },
     serviceConnector: undefined,
-    lookup: { lookup: unexpected, schema: unexpected, partitions: async () => 0, topicsOfNamespace: async () => [] },
     ...overrides,
+    lookup: {
+      lookup: unexpected,
+      schema: unexpected,
+      partitions: async () => 0,
+      topicsOfNamespace: async () => [],
+      ...overrides.lookup,
+    },
   };
 }
 

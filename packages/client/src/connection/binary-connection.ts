@@ -20,6 +20,7 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
+import { reasonOf } from "../util/reason-of.ts";
 import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
 import { toConnectFailure } from "./connect-failure.ts";
 import type {
@@ -290,7 +291,7 @@ export class BinaryConnection implements Connection {
     try {
       this.#decoder.decode(chunk, this.#onFrame);
     } catch (cause) {
-      this.#onViolation(cause instanceof Error ? cause.message : String(cause), { cause });
+      this.#onViolation(reasonOf(cause), { cause });
     }
   }
 

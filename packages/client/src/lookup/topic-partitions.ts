@@ -2,6 +2,7 @@ import { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidTopicNameError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
+import { reasonOf } from "../util/reason-of.ts";
 import type { PartitionsOptions } from "./lookup-service.ts";
 
 /** A partition or a non-partitioned topic. */
@@ -25,8 +26,7 @@ export function parseTopic(topic: string): TopicName {
   try {
     return TopicName.parse(topic);
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${reason}`, { topic, cause });
+    throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${reasonOf(cause)}`, { topic, cause });
   }
 }
 

@@ -1,5 +1,4 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import { waitFor } from "@pulsewire/protocol/internal";
+import { type Clock, waitFor } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";

@@ -1,8 +1,9 @@
 import { type Span, SpanStatusCode } from "@opentelemetry/api";
+import { reasonOf } from "../util/reason-of.ts";
 import { errorType } from "./messaging-attributes.ts";
 
 export function recordFailure(span: Span, error: unknown): void {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = reasonOf(error);
   span.recordException(error instanceof Error ? error : message);
   span.setStatus({ code: SpanStatusCode.ERROR, message });
   span.setAttribute("error.type", errorType(error));

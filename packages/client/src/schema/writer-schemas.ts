@@ -9,14 +9,6 @@ import type { Schema } from "./schema.ts";
 const MAX_VERSIONS = 1000;
 const MAX_VERSION_BYTES = 256;
 
-/** The decoder for one version of a topic's schema. */
-export interface WriterSchema<T> {
-  /** Resolves when loading succeeds or fails, and is undefined afterwards. Never rejects. */
-  readonly loading: Promise<void> | undefined;
-  /** @throws the load error, if loading failed */
-  readonly decoder: SchemaDecoder<T>;
-}
-
 type State<T> =
   | { readonly kind: "loading"; readonly promise: Promise<void> }
   | { readonly kind: "ready"; readonly decoder: SchemaDecoder<T> }
@@ -41,7 +33,7 @@ export function createWriterSchemas<T>(options: WriterSchemasOptions<T>): Writer
  */
 export class WriterSchemas<T> {
   readonly #options: WriterSchemasOptions<T>;
-  readonly #versions: Map<string, Version<T>> = new Map();
+  readonly #versions: Map<string, WriterSchema<T>> = new Map();
 
   constructor(options: WriterSchemasOptions<T>) {
     this.#options = options;
@@ -58,7 +50,7 @@ export class WriterSchemas<T> {
     if (known === undefined) {
       // Copied because a view would keep the whole entry in memory.
       const own = hasVersion ? Uint8Array.from(version) : undefined;
-      known = new Version(() => this.#load(own));
+      known = new WriterSchema(() => this.#load(own));
       if (this.#versions.size >= MAX_VERSIONS) this.#versions.clear();
       this.#versions.set(key, known);
     }
@@ -86,7 +78,8 @@ export class WriterSchemas<T> {
   }
 }
 
-class Version<T> implements WriterSchema<T> {
+/** The decoder for one version of a topic's schema. */
+export class WriterSchema<T> {
   readonly #load: () => Promise<SchemaDecoder<T>>;
   #state: State<T>;
   #isRefreshing = false;
@@ -96,10 +89,12 @@ class Version<T> implements WriterSchema<T> {
     this.#state = { kind: "loading", promise: this.#run() };
   }
 
+  /** Resolves when loading succeeds or fails, and is undefined afterwards. Never rejects. */
   get loading(): Promise<void> | undefined {
     return this.#state.kind === "loading" ? this.#state.promise : undefined;
   }
 
+  /** @throws the load error, if loading failed */
   get decoder(): SchemaDecoder<T> {
     const state = this.#state;
     if (state.kind === "ready") return state.decoder;

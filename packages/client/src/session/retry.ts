@@ -1,5 +1,4 @@
-import type { Clock, Random } from "@pulsewire/protocol/internal";
-import { Backoff, type BackoffOptions } from "@pulsewire/protocol/internal";
+import { Backoff, type BackoffOptions, type Clock, type Random } from "@pulsewire/protocol/internal";
 import { sleep } from "../util/sleep.ts";
 import { isFinal } from "./retry-policy.ts";
 

@@ -1,5 +1,4 @@
-import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
-import { waitFor } from "@pulsewire/protocol/internal";
+import { type Clock, type Logger, type Timer, waitFor } from "@pulsewire/protocol/internal";
 import {
   InvalidTransactionStatusError,
   PulsarError,
@@ -7,6 +6,7 @@ import {
   TransactionHasOperationFailedError,
   TransactionNotFoundError,
 } from "../errors.ts";
+import { reasonOf } from "../util/reason-of.ts";
 import { sleep } from "../util/sleep.ts";
 import { Operations } from "./operations.ts";
 import type { Transaction, TransactionState } from "./transaction.ts";
@@ -209,8 +209,7 @@ export class ClientTransaction implements Transaction, TransactionWork {
   async #abortAfter(cause: unknown): Promise<PulsarError> {
     this.#abortInBackground("ABORTING");
     await this.#pendingEnd();
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    const message = `transaction ${this.id.toString()} was aborted because an operation failed: ${reason}`;
+    const message = `transaction ${this.id.toString()} was aborted because an operation failed: ${reasonOf(cause)}`;
     return new TransactionHasOperationFailedError(message, { cause });
   }
 

@@ -1,21 +1,16 @@
 import { setMaxListeners } from "node:events";
 import { type CommandBodies, TopicName, TxnAction } from "@pulsewire/protocol";
+import { waitFor } from "@pulsewire/protocol/internal";
+import type { Connection } from "../connection/connection.ts";
+import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
-import { AlreadyClosedError, PulsarError, UnknownServerError } from "../errors.ts";
+import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { anySignal } from "../util/any-signal.ts";
-import {
-  type CoordinatorRequest,
-  TransactionCoordinator,
-  transactionsDisabledError,
-} from "./transaction-coordinator.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
-export type CoordinatorsContext = Pick<
-  ClientContext,
-  "connector" | "lookup" | "clock" | "random" | "backoff" | "operationTimeoutMs"
->;
+type CoordinatorRequest = "NEW_TXN" | "ADD_PARTITION_TO_TXN" | "ADD_SUBSCRIPTION_TO_TXN" | "END_TXN";
 
 /** The broker that owns partition N of this topic hosts coordinator N. */
 const COORDINATORS_TOPIC = "persistent://pulsar/system/transaction_coordinator_assign";
@@ -24,16 +19,21 @@ const COORDINATORS_TOPIC = "persistent://pulsar/system/transaction_coordinator_a
  * Assigns new transactions to a cluster's coordinators round-robin and routes later requests to the owner. Transient
  * errors are retried until the operation timeout. That is safe: a duplicate NEW_TXN only leaves a transaction that
  * times out, and the other requests are idempotent.
+ *
+ * A coordinator is looked up on its first request, and again after a disconnect or an error that suggests it moved. Its
+ * connection is not held open, because transactions outlive connections.
  */
 export class TransactionCoordinators {
-  readonly #context: CoordinatorsContext;
-  readonly #coordinators: Map<number, TransactionCoordinator> = new Map();
+  readonly #context: ClientContext;
+  /** By coordinator id. */
+  readonly #connections = new Map<number, Connection>();
+  readonly #connecting = new Map<number, Promise<Connection>>();
   readonly #closing: AbortController = new AbortController();
   /** The number of coordinators, fetched lazily. Cleared on failure in case the cluster changed. */
   #count: number | undefined;
   #next: number | undefined;
 
-  constructor(context: CoordinatorsContext) {
+  constructor(context: ClientContext) {
     this.#context = context;
     // Each in-flight request adds a listener, so Node's leak warning would be a false alarm.
     setMaxListeners(0, this.#closing.signal);
@@ -47,7 +47,7 @@ export class TransactionCoordinators {
         const tcId = await this.#nextId(signal);
         // The field is in milliseconds, despite its name.
         const body = { tcId, txnTtlSeconds: timeoutMs };
-        return this.#coordinator(tcId).request("NEW_TXN", body, { timeoutMs: remainingMs, signal });
+        return this.#send(tcId, "NEW_TXN", body, remainingMs, signal);
       });
       const { txnidLeastBits, txnidMostBits } = response;
       if (txnidLeastBits === undefined || txnidMostBits === undefined) {
@@ -91,10 +91,9 @@ export class TransactionCoordinators {
     onUncertain: () => void = () => {},
   ): Promise<ResponseBody<T>> {
     const { signal } = this.#closing;
-    const coordinator = this.#coordinator(Number(txn.txnidMostBits));
     return this.#retry(signal, async (timeoutMs) => {
       try {
-        return await coordinator.request(type, body, { timeoutMs, signal });
+        return await this.#send(Number(txn.txnidMostBits), type, body, timeoutMs, signal);
       } catch (error) {
         if (PulsarError.isPulsarError(error) && error.retryable) onUncertain();
         throw error;
@@ -139,13 +138,52 @@ export class TransactionCoordinators {
     return count;
   }
 
-  #coordinator(id: number): TransactionCoordinator {
-    let coordinator = this.#coordinators.get(id);
-    if (coordinator === undefined) {
-      const topic = TopicName.parse(COORDINATORS_TOPIC).partition(id).toString();
-      coordinator = new TransactionCoordinator({ id, topic, context: this.#context, closing: this.#closing.signal });
-      this.#coordinators.set(id, coordinator);
+  /** Sends one request. The caller retries transient errors. */
+  async #send<T extends CoordinatorRequest>(
+    tcId: number,
+    type: T,
+    body: Omit<CommandBodies[T], "requestId">,
+    timeoutMs: number,
+    signal: AbortSignal,
+  ): Promise<ResponseBody<T>> {
+    const { clock } = this.#context;
+    const connection = await waitFor(this.#connected(tcId), { signal, clock, onTimeout: () => signal.reason });
+    try {
+      return await connection.request(type, body, { timeoutMs, signal });
+    } catch (error) {
+      if (PulsarError.isPulsarError(error) && error.retryable && this.#connections.get(tcId) === connection) {
+        this.#connections.delete(tcId);
+      }
+      throw error;
     }
-    return coordinator;
   }
+
+  #connected(tcId: number): Promise<Connection> {
+    const connection = this.#connections.get(tcId);
+    if (connection?.isOpen === true) return Promise.resolve(connection);
+    const connecting = this.#connecting.get(tcId) ?? this.#connect(tcId).finally(() => this.#connecting.delete(tcId));
+    this.#connecting.set(tcId, connecting);
+    return connecting;
+  }
+
+  async #connect(tcId: number): Promise<Connection> {
+    const { signal } = this.#closing;
+    const topic = TopicName.parse(COORDINATORS_TOPIC).partition(tcId).toString();
+    const connection = await this.#context.connector.connect(topic, { signal });
+    if (supports(connection, "TC_CLIENT_CONNECT_REQUEST")) {
+      try {
+        await connection.request("TC_CLIENT_CONNECT_REQUEST", { tcId }, { signal });
+      } catch (cause) {
+        if (PulsarError.isPulsarError(cause) && cause.code === "NOT_ALLOWED") throw transactionsDisabledError(cause);
+        throw cause;
+      }
+    }
+    this.#connections.set(tcId, connection);
+    return connection;
+  }
+}
+
+function transactionsDisabledError(cause?: PulsarError): NotAllowedError {
+  const message = "transactions are disabled on the broker: set transactionCoordinatorEnabled";
+  return new NotAllowedError(message, { cause, serverError: cause?.serverError });
 }

@@ -3,21 +3,19 @@ import { OptionReader } from "../core/option-reader.ts";
 import { TransactionNotFoundError } from "../errors.ts";
 import { ClientTransaction } from "./client-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction.ts";
-import { type CoordinatorsContext, TransactionCoordinators } from "./transaction-coordinators.ts";
-
-export type TransactionsContext = CoordinatorsContext & Pick<ClientContext, "logger">;
+import { TransactionCoordinators } from "./transaction-coordinators.ts";
 
 // Node's maximum timer delay.
 const MAX_TIMEOUT_MS = 2_147_483_647;
 
 /** Manages a client's transactions. Coordinators are not contacted until the first one opens. */
 export class Transactions {
-  readonly #context: TransactionsContext;
+  readonly #context: ClientContext;
   #coordinators: TransactionCoordinators;
   /** Transactions that have not ended yet. */
   readonly #running: Set<ClientTransaction> = new Set();
 
-  constructor(context: TransactionsContext) {
+  constructor(context: ClientContext) {
     this.#context = context;
     this.#coordinators = new TransactionCoordinators(context);
   }

@@ -1,13 +1,11 @@
 import { ServerError } from "@pulsewire/protocol";
-import { DEFAULT_BACKOFF } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import type { ClientContext, Closable } from "../../src/core/client-context.ts";
 import { AuthorizationError, ConnectError, PulsarError, TopicNotFoundError } from "../../src/errors.ts";
 import { checkHealth } from "../../src/monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "../../src/monitoring/health-report.ts";
-import { FakeConsumerConnection } from "../consumer/fake-consumer-connection.ts";
-import { outcome } from "../test-kit.ts";
+import { outcome, TestConnection, testContext } from "../test-kit.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 const name = (topic: string): string => `persistent://public/default/${topic}`;
@@ -15,19 +13,15 @@ const name = (topic: string): string => `persistent://public/default/${topic}`;
 /** A scriptable service. */
 class HealthFixture {
   readonly clock = new ManualClock();
-  readonly connection = new FakeConsumerConnection();
+  readonly connection = new TestConnection();
   lookup: () => Promise<unknown> = async () => ({});
   partitions: (topic: string) => Promise<number> = async () => 0;
   connect: (topic: string) => Promise<unknown> = async () => this.connection;
   closables: Pick<Closable, "topic" | "name" | "subscription" | "state">[] = [];
 
   check(options: CheckHealthOptions = {}, signal: AbortSignal = new AbortController().signal): Promise<HealthReport> {
-    const { clock } = this;
     const context = {
-      clock,
-      random: () => 0,
-      backoff: DEFAULT_BACKOFF,
-      operationTimeoutMs: 30_000,
+      ...testContext(this.clock),
       lookup: { lookup: () => this.lookup(), partitions: (topic: string) => this.partitions(topic) },
       connector: { connect: (topic: string) => this.connect(topic) },
     };

@@ -1,11 +1,9 @@
 import { ServerError } from "@pulsewire/protocol";
-import { DEFAULT_BACKOFF } from "@pulsewire/protocol/internal";
 import { beforeEach, expect, it } from "vitest";
-import type { Connection } from "../../src/connection/connection.ts";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { AlreadyClosedError, NotConnectedError } from "../../src/errors.ts";
 import { TransactionCoordinators } from "../../src/transaction/transaction-coordinators.ts";
-import { outcome } from "../test-kit.ts";
+import { outcome, TestConnection, testContext } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
 
 const ASSIGN = "persistent://pulsar/system/transaction_coordinator_assign";
@@ -16,51 +14,38 @@ let log: string[];
 /** Queued outcomes for the next requests. Requests succeed once it is empty. */
 let answers: (Error | "never")[];
 let partitions: number | Error;
-let protocolVersion: number;
-let isOpen: boolean;
+let connection: TestConnection;
 let coordinators: TransactionCoordinators;
 
 beforeEach(() => {
   clock = new ManualClock();
-  [log, answers, partitions, protocolVersion, isOpen] = [[], [], 2, 21, true];
-  const connection = {
-    get isOpen() {
-      return isOpen;
-    },
-    get protocolVersion() {
-      return protocolVersion;
-    },
-    request: async (type: string, body: { readonly tcId?: number }) => {
-      log.push(body.tcId === undefined ? type : `${type} ${body.tcId}`);
-      const answer = answers.shift();
-      if (answer === "never") return new Promise(() => {});
-      if (answer !== undefined) throw answer;
-      return type === "NEW_TXN" ? { ...ids, txnidMostBits: body.tcId } : {};
-    },
-  } as unknown as Connection;
-  coordinators = new TransactionCoordinators({
-    clock,
-    random: () => 0,
-    backoff: DEFAULT_BACKOFF,
-    operationTimeoutMs: 30_000,
+  [log, answers, partitions] = [[], [], 2];
+  connection = new TestConnection();
+  connection.respond = async (type, body) => {
+    const { tcId } = body as { readonly tcId?: number };
+    log.push(tcId === undefined ? type : `${type} ${tcId}`);
+    const answer = answers.shift();
+    if (answer === "never") return new Promise(() => {});
+    if (answer !== undefined) throw answer;
+    return type === "NEW_TXN" ? { ...ids, txnidMostBits: tcId } : {};
+  };
+  const context = testContext(clock, {
     lookup: {
-      lookup: () => Promise.reject(new Error("not asked")),
       partitions: async (topic) => {
         log.push(`partitions of ${topic.replace(ASSIGN, "ASSIGN")}`);
         if (partitions instanceof Error) throw partitions;
         return partitions;
       },
-      topicsOfNamespace: async () => [],
-      schema: async () => undefined,
     },
     connector: {
       connect: async (topic) => {
         log.push(`connect ${topic.replace(ASSIGN, "ASSIGN")}`);
-        isOpen = true;
+        connection.isOpen = true;
         return connection;
       },
     },
   });
+  coordinators = new TransactionCoordinators(context);
 });
 
 const open = () => coordinators.open(1000, new AbortController().signal);
@@ -93,7 +78,7 @@ it("repeats the lookup when a coordinator moves or disconnects", async () => {
     expect(log).toEqual(["ADD_SUBSCRIPTION_TO_TXN", ...again]);
   }
   log = [];
-  isOpen = false;
+  connection.isOpen = false;
   await coordinators.addTopic(ids, "t");
   expect(log[0]).toBe("connect ASSIGN-partition-1");
 });
@@ -139,7 +124,7 @@ it("reports that the broker has transactions disabled", async () => {
 });
 
 it("skips TC_CLIENT_CONNECT_REQUEST on older brokers", async () => {
-  protocolVersion = 18;
+  connection.protocolVersion = 18;
   await open();
   expect(log.at(-2)).toBe("connect ASSIGN-partition-0");
 });

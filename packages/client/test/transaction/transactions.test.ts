@@ -1,37 +1,25 @@
 import { ServerError } from "@pulsewire/protocol";
-import { DEFAULT_BACKOFF, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import type { Connection } from "../../src/connection/connection.ts";
 import { fromServerError } from "../../src/connection/server-errors.ts";
 import { NotConnectedError } from "../../src/errors.ts";
 import { Transactions } from "../../src/transaction/transactions.ts";
+import { TestConnection, testContext } from "../test-kit.ts";
 import { ManualClock } from "../util/manual-clock.ts";
 
 /** The first commit loses its connection, and the retry gets TransactionNotFound. */
 function setUp(clock: ManualClock, onLost: () => void): Transactions {
   let isLost = false;
-  const request = async (type: string): Promise<object> => {
+  const connection = new TestConnection();
+  connection.respond = async (type: string): Promise<object> => {
     if (type !== "END_TXN") return type === "NEW_TXN" ? { txnidMostBits: 0, txnidLeastBits: 5 } : {};
     if (isLost) throw fromServerError(ServerError.TransactionNotFound, "not found");
     isLost = true;
     onLost();
     throw new NotConnectedError("lost");
   };
-  const connection = { isOpen: true, protocolVersion: 21, request } as unknown as Connection;
-  return new Transactions({
-    clock,
-    random: () => 0,
-    logger: silentLogger,
-    backoff: DEFAULT_BACKOFF,
-    operationTimeoutMs: 30_000,
-    lookup: {
-      lookup: () => Promise.reject(new Error("not asked")),
-      partitions: async () => 1,
-      topicsOfNamespace: async () => [],
-      schema: async () => undefined,
-    },
-    connector: { connect: async () => connection },
-  });
+  return new Transactions(
+    testContext(clock, { lookup: { partitions: async () => 1 }, connector: { connect: async () => connection } }),
+  );
 }
 
 it.each([true, false])(

@@ -3,6 +3,7 @@ import type { HostPort } from "../../connection/broker-address.ts";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import { InvalidServiceUrlError } from "../../errors.ts";
 import type { Authentication } from "../../security/auth/authentication.ts";
+import { reasonOf } from "../../util/reason-of.ts";
 
 /** A parsed service URL and its credentials. */
 export interface ServiceTarget {
@@ -34,8 +35,7 @@ export function toServiceTarget(
   try {
     return { ...parseServiceUrl(serviceUrl), tls, authentication };
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new InvalidServiceUrlError(`serviceUrl must be ${SERVICE_URL_FORMAT}: ${reason}`, { cause });
+    throw new InvalidServiceUrlError(`serviceUrl must be ${SERVICE_URL_FORMAT}: ${reasonOf(cause)}`, { cause });
   }
 }
 

@@ -1,11 +1,5 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 
-export interface Counted<K extends string> {
-  readonly counts: Readonly<Record<K, number>>;
-  /** Elapsed time, always positive. */
-  readonly seconds: number;
-}
-
 const SHORTEST_SECONDS = 0.001;
 
 /** Derives interval counts from running totals, so the hot path only updates one set of counters. */
@@ -28,8 +22,8 @@ export class CounterInterval<K extends string> {
     this.#since = this.#clock.monotonicNow();
   }
 
-  /** Returns the increase since the interval started. */
-  counted(totals: Readonly<Record<K, number>>): Counted<K> {
+  /** Returns the increase since the interval started, and the elapsed time, which is always positive. */
+  counted(totals: Readonly<Record<K, number>>): { counts: Record<K, number>; seconds: number } {
     const counts = Object.fromEntries(this.#names.map((name) => [name, totals[name] - this.#base[name]]));
     const seconds = Math.max(SHORTEST_SECONDS, (this.#clock.monotonicNow() - this.#since) / 1000);
     return { counts: counts as Record<K, number>, seconds };

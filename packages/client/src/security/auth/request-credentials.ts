@@ -1,5 +1,6 @@
 import { untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError, TimeoutError } from "../../errors.ts";
+import { reasonOf } from "../../util/reason-of.ts";
 import type { Authentication, AuthenticationRequest } from "./authentication.ts";
 
 /**
@@ -43,8 +44,7 @@ async function getCredentials<T>(
   try {
     return await untilAborted(signal, get);
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    const message = `failed to get ${methodName} credentials: ${reason}`;
+    const message = `failed to get ${methodName} credentials: ${reasonOf(cause)}`;
     if (!signal.aborted) throw new AuthenticationError(message, { cause });
     throw cause instanceof TimeoutError ? new TimeoutError(message, { cause }) : cause;
   }

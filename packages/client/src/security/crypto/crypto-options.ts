@@ -2,8 +2,8 @@ import type { OptionReader } from "../../core/option-reader.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { DataKeys } from "./data-keys.ts";
 import type { ConsumerCryptoFailureAction } from "./entry-decryption.ts";
+import type { ProducerEncryptionOptions } from "./message-encryption.ts";
 import { isKeyNames } from "./message-encryption.ts";
-import type { ProducerEncryptionOptions } from "./producer-encryption.ts";
 
 /** Requires the keys and the key reader together. With only one, messages would silently be sent in plaintext. */
 export function readProducerEncryption(read: OptionReader): ProducerEncryptionOptions {

@@ -1,7 +1,8 @@
 import { createSecretKey, type KeyObject } from "node:crypto";
 import { type EncryptionKeys, readEncryptionPrivateKey, unwrapDataKey } from "@pulsewire/protocol";
+import { reasonOf } from "../../util/reason-of.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
-import { type KeyRequestOptions, reasonOf, requestKey } from "./key-request.ts";
+import { type KeyRequestOptions, requestKey } from "./key-request.ts";
 
 /** Maximum number of cached data keys. Each producer uses one at a time. */
 const MAX_KNOWN = 1000;

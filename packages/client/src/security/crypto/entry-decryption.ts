@@ -1,8 +1,9 @@
 import type { KeyObject } from "node:crypto";
 import { decryptPayload, type EncryptionKeys, type Entry } from "@pulsewire/protocol";
+import { reasonOf } from "../../util/reason-of.ts";
 import type { DataKeys } from "./data-keys.ts";
 import { toSealed } from "./encryption-context.ts";
-import { type KeyRequestOptions, reasonOf } from "./key-request.ts";
+import type { KeyRequestOptions } from "./key-request.ts";
 
 /**
  * How a consumer handles a message it cannot decrypt: `FAIL` skips it and leaves it unacknowledged, `DISCARD`

@@ -1,5 +1,4 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import { waitFor } from "@pulsewire/protocol/internal";
+import { type Clock, waitFor } from "@pulsewire/protocol/internal";
 import type { EncryptionKeyAnswer, EncryptionKeyInfo } from "./crypto-key-reader.ts";
 
 export interface KeyRequestOptions {
@@ -24,8 +23,4 @@ export async function requestKey(
 function isKeyInfo({ key, metadata = {} }: EncryptionKeyInfo): boolean {
   const isText = (value: unknown): boolean => typeof value === "string";
   return (isText(key) || key instanceof Uint8Array) && Object.values(metadata).every(isText);
-}
-
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,26 +1,28 @@
 import { type BatchPayload, type CommandSend, encodeSendFrame, type MessageMetadata } from "@pulsewire/protocol";
-import type { Clock, Logger, Timer } from "@pulsewire/protocol/internal";
+import type { Timer } from "@pulsewire/protocol/internal";
+import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, CryptoError, InvalidConfigurationError } from "../../errors.ts";
+import { reasonOf } from "../../util/reason-of.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { bytesOf, type FrameEncryption } from "./frame-encryption.ts";
-import { reasonOf } from "./key-request.ts";
 import { createWrappedDataKey, seal, sealBytes, type WrappedDataKey } from "./wrapped-data-key.ts";
 
 /** How a producer handles a message it cannot encrypt: `FAIL` rejects it and `SEND` publishes it in plaintext. */
 export type ProducerCryptoFailureAction = "FAIL" | "SEND";
 
-export interface EncryptionSettings {
-  readonly topic: string;
+/** A producer's encryption options, with defaults applied. */
+export interface ProducerEncryptionOptions {
+  /** Empty if encryption is disabled. */
   readonly encryptionKeys: readonly string[];
-  readonly cryptoKeyReader: CryptoKeyReader;
+  /** Always set if there are encryption keys. */
+  readonly cryptoKeyReader: CryptoKeyReader | undefined;
   readonly cryptoFailureAction: ProducerCryptoFailureAction;
 }
 
-export interface RenewalContext {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly operationTimeoutMs: number;
-}
+type EncryptionSettings = ProducerEncryptionOptions & {
+  readonly topic: string;
+  readonly cryptoKeyReader: CryptoKeyReader;
+};
 
 /** Lifetime of a data key, the same as in the Java client. */
 export const DATA_KEY_RENEWAL_MS: number = 4 * 60 * 60 * 1000;
@@ -37,7 +39,7 @@ const SPARE_BYTES = 1024;
  */
 export class MessageEncryption implements FrameEncryption {
   readonly #settings: EncryptionSettings;
-  readonly #context: RenewalContext;
+  readonly #context: ClientContext;
   readonly #closing: AbortController = new AbortController();
   #keyNames: readonly string[];
   #dataKey: WrappedDataKey;
@@ -48,7 +50,7 @@ export class MessageEncryption implements FrameEncryption {
   /** Serialises renewals so that the last request wins. */
   #renewal: Promise<unknown> = Promise.resolve();
 
-  private constructor(settings: EncryptionSettings, context: RenewalContext, dataKey: WrappedDataKey) {
+  private constructor(settings: EncryptionSettings, context: ClientContext, dataKey: WrappedDataKey) {
     this.#settings = settings;
     this.#context = context;
     this.#keyNames = settings.encryptionKeys;
@@ -64,7 +66,7 @@ export class MessageEncryption implements FrameEncryption {
    */
   static async open(
     settings: EncryptionSettings,
-    context: RenewalContext,
+    context: ClientContext,
     signal?: AbortSignal,
   ): Promise<MessageEncryption> {
     const { encryptionKeys, cryptoKeyReader, topic } = settings;

@@ -1,17 +1,7 @@
 import type { ClientContext } from "../../core/client-context.ts";
 import { NotAllowedError } from "../../errors.ts";
-import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import type { FrameEncryption } from "./frame-encryption.ts";
-import { MessageEncryption, type ProducerCryptoFailureAction } from "./message-encryption.ts";
-
-/** A producer's encryption options, with defaults applied. */
-export interface ProducerEncryptionOptions {
-  /** Empty if encryption is disabled. */
-  readonly encryptionKeys: readonly string[];
-  /** Always set if there are encryption keys. */
-  readonly cryptoKeyReader: CryptoKeyReader | undefined;
-  readonly cryptoFailureAction: ProducerCryptoFailureAction;
-}
+import { MessageEncryption, type ProducerEncryptionOptions } from "./message-encryption.ts";
 
 interface Encryptable extends ProducerEncryptionOptions {
   readonly topic: string;

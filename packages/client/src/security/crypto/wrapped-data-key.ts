@@ -11,8 +11,9 @@ import {
   wrapDataKey,
 } from "@pulsewire/protocol";
 import { CryptoError } from "../../errors.ts";
+import { reasonOf } from "../../util/reason-of.ts";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
-import { type KeyRequestOptions, reasonOf, requestKey } from "./key-request.ts";
+import { type KeyRequestOptions, requestKey } from "./key-request.ts";
 
 /** A data key and its encrypted form for each recipient. */
 export interface WrappedDataKey {

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { type Logger, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import { AuthenticationError } from "../../errors.ts";
+import { reasonOf } from "../../util/reason-of.ts";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
 
@@ -63,8 +64,7 @@ export class TlsContext {
       return context;
     } catch (cause) {
       signal.throwIfAborted();
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      const error = new AuthenticationError(`failed to load TLS certificates: ${reason}`, { cause });
+      const error = new AuthenticationError(`failed to load TLS certificates: ${reasonOf(cause)}`, { cause });
       if (this.#last === undefined) throw error;
       // The certificate and key may briefly mismatch during a rotation.
       this.#logger.warn("failed to reload TLS certificates, keeping the previous ones", { error });
@@ -117,7 +117,7 @@ async function readPart(name: string, source: PemSource | undefined): Promise<Bu
   try {
     return await readPem(source);
   } catch (cause) {
-    throw new Error(`${name}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw new Error(`${name}: ${reasonOf(cause)}`, { cause });
   }
 }
 

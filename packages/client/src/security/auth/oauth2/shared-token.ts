@@ -1,5 +1,4 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { type Clock, untilAborted } from "@pulsewire/protocol/internal";
 import type { AuthenticationRequest } from "../authentication.ts";
 import type { AccessToken } from "./access-token.ts";
 
