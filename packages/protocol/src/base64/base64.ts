@@ -3,7 +3,6 @@
  * because that is much faster for large payloads.
  */
 
-const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 const VALID = /^[A-Za-z0-9+/]*={0,2}$/;
 // Buffer reads only the low byte of each character, so it would decode "Ł" (U+0141) as "A".
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
@@ -47,38 +46,15 @@ export function fromBase64(text: string): Uint8Array | undefined {
 
 /** Fallback for {@link toBase64} when Buffer is unavailable. */
 export function encodeBase64(bytes: Uint8Array): string {
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 3) {
-    const left = bytes.length - at;
-    const group =
-      ((bytes[at] as number) << 16) |
-      (left > 1 ? (bytes[at + 1] as number) << 8 : 0) |
-      (left > 2 ? (bytes[at + 2] as number) : 0);
-    text += ALPHABET.charAt(group >> 18) + ALPHABET.charAt((group >> 12) & 63);
-    text += left > 1 ? ALPHABET.charAt((group >> 6) & 63) : "=";
-    text += left > 2 ? ALPHABET.charAt(group & 63) : "=";
-  }
-  return text;
+  let binary = "";
+  for (const byte of bytes) binary += String.fromCharCode(byte);
+  return btoa(binary);
 }
 
 /** Fallback for {@link fromBase64}. The first `length` characters must already be validated. */
 export function decodeBase64(text: string, length: number): Uint8Array {
-  const bytes = new Uint8Array(Math.floor((length * 3) / 4));
-  let group = 0;
-  let at = 0;
-  for (let i = 0; i < length; i++) {
-    group = (group << 6) | ALPHABET.indexOf(text.charAt(i));
-    if (i % 4 === 3) {
-      bytes[at++] = (group >> 16) & 255;
-      bytes[at++] = (group >> 8) & 255;
-      bytes[at++] = group & 255;
-      group = 0;
-    }
-  }
-  if (length % 4 === 2) bytes[at] = (group >> 4) & 255;
-  if (length % 4 === 3) {
-    bytes[at++] = (group >> 10) & 255;
-    bytes[at] = (group >> 2) & 255;
-  }
+  const binary = atob(text.slice(0, length));
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
   return bytes;
 }
