@@ -476,6 +476,9 @@ importers:
       '@pulsewire/client':
         specifier: workspace:*
         version: link:../client
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../protocol
       protobufjs:
         specifier: ^8.8.1
         version: 8.8.1
@@ -654,6 +657,9 @@ importers:
       '@pulsewire/client':
         specifier: workspace:*
         version: link:../client
+      '@pulsewire/protocol':
+        specifier: workspace:*
+        version: link:../protocol
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5

@@ -1,4 +1,5 @@
 import type { Authentication, ClientOptions, ClientServiceOptions, Logger } from "@pulsewire/client";
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import { type AutoClusterFailoverConfig, toServiceUrlProvider } from "./auto-cluster-failover.ts";
 import { number, text } from "./config-values.ts";
 import { type Credentials, toCredentials } from "./credentials.ts";
@@ -84,5 +85,5 @@ function toService(config: ClientConfig): ClientServiceOptions & Credentials {
 }
 
 function toMs(seconds: number | undefined): number | undefined {
-  return seconds === undefined ? undefined : Math.min(seconds * 1000, 2 ** 31 - 1);
+  return seconds === undefined ? undefined : Math.min(seconds * 1000, MAX_TIMER_MS);
 }

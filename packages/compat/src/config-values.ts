@@ -1,4 +1,5 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
+import { invalidOption } from "@pulsewire/protocol/internal";
 
 // The official client ignores unknown options and values of the wrong type, and programs rely on that. These functions
 // return undefined for a value that should be ignored.
@@ -37,5 +38,5 @@ export function enumValue<K extends string, T>(
   if (typeof value !== "string") return undefined;
   if (Object.hasOwn(mapping, value)) return mapping[value];
   const expected = Object.keys(mapping).join(", ");
-  throw new InvalidConfigurationError("configuration", [{ option, given: JSON.stringify(value), expected }]);
+  throw new InvalidConfigurationError("configuration", [invalidOption(option, value, expected)]);
 }

@@ -1,4 +1,6 @@
+import { once } from "node:events";
 import { type ClientSettings, type Logger, PulsarClient } from "@pulsewire/client";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, RequestHandler } from "express";
 import { Availability } from "./broker/availability.ts";
 import { ProducerPools } from "./broker/producer-pools.ts";
@@ -13,7 +15,6 @@ import type { PullOptions } from "./pull/pull-options.ts";
 import { createPullRoute } from "./pull/pull-route.ts";
 import { type GracefulShutdownOptions, type HttpServer, prepareShutdown } from "./shutdown/graceful-shutdown.ts";
 import { Lifecycle } from "./shutdown/lifecycle.ts";
-import { untilAborted } from "./shutdown/until-aborted.ts";
 import { readSharedOptions, type SharedSseOptions, type SseOptions } from "./sse/sse-options.ts";
 import { createSseRoute } from "./sse/sse-route.ts";
 import { ExpressGateway, type WebSocketOptions } from "./websocket/express-gateway.ts";
@@ -88,8 +89,6 @@ export interface ExpressPulsar extends AsyncDisposable {
   close(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
 
-const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
-
 /** Sets up Pulsar for an Express application. Connects on first use. @throws InvalidConfigurationError */
 export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
   checkOptions("createPulsar options", options, {
@@ -102,7 +101,13 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     attachTimeoutMs: integerFrom(1),
     logger: OBJECT,
   });
-  const { serviceUrl = "", clientOptions, logger = silent, connectTimeoutMs = 900, attachTimeoutMs = 10_000 } = options;
+  const {
+    serviceUrl = "",
+    clientOptions,
+    logger = silentLogger,
+    connectTimeoutMs = 900,
+    attachTimeoutMs = 10_000,
+  } = options;
   const client = options.client ?? new PulsarClient({ logger, ...clientOptions, serviceUrl });
   const availability = new Availability(client, { connectTimeoutMs, attachTimeoutMs });
   const producers = new ProducerPools(client, availability, {
@@ -123,9 +128,10 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     const deadline = new AbortController();
     const timer = setTimeout(() => deadline.abort(), timeoutMs);
     const { signal } = deadline;
-    await untilAborted(lifecycle.end(timeoutMs), signal);
+    const expired = once(signal, "abort");
+    await Promise.race([lifecycle.end(timeoutMs), expired]);
     if (options.client === undefined) await client.close({ signal });
-    else await untilAborted(producers.close(signal), signal);
+    else await Promise.race([producers.close(signal), expired]);
     clearTimeout(timer);
     availability.close();
   };

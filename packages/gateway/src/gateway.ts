@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Logger } from "@pulsewire/client";
+import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
 import { parseEndpointPath } from "@pulsewire/protocol/websocket";
 import { WebSocketServer } from "ws";
 import { type ClientLease, type ClientPool, CredentialClients, singleClientPool } from "./clients/client-pool.ts";
@@ -18,7 +19,6 @@ import { checkHandshake } from "./upgrade/check-handshake.ts";
 import { refusalOf } from "./upgrade/error-status.ts";
 import { RefusedError, refusalPage, refuseUpgrade } from "./upgrade/refusal.ts";
 import { splitTarget } from "./upgrade/split-target.ts";
-import { unlessAborted } from "./upgrade/unless-aborted.ts";
 import { watchSocket } from "./upgrade/watch-socket.ts";
 
 /** Options for {@link WebSocketGateway.close}. */
@@ -135,13 +135,13 @@ export class WebSocketGateway implements AsyncDisposable {
     const credentials = readCredentials(request.headers, query);
     const isEndpoint = endpoint.kind !== "refused";
     const session = { request, credentials, endpoint: isEndpoint ? endpoint : undefined };
-    const refusal = await unlessAborted(async () => authorize?.(session), signal);
+    const refusal = await untilAborted(signal, async () => authorize?.(session));
     if (refusal !== undefined) throw new RefusedError(refusal);
     if (!isEndpoint) throw refused(endpoint.status, endpoint.reason);
     const expired = new AbortController();
     const { client, release } = await this.#clients.lease(credentials, () => expired.abort(), signal);
     try {
-      const forceClose = AbortSignal.any([this.#forceClose.signal, expired.signal]);
+      const forceClose = anySignal(this.#forceClose.signal, expired.signal);
       const options = { client, query, maxPendingBytes, cryptoKeyReader, signal, forceClose };
       return { handler: await openHandler(endpoint, options), release, expired: expired.signal };
     } catch (error) {

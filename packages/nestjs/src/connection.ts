@@ -1,5 +1,6 @@
 import { type ClientOptions, InvalidConfigurationError, type OptionProblem, PulsarClient } from "@pulsewire/client";
-import { checkInto, isRecord } from "./option-checks.ts";
+import { isRecord } from "@pulsewire/protocol/internal";
+import { checkInto } from "./option-checks.ts";
 
 /** An existing client that you close yourself, or options for one that this package creates and closes. */
 export type PulsarConnection = ClientOptions | PulsarClient;

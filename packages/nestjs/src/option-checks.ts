@@ -1,13 +1,20 @@
-import type { OptionProblem } from "@pulsewire/client";
+import { invalidOption, isRecord, type OptionProblem, unknownOption } from "@pulsewire/protocol/internal";
 
-/** Records a problem if the option is invalid. */
-export type Check = (isValid: boolean, option: string, given: unknown, expected: string) => void;
+/** Checks values one by one, because handler options are merged from several sources before they are validated. */
+export interface Check {
+  /** Records a problem if the option is invalid. */
+  (isValid: boolean, option: string, given: unknown, expected: string): void;
+  unknown(prefix: string, name: string, names: object): void;
+}
 
 /** @param where prefix for option names, e.g. `orders: ` */
 export function checkInto(problems: OptionProblem[], where: string = ""): Check {
-  return (isValid, option, given, expected) => {
-    if (!isValid) problems.push({ option: `${where}${option}`, given: show(given), expected });
+  const add = (problem: OptionProblem): void => void problems.push({ ...problem, option: where + problem.option });
+  const check: Check = (isValid, option, given, expected) => {
+    if (!isValid) add(invalidOption(option, given, expected));
   };
+  check.unknown = (prefix, name, names) => add(unknownOption(prefix, name, Object.keys(names)));
+  return check;
 }
 
 /** A record, so that the compiler checks that every option is listed. */
@@ -23,8 +30,8 @@ const SERIALIZERS: readonly string[] = ["serializer", "deserializer"];
 /** Rejects unknown options. The compiler cannot, because Nest leaves a custom client's options untyped. */
 export function checkTopLevelNames(check: Check, options: object, names: object): void {
   for (const name of unknownOptions(options, names)) {
-    const reason = SERIALIZERS.includes(name) ? "use a schema instead" : "unknown option";
-    check(false, name, (options as Readonly<Record<string, unknown>>)[name], `omitted (${reason})`);
+    if (SERIALIZERS.includes(name)) check(false, name, Reflect.get(options, name), "omitted (use a schema instead)");
+    else check.unknown("", name, names);
   }
 }
 
@@ -32,18 +39,5 @@ export function checkTopLevelNames(check: Check, options: object, names: object)
 export function checkNames(check: Check, prefix: string, options: unknown, names: object): void {
   check(isRecord(options), prefix, options, "an object");
   if (!isRecord(options)) return;
-  for (const name of unknownOptions(options, names)) {
-    check(false, `${prefix}.${name}`, options[name], "omitted (unknown option)");
-  }
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-/** Describes a value without revealing credentials or object contents. Never throws. */
-function show(value: unknown): string {
-  if (typeof value === "string") return value.includes("@") ? "a string" : JSON.stringify(value);
-  if (typeof value === "object" && value !== null) return Array.isArray(value) ? "an array" : "an object";
-  return typeof value === "function" ? "a function" : String(value);
+  for (const name of unknownOptions(options, names)) check.unknown(`${prefix}.`, name, names);
 }

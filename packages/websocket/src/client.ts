@@ -1,3 +1,4 @@
+import { anySignal, type Listener, systemClock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "./consumer/consumer.ts";
 import { type ConsumerOptions, resolveConsumerOptions } from "./consumer/consumer-options.ts";
 import { openConsumer } from "./consumer/websocket-consumer.ts";
@@ -13,8 +14,6 @@ import type { Schema } from "./schema/schema.ts";
 import type { StateChange } from "./session/session.ts";
 import type { SessionEnvironment } from "./session/session-environment.ts";
 import type { SocketPlatform } from "./socket/socket.ts";
-import { systemClock } from "./util/clock.ts";
-import type { Listener } from "./util/typed-emitter.ts";
 
 /** Options for a cancellable call. */
 export interface CallOptions {
@@ -98,7 +97,7 @@ export class WebSocketClient implements AsyncDisposable {
   async #create<C extends Closable>({ signal }: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
     const closing = this.#closing.signal;
     closing.throwIfAborted();
-    const creating = create(AbortSignal.any(signal === undefined ? [closing] : [closing, signal]));
+    const creating = create(signal === undefined ? anySignal(closing) : anySignal(closing, signal));
     this.#creating.add(creating);
     try {
       const created = await creating;

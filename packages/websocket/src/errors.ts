@@ -1,3 +1,4 @@
+import { formatProblem, type OptionProblem } from "@pulsewire/protocol/internal";
 import type { WebSocketErrorCode } from "@pulsewire/protocol/websocket";
 
 /** Stable error codes, a subset of those in `@pulsewire/client`. */
@@ -243,19 +244,6 @@ export class UnknownServerError extends PulsarError {
   readonly retryable = true;
 }
 
-/** Describes one invalid option. */
-export interface OptionProblem {
-  /** The option name, dotted if nested: `tls.ca`. */
-  readonly option: string;
-  /** A description of the value received. */
-  readonly given: string;
-  /** The accepted values, e.g. `an integer from 1 to 8`. */
-  readonly expected: string;
-}
-
-/** The `expected` value of an unknown option. */
-export const UNKNOWN_OPTION = "omitted (unknown option)";
-
 /** One or more options are invalid. The error lists all of them. */
 export class InvalidConfigurationError extends PulsarError {
   override readonly name = "InvalidConfigurationError";
@@ -265,10 +253,7 @@ export class InvalidConfigurationError extends PulsarError {
   readonly problems: readonly OptionProblem[];
 
   constructor(subject: string, problems: readonly OptionProblem[]) {
-    const list = problems.map(({ option, given, expected }) =>
-      expected === UNKNOWN_OPTION ? `unknown option "${option}"` : `${option} must be ${expected}, got ${given}`,
-    );
-    super(`invalid ${subject}: ${list.join("; ")}`);
+    super(`invalid ${subject}: ${problems.map(formatProblem).join("; ")}`);
     this.problems = problems;
   }
 }

@@ -1,5 +1,6 @@
 // Exports shared by index.ts and index.browser.ts.
 
+export type { Listener, LogFields, Logger, OptionProblem } from "@pulsewire/protocol/internal";
 // Values and schemas
 export type { EncryptionContextJson } from "@pulsewire/protocol/websocket";
 export { MessageId } from "@pulsewire/protocol/websocket";
@@ -36,7 +37,7 @@ export { MessageDecryption } from "./crypto/message-decryption.ts";
 export type { MessageEncryptionOptions } from "./crypto/message-encryption.ts";
 export { MessageEncryption } from "./crypto/message-encryption.ts";
 // Errors
-export type { OptionProblem, PulsarErrorCode, PulsarErrorContext } from "./errors.ts";
+export type { PulsarErrorCode, PulsarErrorContext } from "./errors.ts";
 export {
   AlreadyClosedError,
   AuthenticationError,
@@ -64,7 +65,7 @@ export {
   UnknownServerError,
 } from "./errors.ts";
 export type { MessageIdLike } from "./message-id/message-id-text.ts";
-export type { ClientOptions } from "./options/client-options.ts";
+export type { BackoffOptions, ClientOptions } from "./options/client-options.ts";
 // Producing
 export type { EncryptedPayload, MessageEncryptor } from "./producer/message-encryptor.ts";
 export type { CloseProducerOptions, Producer, ProducerEvents, ProducerStatistics } from "./producer/producer.ts";
@@ -79,9 +80,6 @@ export type {
 export type { Reader, ReaderEvents } from "./reader/reader.ts";
 export type { ReaderOptions } from "./reader/reader-options.ts";
 export { type BuiltInSchemas, Schema } from "./schema/schema.ts";
-export type { BackoffOptions } from "./session/backoff.ts";
 export type { SessionState, StateChange } from "./session/session.ts";
 export type { TokenSource } from "./session/socket-request.ts";
 export type { TlsOptions } from "./socket/socket.ts";
-export type { LogFields, Logger } from "./util/logger.ts";
-export type { Listener } from "./util/typed-emitter.ts";

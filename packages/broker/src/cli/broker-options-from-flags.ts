@@ -1,10 +1,9 @@
 import { readFileSync } from "node:fs";
+import { type Logger, UsageError } from "@pulsewire/protocol/internal";
 import type { TokenAuthenticationOptions } from "../auth/authentication-options.ts";
 import { DEFAULT_BROKER_CONFIG } from "../options/broker-config.ts";
 import type { BrokerOptions, BrokerTlsOptions } from "../options/broker-options.ts";
-import type { Logger } from "../util/logger.ts";
 import type { FlagValues } from "./flags.ts";
-import { UsageError } from "./usage-error.ts";
 
 const DEFAULT_PORTS = { port: 6650, webServicePort: 8080, tlsPort: 6651, tlsWebServicePort: 8443 };
 const UNITS: Readonly<Record<string, number>> = { "": 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };

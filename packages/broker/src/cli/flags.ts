@@ -1,6 +1,5 @@
 import { parseArgs } from "node:util";
-import { nearestName } from "../options/nearest-name.ts";
-import { UsageError } from "./usage-error.ts";
+import { nearestName, UsageError } from "@pulsewire/protocol/internal";
 
 export interface FlagValues {
   readonly port?: string | undefined;

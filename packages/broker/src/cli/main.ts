@@ -1,12 +1,9 @@
+import { createLineLogger, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
 import { banner } from "./banner.ts";
 import { brokerOptionsFromFlags, webSocketOptionsFromFlags } from "./broker-options-from-flags.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
 import { HELP_TEXT } from "./help-text.ts";
-import { createLineLogger } from "./line-logger.ts";
-import { UsageError } from "./usage-error.ts";
-
-const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 
 /**
  * Runs the CLI until it receives a signal, then resolves with the exit code.
@@ -32,7 +29,7 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   const { dataDir } = options;
   if (dataDir !== undefined) process.stdout.write(`Opening ${dataDir}\n`);
   // Install the handlers first so that a signal during a long recovery also shuts down gracefully.
-  const stop = signalled();
+  const stop = waitForSignal();
   // Load lazily to keep --help and usage errors fast.
   const { EmbeddedBroker } = await import("../embedded-broker.ts");
   const broker = await EmbeddedBroker.start(options);
@@ -41,20 +38,6 @@ async function run(flags: FlagValues, version: string): Promise<void> {
   await stop;
   process.stdout.write("Stopping. Press Ctrl-C again to exit immediately.\n");
   await broker.close();
-}
-
-/** Resolves on the first signal. A second signal exits the process. */
-function signalled(): Promise<void> {
-  return new Promise((resolve) => {
-    let isStopping = false;
-    for (const [signal, code] of Object.entries(SIGNALS)) {
-      process.on(signal, () => {
-        if (isStopping) process.exit(code);
-        isStopping = true;
-        resolve();
-      });
-    }
-  });
 }
 
 /** Prints a short message for user errors and a stack trace for bugs. Returns the exit code. */

@@ -1,8 +1,8 @@
 import type { GatewayOptions } from "@pulsewire/gateway";
+import type { Logger } from "@pulsewire/protocol/internal";
 import type { AuthenticationOptions } from "../auth/authentication-options.ts";
 import type { AuthorizationOptions } from "../auth/authorization-options.ts";
 import type { Clock } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 import type { BrokerConfig } from "./broker-config.ts";
 
 /** A PEM-encoded key, certificate or certificate chain. */

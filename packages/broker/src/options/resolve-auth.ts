@@ -10,15 +10,15 @@ export function readAuthentication(
 ): AuthenticationOptions | undefined {
   if (options === undefined) return undefined;
   const resolved: AuthenticationOptions = {
-    token: readToken(options.nested("token")),
-    basic: readBasic(options.nested("basic")),
+    token: readToken(options.section("token")),
+    basic: readBasic(options.section("basic")),
     tls: options.boolean("tls", false),
   };
   if (resolved.tls === true && tls?.ca === undefined) {
-    options.problem("tls", "requires tls.ca to verify client certificates");
+    options.report("tls", "requires tls.ca to verify client certificates");
   }
   const isEmpty = resolved.token === undefined && resolved.basic === undefined && resolved.tls !== true;
-  if (isEmpty) options.problem("token", "is required unless basic or tls is set");
+  if (isEmpty) options.report("token", "is required unless basic or tls is set");
   options.finish();
   return resolved;
 }
@@ -37,11 +37,11 @@ function readToken(token: OptionReader | undefined): TokenAuthenticationOptions 
   const resolved: TokenAuthenticationOptions = {
     secretKey: token.value("secretKey", undefined, isPem, "bytes or a base64 string"),
     publicKey: token.value("publicKey", undefined, isPem, "a PEM string or DER bytes"),
-    roleClaim: token.string("roleClaim", "sub"),
-    audience: token.string("audience", undefined),
+    roleClaim: token.text("roleClaim") ?? "sub",
+    audience: token.text("audience"),
   };
   if (!token.has("secretKey") && !token.has("publicKey"))
-    token.problem("secretKey", "is required unless publicKey is set");
+    token.report("secretKey", "is required unless publicKey is set");
   token.finish();
   return resolved;
 }
@@ -53,7 +53,7 @@ function readBasic(basic: OptionReader | undefined): AuthenticationOptions["basi
     value !== null &&
     !Array.isArray(value) &&
     Object.entries(value).every(([user, password]) => isUserName(user) && typeof password === "string");
-  if (!basic.has("users")) basic.problem("users", "is required");
+  if (!basic.has("users")) basic.report("users", "is required");
   const users = basic.value("users", {}, isUsers, "an object that maps usernames (without colons) to passwords");
   basic.finish();
   return { users };

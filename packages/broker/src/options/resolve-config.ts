@@ -1,3 +1,4 @@
+import { isRecord, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import { SCHEMA_COMPATIBILITY_STRATEGIES } from "../schema/schema-registry.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "./broker-config.ts";
 import type { OptionReader } from "./option-reader.ts";
@@ -14,9 +15,6 @@ const ENUM_VALUES: Readonly<Record<string, readonly string[]>> = {
   allowAutoTopicCreationType: ["partitioned", "non-partitioned"],
   schemaCompatibilityStrategy: SCHEMA_COMPATIBILITY_STRATEGIES,
 };
-
-// The maximum delay of a Node timer.
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Merges the user's settings with the defaults and freezes the result. */
 export function resolveConfig(reader: OptionReader | undefined): BrokerConfig {
@@ -38,11 +36,7 @@ function readSetting(reader: OptionReader, name: string, defaultValue: unknown):
   }
   if (typeof defaultValue === "string") {
     const values = ENUM_VALUES[name];
-    return values === undefined ? reader.string(name, defaultValue) : reader.oneOf(name, values, defaultValue);
+    return values === undefined ? (reader.text(name) ?? defaultValue) : reader.oneOf(name, values, defaultValue);
   }
-  return reader.value(name, defaultValue, isPolicies, "a policies object");
-}
-
-function isPolicies(value: unknown): value is object {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+  return reader.value(name, defaultValue, isRecord, "a policies object");
 }

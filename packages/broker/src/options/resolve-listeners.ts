@@ -1,20 +1,22 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
+import { isRecord } from "@pulsewire/protocol/internal";
 import type { AdvertisedListener } from "./broker-options.ts";
 import type { OptionReader } from "./option-reader.ts";
 
 export function readAdvertisedListeners(options: OptionReader): Readonly<Record<string, AdvertisedListener>> {
+  const given = options.value("advertisedListeners", undefined, isRecord, "an object");
+  if (given === undefined) return {};
   const listeners = options.nested("advertisedListeners");
-  if (listeners === undefined) return {};
   const resolved: Record<string, AdvertisedListener> = {};
-  for (const name of listeners.names) {
-    const listener = listeners.nested(name);
+  for (const name of Object.keys(given)) {
+    const listener = listeners.section(name);
     if (listener === undefined) continue;
     resolved[name] = {
       serviceUrl: readUrl(listener, "serviceUrl", "pulsar"),
       serviceUrlTls: readUrl(listener, "serviceUrlTls", "pulsar+ssl"),
     };
     if (!listener.has("serviceUrl") && !listener.has("serviceUrlTls")) {
-      listener.problem("serviceUrl", "is required unless serviceUrlTls is set");
+      listener.report("serviceUrl", "is required unless serviceUrlTls is set");
     }
     listener.finish();
   }

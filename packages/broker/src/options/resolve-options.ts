@@ -1,40 +1,23 @@
 import { isIP } from "node:net";
-import type { AuthenticationOptions } from "../auth/authentication-options.ts";
-import type { AuthorizationOptions } from "../auth/authorization-options.ts";
+import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import { type Clock, systemClock } from "../util/clock.ts";
-import { type Logger, safeLogger, silentLogger } from "../util/logger.ts";
 import type { BrokerConfig } from "./broker-config.ts";
-import type { AdvertisedListener, BrokerOptions, BrokerTlsOptions, BrokerWebSocketOptions } from "./broker-options.ts";
+import type { BrokerOptions, BrokerTlsOptions, BrokerWebSocketOptions } from "./broker-options.ts";
 import { OptionReader } from "./option-reader.ts";
 import { readAuthentication, readAuthorization } from "./resolve-auth.ts";
 import { resolveConfig } from "./resolve-config.ts";
 import { readAdvertisedListeners } from "./resolve-listeners.ts";
 import { readTls } from "./resolve-tls.ts";
 
-export interface ResolvedTlsOptions extends BrokerTlsOptions {
-  readonly requireClientCertificate: boolean;
-  readonly port: number;
-  readonly webServicePort: number;
-}
+export type ResolvedTlsOptions = Resolved<BrokerTlsOptions, "ca">;
 
-export interface ResolvedBrokerOptions {
-  readonly host: string;
-  readonly advertisedAddress: string;
-  readonly advertisedListeners: Readonly<Record<string, AdvertisedListener>>;
-  /** If undefined, it depends on the number of brokers. */
-  readonly proxyThroughServiceUrl: boolean | undefined;
-  readonly port: number;
-  readonly webServicePort: number;
+/** `maxMemoryBytes` is Infinity for no limit. An undefined `proxyThroughServiceUrl` depends on the number of brokers. */
+export interface ResolvedBrokerOptions
+  extends Resolved<
+    BrokerOptions,
+    "proxyThroughServiceUrl" | "tls" | "authentication" | "authorization" | "webSocket" | "dataDir"
+  > {
   readonly tls: ResolvedTlsOptions | undefined;
-  readonly authentication: AuthenticationOptions | undefined;
-  readonly authorization: AuthorizationOptions | undefined;
-  readonly webSocket: BrokerWebSocketOptions | undefined;
-  readonly dataDir: string | undefined;
-  readonly fsync: boolean;
-  /** Infinity for no limit. */
-  readonly maxMemoryBytes: number;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly config: BrokerConfig;
 }
 
@@ -44,11 +27,11 @@ const WILDCARDS: ReadonlySet<string> = new Set(["0.0.0.0", "::", "[::]"]);
 
 /** Applies defaults. @throws BrokerError INVALID_OPTIONS listing every invalid option */
 export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
-  const options = new OptionReader(given);
+  const options = new OptionReader("broker options", given);
   const host = readHost(options, "host", "127.0.0.1");
-  const dataDir = options.string("dataDir", undefined);
+  const dataDir = options.text("dataDir");
   const defaultBytes = dataDir === undefined ? DEFAULT_MEMORY_BYTES : Number.POSITIVE_INFINITY;
-  const tls = readTls(options.nested("tls"));
+  const tls = readTls(options.section("tls"));
   const resolved: ResolvedBrokerOptions = {
     host,
     advertisedAddress: readHost(options, "advertisedAddress", WILDCARDS.has(host) ? "localhost" : host),
@@ -57,18 +40,18 @@ export function resolveOptions(given: BrokerOptions): ResolvedBrokerOptions {
     port: readPort(options, "port"),
     webServicePort: readPort(options, "webServicePort"),
     tls,
-    authentication: readAuthentication(options.nested("authentication"), tls),
-    authorization: readAuthorization(options.nested("authorization")),
-    webSocket: readWebSocket(options.nested("webSocket")),
+    authentication: readAuthentication(options.section("authentication"), tls),
+    authorization: readAuthorization(options.section("authorization")),
+    webSocket: readWebSocket(options.section("webSocket")),
     dataDir,
     fsync: options.boolean("fsync", true),
     maxMemoryBytes: options.integer("maxMemoryBytes", { default: defaultBytes, min: MIN_MEMORY_BYTES }),
-    clock: options.value("clock", systemClock, isClock, "an object with now, setTimeout and clearTimeout"),
-    logger: readLogger(options),
-    config: resolveConfig(options.nested("config")),
+    clock: options.object<Clock>("clock", ["now", "setTimeout", "clearTimeout"]) ?? systemClock,
+    logger: safeLogger(options.object<Logger>("logger", ["debug", "info", "warn", "error"]) ?? silentLogger),
+    config: resolveConfig(options.section("config")),
   };
   if (resolved.authorization !== undefined && resolved.authentication === undefined) {
-    options.problem("authorization", "requires authentication");
+    options.report("authorization", "requires authentication");
   }
   checkPorts(options, resolved);
   options.finish();
@@ -87,18 +70,10 @@ function readHost(options: OptionReader, name: string, defaultValue: string): st
 
 function readWebSocket(options: OptionReader | undefined): BrokerWebSocketOptions | undefined {
   if (options === undefined) return undefined;
-  const isKeyReader = (value: unknown): value is BrokerWebSocketOptions["cryptoKeyReader"] =>
-    hasMethods(value, ["getPublicKey", "getPrivateKey"]);
-  const expected = "an object with getPublicKey and getPrivateKey";
-  const cryptoKeyReader = options.value("cryptoKeyReader", undefined, isKeyReader, expected);
+  type KeyReader = NonNullable<BrokerWebSocketOptions["cryptoKeyReader"]>;
+  const cryptoKeyReader = options.object<KeyReader>("cryptoKeyReader", ["getPublicKey", "getPrivateKey"]);
   options.finish();
   return { cryptoKeyReader };
-}
-
-function readLogger(options: OptionReader): Logger {
-  return safeLogger(
-    options.value("logger", silentLogger, isLogger, "an object with debug, info, warn and error, e.g. console"),
-  );
 }
 
 /** Rejects duplicate ports, which Node would otherwise report only as "in use". */
@@ -113,24 +88,11 @@ function checkPorts(options: OptionReader, { port, webServicePort, tls }: Resolv
   for (const [name, number] of ports) {
     if (number === 0) continue;
     const other = takenBy.get(number);
-    if (other !== undefined) options.problem(name, `must differ from ${other}, both are ${number}`);
+    if (other !== undefined) options.report(name, `must differ from ${other}, both are ${number}`);
     takenBy.set(number, name);
   }
 }
 
-function hasMethods(value: unknown, names: readonly string[]): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  return names.every((name) => typeof (value as Readonly<Record<string, unknown>>)[name] === "function");
-}
-
 function isBoolean(value: unknown): value is boolean {
   return typeof value === "boolean";
-}
-
-function isClock(value: unknown): value is Clock {
-  return hasMethods(value, ["now", "setTimeout", "clearTimeout"]);
-}
-
-function isLogger(value: unknown): value is Logger {
-  return hasMethods(value, ["debug", "info", "warn", "error"]);
 }

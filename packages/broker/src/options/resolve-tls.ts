@@ -7,7 +7,7 @@ export function readTls(tls: OptionReader | undefined): ResolvedTlsOptions | und
   if (tls === undefined) return undefined;
   const readPort = (name: string): number => tls.integer(name, { default: 0, min: 0, max: 65_535 });
   const readPem = (name: string): Pem => {
-    if (!tls.has(name)) tls.problem(name, "is required");
+    if (!tls.has(name)) tls.report(name, "is required");
     return tls.value(name, "", isPem, "a PEM string or Uint8Array");
   };
   const resolved: ResolvedTlsOptions = {
@@ -34,7 +34,7 @@ function checkKeyPair(tls: OptionReader, { cert, key, ca }: ResolvedTlsOptions):
       ...(authorities === undefined ? {} : { ca: isPem(authorities) ? asText(authorities) : authorities }),
     });
   } catch (error) {
-    tls.problem(
+    tls.report(
       "cert",
       `could not be loaded with the given key and ca: ${error instanceof Error ? error.message : String(error)}`,
     );

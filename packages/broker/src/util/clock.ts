@@ -1,7 +1,6 @@
-import { clearTimeout, now, setTimeout } from "./timers.ts";
+import { systemClock as sharedClock, type Timer } from "@pulsewire/protocol/internal";
 
-/** An opaque timer handle returned by a {@link Clock}. */
-export type Timer = object;
+export type { Timer };
 
 /**
  * The broker's time source for timestamps, delayed delivery, TTL, retention, transaction timeouts and token expiry.
@@ -16,12 +15,5 @@ export interface Clock {
   clearTimeout(timer: Timer | undefined): void;
 }
 
-// Node's maximum timer delay, about 25 days. A longer timer would fire immediately.
-const MAX_TIMER_MS = 2_147_483_647;
-
 /** The default clock, which uses real time. */
-export const systemClock: Clock = {
-  now,
-  setTimeout: (fn, ms) => setTimeout(fn, Math.min(Math.max(ms, 0), MAX_TIMER_MS)).unref(),
-  clearTimeout: (timer) => clearTimeout(timer as NodeJS.Timeout | undefined),
-};
+export const systemClock: Clock = sharedClock;

@@ -1,14 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createLineLogger, silentLogger, UsageError } from "@pulsewire/protocol/internal";
 import { afterAll, expect, it } from "vitest";
 import { brokerOptionsFromFlags } from "../../src/cli/broker-options-from-flags.ts";
 import { readFlags } from "../../src/cli/flags.ts";
-import { createLineLogger } from "../../src/cli/line-logger.ts";
-import { UsageError } from "../../src/cli/usage-error.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import { resolveOptions } from "../../src/options/resolve-options.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "pulsewire-flags-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,9 +1,9 @@
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import { resolveOptions } from "../../src/options/resolve-options.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 function problemsOf(options: unknown): string {
   try {

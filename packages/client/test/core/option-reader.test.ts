@@ -55,7 +55,7 @@ describe("an integer", () => {
 
 it("reports unknown options", () => {
   const problems = problemsOf({ hashingSheme: "murmur" }, () => {});
-  expect(problems).toEqual([{ option: "hashingSheme", given: '"murmur"', expected: "omitted (unknown option)" }]);
+  expect(problems).toEqual([{ option: "hashingSheme", given: "a value", expected: "omitted (unknown option)" }]);
 });
 
 it("uses dotted names for nested options", () => {

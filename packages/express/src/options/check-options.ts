@@ -1,17 +1,18 @@
-import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
+import { InvalidConfigurationError } from "@pulsewire/client";
+import { BaseOptionReader, MAX_TIMER_MS, type OptionProblem } from "@pulsewire/protocol/internal";
 
 export interface OptionRule {
   /** E.g. `an integer from 1`. */
   readonly expected: string;
   readonly accepts: (value: unknown) => boolean;
   readonly isRequired?: boolean;
-  /** Keeps the value out of error messages. */
-  readonly isSecret?: boolean;
 }
 
-/** Maximum timer delay. */
-const MAX_INTEGER = 2 ** 31 - 1;
-const MAX_SHOWN_LENGTH = 60;
+class OptionReader extends BaseOptionReader {
+  protected createError(subject: string, problems: readonly OptionProblem[]): Error {
+    return new InvalidConfigurationError(subject, problems);
+  }
+}
 
 export const FUNCTION: OptionRule = { expected: "a function", accepts: (value) => typeof value === "function" };
 export const OBJECT: OptionRule = {
@@ -36,8 +37,8 @@ export function either(one: OptionRule, other: OptionRule): OptionRule {
 
 export function integerFrom(min: number): OptionRule {
   return {
-    expected: `an integer from ${min} to ${MAX_INTEGER}`,
-    accepts: (value) => Number.isInteger(value) && (value as number) >= min && (value as number) <= MAX_INTEGER,
+    expected: `an integer from ${min} to ${MAX_TIMER_MS}`,
+    accepts: (value) => Number.isInteger(value) && (value as number) >= min && (value as number) <= MAX_TIMER_MS,
   };
 }
 
@@ -63,31 +64,11 @@ export function checkOptions<T extends object>(
   options: T,
   rules: { readonly [K in keyof Required<T>]: OptionRule },
 ): void {
-  if (!OBJECT.accepts(options)) {
-    throw new InvalidConfigurationError(subject, [
-      { option: "options", given: describeValue(options), expected: OBJECT.expected },
-    ]);
+  // An array passes the OBJECT rule, so it must pass here too.
+  const reader = new OptionReader(subject, Array.isArray(options) ? { ...options } : options);
+  for (const [name, { expected, accepts, isRequired }] of Object.entries<OptionRule>(rules)) {
+    if (isRequired && !reader.has(name)) reader.reject(name, expected);
+    reader.value(name, undefined, (value): value is unknown => accepts(value), expected);
   }
-  const problems: OptionProblem[] = [];
-  const byName = new Map<string, OptionRule>(Object.entries(rules));
-  for (const [option, { expected, accepts, isRequired = false, isSecret = false }] of byName) {
-    const value: unknown = Reflect.get(options, option);
-    if (value === undefined ? isRequired : !accepts(value)) {
-      problems.push({
-        option,
-        given: isSecret && value !== undefined ? "a redacted value" : describeValue(value),
-        expected,
-      });
-    }
-  }
-  for (const option of Object.keys(options)) {
-    if (!byName.has(option)) problems.push({ option, given: "a value", expected: "omitted (unknown option)" });
-  }
-  if (problems.length > 0) throw new InvalidConfigurationError(subject, problems);
-}
-
-function describeValue(value: unknown): string {
-  if (typeof value === "function") return "a function";
-  if (typeof value === "object" && value !== null) return "an object";
-  return String(typeof value === "string" ? JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH)) : value);
+  reader.finish();
 }

@@ -34,7 +34,7 @@ const SECRETS: OptionRule = {
 export function hmac(options: HmacOptions): (request: Request, rawBody: Buffer) => boolean {
   checkOptions("hmac options", options, {
     header: required(STRING),
-    secret: { ...required(SECRETS), isSecret: true },
+    secret: required(SECRETS),
     algorithm: oneOf(...getHashes()),
     prefix: STRING,
     encoding: oneOf("hex", "base64"),

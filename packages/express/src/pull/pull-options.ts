@@ -1,4 +1,5 @@
 import type { SubscriptionInitialPosition } from "@pulsewire/client";
+import type { Resolved } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { configuredTopic } from "../broker/topic-name.ts";
 import type { Decision } from "../http/authorization.ts";
@@ -31,12 +32,9 @@ export interface PullOptions {
 }
 
 /** Options with defaults applied and subscriptions keyed by name. */
-export type ResolvedPullOptions = {
-  readonly [K in Exclude<keyof PullOptions, "allow" | "authorize">]-?: number;
-} & {
+export interface ResolvedPullOptions extends Resolved<Omit<PullOptions, "allow">, "authorize"> {
   readonly allow: ReadonlyMap<string, PullSubscription>;
-  readonly authorize: PullOptions["authorize"];
-};
+}
 
 /** These would collide with the other routes. */
 const RESERVED_NAMES = ["ack", "nack", "modifyAckDeadline"];

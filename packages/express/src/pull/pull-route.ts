@@ -1,4 +1,5 @@
 import type { Message } from "@pulsewire/client";
+import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { requireAllowed } from "../http/authorization.ts";
 import { handle } from "../http/handlers.ts";
@@ -73,7 +74,7 @@ class PullRoute {
     const waitMs = numberOf(request.query["waitMs"], "waitMs", { fallback: 0, from: 0, to: maxWaitMs });
     const gone = new AbortController();
     whenClosed(response, () => gone.abort());
-    const messages = await subscription.pull(max, waitMs, AbortSignal.any([gone.signal, this.#ending.signal]));
+    const messages = await subscription.pull(max, waitMs, anySignal(gone.signal, this.#ending.signal));
     if (gone.signal.aborted) {
       for (const message of messages) subscription.nack(message);
       return;

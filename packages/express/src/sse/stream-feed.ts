@@ -1,4 +1,5 @@
 import type { Message, Reader } from "@pulsewire/client";
+import { anySignal } from "@pulsewire/protocol/internal";
 import type { Positions } from "./positions.ts";
 
 /** The message source for one client's stream. */
@@ -21,7 +22,7 @@ export class ReaderFeed implements StreamFeed {
   constructor(reader: Reader<Uint8Array>, positions: Positions, signal: AbortSignal) {
     this.#reader = reader;
     this.#positions = positions;
-    this.#signal = AbortSignal.any([signal, this.#end.signal]);
+    this.#signal = anySignal(signal, this.#end.signal);
     const onEnd = (): void => {
       if (reader.hasReachedEndOfTopic) this.#end.abort();
     };

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { UsageError } from "./usage-error.ts";
+import { UsageError } from "@pulsewire/protocol/internal";
 
 const FLAGS = {
   "service-url": { type: "string" },

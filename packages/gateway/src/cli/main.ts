@@ -1,14 +1,11 @@
 import type { AddressInfo } from "node:net";
 import { PulsarError } from "@pulsewire/client";
+import { createLineLogger, type LogFields, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
 import { WebSocketGateway } from "../gateway.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
 import { HELP_TEXT } from "./help-text.ts";
-import { createLineLogger } from "./line-logger.ts";
 import { listen } from "./listen.ts";
 import { settingsFromFlags } from "./settings.ts";
-import { UsageError } from "./usage-error.ts";
-
-const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 
 /** Runs the CLI until it receives a signal, and returns the exit code. */
 export async function main(args: readonly string[], version: string): Promise<number> {
@@ -24,7 +21,7 @@ export async function main(args: readonly string[], version: string): Promise<nu
 }
 
 async function run(flags: FlagValues, version: string): Promise<void> {
-  const logger = createLineLogger(flags["log-level"] ?? "info", (line) => process.stderr.write(line));
+  const logger = createLineLogger(flags["log-level"] ?? "info", (line) => process.stderr.write(line), formatFields);
   const settings = settingsFromFlags(flags, logger);
   const gateway = new WebSocketGateway(settings.gateway);
   const server = await listen(gateway, settings.listen);
@@ -44,18 +41,13 @@ Press Ctrl-C to stop.
   server.closeAllConnections();
 }
 
-/** Resolves on the first signal. A second signal exits immediately. */
-function waitForSignal(): Promise<void> {
-  return new Promise((resolve) => {
-    let isStopping = false;
-    for (const [signal, code] of Object.entries(SIGNALS)) {
-      process.on(signal, () => {
-        if (isStopping) process.exit(code);
-        isStopping = true;
-        resolve();
-      });
-    }
-  });
+function formatFields(fields: LogFields): string {
+  return Object.keys(fields).length === 0 ? "" : `  ${JSON.stringify(fields, jsonReplacer)}`;
+}
+
+function jsonReplacer(_key: string, value: unknown): unknown {
+  if (value instanceof Error) return value.message;
+  return typeof value === "bigint" ? value.toString() : value;
 }
 
 /** Prints the message for user errors and the stack for bugs. Returns the exit code. */

@@ -1,10 +1,10 @@
 import { type Logger, TokenAuthentication } from "@pulsewire/client";
+import { UsageError } from "@pulsewire/protocol/internal";
 import { type PassCredentialsOptions, passCredentials } from "../clients/pass-credentials.ts";
 import type { GatewayOptions } from "../options/gateway-options.ts";
 import { keyReaderFromFiles } from "../options/key-files.ts";
 import { type FlagValues, fileFlag, integerFlag } from "./flags.ts";
 import type { ListenOptions } from "./listen.ts";
-import { UsageError } from "./usage-error.ts";
 
 const MAX_INT32 = 2 ** 31 - 1;
 

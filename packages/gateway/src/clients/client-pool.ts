@@ -1,4 +1,4 @@
-import { unlessAborted } from "../upgrade/unless-aborted.ts";
+import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Credentials } from "./credentials.ts";
 import type { ClientFactory, GatewayClient } from "./gateway-client.ts";
 
@@ -59,7 +59,7 @@ export class CredentialClients implements ClientPool {
     const user = (): void => onRefused();
     shared.users.add(user);
     try {
-      const client = await unlessAborted(() => shared.client, signal);
+      const client = await untilAborted(signal, () => shared.client);
       return { client, release: ({ linger }) => this.#release(authorization, shared, user, linger) };
     } catch (error) {
       this.#release(authorization, shared, user, false);

@@ -1,75 +1,64 @@
-import { InvalidConfigurationError, type Logger, type OptionProblem } from "@pulsewire/client";
+import { InvalidConfigurationError } from "@pulsewire/client";
+import {
+  BaseOptionReader,
+  MAX_TIMER_MS,
+  type OptionProblem,
+  type Resolved,
+  silentLogger,
+} from "@pulsewire/protocol/internal";
 import type { GatewayOptions } from "./gateway-options.ts";
 
-export type ResolvedGatewayOptions = {
-  readonly [K in keyof GatewayOptions]-?: K extends "authorize" | "cryptoKeyReader"
-    ? GatewayOptions[K]
-    : Exclude<GatewayOptions[K], undefined>;
-};
+export type ResolvedGatewayOptions = Resolved<GatewayOptions, "authorize" | "cryptoKeyReader">;
+type Option<K extends keyof GatewayOptions> = NonNullable<GatewayOptions[K]>;
 
-/** Numeric options as [default, minimum]. */
-const NUMBERS = {
-  maxSessions: [10_000, 1],
-  maxTextFrameSizeBytes: [1_048_576, 1],
-  maxBufferedBytes: [16 * 1024 * 1024, 1],
-  sessionIdleTimeoutMs: [300_000, 1],
-  pingIntervalMs: [0, 0],
-} as const;
-
-/** The maximum timer delay. It also exceeds the maximum string length. */
-const MAX_INT32 = 2 ** 31 - 1;
-
-const silent: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
+class OptionReader extends BaseOptionReader {
+  protected createError(subject: string, problems: readonly OptionProblem[]): Error {
+    return new InvalidConfigurationError(subject, problems);
+  }
+}
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
-export function resolveGatewayOptions(options: GatewayOptions): ResolvedGatewayOptions {
-  const { client, authorize, cryptoKeyReader, servesStatistics = false, logger = silent } = options;
-  const problems: OptionProblem[] = [];
-  const check = (isValid: boolean, option: keyof GatewayOptions, expected: string): void => {
-    if (!isValid) problems.push({ option, given: formatValue(options[option]), expected });
+export function resolveGatewayOptions(given: GatewayOptions): ResolvedGatewayOptions {
+  const options = new OptionReader("gateway options", given);
+  // null also selects the default. The maximum timer delay exceeds the maximum string length, so it suits sizes too.
+  const integer = (name: keyof GatewayOptions, fallback: number, min: number): number =>
+    given[name] === null
+      ? (options.value(name, null, (value) => value === null, "null") ?? fallback)
+      : options.integer(name, { default: fallback, min, max: MAX_TIMER_MS });
+  const resolved: ResolvedGatewayOptions = {
+    client: options.required("client", given.client, isClient, "a PulsarClient or a function that returns one"),
+    authorize: options.value("authorize", undefined, isAuthorize, "a function"),
+    cryptoKeyReader: options.value(
+      "cryptoKeyReader",
+      undefined,
+      isKeyReader,
+      "an object with getPublicKey and getPrivateKey",
+    ),
+    servesStatistics: options.boolean("servesStatistics", false),
+    logger: options.value("logger", silentLogger, isLogger, "an object with debug, info, warn and error"),
+    maxSessions: integer("maxSessions", 10_000, 1),
+    maxTextFrameSizeBytes: integer("maxTextFrameSizeBytes", 1_048_576, 1),
+    maxBufferedBytes: integer("maxBufferedBytes", 16 * 1024 * 1024, 1),
+    sessionIdleTimeoutMs: integer("sessionIdleTimeoutMs", 300_000, 1),
+    pingIntervalMs: integer("pingIntervalMs", 0, 0),
   };
-  const number = (name: keyof typeof NUMBERS): number => {
-    const [defaultValue, min] = NUMBERS[name];
-    const value = options[name] ?? defaultValue;
-    check(
-      Number.isInteger(value) && value >= min && value <= MAX_INT32,
-      name,
-      `an integer from ${min} to ${MAX_INT32}`,
-    );
-    return value;
-  };
-  const isClient = typeof client === "function" || (typeof client === "object" && client !== null);
-  check(isClient, "client", "a PulsarClient or a function that returns one");
-  check(authorize === undefined || typeof authorize === "function", "authorize", "a function");
-  check(
-    cryptoKeyReader === undefined || typeof cryptoKeyReader?.getPublicKey === "function",
-    "cryptoKeyReader",
-    "an object with getPublicKey and getPrivateKey",
-  );
-  check(typeof servesStatistics === "boolean", "servesStatistics", "true or false");
-  check(typeof logger === "object" && logger !== null, "logger", "an object with debug, info, warn and error");
-  const resolved = {
-    client,
-    authorize,
-    cryptoKeyReader,
-    servesStatistics,
-    logger,
-    maxSessions: number("maxSessions"),
-    maxTextFrameSizeBytes: number("maxTextFrameSizeBytes"),
-    maxBufferedBytes: number("maxBufferedBytes"),
-    sessionIdleTimeoutMs: number("sessionIdleTimeoutMs"),
-    pingIntervalMs: number("pingIntervalMs"),
-  };
-  for (const option of Object.keys(options)) {
-    // A misspelt `authorize` would disable authorisation.
-    // InvalidConfigurationError renders this exact `expected` value as `unknown option "name"`.
-    if (!Object.hasOwn(resolved, option))
-      problems.push({ option, given: "a value", expected: "omitted (unknown option)" });
-  }
-  if (problems.length > 0) throw new InvalidConfigurationError("gateway options", problems);
+  // Rejects unknown options. A misspelt `authorize` would disable authorisation.
+  options.finish();
   return Object.freeze(resolved);
 }
 
-function formatValue(value: unknown): string {
-  return typeof value === "object" && value !== null ? "an object" : String(JSON.stringify(value));
+function isClient(value: unknown): value is Option<"client"> {
+  return typeof value === "function" || (typeof value === "object" && value !== null);
+}
+
+function isAuthorize(value: unknown): value is Option<"authorize"> {
+  return typeof value === "function";
+}
+
+function isKeyReader(value: unknown): value is Option<"cryptoKeyReader"> {
+  return typeof (value as Option<"cryptoKeyReader"> | null)?.getPublicKey === "function";
+}
+
+function isLogger(value: unknown): value is Option<"logger"> {
+  return typeof value === "object" && value !== null;
 }

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
+import { CorkedSocket } from "@pulsewire/protocol/internal";
 import type { WebSocket } from "ws";
 import type { SessionHandler } from "../handlers/session-handler.ts";
-import { CorkedSocket } from "./corked-socket.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import type { CloseCode, Peer } from "./peer.ts";
 

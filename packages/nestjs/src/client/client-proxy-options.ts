@@ -1,6 +1,7 @@
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
+import { isRecord, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import type { PulsarConnection } from "../connection.ts";
-import { checkInto, checkTopLevelNames, isRecord, type OptionNames } from "../option-checks.ts";
+import { checkInto, checkTopLevelNames, type OptionNames } from "../option-checks.ts";
 import type { ProducerSettings } from "../producers.ts";
 import { DEFAULT_NAMESPACE, topicOfPattern } from "../wire/topic-of-pattern.ts";
 
@@ -32,12 +33,8 @@ const NAMES: OptionNames<PulsarClientProxyOptions> = {
   replyTopic: true,
 };
 
-export interface ResolvedProxyOptions {
-  readonly client: PulsarConnection;
-  readonly namespace: string;
-  readonly requestTimeoutMs: number;
-  readonly maxProducers: number;
-  readonly replyTopic: string | undefined;
+export interface ResolvedProxyOptions
+  extends Resolved<Omit<PulsarClientProxyOptions, "producer" | "producers">, "replyTopic"> {
   readonly settingsOf: (topic: string) => ProducerSettings;
   /** Whether the topic's producer encodes values with a schema. */
   readonly hasSchema: (topic: string) => boolean;
@@ -52,8 +49,8 @@ export function resolveProxyOptions(options: Partial<PulsarClientProxyOptions> =
   checkTopLevelNames(check, options, NAMES);
   check(typeof client === "object" && client !== null, "client", client, "client options or a PulsarClient");
   check(/^[^/]+\/[^/]+$/u.test(namespace), "namespace", namespace, "tenant/namespace");
-  check(isCount(requestTimeoutMs), "requestTimeoutMs", requestTimeoutMs, "an integer from 1 to 2147483647");
-  check(isCount(maxProducers), "maxProducers", maxProducers, "an integer from 1 to 2147483647");
+  check(isCount(requestTimeoutMs), "requestTimeoutMs", requestTimeoutMs, `an integer from 1 to ${MAX_TIMER_MS}`);
+  check(isCount(maxProducers), "maxProducers", maxProducers, `an integer from 1 to ${MAX_TIMER_MS}`);
   check(isRecord(producer), "producer", producer, "an object");
   const areSettings = isRecord(producers) && Object.values(producers).every(isRecord);
   check(areSettings, "producers", producers, "an object of producer options keyed by topic");
@@ -74,5 +71,5 @@ export function resolveProxyOptions(options: Partial<PulsarClientProxyOptions> =
 }
 
 function isCount(value: number): boolean {
-  return Number.isInteger(value) && value >= 1 && value < 2 ** 31;
+  return Number.isInteger(value) && value >= 1 && value <= MAX_TIMER_MS;
 }

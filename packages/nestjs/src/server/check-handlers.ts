@@ -1,10 +1,10 @@
-import { type Check, checkNames, isRecord, type OptionNames } from "../option-checks.ts";
+import { isRecord, MAX_TIMER_MS } from "@pulsewire/protocol/internal";
+import { type Check, checkNames, type OptionNames } from "../option-checks.ts";
 import type { BatchOptions, PulsarHandlerOptions } from "./handler-options.ts";
 import type { Registration } from "./plan-consumers.ts";
 
 const BATCH: OptionNames<BatchOptions> = { maxMessages: true, maxWaitMs: true };
 const FILTER: OptionNames<NonNullable<PulsarHandlerOptions["filter"]>> = { property: true, equals: true };
-const MAX_INTEGER = 2 ** 31 - 1;
 
 /** Validates per-handler options against the consumer's `ordering`. */
 export function checkHandlers(handlers: readonly Registration[], ordering: string, check: Check): void {
@@ -34,10 +34,10 @@ function checkBatch(batch: unknown, check: Check): void {
   checkNames(check, "batch", batch, BATCH);
   if (!isRecord(batch)) return;
   const { maxMessages, maxWaitMs = 1 } = batch;
-  check(isCount(maxMessages), "batch.maxMessages", maxMessages, `an integer from 1 to ${MAX_INTEGER}`);
-  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, `an integer from 1 to ${MAX_INTEGER}`);
+  check(isCount(maxMessages), "batch.maxMessages", maxMessages, `an integer from 1 to ${MAX_TIMER_MS}`);
+  check(isCount(maxWaitMs), "batch.maxWaitMs", maxWaitMs, `an integer from 1 to ${MAX_TIMER_MS}`);
 }
 
 function isCount(value: unknown): boolean {
-  return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_INTEGER;
+  return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= MAX_TIMER_MS;
 }

@@ -1,4 +1,4 @@
-import { isRecord } from "../option-checks.ts";
+import { isRecord } from "@pulsewire/protocol/internal";
 import type { PulsarConsumerOptions } from "./handler-options.ts";
 
 /** Nested options that are merged key by key. */

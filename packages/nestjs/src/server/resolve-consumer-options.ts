@@ -1,33 +1,11 @@
-import { BadRequestException, type Type } from "@nestjs/common";
-import type { Schema, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
-import { type Check, checkNames, isRecord, type OptionNames } from "../option-checks.ts";
+import { BadRequestException } from "@nestjs/common";
+import { isRecord, MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
+import { type Check, checkNames, type OptionNames } from "../option-checks.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
-import type {
-  DeadLetterOptions,
-  PulsarConsumerOptions,
-  PulsarConsumerSettings,
-  RetryMode,
-  RetryOptions,
-  UnhandledPolicy,
-} from "./handler-options.ts";
+import type { DeadLetterOptions, PulsarConsumerOptions, RetryOptions } from "./handler-options.ts";
 
-export interface ResolvedConsumerOptions {
-  readonly subscription: string;
-  readonly subscriptionType: SubscriptionType;
-  readonly subscriptionInitialPosition: SubscriptionInitialPosition;
-  readonly concurrency: number;
-  readonly ackMode: "auto" | "manual";
-  readonly retry: Readonly<Record<"maxAttempts" | "minDelayMs" | "maxDelayMs" | "multiplier", number>> & {
-    readonly mode: RetryMode;
-    readonly onExhausted: "retry" | "ack";
-  };
-  readonly deadLetter: DeadLetterOptions | false;
-  readonly nonRetriable: readonly Type[];
-  readonly unhandled: UnhandledPolicy;
-  readonly handlerTimeoutMs: number;
-  readonly schema: Schema<unknown> | undefined;
-  readonly consumer: PulsarConsumerSettings;
-  readonly broadcast: boolean;
+export interface ResolvedConsumerOptions extends Resolved<Omit<PulsarConsumerOptions, "ordering">, "schema"> {
+  readonly retry: Resolved<RetryOptions>;
 }
 
 const CHOICES = {
@@ -39,7 +17,6 @@ const CHOICES = {
 } as const;
 const MODES: readonly unknown[] = ["nack", "retryTopic", "inline"];
 const WHEN_EXHAUSTED: readonly unknown[] = ["retry", "ack"];
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const RETRY: OptionNames<RetryOptions> = {
   mode: true,

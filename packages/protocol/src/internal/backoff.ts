@@ -27,19 +27,19 @@ export interface BackoffOptions {
 /** The Java client's defaults, plus a 2 s cap while brokers are unreachable. */
 export const DEFAULT_BACKOFF: BackoffOptions = { initialMs: 100, maxMs: 60_000, unreachableMaxMs: 2000 };
 
-// The Java client also shortens each delay by up to 10%.
-const JITTER = 0.1;
-
 /** Exponential backoff with jitter. */
 export class Backoff {
   readonly #options: BackoffOptions;
   readonly #random: Random;
+  readonly #jitter: number;
   #nextMs: number;
   #count = 0;
 
-  constructor(options: BackoffOptions, random: Random) {
+  /** @param jitter the largest fraction by which a delay is shortened. The default matches the Java client. */
+  constructor(options: BackoffOptions, random: Random, jitter = 0.1) {
     this.#options = options;
     this.#random = random;
+    this.#jitter = jitter;
     this.#nextMs = options.initialMs;
   }
 
@@ -59,7 +59,7 @@ export class Backoff {
     if (policy !== undefined) return Math.min(delayOf(policy, this.#count, this.#options.initialMs), limitMs);
     const ms = Math.min(this.#nextMs, limitMs);
     this.#nextMs = Math.min(ms * 2, this.#options.maxMs);
-    return ms - Math.floor(ms * JITTER * this.#random());
+    return ms - Math.floor(ms * this.#jitter * this.#random());
   }
 
   reset(): void {

@@ -1,4 +1,4 @@
-import { clearImmediate, clearTimeout, monotonicNow, now, setImmediate, setTimeout } from "./timers.ts";
+import { clearImmediate, clearTimeout, MAX_TIMER_MS, monotonicNow, now, setImmediate, setTimeout } from "./timers.ts";
 
 /** An opaque timer handle from a {@link Clock}. */
 export type Timer = object;
@@ -23,11 +23,8 @@ export interface Clock {
   clearTimeout(timer: Timer | undefined): void;
 }
 
-// Node's maximum timer delay, about 25 days.
-const MAX_TIMER_MS = 2_147_483_647;
-
 interface SystemTimer {
-  readonly timeout: NodeJS.Timeout;
+  timeout: NodeJS.Timeout;
   /** Set once the timeout has fired. */
   call: NodeJS.Immediate | undefined;
 }
@@ -37,19 +34,22 @@ export const systemClock: Clock = {
   monotonicNow,
   setTimeout: (fn, ms, keepsProcess = false) => {
     const onTimeout = (): void => {
-      // Node runs timers before polling for I/O, and immediates after it.
-      timer.call = setImmediate(fn);
+      // Node runs timers before polling for I/O, and immediates after it. Browsers have no immediates, so a second timer
+      // yields to queued events.
+      if (setImmediate === undefined) timer.timeout = setTimeout(fn, 0);
+      else timer.call = setImmediate(fn);
     };
-    // Node treats a longer delay as 1 ms.
-    const timer: SystemTimer = { timeout: setTimeout(onTimeout, Math.min(ms, MAX_TIMER_MS)), call: undefined };
-    if (!keepsProcess) timer.timeout.unref();
+    const delayMs = Math.min(Math.max(ms, 0), MAX_TIMER_MS);
+    const timer: SystemTimer = { timeout: setTimeout(onTimeout, delayMs), call: undefined };
+    // Browsers return a number, which has no `unref`.
+    if (!keepsProcess) timer.timeout.unref?.();
     return timer;
   },
   clearTimeout: (timer) => {
     if (timer === undefined) return;
     const { timeout, call } = timer as SystemTimer;
     clearTimeout(timeout);
-    clearImmediate(call);
+    if (call !== undefined) clearImmediate(call);
   },
 };
 

@@ -35,3 +35,10 @@ export class Deferred<T> {
 
 // Never called, because the Promise executor runs synchronously.
 function unset(): void {}
+
+/** Returns a rejected promise that does not crash the process if it is not awaited. */
+export function rejected(error: unknown): Promise<never> {
+  const promise = Promise.reject<never>(error as Error);
+  promise.catch(() => {});
+  return promise;
+}

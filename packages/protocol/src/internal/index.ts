@@ -1,8 +1,16 @@
 // Utilities shared by the Pulsewire packages. Not a public API. Imports no Node module, so browsers can load it.
+
+export * from "./any-signal.ts";
 export * from "./backoff.ts";
+export * from "./cli.ts";
 export * from "./clock.ts";
+export * from "./corked-socket.ts";
 export * from "./deferred.ts";
 export * from "./logger.ts";
+export * from "./manual-clock.ts";
+export * from "./nearest-name.ts";
+export * from "./option-problems.ts";
+export * from "./option-reader.ts";
 export * from "./timers.ts";
 export * from "./typed-emitter.ts";
 export * from "./until-aborted.ts";

@@ -69,7 +69,7 @@ describe("the system clock", () => {
     }
   });
 
-  it("clamps an oversized delay instead of firing immediately", async () => {
+  it.each([3e9, Number.MAX_SAFE_INTEGER, Number.POSITIVE_INFINITY])("clamps a delay of %d ms", async (ms) => {
     vi.useFakeTimers();
     vi.resetModules();
     try {
@@ -77,7 +77,7 @@ describe("the system clock", () => {
       let isOver = false;
       systemClock.setTimeout(() => {
         isOver = true;
-      }, Number.MAX_SAFE_INTEGER);
+      }, ms);
       vi.advanceTimersByTime(24 * 60 * 60 * 1000);
       expect(isOver).toBe(false);
       vi.advanceTimersByTime(24 * 24 * 60 * 60 * 1000);

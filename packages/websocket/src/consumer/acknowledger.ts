@@ -1,7 +1,7 @@
+import { showValue } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError } from "../errors.ts";
 import { type Position, readPosition, toMessageIdText } from "../message-id/message-id-text.ts";
-import { show } from "../options/option-reader.ts";
 import type { Acknowledgeable } from "./consumer.ts";
 import { type Arrival, type Batch, ReceivedMessage } from "./message.ts";
 
@@ -52,7 +52,8 @@ export class Acknowledger {
       else if (messageId !== undefined) this.#settleId(kind, messageId);
       else invalid ??= { of: message };
     }
-    if (invalid !== undefined) throw new InvalidMessageError(`expected a message or its id, got ${show(invalid.of)}`);
+    if (invalid !== undefined)
+      throw new InvalidMessageError(`expected a message or its id, got ${showValue(invalid.of)}`);
   }
 
   #settleMessage(kind: AckType, message: ReceivedMessage<unknown>): void {

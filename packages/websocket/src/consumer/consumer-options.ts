@@ -1,9 +1,9 @@
-import { CONSUMER_PARAMETERS, formatEndpointPath, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/websocket";
+import type { Resolved } from "@pulsewire/protocol/internal";
+import { formatEndpointPath, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/websocket";
 import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { parseTopic, readTopic, type Topic } from "../options/topic.ts";
 import { readSchema, type Schema } from "../schema/schema.ts";
-import { MAX_TIMER_MS } from "../util/clock.ts";
 import type { MessageDecryptor } from "./message-decryptor.ts";
 
 /** How the consumers of a subscription share its messages. */
@@ -95,55 +95,46 @@ export interface ConsumerSettings<T = Uint8Array> {
   readonly cryptoFailureAction?: CryptoFailureAction | undefined;
 }
 
-export interface ResolvedConsumerOptions<T> {
+/** The settings that the client needs. The rest go to the service in `path`. */
+export interface ResolvedConsumerOptions<T>
+  extends Pick<ConsumerSettings<T>, "subscription" | "consumerName" | "deadLetterPolicy" | "decryption">,
+    Resolved<Pick<ConsumerSettings<T>, "schema" | "receiverQueueSize" | "cryptoFailureAction">> {
   /** Undefined for a multi-topic consumer. */
   readonly topic: Topic | undefined;
   /** Session path, including the query string. */
   readonly path: string;
-  readonly subscription: string;
-  readonly consumerName: string | undefined;
-  readonly schema: Schema<T>;
-  readonly receiverQueueSize: number;
   readonly usesPermits: boolean;
   /** Whether unacknowledged messages are redelivered after a reconnect. */
   readonly redelivers: boolean;
-  readonly deadLetterPolicy: DeadLetterPolicy | undefined;
-  readonly decryption: MessageDecryptor | undefined;
-  readonly cryptoFailureAction: CryptoFailureAction;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedConsumerOptions<T> {
-  const { subscriptionType, subscriptionMode, subscriptionInitialPosition, cryptoFailureAction } = CONSUMER_PARAMETERS;
   const options = new OptionReader("consumer options", given);
   const { topic, selection } = readSelection(options);
-  const subscription = options.requiredString("subscription");
-  const mode = options.oneOf("subscriptionMode", subscriptionMode.values, subscriptionMode.default);
-  const ackTimeoutMillis = options.integer("ackTimeoutMs", 0, 0, MAX_TIMER_MS);
-  if (ackTimeoutMillis > 0 && ackTimeoutMillis < 1000) options.problem("ackTimeoutMs", "0 or at least 1000");
+  const subscription = options.requiredText("subscription");
+  const mode = options.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable");
+  const ackTimeoutMillis = options.range("ackTimeoutMs", 0, 0);
+  if (ackTimeoutMillis > 0 && ackTimeoutMillis < 1000) options.reject("ackTimeoutMs", "0 or at least 1000");
   const decryption = options.object<MessageDecryptor>("decryption", ["decrypt"]);
-  const action = options.oneOf("cryptoFailureAction", cryptoFailureAction.values, cryptoFailureAction.default);
+  const action = options.oneOf("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"], "FAIL");
   const redelivers = topic?.endpoint.domain !== "non-persistent" && mode === "Durable";
   const wantsPermits = options.boolean("pullMode", false);
   const usesPermits = wantsPermits || ackTimeoutMillis > 0 || decryption !== undefined || !redelivers;
   const consumerName = options.text("consumerName");
-  const receiverQueueSize = options.integer("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE);
+  const receiverQueueSize = options.range("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE);
   const deadLetterPolicy = readDeadLetterPolicy(options);
   const parameters = {
     ackTimeoutMillis,
-    subscriptionType: options.oneOf("subscriptionType", subscriptionType.values, subscriptionType.default),
+    subscriptionType: options.oneOf("subscriptionType", ["Exclusive", "Failover", "Shared", "Key_Shared"], "Exclusive"),
     subscriptionMode: mode,
-    subscriptionInitialPosition: options.oneOf(
-      "subscriptionInitialPosition",
-      subscriptionInitialPosition.values,
-      subscriptionInitialPosition.default,
-    ),
+    subscriptionInitialPosition: options.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest"),
     receiverQueueSize,
     consumerName,
-    priorityLevel: options.integer("priorityLevel", 0, 0),
+    priorityLevel: options.range("priorityLevel", 0, 0),
     ...deadLetterPolicy,
     pullMode: usesPermits,
-    negativeAckRedeliveryDelay: options.integer("negativeAckRedeliveryDelayMs", 60_000, 0, MAX_TIMER_MS),
+    negativeAckRedeliveryDelay: options.range("negativeAckRedeliveryDelayMs", 60_000, 0),
     // Client-side decryption needs the service to pass encrypted messages through.
     cryptoFailureAction: decryption === undefined ? action : "CONSUME",
   } as const;
@@ -171,7 +162,7 @@ export function resolveConsumerOptions<T>(given: ConsumerOptions<T>): ResolvedCo
 
 function readSelection(options: OptionReader): { readonly topic: Topic | undefined; readonly selection: string } {
   const given = ["topic", "topics", "topicsPattern"].filter((name) => options.has(name));
-  for (const name of given.slice(1)) options.problem(name, `omitted when ${given[0]} is set`);
+  for (const name of given.slice(1)) options.reject(name, `omitted when ${given[0]} is set`);
   const topics = options.value("topics", undefined, isTopicList, "a non-empty array of topic names without commas");
   const pattern = options.text("topicsPattern");
   options.text("topic");
@@ -184,8 +175,8 @@ function readSelection(options: OptionReader): { readonly topic: Topic | undefin
 function readDeadLetterPolicy(options: OptionReader): DeadLetterPolicy | undefined {
   if (!options.has("deadLetterPolicy")) return undefined;
   const policy = options.nested("deadLetterPolicy");
-  const maxRedeliverCount = policy.integer("maxRedeliverCount", 1, 1);
-  if (!policy.has("maxRedeliverCount")) policy.problem("maxRedeliverCount", "an integer of at least 1");
+  const maxRedeliverCount = policy.range("maxRedeliverCount", 1, 1);
+  if (!policy.has("maxRedeliverCount")) policy.reject("maxRedeliverCount", "an integer of at least 1");
   const deadLetterTopic = policy.text("deadLetterTopic");
   const initialSubscriptionName = policy.text("initialSubscriptionName");
   policy.finish();

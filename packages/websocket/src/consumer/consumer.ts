@@ -1,7 +1,7 @@
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import type { MessageIdLike } from "../message-id/message-id-text.ts";
 import type { SessionState, StateChange } from "../session/session.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 import type { Message } from "./message.ts";
 import type { ReceiveOptions } from "./message-queue.ts";
 

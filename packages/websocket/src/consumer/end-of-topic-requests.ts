@@ -1,7 +1,6 @@
+import { type Clock, Deferred, rejected } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand } from "@pulsewire/protocol/websocket";
 import { type PulsarError, TimeoutError } from "../errors.ts";
-import type { Clock } from "../util/clock.ts";
-import { Deferred, rejected } from "../util/deferred.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
 const REQUEST = formatConsumerCommand({ kind: "is-end-of-topic" });
@@ -24,11 +23,11 @@ export class EndOfTopicRequests {
   request({ signal, timeoutMs }: WaitOptions = {}): Promise<boolean> {
     if (this.#closedWith !== undefined) return rejected(this.#closedWith);
     if (signal?.aborted) return rejected(signal.reason);
-    const request = new Deferred<boolean>();
+    const request = new Deferred<boolean>().ignoreRejection();
     this.#open.add(request);
     if (this.#send(REQUEST)) this.#inFlight.push(request);
     const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a response`);
-    const stop = onAbortOrTimeout({ signal, timeoutMs }, this.#clock, onTimeout, request.reject);
+    const stop = onAbortOrTimeout({ signal, timeoutMs }, this.#clock, onTimeout, (error) => request.reject(error));
     const forget = (): void => {
       stop();
       this.#open.delete(request);

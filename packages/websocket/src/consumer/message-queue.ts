@@ -1,6 +1,5 @@
+import { type Clock, Deferred, rejected } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
-import type { Clock } from "../util/clock.ts";
-import { Deferred, rejected } from "../util/deferred.ts";
 import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 
 /** Options for a receive call. `timeoutMs: 0` polls the queue; without a timeout it waits forever. */
@@ -49,7 +48,7 @@ export class MessageQueue<M> {
     if (signal?.aborted) return rejected(signal.reason);
     const message = this.#shift();
     if (message !== undefined) return Promise.resolve(message);
-    const waiter = new Deferred<M>();
+    const waiter = new Deferred<M>().ignoreRejection();
     this.#waiters.add(waiter);
     if (signal === undefined && timeoutMs === undefined) return waiter.promise;
     const onTimeout = (): Error => new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`);

@@ -1,9 +1,8 @@
+import { Deferred, type Listener, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, fromBase64, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import { CryptoError, NotAllowedError, NotConnectedError, type PulsarErrorContext } from "../errors.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
-import { Deferred, rejected } from "../util/deferred.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { Acknowledger } from "./acknowledger.ts";
 import type { Acknowledgeable, Consumer, ConsumerEvents, ConsumerStatistics } from "./consumer.ts";
 import type { ResolvedConsumerOptions } from "./consumer-options.ts";
@@ -108,7 +107,7 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     if (!this.session.send(formatConsumerCommand({ kind: "unsubscribe" }))) {
       throw this.#hasEnded ? this.session.endError : new NotConnectedError("not connected", this.errorContext);
     }
-    const refused = new Deferred<never>();
+    const refused = new Deferred<never>().ignoreRejection();
     this.#unsubscribing = refused;
     // Unsubscribe has no response. A response to the next request shows that it succeeded.
     await Promise.race([this.#endOfTopic.request(), refused.promise]);

@@ -1,9 +1,19 @@
-import type { BackoffOptions } from "../session/backoff.ts";
+import { type Logger, type Resolved, safeLogger, silentLogger } from "@pulsewire/protocol/internal";
 import type { TokenSource } from "../session/socket-request.ts";
 import type { SocketPlatform, TlsOptions } from "../socket/socket.ts";
-import { MAX_TIMER_MS } from "../util/clock.ts";
-import { type Logger, safeLogger } from "../util/logger.ts";
 import { OptionReader } from "./option-reader.ts";
+
+/** Exponential backoff settings. */
+export interface BackoffOptions {
+  /** Milliseconds before the first retry. Default 100, minimum 1. */
+  readonly initialMs: number;
+  /** Maximum delay in milliseconds. Default 60 000, minimum `initialMs`. */
+  readonly maxMs: number;
+  /** Maximum delay in milliseconds while the service is unreachable. Default 2000, at most `maxMs`. */
+  readonly unreachableMaxMs: number;
+  /** Consecutive failures before a producer, consumer or reader fails with the last error. Default 0 (unlimited). */
+  readonly maxReconnects: number;
+}
 
 /** Client options. Durations are in milliseconds. */
 export interface ClientOptions {
@@ -41,18 +51,10 @@ export interface ClientOptions {
   readonly logger?: Logger | undefined;
 }
 
-export interface ResolvedClientOptions {
+export interface ResolvedClientOptions extends Resolved<Omit<ClientOptions, "serviceUrl">, "token"> {
   /** Has no trailing slash. */
   readonly baseUrl: string;
-  readonly token: TokenSource | undefined;
-  readonly sendsTokenInQuery: boolean;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly tls: TlsOptions;
-  readonly operationTimeoutMs: number;
-  readonly connectionTimeoutMs: number;
-  readonly keepAliveIntervalMs: number;
   readonly backoff: BackoffOptions;
-  readonly logger: Logger;
 }
 
 const BROWSER = "omitted in a browser";
@@ -61,7 +63,7 @@ const BROWSER = "omitted in a browser";
 export function resolveClientOptions(given: ClientOptions, platform: SocketPlatform): ResolvedClientOptions {
   const { hasHeaders } = platform;
   const options = new OptionReader("client options", given);
-  const durationMs = (name: string, fallback: number): number => options.integer(name, fallback, 1, MAX_TIMER_MS);
+  const durationMs = (name: string, fallback: number): number => options.range(name, fallback, 1);
   const resolved: ResolvedClientOptions = {
     baseUrl: readServiceUrl(options),
     token: options.value("token", undefined, isTokenSource, "a non-empty string or a function"),
@@ -72,11 +74,11 @@ export function resolveClientOptions(given: ClientOptions, platform: SocketPlatf
     connectionTimeoutMs: durationMs("connectionTimeoutMs", 30_000),
     keepAliveIntervalMs: durationMs("keepAliveIntervalMs", 30_000),
     backoff: readBackoff(options.nested("backoff")),
-    logger: safeLogger(options.object<Logger>("logger", ["debug", "info", "warn", "error"])),
+    logger: safeLogger(options.object<Logger>("logger", ["debug", "info", "warn", "error"]) ?? silentLogger),
   };
   if (!hasHeaders) {
-    for (const name of ["headers", "tls"]) if (options.has(name)) options.problem(name, BROWSER);
-    if (!resolved.sendsTokenInQuery) options.problem("sendsTokenInQuery", "true in a browser");
+    for (const name of ["headers", "tls"]) if (options.has(name)) options.reject(name, BROWSER);
+    if (!resolved.sendsTokenInQuery) options.reject("sendsTokenInQuery", "true in a browser");
   }
   options.finish();
   return Object.freeze(resolved);
@@ -84,8 +86,8 @@ export function resolveClientOptions(given: ClientOptions, platform: SocketPlatf
 
 function readServiceUrl(options: OptionReader): string {
   const expected = "a URL such as ws://host:8080, without a query";
-  const url = options.requiredString("serviceUrl");
-  if (url !== "" && !isServiceUrl(url)) options.problem("serviceUrl", expected);
+  const url = options.requiredText("serviceUrl");
+  if (url !== "" && !isServiceUrl(url)) options.reject("serviceUrl", expected);
   return url.replace(/\/+$/, "");
 }
 
@@ -99,11 +101,11 @@ function isServiceUrl(text: string): boolean {
 }
 
 function readBackoff(backoff: OptionReader): BackoffOptions {
-  const initialMs = backoff.integer("initialMs", 100, 1, MAX_TIMER_MS);
-  const maxMs = backoff.integer("maxMs", Math.max(60_000, initialMs), initialMs, MAX_TIMER_MS);
+  const initialMs = backoff.range("initialMs", 100, 1);
+  const maxMs = backoff.range("maxMs", Math.max(60_000, initialMs), initialMs);
   const unreachable = Math.min(maxMs, Math.max(2000, initialMs));
-  const unreachableMaxMs = backoff.integer("unreachableMaxMs", unreachable, initialMs, maxMs);
-  const maxReconnects = backoff.integer("maxReconnects", 0, 0);
+  const unreachableMaxMs = backoff.range("unreachableMaxMs", unreachable, initialMs, maxMs);
+  const maxReconnects = backoff.range("maxReconnects", 0, 0);
   backoff.finish();
   return { initialMs, maxMs, unreachableMaxMs, maxReconnects };
 }

@@ -15,7 +15,7 @@ export function readTlsOptions(tls: OptionReader): TlsOptions {
     allowInsecureConnection: tls.boolean("allowInsecureConnection", false),
   };
   if (tls.has("cert") !== tls.has("key")) {
-    tls.problem(tls.has("cert") ? "key" : "cert", "set (cert and key are required together)");
+    tls.reject(tls.has("cert") ? "key" : "cert", "set (cert and key are required together)");
   }
   tls.finish();
   return resolved;

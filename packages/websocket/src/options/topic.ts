@@ -13,9 +13,9 @@ const ENTITY = /^[-=:.\w]+$/;
 
 /** Reads the `topic` option and records a problem if it is invalid. */
 export function readTopic(options: OptionReader): Topic {
-  const text = options.requiredString("topic");
+  const text = options.requiredText("topic");
   const topic = parseTopic(text);
-  if (topic === undefined && text !== "") options.problem("topic", "topic, tenant/namespace/topic or a full name");
+  if (topic === undefined && text !== "") options.reject("topic", "topic, tenant/namespace/topic or a full name");
   return (
     topic ?? { name: "", endpoint: { domain: "persistent", tenant: "", namespace: "", topic: "" }, isPartition: false }
   );

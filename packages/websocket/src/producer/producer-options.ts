@@ -1,9 +1,9 @@
-import { formatEndpointPath, PRODUCER_PARAMETERS } from "@pulsewire/protocol/websocket";
+import type { Resolved } from "@pulsewire/protocol/internal";
+import { formatEndpointPath } from "@pulsewire/protocol/websocket";
 import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
 import { readTopic, type Topic } from "../options/topic.ts";
 import { readSchema, type Schema } from "../schema/schema.ts";
-import { MAX_TIMER_MS } from "../util/clock.ts";
 import type { MessageEncryptor } from "./message-encryptor.ts";
 
 /** Partition routing for messages without a key. */
@@ -63,59 +63,44 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly encryption?: MessageEncryptor | undefined;
 }
 
-export interface ResolvedProducerOptions<T> {
+export interface ResolvedProducerOptions<T>
+  extends Resolved<Omit<ProducerOptions<T>, "topic" | "initialSequenceId">, "name" | "encryptionKeys" | "encryption"> {
   readonly topic: Topic;
-  readonly name: string | undefined;
-  readonly schema: Schema<T>;
-  readonly sendTimeoutMs: number;
-  readonly batchingEnabled: boolean;
-  readonly batchingMaxMessages: number;
-  readonly batchingMaxPublishDelayMs: number;
-  readonly maxPendingMessages: number;
-  readonly maxPendingBytes: number;
-  readonly blockIfQueueFull: boolean;
-  readonly maxTextFrameSizeBytes: number;
-  readonly messageRoutingMode: MessageRoutingMode;
-  readonly compressionType: CompressionType;
-  readonly hashingScheme: HashingScheme;
   readonly initialSequenceId: bigint | undefined;
-  readonly encryptionKeys: readonly string[] | undefined;
-  readonly encryption: MessageEncryptor | undefined;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveProducerOptions<T>(given: ProducerOptions<T>): ResolvedProducerOptions<T> {
-  const { messageRoutingMode, compressionType, hashingScheme } = PRODUCER_PARAMETERS;
   const options = new OptionReader("producer options", given);
   const resolved: ResolvedProducerOptions<T> = {
     topic: readTopic(options),
     name: options.text("name"),
     schema: readSchema<T>(options),
-    sendTimeoutMs: options.integer("sendTimeoutMs", 30_000, 0, MAX_TIMER_MS),
+    sendTimeoutMs: options.range("sendTimeoutMs", 30_000, 0),
     batchingEnabled: options.boolean("batchingEnabled", false),
-    batchingMaxMessages: options.integer("batchingMaxMessages", 1000, 1),
-    batchingMaxPublishDelayMs: options.integer("batchingMaxPublishDelayMs", 1, 1, MAX_TIMER_MS),
-    maxPendingMessages: options.integer("maxPendingMessages", 1000, 1),
-    maxPendingBytes: options.integer("maxPendingBytes", 64 * 1024 * 1024, 1, Number.MAX_SAFE_INTEGER),
+    batchingMaxMessages: options.range("batchingMaxMessages", 1000, 1),
+    batchingMaxPublishDelayMs: options.range("batchingMaxPublishDelayMs", 1, 1),
+    maxPendingMessages: options.range("maxPendingMessages", 1000, 1),
+    maxPendingBytes: options.range("maxPendingBytes", 64 * 1024 * 1024, 1, Number.MAX_SAFE_INTEGER),
     blockIfQueueFull: options.boolean("blockIfQueueFull", true),
-    maxTextFrameSizeBytes: options.integer("maxTextFrameSizeBytes", 1_048_576, 1),
+    maxTextFrameSizeBytes: options.range("maxTextFrameSizeBytes", 1_048_576, 1),
     messageRoutingMode: options.oneOf(
       "messageRoutingMode",
       ["SinglePartition", "RoundRobinPartition"],
-      messageRoutingMode.default,
+      "SinglePartition",
     ),
-    compressionType: options.oneOf("compressionType", compressionType.values, compressionType.default),
-    hashingScheme: options.oneOf("hashingScheme", hashingScheme.values, hashingScheme.default),
+    compressionType: options.oneOf("compressionType", ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"], "NONE"),
+    hashingScheme: options.oneOf("hashingScheme", ["JavaStringHash", "Murmur3_32Hash"], "JavaStringHash"),
     initialSequenceId: readSequenceId(options),
     encryptionKeys: options.value("encryptionKeys", undefined, isKeyNames, "an array of names without commas"),
     encryption: options.object<MessageEncryptor>("encryption", ["encryptionKeys", "encrypt"]),
   };
   for (const name of ["batchingMaxMessages", "batchingMaxPublishDelayMs"]) {
-    if (options.has(name) && !resolved.batchingEnabled) options.problem(name, "omitted unless batchingEnabled is true");
+    if (options.has(name) && !resolved.batchingEnabled) options.reject(name, "omitted unless batchingEnabled is true");
   }
   if (options.has("encryption")) {
     for (const name of ["encryptionKeys", "compressionType", "batchingEnabled"]) {
-      if (options.has(name)) options.problem(name, "omitted when encryption is set");
+      if (options.has(name)) options.reject(name, "omitted when encryption is set");
     }
   }
   options.finish();

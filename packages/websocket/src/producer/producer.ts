@@ -1,5 +1,5 @@
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { SessionState, StateChange } from "../session/session.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 
 /** Events emitted by a producer. */

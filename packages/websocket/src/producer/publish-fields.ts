@@ -1,6 +1,6 @@
+import { showValue } from "@pulsewire/protocol/internal";
 import { formatTimestamp, type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
-import { show } from "../options/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { EncryptedPayload } from "./message-encryptor.ts";
 import type { ProducerMessage } from "./producer-message.ts";
@@ -81,5 +81,5 @@ function toMs(field: string, value: number | Date): number {
 }
 
 function invalid(field: string, given: unknown, expected: string): InvalidMessageError {
-  return new InvalidMessageError(`${field} must be ${expected}, got ${show(given)}`);
+  return new InvalidMessageError(`${field} must be ${expected}, got ${showValue(given)}`);
 }

@@ -1,6 +1,5 @@
+import { type Clock, Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { ProducerQueueIsFullError, type PulsarError } from "../errors.ts";
-import type { Clock, Timer } from "../util/clock.ts";
-import { Deferred } from "../util/deferred.ts";
 
 /** A message awaiting its receipt. */
 export class OutgoingMessage {
@@ -9,17 +8,18 @@ export class OutgoingMessage {
   readonly text: string;
   /** Send deadline on the monotonic clock. */
   readonly deadline: number;
-  readonly outcome: Deferred<string> = new Deferred();
+  readonly outcome: Deferred<string>;
   /** Sequence id that the service assigns, if known. */
   sequenceId: bigint | undefined;
   wasSent = false;
   /** True if its promise was rejected before a receipt arrived. */
   isCancelled = false;
 
-  constructor(context: string, text: string, deadline: number) {
+  constructor(context: string, text: string, deadline: number, outcome?: Deferred<string>) {
     this.context = context;
     this.text = text;
     this.deadline = deadline;
+    this.outcome = outcome ?? new Deferred<string>().ignoreRejection();
   }
 }
 

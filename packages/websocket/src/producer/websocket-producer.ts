@@ -1,3 +1,4 @@
+import { Deferred, type Listener, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
 import { formatPublish, parseReceipt, type Receipt, toBase64 } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
@@ -12,8 +13,6 @@ import { isInPartition } from "../message-id/message-id-text.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
-import { Deferred, rejected } from "../util/deferred.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { onAbortOrTimeout } from "../util/wait-for.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerStatistics } from "./producer.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
@@ -113,16 +112,16 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
         const text = formatPublish({ payload: toBase64(payload), context, ...fields });
         return this.#add(new OutgoingMessage(context, text, deadline), signal);
       }
-      const sent = new Deferred<string>();
+      const sent = new Deferred<string>().ignoreRejection();
       // Copied because the caller may reuse the buffer before it is encrypted. A Buffer's slice() does not copy.
       const sealed = encryption.encrypt(new Uint8Array(payload));
       sealed.catch(() => {});
       this.#encrypting = (this.#encrypting ?? Promise.resolve())
         .then(async () => {
           const text = formatPublish({ ...encryptedFields(await sealed), context, ...fields });
-          this.#add(new OutgoingMessage(context, text, deadline), signal).then(sent.resolve, sent.reject);
+          void this.#add(new OutgoingMessage(context, text, deadline, sent), signal);
         })
-        .catch(sent.reject);
+        .catch((error: unknown) => sent.reject(error));
       return sent.promise;
     } catch (error) {
       return rejected(error);
@@ -131,8 +130,10 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
 
   flush({ signal }: SendOptions = {}): Promise<void> {
     if (signal?.aborted) return rejected(signal.reason);
-    const flushed = new Deferred<void>();
-    const stop = onAbortOrTimeout({ signal }, this.#environment.clock, this.#endError, flushed.reject);
+    const flushed = new Deferred<void>().ignoreRejection();
+    const stop = onAbortOrTimeout({ signal }, this.#environment.clock, this.#endError, (error) =>
+      flushed.reject(error),
+    );
     void this.#settled().then(() => {
       stop();
       flushed.resolve();

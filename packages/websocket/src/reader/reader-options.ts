@@ -1,4 +1,5 @@
-import { CONSUMER_PARAMETERS, formatEndpointPath, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/websocket";
+import type { Resolved } from "@pulsewire/protocol/internal";
+import { formatEndpointPath, MAX_RECEIVER_QUEUE_SIZE } from "@pulsewire/protocol/websocket";
 import { type MessageIdLike, toMessageIdText } from "../message-id/message-id-text.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { toQuery } from "../options/query.ts";
@@ -29,27 +30,22 @@ export interface ReaderOptions<T = Uint8Array> {
   readonly cryptoFailureAction?: "FAIL" | "DISCARD" | "CONSUME" | undefined;
 }
 
-export interface ResolvedReaderOptions<T> {
+export interface ResolvedReaderOptions<T> extends Resolved<Omit<ReaderOptions<T>, "topic">, "readerName"> {
   readonly topic: Topic;
   /** `earliest`, `latest` or a base64 id. */
   readonly startMessageId: string;
-  readonly readerName: string | undefined;
-  readonly receiverQueueSize: number;
-  readonly schema: Schema<T>;
-  readonly cryptoFailureAction: "FAIL" | "DISCARD" | "CONSUME";
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveReaderOptions<T>(given: ReaderOptions<T>): ResolvedReaderOptions<T> {
-  const { cryptoFailureAction } = CONSUMER_PARAMETERS;
   const options = new OptionReader("reader options", given);
   const resolved: ResolvedReaderOptions<T> = {
     topic: readTopic(options),
     startMessageId: readStart(options),
     readerName: options.text("readerName"),
-    receiverQueueSize: options.integer("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE),
+    receiverQueueSize: options.range("receiverQueueSize", MAX_RECEIVER_QUEUE_SIZE, 1, MAX_RECEIVER_QUEUE_SIZE),
     schema: readSchema<T>(options),
-    cryptoFailureAction: options.oneOf("cryptoFailureAction", cryptoFailureAction.values, cryptoFailureAction.default),
+    cryptoFailureAction: options.oneOf("cryptoFailureAction", ["FAIL", "DISCARD", "CONSUME"], "FAIL"),
   };
   options.finish();
   return Object.freeze(resolved);

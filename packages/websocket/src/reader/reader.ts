@@ -1,7 +1,7 @@
+import type { Listener } from "@pulsewire/protocol/internal";
 import type { Message } from "../consumer/message.ts";
 import type { ReceiveOptions } from "../consumer/message-queue.ts";
 import type { SessionState, StateChange } from "../session/session.ts";
-import type { Listener } from "../util/typed-emitter.ts";
 
 /** Events emitted by a reader. */
 export interface ReaderEvents {

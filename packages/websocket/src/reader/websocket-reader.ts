@@ -1,3 +1,4 @@
+import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import { EndOfTopicRequests } from "../consumer/end-of-topic-requests.ts";
 import { Arrival, type Message, ReceivedMessage } from "../consumer/message.ts";
@@ -5,7 +6,6 @@ import { MessageQueue, type ReceiveOptions } from "../consumer/message-queue.ts"
 import { NotSupportedError, type PulsarErrorContext } from "../errors.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
-import { type Listener, TypedEmitter } from "../util/typed-emitter.ts";
 import { ReadPosition } from "./read-position.ts";
 import type { Reader, ReaderEvents } from "./reader.ts";
 import { formatReaderPath, type ResolvedReaderOptions } from "./reader-options.ts";

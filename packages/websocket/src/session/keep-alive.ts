@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../util/clock.ts";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
 
 /** Pings at each interval and reports a dead peer if nothing arrives before the next. */
 export class KeepAlive {

@@ -1,6 +1,6 @@
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { ResolvedClientOptions } from "../options/client-options.ts";
 import type { SocketPlatform } from "../socket/socket.ts";
-import type { Clock } from "../util/clock.ts";
 
 /** Dependencies shared by a client's sessions. */
 export interface SessionEnvironment {

@@ -1,3 +1,4 @@
+import { Backoff, Deferred, rejected, type Timer } from "@pulsewire/protocol/internal";
 import {
   AlreadyClosedError,
   NotConnectedError,
@@ -7,9 +8,6 @@ import {
   UnknownServerError,
 } from "../errors.ts";
 import type { Socket, SocketEnd } from "../socket/socket.ts";
-import type { Timer } from "../util/clock.ts";
-import { Deferred, rejected } from "../util/deferred.ts";
-import { Backoff } from "./backoff.ts";
 import { KeepAlive } from "./keep-alive.ts";
 import type { SessionEnvironment } from "./session-environment.ts";
 import { errorOfEnd, isFatal, type SessionKind } from "./session-errors.ts";
@@ -58,6 +56,8 @@ type State =
 
 /** Time allowed for the close handshake before the socket is terminated. */
 const CLOSE_TIMEOUT_MS = 5000;
+/** Shortens each delay by up to 20% to avoid a thundering herd when the service recovers. */
+const JITTER = 0.2;
 
 /**
  * Keeps a producer, consumer or reader connected, reconnecting with backoff until it closes or fails permanently.
@@ -67,7 +67,7 @@ export class Session {
   readonly #link: SessionLink;
   readonly #environment: SessionEnvironment;
   readonly #backoff: Backoff;
-  readonly #opening: Deferred<void> = new Deferred();
+  readonly #opening: Deferred<void> = new Deferred<void>().ignoreRejection();
   #openingTimer: Timer | undefined;
   #state: State = { kind: "connecting", attempt: { timer: undefined, socket: undefined } };
   #lastError: PulsarError | undefined;
@@ -78,7 +78,7 @@ export class Session {
   constructor(link: SessionLink, environment: SessionEnvironment) {
     this.#link = link;
     this.#environment = environment;
-    this.#backoff = new Backoff(environment.options.backoff, environment.random);
+    this.#backoff = new Backoff(environment.options.backoff, environment.random, JITTER);
   }
 
   get state(): SessionState {
@@ -159,7 +159,7 @@ export class Session {
         this.#opening.reject(this.endError);
         return Promise.resolve();
       case "ready": {
-        const done = new Deferred<void>();
+        const done = new Deferred<void>().ignoreRejection();
         const { attempt } = state;
         this.#enter({ kind: "closing", attempt, done });
         attempt.timer = this.#environment.clock.setTimeout(() => attempt.socket?.terminate(), CLOSE_TIMEOUT_MS);
@@ -265,14 +265,15 @@ export class Session {
       if (this.#shouldResetBackoff || clock.monotonicNow() - state.since >= this.#lastDelayMs) this.#backoff.reset();
       this.#link.onDisconnected(error);
     }
-    const { maxReconnects } = options.backoff;
+    const { maxReconnects, maxMs, unreachableMaxMs } = options.backoff;
     const isLast = maxReconnects > 0 && this.#hasBeenReady && this.#backoff.count >= maxReconnects;
     if (isLast || isFatal(error, !this.#hasBeenReady)) {
       this.fail(error);
       return;
     }
     const isUnreachable = error.code === "CONNECT" || error.code === "NOT_CONNECTED";
-    this.#attempt(this.#hasBeenReady ? "reconnecting" : "connecting", this.#backoff.next(isUnreachable));
+    const delayMs = this.#backoff.next(isUnreachable ? unreachableMaxMs : maxMs);
+    this.#attempt(this.#hasBeenReady ? "reconnecting" : "connecting", delayMs);
     attempt.socket?.terminate();
   }
 

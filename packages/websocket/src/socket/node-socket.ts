@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import type { Writable } from "node:stream";
+import { CorkedSocket } from "@pulsewire/protocol/internal";
 import { type ClientOptions, WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
-import { CorkedSocket } from "./corked-socket.ts";
 import { refusalReason } from "./refusal-reason.ts";
 import type { Socket, SocketEnd, SocketEvents, SocketPlatform, SocketRequest, TlsOptions } from "./socket.ts";
 

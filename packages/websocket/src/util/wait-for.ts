@@ -1,4 +1,4 @@
-import type { Clock } from "./clock.ts";
+import type { Clock } from "@pulsewire/protocol/internal";
 
 /** Cancellation and timeout options. */
 export interface WaitOptions {

@@ -1,10 +1,10 @@
+import { flushPromises } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import type { Consumer } from "../../src/consumer/consumer.ts";
 import type { ConsumerSettings } from "../../src/consumer/consumer-options.ts";
 import { MessageId } from "../../src/index.ts";
 import { Schema } from "../../src/schema/schema.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
-import { flushPromises } from "../util/manual-clock.ts";
 
 async function start(
   options: Partial<ConsumerSettings<string>> = {},

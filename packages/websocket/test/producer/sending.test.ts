@@ -1,12 +1,11 @@
+import { Deferred, flushPromises } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { MessageId } from "../../src/index.ts";
 import type { EncryptedPayload } from "../../src/producer/message-encryptor.ts";
 import type { Producer } from "../../src/producer/producer.ts";
 import type { ProducerOptions } from "../../src/producer/producer-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { Deferred } from "../../src/util/deferred.ts";
 import { FakeService, type FakeSession } from "../util/fake-service.ts";
-import { flushPromises } from "../util/manual-clock.ts";
 
 const messageId = "CAoQAjAA";
 

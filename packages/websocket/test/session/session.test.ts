@@ -1,7 +1,7 @@
+import { flushPromises } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import type { StateChange } from "../../src/session/session.ts";
 import { FakeService } from "../util/fake-service.ts";
-import { flushPromises } from "../util/manual-clock.ts";
 
 const topic = "orders";
 

@@ -1,3 +1,4 @@
+import { AsyncManualClock, flushPromises } from "@pulsewire/protocol/internal";
 import { WebSocketClient } from "../../src/client.ts";
 import type { ClientOptions } from "../../src/options/client-options.ts";
 import type {
@@ -8,7 +9,6 @@ import type {
   SocketRequest,
   TlsOptions,
 } from "../../src/socket/socket.ts";
-import { flushPromises, ManualClock } from "./manual-clock.ts";
 
 /** The service side of a socket, driven by the test. */
 export class FakeSession implements Socket {
@@ -79,7 +79,7 @@ export class FakeSession implements Socket {
 
 /** An in-memory service with a manual clock. */
 export class FakeService implements SocketPlatform {
-  readonly clock = new ManualClock();
+  readonly clock = new AsyncManualClock();
   readonly sessions: FakeSession[] = [];
   readonly hasHeaders: boolean;
 

@@ -1,23 +1,25 @@
-import type { Writable } from "node:stream";
+import { nextTick } from "./timers.ts";
 
-// Captured at load time so that fake timers in a user's tests do not affect it.
-const nextTick = process.nextTick.bind(process);
+interface Corkable {
+  cork(): void;
+  uncork(): void;
+}
 
 /** Flush threshold, so that the peer can start processing while more is written. */
 const FLUSH_BYTES = 16_384;
 
-/** Coalesces writes within a tick to save system calls. */
+/** Coalesces writes within a tick to save system calls. Node only. */
 export class CorkedSocket {
-  readonly #socket: Writable;
+  readonly #socket: Corkable;
   #isCorked = false;
   #bytes = 0;
 
-  constructor(socket: Writable) {
+  constructor(socket: Corkable) {
     this.#socket = socket;
   }
 
-  /** Call before each write with its approximate size. */
-  cork(bytes: number): void {
+  /** Call before each write. Pass its approximate size to flush large bursts before the tick ends. */
+  cork(bytes = 0): void {
     if (!this.#isCorked) {
       this.#isCorked = true;
       this.#socket.cork();

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ManualClock } from "../../src/util/manual-clock.ts";
+import { ManualClock } from "../../src/internal/manual-clock.ts";
 
 it("runs no timers until advanced", () => {
   const clock = new ManualClock(1000);

@@ -1,23 +1,32 @@
-import type { LogFields, Logger } from "../util/logger.ts";
-import { UsageError } from "./usage-error.ts";
+import type { LogFields, Logger } from "./logger.ts";
 
+const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 const LEVELS = ["debug", "info", "warn", "error", "silent"] as const;
 type Level = (typeof LEVELS)[number];
 
-/** Logs one line per event at `level` or above: time, level, message and `name=value` fields. @throws UsageError */
-export function createLineLogger(level: string, write: (line: string) => void): Logger {
+/** An invalid command line. */
+export class UsageError extends Error {
+  override readonly name = "UsageError";
+}
+
+/** Logs one line per event at `level` or above: time, level, message and fields. @throws UsageError */
+export function createLineLogger(
+  level: string,
+  write: (line: string) => void,
+  formatFields: (fields: LogFields) => string = formatPairs,
+): Logger {
   const least = (LEVELS as readonly string[]).indexOf(level);
   if (least < 0) throw new UsageError(`--log-level must be one of ${LEVELS.join(", ")}, got ${JSON.stringify(level)}`);
   const logging =
     (at: Level) =>
-    (message: string, fields?: LogFields): void => {
+    (message: string, fields: LogFields = {}): void => {
       if (LEVELS.indexOf(at) < least) return;
       write(`${new Date().toISOString()} ${at.toUpperCase().padEnd(5)} ${message}${formatFields(fields)}\n`);
     };
   return { debug: logging("debug"), info: logging("info"), warn: logging("warn"), error: logging("error") };
 }
 
-function formatFields(fields: LogFields = {}): string {
+function formatPairs(fields: LogFields): string {
   return Object.entries(fields)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `  ${name}=${formatValue(value)}`)
@@ -29,4 +38,18 @@ function formatValue(value: unknown): string {
   if (typeof value === "string") return /^[^\s"=]+$/.test(value) ? value : JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
   return JSON.stringify(value, (_key, inner: unknown) => (typeof inner === "bigint" ? inner.toString() : inner));
+}
+
+/** Resolves on the first signal. A second signal exits immediately. */
+export function waitForSignal(): Promise<void> {
+  return new Promise((resolve) => {
+    let isStopping = false;
+    for (const [signal, code] of Object.entries(SIGNALS)) {
+      process.on(signal, () => {
+        if (isStopping) process.exit(code);
+        isStopping = true;
+        resolve();
+      });
+    }
+  });
 }

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
-import { anySignal } from "../../src/util/any-signal.ts";
+import { anySignal } from "../../src/internal/any-signal.ts";
 
 it.each([
   ["a direct", () => AbortSignal.timeout(200)],

@@ -1,6 +1,6 @@
 import { Writable } from "node:stream";
 import { expect, it } from "vitest";
-import { CorkedSocket } from "../../src/socket/corked-socket.ts";
+import { CorkedSocket } from "../../src/internal/corked-socket.ts";
 
 /** Records the number of chunks in each write. */
 function recordingSocket(): { readonly socket: Writable; readonly pieces: number[] } {

@@ -1,0 +1,50 @@
+import { nearestName } from "./nearest-name.ts";
+
+/** Describes one invalid option. */
+export interface OptionProblem {
+  /** The option name, dotted if nested: `tls.ca`. */
+  readonly option: string;
+  /** A description of the value received. It never contains the value of a secret or unknown option. */
+  readonly given: string;
+  /** The accepted values, e.g. `an integer from 1 to 8`. */
+  readonly expected: string;
+  /** For an unknown option, a known option with a similar name, if there is one. */
+  readonly suggestion?: string;
+}
+
+const UNKNOWN_OPTION = "omitted (unknown option)";
+const MAX_SHOWN_LENGTH = 60;
+// Matches any part of a dotted name. Users sometimes put a password in userId.
+const SECRET = /auth|token|passw|passphrase|secret|credential|private|userid|header|key(?!Shared)/i;
+
+/** Describes an invalid value, redacting it if the option may hold a secret. Durations never do. */
+export function invalidOption(option: string, value: unknown, expected: string): OptionProblem {
+  return { option, given: showValue(value, SECRET.test(option) && !option.endsWith("Ms")), expected };
+}
+
+/** Describes an unknown option without its value, because it may be a misspelled secret. */
+export function unknownOption(prefix: string, name: string, known: Iterable<string>): OptionProblem {
+  const problem = { option: prefix + name, given: "a value", expected: UNKNOWN_OPTION };
+  const nearest = nearestName(name, known);
+  return nearest === undefined ? problem : { ...problem, suggestion: prefix + nearest };
+}
+
+export function formatProblem({ option, given, expected, suggestion }: OptionProblem): string {
+  if (expected !== UNKNOWN_OPTION) return `${option} must be ${expected}, got ${given}`;
+  return `unknown option "${option}"${suggestion === undefined ? "" : `: did you mean "${suggestion}"?`}`;
+}
+
+/** Formats a value for an error message. Never throws, and prints only scalars to avoid leaking secrets. */
+export function showValue(value: unknown, isSecret = false): string {
+  if (typeof value === "string") {
+    if (isSecret) return `a string of ${value.length} characters`;
+    if (value.includes("-----BEGIN ")) return "a PEM string";
+    // The userinfo of a URL may contain a password.
+    const shown = value.replace(/^([\w+]+:\/\/)?.*@/s, "$1***@");
+    return JSON.stringify(shown.length > MAX_SHOWN_LENGTH ? `${shown.slice(0, MAX_SHOWN_LENGTH)}…` : shown);
+  }
+  if (value === undefined || value === null || typeof value === "boolean") return String(value);
+  if (typeof value === "object") return Array.isArray(value) ? `an array of length ${value.length}` : "an object";
+  if (isSecret || typeof value === "function" || typeof value === "symbol") return `a ${typeof value}`;
+  return typeof value === "bigint" ? `${value}n` : String(value);
+}
