@@ -3,13 +3,14 @@ import { NotSupportedError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import type { Consumer } from "./consumer.ts";
-import { UNLIMITED_REDELIVERIES } from "./dead-letter/dead-letter-policy.ts";
+import { isDeadLetterOrRetryTopic, UNLIMITED_REDELIVERIES } from "./dead-letter/dead-letter-policy.ts";
 import { resolveRetryTopics } from "./dead-letter/retry-topics.ts";
-import { consumerFactory } from "./multi-topics/partition-factory.ts";
+import { PatternTopics } from "./multi-topics/pattern-topics.ts";
+import { TopicDiscovery } from "./multi-topics/topic-discovery.ts";
 import { TopicsConsumer } from "./multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
+import type { TopicSelection } from "./options/topic-selection.ts";
 import { PartitionConsumer } from "./partition-consumer.ts";
-import { createPatternConsumer } from "./pattern/create-pattern-consumer.ts";
 
 /** Creates and subscribes a single-topic, multi-topic or pattern consumer. */
 export async function createConsumer<T>(
@@ -76,9 +77,8 @@ async function createTopicConsumer<T>(
     return consumer;
   }
   requireQueue(options);
-  const consumer = new TopicsConsumer({ options, context, factory: consumerFactory<T>() });
-  const { attachments } = consumer;
-  await consumer.open(() => attachments.addFirst([found], signal));
+  const consumer = new TopicsConsumer(options, context);
+  await consumer.open(() => consumer.attachments.addFirst([found], signal));
   return consumer;
 }
 
@@ -97,8 +97,31 @@ async function createTopicsConsumer<T>(
   const names = topics.map(parseTopic);
   const request = { signal, autoCreate: options.forceTopicCreation };
   const found = await Promise.all(names.map((name) => findPartitions(name, context, request)));
-  const consumer = new TopicsConsumer({ options, context, factory: consumerFactory<T>() });
-  const { attachments } = consumer;
-  await consumer.open(() => attachments.addFirst(found, signal));
+  const consumer = new TopicsConsumer(options, context);
+  await consumer.open(() => consumer.attachments.addFirst(found, signal));
+  return consumer;
+}
+
+/** Creates a pattern consumer and subscribes to the topics that currently match, if any. */
+async function createPatternConsumer<T>(
+  options: ResolvedConsumerOptions<T>,
+  selection: Extract<TopicSelection, { readonly kind: "pattern" }>,
+  context: ClientContext,
+  signal: AbortSignal,
+): Promise<Consumer<T>> {
+  const consumer = new TopicsConsumer(options, context);
+  const topics = new PatternTopics(consumer.attachments);
+  const { subscription, deadLetterPolicy: policy } = options;
+  const { pattern } = selection;
+  // Exclude the consumer's own dead letter and retry topics, even if they match.
+  const isIncluded = (topic: string): boolean =>
+    pattern.matches(topic) && !(policy !== undefined && isDeadLetterOrRetryTopic(topic, subscription, policy));
+  const discovery = new TopicDiscovery({
+    ...selection,
+    pattern: { ...pattern, matches: isIncluded },
+    context,
+    onTopics: (names, isPoll) => topics.update(names, isPoll),
+  });
+  await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
   return consumer;
 }

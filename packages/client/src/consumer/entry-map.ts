@@ -1,5 +1,10 @@
 import { compareInt64, type Int64 } from "@pulsewire/protocol";
-import type { EntryPosition } from "./redelivery/negative-acks.ts";
+
+/** Identifies an entry in a topic. Each chunk of a message is its own entry. */
+export interface EntryPosition {
+  readonly ledger: Int64;
+  readonly entry: Int64;
+}
 
 /** Orders entries by their position in the topic. */
 export function compareEntries(a: EntryPosition, b: EntryPosition): number {

@@ -1,130 +1,110 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { untilAborted } from "@pulsewire/protocol/internal";
+import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { CallOptions } from "../core/call-options.ts";
-import type { ClientContext } from "../core/client-context.ts";
+import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
-import { messageReceived } from "../monitoring/channels.ts";
-import { type ConsumerStatistics, ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-statistics.ts";
-import { AcknowledgementCalls } from "./acknowledgement/acknowledgement-calls.ts";
-import { diagnosedConsumer } from "./acknowledgement/acknowledgement-diagnostics.ts";
+import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+import { redirectTo } from "../session/redirect.ts";
+import type { AttachAttempt, Redirect } from "../session/session-types.ts";
+import { rejectOperation } from "../transaction/transaction-work.ts";
+import { AckTracker } from "./acknowledgement/ack-tracker.ts";
 import { Acknowledger } from "./acknowledgement/acknowledger.ts";
+import { createDiscard } from "./acknowledgement/discard.ts";
+import { Redelivery } from "./acknowledgement/redelivery.ts";
 import { TransactionalAcks } from "./acknowledgement/transactional-acks.ts";
+import { BaseConsumer } from "./base-consumer.ts";
 import type { BrokerConsumerStats } from "./broker-consumer-stats.ts";
 import type {
   Acknowledgeable,
   AcknowledgeOptions,
   Consumer,
-  ConsumerEvents,
   ConsumerState,
   NegativeAcknowledgeOptions,
-  ReceiveOptions,
   ReconsumeLaterOptions,
   SeekFunction,
   SeekTarget,
   UnsubscribeOptions,
 } from "./consumer.ts";
-import { ReconsumeLater } from "./dead-letter/reconsume-later.ts";
-import { ConsumerInterception } from "./interception/consumer-interception.ts";
-import type { ReceiverQueue } from "./receiver-queue/receiver-queue.ts";
-import { Receiver } from "./receiving/receiver.ts";
-import { unobserved } from "./rejected.ts";
-import { PartitionSubscription, type SubscriptionTarget } from "./subscription/partition-subscription.ts";
+import { checkDelay, ReconsumeLater } from "./dead-letter/reconsume-later.ts";
+import { publishAcknowledged } from "./diagnostics.ts";
+import { ConsumerInterception } from "./interceptors.ts";
+import { type PartitionConsumerOptions, PartitionContext } from "./partition-context.ts";
+import { unobserved } from "./promises.ts";
+import type { AsyncQueue, MessageQueue } from "./receiving/async-queue.ts";
+import type { ReceivedMessage } from "./receiving/received-message.ts";
+import { ReceiverQueue } from "./receiving/receiver-queue.ts";
+import { ReadPosition } from "./subscription/read-position.ts";
+import { Seeker } from "./subscription/seek.ts";
+import { EARLIEST, type StartPosition } from "./subscription/start-position.ts";
+import { toSubscribe } from "./subscription/subscribe-command.ts";
+import { Unsubscriber } from "./subscription/unsubscriber.ts";
+import { toList } from "./to-list.ts";
 
-export interface PartitionConsumerOptions<T> extends SubscriptionTarget<T> {
-  /** The user-facing parent consumer, if any. */
-  readonly owner?: Consumer<T> | undefined;
-}
-
-/** Implements the Consumer API for one topic or partition on top of a {@link PartitionSubscription}. */
-export class PartitionConsumer<T> implements Consumer<T> {
-  readonly topic: string;
-  readonly subscription: string;
-  readonly name: string;
-  readonly #context: ClientContext;
-  readonly #partition: PartitionSubscription<T>;
-  readonly #queue: ReceiverQueue<T>["queue"];
-  readonly #emitter: TypedEmitter<ConsumerEvents>;
-  readonly #receiver: Receiver<T>;
+/**
+ * Consumes one topic or partition. Messages arrive through its {@link ReceiverQueue} and are acknowledged through its
+ * {@link Acknowledger}. This class keeps both consistent across reconnects, seeks and close.
+ */
+export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T> {
+  readonly #partition: PartitionContext<T>;
   readonly #interception: ConsumerInterception<T> | undefined;
-  readonly #acknowledgements: AcknowledgementCalls<T>;
+  readonly #receiverQueue: ReceiverQueue<T>;
+  readonly #queue: AsyncQueue<ReceivedMessage<T>>;
+  readonly #incoming: MessageQueue<Message<T>>;
+  readonly #acks: AckTracker;
+  readonly #acknowledger: Acknowledger<T>;
+  readonly #transactionalAcks: TransactionalAcks<T>;
+  readonly #redelivery: Redelivery<T>;
   readonly #reconsumeLater: ReconsumeLater<T>;
-  readonly #statistics: ConsumerStatisticsRecorder;
-  readonly #owner: Consumer<T> | undefined;
-  readonly #callsListener: boolean;
-  readonly #acknowledgesTaken: boolean;
+  readonly #position: ReadPosition<T>;
+  readonly #seeker: Seeker<T>;
+  readonly #unsubscriber: Unsubscriber;
+  /** With multiple partitions, the parent consumer runs the listener and closes the interceptors. */
+  readonly #hasParent: boolean;
+  /** The connection that has this consumer's frame handler. Set before SUBSCRIBE. */
+  #attachedTo: Connection | undefined;
+  #isActive = true;
+  #hasReachedEndOfTopic = false;
   #closing: Promise<void> | undefined;
 
   constructor(settings: PartitionConsumerOptions<T>) {
-    const { options, context } = settings;
-    const { topic, consumerName } = options;
-    const errorContext = { topic, consumerName };
-    this.topic = topic;
-    this.subscription = options.subscription;
-    this.name = consumerName;
-    this.#context = context;
-    this.#acknowledgesTaken = settings.acknowledgesTaken === true;
-    this.#owner = settings.owner;
-    this.#emitter = new TypedEmitter(context.logger);
-    this.#statistics = new ConsumerStatisticsRecorder(context.clock);
-    const { totals } = this.#statistics;
-    const interception = ConsumerInterception.of(options.interceptors, settings.owner ?? this, context.logger);
-    this.#interception = interception;
-    this.#partition = new PartitionSubscription(settings, {
-      totals,
-      interception,
-      emitter: this.#emitter,
-      acknowledge: (message) => acknowledger.acknowledge(message),
-      onObserved: (message) => messageReceived.publish({ ...diagnosedConsumer(this), message }),
-      onRemoved: () => this.#close(true),
-      onFailed: () => context.onClosed(this),
+    const { options, context, owner } = settings;
+    super(options, context);
+    const partition = new PartitionContext(settings, this.emitter, this.recorder.totals, {
+      attach: (connection, attempt) => this.#attach(connection, attempt),
+      detach: (connection) => this.#detach(connection),
+      onReady: (connection) => this.#onReady(connection),
+      onDisconnected: (error) => this.#onDisconnected(error),
+      onFailed: (error) => this.#onFailed(error),
     });
-    const { source, acks, chunks, redelivery, receiverQueue } = this.#partition;
-    const { negativeAcks, unacked, deadLetters } = redelivery;
-    const { queue } = receiverQueue;
-    this.#queue = queue;
-    const closedWith = () => queue.closedWith;
-    this.#receiver = new Receiver({
-      options,
-      context,
-      queue,
-      consumer: this,
-      totals,
-      onListenerError: (event) => this.#emitter.emit("listenerError", event),
-      errorContext,
-      interception,
-    });
-    // With multiple partitions, the parent consumer runs the listener.
-    this.#callsListener = settings.onAvailable === undefined && this.#receiver.isListening;
-    const acknowledger = new Acknowledger({
-      source,
-      consumerName,
-      subscriptionType: options.subscriptionType,
-      acks,
-      chunks,
-      negativeAcks,
-      negativeAckRedeliveryBackoff: options.negativeAckRedeliveryBackoff,
-      unacked,
-      deadLetters,
-    });
-    const transactionalAcks = new TransactionalAcks({ ...options, acknowledger, acks, redelivery });
-    this.#acknowledgements = new AcknowledgementCalls({
-      consumer: this,
-      acknowledger,
-      transactionalAcks,
-      interception,
-      closedWith,
-    });
-    this.#reconsumeLater = new ReconsumeLater({ options, deadLetters, consumer: this, closedWith, errorContext });
+    const acks = new AckTracker(partition);
+    const discard = createDiscard(partition, acks, (message) => this.#acknowledger.acknowledge(message));
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#hasParent = owner !== undefined;
+    this.#interception = ConsumerInterception.of(options.interceptors, owner ?? this, context.logger);
+    this.#redelivery = new Redelivery(partition, acks, () => this.#receiverQueue, this.#interception, discard);
+    this.#receiverQueue = new ReceiverQueue(partition, acks, this.#redelivery, discard, settings);
+    this.#queue = this.#receiverQueue.queue;
+    this.#incoming = this.#interception?.around(this.#queue) ?? this.#queue;
+    this.#acknowledger = new Acknowledger(partition, acks, this.#receiverQueue.chunks, this.#redelivery);
+    this.#transactionalAcks = new TransactionalAcks(partition, this.#acknowledger, acks, this.#redelivery);
+    this.#reconsumeLater = new ReconsumeLater(partition, this, this.#queue, this.#redelivery.deadLetters);
+    this.#position = new ReadPosition(partition, this.#receiverQueue, settings);
+    this.#seeker = new Seeker(partition, acks, this.#receiverQueue, (position) => this.#moveTo(position));
+    this.#unsubscriber = new Unsubscriber(partition, () => this.#close(true));
   }
 
   /** Subscribes. Call once, before any other method. Rejects like Session.open. */
-  open(signal?: AbortSignal): Promise<void> {
-    return this.#partition.open(signal);
-  }
-
-  /** Starts the `messageListener`, if any. Call once, after any initial seek. */
-  startListener(): void {
-    if (this.#callsListener) this.#receiver.start();
+  async open(signal?: AbortSignal): Promise<void> {
+    try {
+      await this.#partition.session.open(signal);
+    } catch (error) {
+      this.#queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.errorContext));
+      this.#release();
+      throw error;
+    }
   }
 
   /** Identifies the messages that this consumer received. */
@@ -137,15 +117,15 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   get state(): ConsumerState {
-    return this.#partition.state;
+    return this.#partition.session.state;
   }
 
   get isActive(): boolean {
-    return this.#partition.isActive;
+    return this.#isActive;
   }
 
   get hasReachedEndOfTopic(): boolean {
-    return this.#partition.hasReachedEndOfTopic;
+    return this.#hasReachedEndOfTopic;
   }
 
   get queuedMessages(): number {
@@ -153,16 +133,11 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   statistics(): ConsumerStatistics {
-    return this.#statistics.snapshot(this.queuedMessages);
+    return this.recorder.snapshot(this.queuedMessages);
   }
 
-  /** Starts the next statistics interval. */
-  restartStatistics(): void {
-    this.#statistics.restart();
-  }
-
-  receive(options?: ReceiveOptions): Promise<Message<T>> {
-    return this.#receiver.receive(options);
+  protected get incoming(): MessageQueue<Message<T>> {
+    return this.#incoming;
   }
 
   tryReceive(): Message<T> | undefined {
@@ -171,33 +146,54 @@ export class PartitionConsumer<T> implements Consumer<T> {
 
   /** Called when a receive waits on any partition, so that an auto-scaled queue can grow. */
   onWaiting(): void {
-    this.#partition.receiverQueue.onWaiting();
-  }
-
-  batchReceive(options?: { readonly signal?: AbortSignal | undefined }): Promise<Message<T>[]> {
-    return this.#receiver.batchReceive(options);
-  }
-
-  messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>> {
-    return this.#receiver.messages(options);
-  }
-
-  [Symbol.asyncIterator](): AsyncIterableIterator<Message<T>> {
-    return this.messages();
+    this.#receiverQueue.onWaiting();
   }
 
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
-    return this.#acknowledgements.acknowledge(messages, options);
+    const transaction = options?.transaction;
+    try {
+      if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
+      const acknowledged =
+        transaction === undefined
+          ? this.#acknowledger.acknowledge(messages)
+          : this.#transactionalAcks.acknowledge(messages, transaction);
+      return this.#reportAcknowledged(messages, acknowledged, false);
+    } catch (error) {
+      return unobserved(rejectOperation(error, transaction));
+    }
   }
 
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
-    return this.#acknowledgements.acknowledgeCumulative(message, options);
+    const transaction = options?.transaction;
+    try {
+      if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
+      const acknowledged =
+        transaction === undefined
+          ? this.#acknowledger.acknowledgeCumulative(message)
+          : this.#transactionalAcks.acknowledgeCumulative(message, transaction);
+      return this.#reportAcknowledged(message, acknowledged, true);
+    } catch (error) {
+      return unobserved(rejectOperation(error, transaction));
+    }
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
+    const { connection, acknowledgesTaken } = this.#partition;
+    const delayMs = options?.delayMs;
+    if (delayMs !== undefined) checkDelay("negativeAcknowledge", delayMs);
     // A reconnect redelivers everything anyway, and messages acknowledged on delivery cannot be redelivered.
-    const isPossible = this.#partition.isAttached && !this.#acknowledgesTaken;
-    this.#acknowledgements.negativeAcknowledge(messages, options, isPossible);
+    if (connection !== undefined && !acknowledgesTaken) this.#acknowledger.negativeAcknowledge(messages, delayMs);
+    if (messageNegativelyAcknowledged.hasSubscribers) {
+      publishAcknowledged(messageNegativelyAcknowledged, this.#partition.options, messages, false);
+    }
+  }
+
+  #reportAcknowledged(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): Promise<void> {
+    if (messageAcknowledged.hasSubscribers) {
+      publishAcknowledged(messageAcknowledged, this.#partition.options, messages, isCumulative);
+    }
+    this.#interception?.onAcknowledged(messages, acknowledged, isCumulative);
+    return acknowledged;
   }
 
   reconsumeLater(
@@ -205,8 +201,7 @@ export class PartitionConsumer<T> implements Consumer<T> {
     delayMs: number,
     options?: ReconsumeLaterOptions,
   ): Promise<void> {
-    const list = Array.isArray(messages) ? (messages as readonly Message<T>[]) : [messages as Message<T>];
-    return this.#reconsumeLater.individual(list, delayMs, options);
+    return this.#reconsumeLater.individual(toList(messages), delayMs, options);
   }
 
   reconsumeLaterCumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
@@ -214,28 +209,27 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   deadLetter(messages: Message<T> | readonly Message<T>[], options?: ReconsumeLaterOptions): Promise<void> {
-    const list = Array.isArray(messages) ? (messages as readonly Message<T>[]) : [messages as Message<T>];
-    return this.#reconsumeLater.deadLetter(list, options);
+    return this.#reconsumeLater.deadLetter(toList(messages), options);
   }
 
   pause(): void {
-    this.#partition.receiverQueue.pause();
+    this.#receiverQueue.pause();
   }
 
   resume(): void {
-    this.#partition.receiverQueue.resume();
+    this.#receiverQueue.resume();
   }
 
   redeliverUnacknowledgedMessages(): void {
-    this.#partition.redelivery.all();
+    this.#redelivery.all();
   }
 
   seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void> {
-    return unobserved(untilAborted(call?.signal, () => this.#partition.seek(target)));
+    return unobserved(untilAborted(call?.signal, () => this.#seeker.seek(target)));
   }
 
   getLastMessageId(call?: CallOptions): Promise<MessageId> {
-    return unobserved(untilAborted(call?.signal, () => this.#partition.position.getLastMessageId()));
+    return unobserved(untilAborted(call?.signal, () => this.#position.getLastMessageId()));
   }
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
@@ -243,16 +237,16 @@ export class PartitionConsumer<T> implements Consumer<T> {
   }
 
   getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
-    return unobserved(untilAborted(call?.signal, async () => [await this.#partition.brokerStats()]));
+    return unobserved(untilAborted(call?.signal, async () => [await this.#partition.fetchStats()]));
   }
 
   /** Whether there is an unread message. Queries the broker only if necessary. */
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
-    return unobserved(untilAborted(call?.signal, () => this.#partition.position.hasMessageAvailable()));
+    return unobserved(untilAborted(call?.signal, () => this.#position.hasMessageAvailable()));
   }
 
   unsubscribe({ force, signal }: UnsubscribeOptions = {}): Promise<void> {
-    return unobserved(untilAborted(signal, () => this.#partition.unsubscribe(force)));
+    return unobserved(untilAborted(signal, () => this.#unsubscriber.unsubscribe(force)));
   }
 
   close(call?: CallOptions): Promise<void> {
@@ -260,26 +254,148 @@ export class PartitionConsumer<T> implements Consumer<T> {
     return untilAborted(call?.signal, () => closing);
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
-  }
-
-  on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
-    return this.#emitter.on(name, listener);
-  }
-
+  /** @param isRemoved whether the broker has already removed the consumer, so no CLOSE_CONSUMER is needed */
   #close(isRemoved: boolean): Promise<void> {
-    if (this.state === "failed") return this.#partition.closed();
+    if (this.state === "failed") return this.#partition.session.close();
     this.#closing ??= this.#end(isRemoved);
     return this.#closing;
   }
 
-  /** Never rejects. */
+  /** Flushes and detaches. Never rejects. */
   async #end(isRemoved: boolean): Promise<void> {
-    if (this.#callsListener) await this.#receiver.stop();
-    await this.#partition.close(isRemoved);
-    if (this.#owner === undefined) this.#interception?.close();
-    this.#emitter.emit("stateChange", { state: "closed" });
-    this.#context.onClosed(this);
+    if (this.hasListener && !this.#hasParent) await this.stopListener();
+    const error = new AlreadyClosedError("the consumer is closed", this.errorContext);
+    this.#queue.close(error);
+    this.#partition.abort(error);
+    this.emitter.emit("stateChange", { state: "closing" });
+    await this.#partition.session.close(async (connection) => {
+      if (isRemoved) {
+        this.#unlink(connection);
+        return;
+      }
+      await this.#redelivery.deadLetters?.close(true);
+      await this.#acks.close();
+      await this.#detach(connection);
+    });
+    this.#release();
+    if (!this.#hasParent) this.#interception?.close();
+    this.emitter.emit("stateChange", { state: "closed" });
+    this.#partition.context.onClosed(this);
+  }
+
+  /** Cancels all timers and pending work. */
+  #release(): void {
+    this.#partition.connection = undefined;
+    this.#receiverQueue.detach();
+    this.#redelivery.forget();
+    this.#receiverQueue.chunks.clear();
+    void this.#redelivery.deadLetters?.close(false);
+    void this.#acks.close();
+  }
+
+  /** Registers a frame handler on the connection and sends SUBSCRIBE. */
+  async #attach(connection: Connection, { timeoutMs, signal }: AttachAttempt): Promise<void> {
+    const partition = this.#partition;
+    const { session, consumerId } = partition;
+    let isSubscribed = false;
+    let migratedTo: BrokerUrls | undefined;
+    this.#attachedTo = connection;
+    connection.attachConsumer(consumerId, {
+      onMessage: (message, buffer, start, end) => {
+        if (partition.connection !== connection) return;
+        session.resetBackoff();
+        this.#receiverQueue.onMessage(message, buffer, start, end);
+      },
+      onActiveConsumerChange: (isActive) => {
+        this.#isActive = isActive;
+        this.emitter.emit("activeConsumerChange", { isActive });
+      },
+      onReachedEndOfTopic: () => {
+        this.#hasReachedEndOfTopic = true;
+        this.emitter.emit("endOfTopic", { topic: this.topic });
+      },
+      onTopicMigrated: (urls) => {
+        migratedTo = urls;
+        // The broker may never answer a pending SUBSCRIBE. An attached consumer gets a CLOSE_CONSUMER instead.
+        if (!isSubscribed) this.#onClosedByBroker(connection, redirectTo(undefined, urls));
+      },
+      onClosedByBroker: (hint) => this.#onClosedByBroker(connection, redirectTo(hint, migratedTo)),
+      onConnectionClosed: (error) => session.connectionLost(connection, error),
+    });
+    const request = { timeoutMs, signal, topic: this.topic, consumerName: this.name };
+    const subscribe = toSubscribe(partition, this.#position.subscribeState, connection.protocolVersion);
+    await connection.request("SUBSCRIBE", subscribe, request);
+    isSubscribed = true;
+    await this.#position.onSubscribed(connection, request);
+  }
+
+  async #detach(connection: Connection): Promise<void> {
+    this.#unlink(connection);
+    if (!connection.isOpen) return;
+    await connection.request("CLOSE_CONSUMER", { consumerId: this.#partition.consumerId }, this.errorContext);
+  }
+
+  /** Removes the frame handler without notifying the broker. */
+  #unlink(connection: Connection): void {
+    if (this.#attachedTo === connection) this.#attachedTo = undefined;
+    connection.detachConsumer(this.#partition.consumerId);
+  }
+
+  #onReady(connection: Connection): void {
+    const clusterEpoch = this.#partition.context.clusterEpoch?.() ?? 0;
+    if (clusterEpoch !== this.#partition.source.clusterEpoch) {
+      this.#partition.source.clusterEpoch = clusterEpoch;
+      this.#acks.reset();
+      this.#redelivery.reset();
+      this.#receiverQueue.chunks.forgetPositions();
+    }
+    this.#partition.connection = connection;
+    this.#receiverQueue.attach(connection.maxMessageSizeBytes);
+    this.emitter.emit("stateChange", { state: "ready" });
+  }
+
+  #onDisconnected(error: PulsarError): void {
+    // The consumer may move to another broker, so stop listening on this connection.
+    if (this.#attachedTo !== undefined) this.#unlink(this.#attachedTo);
+    this.#partition.connection = undefined;
+    this.#position.onDisconnected(this.#seeker.isSeeking);
+    this.#receiverQueue.detach();
+    this.#acks.onDisconnected();
+    this.#redelivery.forget();
+    this.#receiverQueue.chunks.clear();
+    this.#partition.source.writers?.forget();
+    this.emitter.emit("stateChange", { state: "reconnecting", error });
+  }
+
+  #onFailed(error: PulsarError): void {
+    this.#queue.close(error);
+    this.#partition.abort(error);
+    this.#release();
+    this.emitter.emit("stateChange", { state: "failed", error });
+    this.#partition.context.onClosed(this);
+  }
+
+  #onClosedByBroker(connection: Connection, redirect: Redirect | undefined): void {
+    const { session } = this.#partition;
+    if (this.#unsubscriber.onClosedByBroker(connection, redirect)) return;
+    // The broker has removed the consumer and would ignore further commands for it.
+    const isCurrent = this.#partition.connection === connection;
+    if (isCurrent) this.#partition.connection = undefined;
+    const isSeek = this.#seeker.onClosedByBroker(connection);
+    // The session reports no disconnect while closing, and an ACK for an unknown consumer is never answered.
+    if (isCurrent) this.#acks.onDisconnected();
+    if (isSeek && redirect === undefined && session.connection === connection) {
+      session.reconnect(new NotConnectedError("closed by the broker for a seek", this.errorContext), true);
+    } else session.closedByBroker(connection, redirect);
+  }
+
+  #moveTo(position: StartPosition): void {
+    this.#position.moveTo(position);
+    this.#hasReachedEndOfTopic = false;
+    this.#acks.reset();
+    this.#redelivery.reset();
+    this.#receiverQueue.chunks.clear();
+    // Do not filter by timestamp: the broker resolves it, possibly by its own clock.
+    this.#receiverQueue.moveTo(position.kind === "time" ? EARLIEST : position);
   }
 }

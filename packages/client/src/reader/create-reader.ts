@@ -60,11 +60,11 @@ async function readMany<T>(
   signal: AbortSignal,
 ): Promise<Reader<T>> {
   validateMultiTopicStart(options.start);
-  const consumer = new TopicsConsumer({
-    options: toConsumerOptions(options, title, context, () => reader),
-    context: { ...context, onClosed: () => context.onClosed(reader) },
-    factory: readerFactory(options),
-  });
+  const consumer = new TopicsConsumer(
+    toConsumerOptions(options, title, context, () => reader),
+    { ...context, onClosed: () => context.onClosed(reader) },
+    readerFactory(options),
+  );
   const reader: ConsumerReader<T> = new ConsumerReader(consumer);
   await consumer.open(() => consumer.attachments.addFirst(topics, signal));
   return reader;
@@ -76,25 +76,15 @@ function toConsumerOptions<T>(
   context: ClientContext,
   reader: () => Reader<T>,
 ): ResolvedConsumerOptions<T> {
-  const { readerListener } = options;
+  const { topics, isMultiTopic, title, start, readerName, subscriptionName, readerListener, ...shared } = options;
   return resolveConsumerOptions<T>(
     {
+      ...shared,
       topic,
-      subscription: options.subscriptionName,
+      subscription: subscriptionName,
       subscriptionMode: "NonDurable",
-      consumerName: options.readerName,
-      receiverQueueSize: options.receiverQueueSize,
-      receiverQueueSizeBytes: options.receiverQueueSizeBytes,
-      autoUpdatePartitions: options.autoUpdatePartitions,
-      autoUpdatePartitionsIntervalMs: options.autoUpdatePartitionsIntervalMs,
-      schema: options.schema,
+      consumerName: readerName,
       messageListener: readerListener && ((message) => readerListener(message, reader())),
-      properties: options.properties,
-      cryptoKeyReader: options.cryptoKeyReader,
-      cryptoFailureAction: options.cryptoFailureAction,
-      readCompacted: options.readCompacted,
-      startMessageIdInclusive: options.startMessageIdInclusive,
-      ...options.limits,
     },
     context.random,
   );

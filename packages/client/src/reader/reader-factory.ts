@@ -1,7 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { PartitionFactory } from "../consumer/multi-topics/partition-factory.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
-import { type StartPosition, toStartPosition } from "../consumer/position/start-position.ts";
+import { type StartPosition, toStartPosition } from "../consumer/subscription/start-position.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { startIdOf } from "./reader-start.ts";
 

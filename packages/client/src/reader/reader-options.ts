@@ -1,10 +1,6 @@
 import type { Random } from "@pulsewire/protocol/internal";
-import {
-  type MessageLimits,
-  type ResolvedMessageLimits,
-  readMessageLimits,
-} from "../consumer/options/message-limits.ts";
-import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
+import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
+import { randomName, readSchema, type WithDefaults } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -76,7 +72,11 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
 }
 
-export interface ResolvedReaderOptions<T> {
+/** Options that are resolved into `start` and `subscriptionName`. */
+type Replaced = "startMessageId" | "startTimestamp" | "startMessageFromRollbackDurationMs" | "subscriptionRolePrefix";
+
+export interface ResolvedReaderOptions<T>
+  extends WithDefaults<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader"> {
   /** Has one element if `topic` was set. */
   readonly topics: readonly string[];
   /** Whether `topics` was set. */
@@ -84,20 +84,6 @@ export interface ResolvedReaderOptions<T> {
   /** The placeholder topic name of a multi-topic reader. */
   readonly title: string;
   readonly start: ReaderStart;
-  readonly startMessageIdInclusive: boolean;
-  readonly readerName: string;
-  readonly subscriptionName: string;
-  readonly receiverQueueSize: number;
-  readonly receiverQueueSizeBytes: number;
-  readonly autoUpdatePartitions: boolean;
-  readonly autoUpdatePartitionsIntervalMs: number;
-  readonly schema: Schema<T>;
-  readonly readerListener: ReaderListener<T> | undefined;
-  readonly readCompacted: boolean;
-  readonly properties: Readonly<Record<string, string>>;
-  readonly cryptoKeyReader: CryptoKeyReader | undefined;
-  readonly cryptoFailureAction: ConsumerCryptoFailureAction;
-  readonly limits: ResolvedMessageLimits;
 }
 
 const SUBSCRIPTION_DIGITS = 10;
@@ -129,7 +115,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     properties: read.properties("properties"),
     cryptoKeyReader: readCryptoKeyReader(read),
     cryptoFailureAction: readCryptoFailureAction(read),
-    limits: readMessageLimits(read),
+    ...readMessageLimits(read),
   };
   const topic = isMultiTopic ? read.text("topic") : undefined;
   if (topic !== undefined) read.problem("topic", topic, "omitted when topics is set");

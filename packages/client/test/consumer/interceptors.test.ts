@@ -1,6 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { ConsumerInterceptor } from "../../src/consumer/interception/consumer-interceptor.ts";
+import type { ConsumerInterceptor } from "../../src/consumer/interceptors.ts";
 import type { Message } from "../../src/message.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";

@@ -1,9 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { Permits } from "../../src/consumer/receiver-queue/permits.ts";
+import { FlowControl } from "../../src/consumer/receiving/flow-control.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, damaged, type Entry, single, texts } from "./entries.ts";
 
-describe("Permits", () => {
+function flowControl(receiverQueueSize: number): FlowControl {
+  return new FlowControl({
+    receiverQueueSize,
+    receiverQueueSizeBytes: 1024,
+    autoScaledReceiverQueueSizeEnabled: false,
+  });
+}
+
+describe("FlowControl", () => {
   it.each([
     [1, 1],
     [2, 1],
@@ -11,7 +19,7 @@ describe("Permits", () => {
     [10, 5],
     [1000, 500],
   ])("with a queue of %i requests a FLOW after %i", (queueSize, threshold) => {
-    const permits = new Permits(queueSize);
+    const permits = flowControl(queueSize);
     expect(permits.restart()).toBe(queueSize);
     for (let count = 1; count < threshold; count++) expect(permits.release(1)).toBe(0);
     expect(permits.release(1)).toBe(threshold);
@@ -19,14 +27,14 @@ describe("Permits", () => {
   });
 
   it("grants all released permits together", () => {
-    const permits = new Permits(10);
+    const permits = flowControl(10);
     expect(permits.release(4)).toBe(0);
     expect(permits.release(7)).toBe(11);
     expect(permits.returned).toBe(0);
   });
 
   it("discards released permits on a new SUBSCRIBE", () => {
-    const permits = new Permits(10);
+    const permits = flowControl(10);
     permits.release(4);
     permits.restart();
     expect(permits.release(4)).toBe(0);

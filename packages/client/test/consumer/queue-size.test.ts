@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { QueueSize } from "../../src/consumer/receiver-queue/queue-size.ts";
+import { FlowControl } from "../../src/consumer/receiving/flow-control.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
@@ -7,26 +7,26 @@ const MIB = 1024 * 1024;
 
 describe("receiverQueueSizeBytes", () => {
   it("assumes the broker's maximum message size at first, then uses observed sizes", () => {
-    const size = new QueueSize({
+    const size = new FlowControl({
       receiverQueueSize: 1000,
       receiverQueueSizeBytes: 10 * MIB,
       autoScaledReceiverQueueSizeEnabled: false,
     });
     size.onAttached(5 * MIB);
-    expect(size.messages).toBe(2);
+    expect(size.targetSize).toBe(2);
     size.onEntry(100 * 1000, 1000, false);
-    expect(size.messages).toBe(1000);
+    expect(size.targetSize).toBe(1000);
     size.onEntry(MIB, 1, false);
-    expect(size.messages).toBe(10);
+    expect(size.targetSize).toBe(10);
     // The estimate falls gradually.
     size.onEntry(0, 1, false);
-    expect(size.messages).toBe(11);
+    expect(size.targetSize).toBe(11);
     for (let entry = 0; entry < 100; entry++) size.onEntry(0, 1, false);
-    expect(size.messages).toBe(1000);
+    expect(size.targetSize).toBe(1000);
     size.onEntry(100 * MIB, 1, false);
-    expect(size.messages).toBe(1);
+    expect(size.targetSize).toBe(1);
     size.onAttached(5 * MIB);
-    expect(size.messages).toBe(1);
+    expect(size.targetSize).toBe(1);
   });
 
   it("ramps up permits so that large messages cannot flood a new consumer", async () => {
@@ -51,17 +51,17 @@ describe("receiverQueueSizeBytes", () => {
 
 describe("auto-scaled receiver queue", () => {
   it("doubles when the application waits after the broker has used all permits", () => {
-    const size = new QueueSize({
+    const size = new FlowControl({
       receiverQueueSize: 6,
       receiverQueueSizeBytes: 10 * MIB,
       autoScaledReceiverQueueSizeEnabled: true,
     });
-    const sizes = [size.messages];
+    const sizes = [size.targetSize];
     for (const isLast of [false, true, true, true, true]) {
       size.onEntry(1, 1, isLast);
-      size.onWaiting();
-      size.onWaiting();
-      sizes.push(size.messages);
+      size.onWaiting(1);
+      size.onWaiting(1);
+      sizes.push(size.targetSize);
     }
     expect(sizes).toEqual([1, 1, 2, 4, 6, 6]);
   });

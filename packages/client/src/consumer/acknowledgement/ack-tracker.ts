@@ -1,35 +1,12 @@
-import { AckSet, compareInt64, type Int64 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "@pulsewire/protocol/internal";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { AckSet, AckType, compareInt64, encodeCommand, type Int64 } from "@pulsewire/protocol";
+import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors.ts";
-import { EntryMap } from "../entry-map.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
-import { unobserved } from "../rejected.ts";
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import { unobserved } from "../promises.ts";
+import { isOrdered } from "../subscription/subscribe-command.ts";
 import { type AckBody, type BatchAcks, PendingAcks } from "./pending-acks.ts";
 import { UnseenEntries } from "./unseen-entries.ts";
-
-export interface AckSender {
-  /** False while disconnected. Acknowledgements are then buffered until a later {@link AckTracker.flush}. */
-  isReady(): boolean;
-  /** Sends an ACK without requesting a response. */
-  write(ack: AckBody): void;
-  /** Sends an ACK with a request id and waits for ACK_RESPONSE. */
-  request(ack: AckBody, onSuccess: () => void): Promise<void>;
-}
-
-/** See the consumer options of the same names. */
-export interface AckTrackerOptions {
-  readonly clock: Clock;
-  readonly sender: AckSender;
-  readonly acknowledgmentGroupTimeMs: number;
-  readonly maxAcknowledgmentGroupSize: number;
-  readonly batchIndexAckEnabled: boolean;
-  readonly ackReceiptEnabled: boolean;
-  /** Non-persistent messages all share one id, so they are neither acknowledged nor deduplicated. */
-  readonly isPersistent: boolean;
-  /** Whether the subscription allows cumulative acknowledgements. */
-  readonly isOrdered: boolean;
-}
 
 /** Acknowledgement state shared by all messages of an entry. */
 export interface AckableEntry {
@@ -70,7 +47,7 @@ const DONE: Promise<void> = Promise.resolve();
 export class AckTracker {
   /** Set if cumulative acknowledgements are possible. */
   readonly unseen: UnseenEntries | undefined;
-  readonly #options: AckTrackerOptions;
+  readonly #partition: PartitionContext<unknown>;
   /** Partially acknowledged batches. */
   readonly #openBatches: EntryMap<BatchAcks> = new EntryMap();
   readonly #inFlight: Set<SentAcks> = new Set();
@@ -81,20 +58,21 @@ export class AckTracker {
   #isClosed = false;
   #sendsBatchIndexes: boolean;
 
-  constructor(options: AckTrackerOptions) {
-    this.#options = options;
-    this.#sendsBatchIndexes = options.batchIndexAckEnabled;
-    this.unseen = options.isOrdered && options.isPersistent ? new UnseenEntries() : undefined;
+  constructor(partition: PartitionContext<unknown>) {
+    this.#partition = partition;
+    this.#sendsBatchIndexes = partition.options.batchIndexAckEnabled;
+    this.unseen =
+      isOrdered(partition.options.subscriptionType) && partition.isPersistent ? new UnseenEntries() : undefined;
   }
 
   /** Whether too many acknowledgements are waiting for a connection. */
   get isFull(): boolean {
-    return this.#pending.size >= MAX_UNSENT && !this.#options.sender.isReady();
+    return this.#pending.size >= MAX_UNSENT && !this.#isConnected;
   }
 
   /** Acknowledges one message of an entry. */
   acknowledge(entry: AckableEntry, batchIndex: number): Promise<void> {
-    if (!this.#options.isPersistent) return DONE;
+    if (!this.#partition.isPersistent) return DONE;
     if (entry.batchSize <= 1) return this.acknowledgeEntry(entry.ledger, entry.entry);
     const batch = this.#batchOf(entry);
     if (!batch.set.ack(batchIndex)) return this.#settled();
@@ -109,7 +87,7 @@ export class AckTracker {
 
   /** Acknowledges a whole entry. */
   acknowledgeEntry(ledger: Int64, entry: Int64): Promise<void> {
-    if (!this.#options.isPersistent) return DONE;
+    if (!this.#partition.isPersistent) return DONE;
     this.unseen?.release(ledger, entry);
     this.#pending.addEntry(ledger, entry);
     return this.#added();
@@ -120,7 +98,7 @@ export class AckTracker {
    * Pulsar, a chunk whose first chunk is acknowledged blocks a Shared subscription.
    */
   acknowledgeChunks(chunks: readonly EntryPosition[]): Promise<void> {
-    if (!this.#options.isPersistent) return DONE;
+    if (!this.#partition.isPersistent) return DONE;
     for (const { ledger, entry } of chunks) {
       this.unseen?.release(ledger, entry);
       this.#pending.addEntry(ledger, entry);
@@ -128,9 +106,16 @@ export class AckTracker {
     return this.#added();
   }
 
+  /** Acknowledges an unreadable entry immediately, with the reason. */
+  acknowledgeInvalid(ledger: Int64, entry: Int64, validationError: number): Promise<void> {
+    this.unseen?.release(ledger, entry);
+    this.#write({ ackType: AckType.Individual, messageId: [{ ledgerId: ledger, entryId: entry }], validationError });
+    return DONE;
+  }
+
   /** Not used for Shared and Key_Shared subscriptions, where the broker ignores it. */
   acknowledgeCumulative(entry: AckableEntry, batchIndex: number): Promise<void> {
-    if (!this.#options.isPersistent) return DONE;
+    if (!this.#partition.isPersistent) return DONE;
     const plan = this.unseen?.plan(entry, batchIndex);
     if (plan === undefined) return this.#acknowledgeUpTo(entry, batchIndex);
     const { upTo, individual } = plan;
@@ -163,7 +148,7 @@ export class AckTracker {
     const receipt = new Deferred<void>();
     this.#requests.add(receipt);
     const confirm = (): void => receipt.resolve();
-    this.#options.sender.request(ack, confirm).then(confirm, (error: unknown) => receipt.reject(error));
+    this.#request(ack, confirm).then(confirm, (error: unknown) => receipt.reject(error));
     try {
       await receipt.promise;
     } finally {
@@ -199,15 +184,16 @@ export class AckTracker {
 
   /** Sends the pending acknowledgements, if connected. */
   flush(): void {
-    const { sender, batchIndexAckEnabled, ackReceiptEnabled, clock } = this.#options;
-    if (this.#pending.isEmpty || !sender.isReady()) return;
+    const { batchIndexAckEnabled, ackReceiptEnabled } = this.#partition.options;
+    const { clock } = this.#partition;
+    if (this.#pending.isEmpty || !this.#isConnected) return;
     clock.clearTimeout(this.#timer);
     this.#timer = undefined;
     const pending = this.#pending;
     this.#pending = new PendingAcks();
     const commands = pending.toCommands(batchIndexAckEnabled);
-    if (ackReceiptEnabled) this.#request(pending, commands);
-    else for (const command of commands) sender.write(command);
+    if (ackReceiptEnabled) this.#requestGroup(pending, commands);
+    else for (const command of commands) this.#write(command);
   }
 
   /**
@@ -248,12 +234,12 @@ export class AckTracker {
   #drop(): void {
     const dropped = this.#pending;
     this.#pending = new PendingAcks();
-    this.#options.clock.clearTimeout(this.#timer);
+    this.#partition.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
     dropped.forEachBatch((batch) => {
       batch.isUnsent = false;
     });
-    if (this.#options.ackReceiptEnabled && !dropped.isEmpty) {
+    if (this.#partition.options.ackReceiptEnabled && !dropped.isEmpty) {
       dropped.receipt.reject(
         new AlreadyClosedError("the consumer was closed or repositioned before the acknowledgement was sent"),
       );
@@ -282,7 +268,8 @@ export class AckTracker {
 
   /** Flushes the group or schedules a flush, and returns the group's promise. */
   #added(): Promise<void> {
-    const { acknowledgmentGroupTimeMs, maxAcknowledgmentGroupSize, ackReceiptEnabled, clock } = this.#options;
+    const { acknowledgmentGroupTimeMs, maxAcknowledgmentGroupSize, ackReceiptEnabled } = this.#partition.options;
+    const { clock } = this.#partition;
     const settled = ackReceiptEnabled ? this.#pending.receipt.promise : DONE;
     if (acknowledgmentGroupTimeMs === 0 || this.#pending.size >= maxAcknowledgmentGroupSize) this.flush();
     else this.#timer ??= clock.setTimeout(() => this.#onTimer(), acknowledgmentGroupTimeMs);
@@ -290,7 +277,7 @@ export class AckTracker {
   }
 
   #settled(): Promise<void> {
-    return this.#options.ackReceiptEnabled && !this.#pending.isEmpty ? this.#pending.receipt.promise : DONE;
+    return this.#partition.options.ackReceiptEnabled && !this.#pending.isEmpty ? this.#pending.receipt.promise : DONE;
   }
 
   #onTimer(): void {
@@ -298,10 +285,36 @@ export class AckTracker {
     this.flush();
   }
 
-  #request(acks: PendingAcks, commands: readonly AckBody[]): void {
+  /** While disconnected, acknowledgements are buffered until a later {@link flush}. */
+  get #isConnected(): boolean {
+    return this.#partition.connection?.isOpen === true;
+  }
+
+  /** Sends an ACK without requesting a response. */
+  #write(ack: AckBody): void {
+    const { connection, consumerId, totals } = this.#partition;
+    totals.acksSent += ack.messageId?.length ?? 0;
+    connection?.write(encodeCommand("ACK", { ...ack, consumerId }));
+  }
+
+  /** Sends an ACK with a request id and waits for ACK_RESPONSE. */
+  async #request(ack: AckBody, onSuccess: () => void): Promise<void> {
+    const { connection, consumerId, totals, errorContext } = this.#partition;
+    if (connection === undefined) throw new NotConnectedError("the consumer is not connected", errorContext);
+    const count = ack.messageId?.length ?? 0;
+    try {
+      await connection.request("ACK", { ...ack, consumerId }, { ...errorContext, onSuccess });
+      totals.acksSent += count;
+    } catch (error) {
+      totals.acksFailed += count;
+      throw error;
+    }
+  }
+
+  #requestGroup(acks: PendingAcks, commands: readonly AckBody[]): void {
     const sent: SentAcks = { acks, isStale: false, unconfirmed: commands.length };
     this.#inFlight.add(sent);
-    Promise.all(commands.map((command) => this.#options.sender.request(command, () => sent.unconfirmed--))).then(
+    Promise.all(commands.map((command) => this.#request(command, () => sent.unconfirmed--))).then(
       () => {
         if (this.#inFlight.delete(sent)) acks.receipt.resolve();
       },

@@ -2,32 +2,17 @@ import { type Int64, MessageId } from "@pulsewire/protocol";
 import { InvalidMessageError, NotAllowedError, NotConnectedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Acknowledgeable } from "../consumer.ts";
-import type { DeadLetters } from "../dead-letter/dead-letters.ts";
-import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { ChunkCollector } from "../receiver-queue/chunk-collector.ts";
-import type { EntrySource, ReceivedEntry } from "../receiver-queue/received-entry.ts";
-import { ReceivedMessage } from "../receiver-queue/received-message.ts";
-import type { EntryPosition, NegativeAcks } from "../redelivery/negative-acks.ts";
-import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "../redelivery/redelivery-backoff.ts";
-import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
-import { unobserved } from "../rejected.ts";
+import type { EntryPosition } from "../entry-map.ts";
+import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import { unobserved } from "../promises.ts";
+import type { ChunkCollector } from "../receiving/chunk-collector.ts";
+import { type ReceivedEntry, ReceivedMessage } from "../receiving/received-message.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
+import { isList, toList } from "../to-list.ts";
 import { type AckableEntry, type AckTracker, MAX_UNSENT } from "./ack-tracker.ts";
+import type { Redelivery } from "./redelivery.ts";
 import type { CumulativePlan } from "./unseen-entries.ts";
-
-export interface AcknowledgerOptions<T> {
-  readonly source: EntrySource<T>;
-  readonly consumerName: string;
-  readonly subscriptionType: SubscriptionType;
-  readonly acks: AckTracker;
-  readonly chunks: ChunkCollector;
-  readonly negativeAcks: NegativeAcks;
-  readonly negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-  /** Set if there is an ack timeout. */
-  readonly unacked: UnackedMessages | undefined;
-  /** Set if there is a dead letter policy. */
-  readonly deadLetters: Pick<DeadLetters<T>, "onAcknowledged" | "onAcknowledgedUpTo"> | undefined;
-}
 
 /** The position of a message within an entry. */
 export interface MessageLocation {
@@ -43,10 +28,16 @@ export interface MessageLocation {
  * messages use their entry's state. For any other message, only the id is known.
  */
 export class Acknowledger<T> {
-  readonly #options: AcknowledgerOptions<T>;
+  readonly #partition: PartitionContext<T>;
+  readonly #acks: AckTracker;
+  readonly #chunks: ChunkCollector;
+  readonly #redelivery: Redelivery<T>;
 
-  constructor(options: AcknowledgerOptions<T>) {
-    this.#options = options;
+  constructor(partition: PartitionContext<T>, acks: AckTracker, chunks: ChunkCollector, redelivery: Redelivery<T>) {
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#chunks = chunks;
+    this.#redelivery = redelivery;
   }
 
   /** @throws InvalidMessageError */
@@ -73,7 +64,7 @@ export class Acknowledger<T> {
   }
 
   #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
-    const acknowledged = this.#options.acks.acknowledgeCumulative(entry, batchIndex);
+    const acknowledged = this.#acks.acknowledgeCumulative(entry, batchIndex);
     this.#untrackUpTo(entry, batchIndex);
     return acknowledged;
   }
@@ -84,16 +75,16 @@ export class Acknowledger<T> {
    * @throws InvalidMessageError
    */
   transfer(messages: Acknowledgeable<T>): MessageLocation[] {
-    const { chunks, negativeAcks, unacked, deadLetters } = this.#options;
-    const locations = (isList(messages) ? messages : [messages]).map((message) => this.#locate(message));
+    const { negativeAcks, unacked, deadLetters } = this.#redelivery;
+    const locations = toList(messages).map((message) => this.#locate(message));
     for (const { entry, batchIndex, chunks: all } of locations) {
       unacked?.delete(entry.ledger, entry.entry, batchIndex);
       deadLetters?.onAcknowledged(entry.ledger, entry.entry, batchIndex);
       if (batchIndex >= 0) continue;
-      if (all !== undefined) chunks.forget(entry.ledger, entry.entry);
+      if (all !== undefined) this.#chunks.forget(entry.ledger, entry.entry);
       for (const position of all ?? [entry]) {
         negativeAcks.delete(position.ledger, position.entry);
-        this.#options.acks.unseen?.release(position.ledger, position.entry);
+        this.#acks.unseen?.release(position.ledger, position.entry);
       }
     }
     return locations;
@@ -103,15 +94,16 @@ export class Acknowledger<T> {
   transferUpTo(message: Message<T> | MessageId): CumulativePlan {
     this.#requireOrder();
     const location = this.#locate(message);
-    const plan = this.#options.acks.unseen?.plan(location.entry, location.batchIndex, true);
+    const plan = this.#acks.unseen?.plan(location.entry, location.batchIndex, true);
     this.#untrackUpTo(location.entry, location.batchIndex);
     return plan ?? { upTo: location, individual: [] };
   }
 
   /** @param givenDelayMs overrides the configured delay @throws InvalidMessageError */
   negativeAcknowledge(messages: Acknowledgeable<T>, givenDelayMs: number | undefined): void {
-    const { negativeAcks, negativeAckRedeliveryBackoff: backoff, unacked } = this.#options;
-    for (const message of isList(messages) ? messages : [messages]) {
+    const { negativeAcks, unacked } = this.#redelivery;
+    const { negativeAckRedeliveryBackoff: backoff } = this.#partition.options;
+    for (const message of toList(messages)) {
       if (this.#isFromOtherCluster(this.#ownEntry(message))) continue;
       const { entry, chunks } = this.#locate(message, false);
       const count = this.#ownEntry(message)?.redeliveryCount ?? 0;
@@ -124,51 +116,51 @@ export class Acknowledger<T> {
   }
 
   #acknowledgeOne(message: Message<T> | MessageId): Promise<void> {
-    const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
+    const { negativeAcks, unacked, deadLetters } = this.#redelivery;
     const own = this.#ownEntry(message);
     if (this.#isFromOtherCluster(own)) return Promise.resolve();
     if (own !== undefined && own.batchSize > 1) {
       const batchIndex = ReceivedMessage.batchIndexOf(message as ReceivedMessage<T>);
       unacked?.delete(own.ledger, own.entry, batchIndex);
       deadLetters?.onAcknowledged(own.ledger, own.entry, batchIndex);
-      return acks.acknowledge(own, batchIndex);
+      return this.#acks.acknowledge(own, batchIndex);
     }
     // Received messages are bounded by flow control. Ids from elsewhere are not.
-    if (own === undefined && acks.isFull) {
+    if (own === undefined && this.#acks.isFull) {
       throw new NotConnectedError(
         `${MAX_UNSENT} acknowledgements are already waiting for a connection`,
-        this.#context(),
+        this.#partition.errorContext,
       );
     }
     const location = this.#locate(message);
     unacked?.delete(location.entry.ledger, location.entry.entry, location.batchIndex);
     deadLetters?.onAcknowledged(location.entry.ledger, location.entry.entry, location.batchIndex);
-    if (location.batchIndex >= 0) return acks.acknowledge(location.entry, location.batchIndex);
+    if (location.batchIndex >= 0) return this.#acks.acknowledge(location.entry, location.batchIndex);
     const { ledger, entry } = location.entry;
     if (location.chunks !== undefined) {
-      chunks.forget(ledger, entry);
+      this.#chunks.forget(ledger, entry);
       for (const chunk of location.chunks) negativeAcks.delete(chunk.ledger, chunk.entry);
-      return acks.acknowledgeChunks(location.chunks);
+      return this.#acks.acknowledgeChunks(location.chunks);
     }
     negativeAcks.delete(ledger, entry);
-    return acks.acknowledgeEntry(ledger, entry);
+    return this.#acks.acknowledgeEntry(ledger, entry);
   }
 
   /** Cancels redelivery and dead-lettering up to this message. */
   #untrackUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
-    const { acks, chunks, negativeAcks, unacked, deadLetters } = this.#options;
-    chunks.forgetUpTo(ledger, entry);
-    const isUnseen = (ledger: Int64, entry: Int64): boolean => acks.unseen?.has(ledger, entry) === true;
+    const { negativeAcks, unacked, deadLetters } = this.#redelivery;
+    this.#chunks.forgetUpTo(ledger, entry);
+    const isUnseen = (ledger: Int64, entry: Int64): boolean => this.#acks.unseen?.has(ledger, entry) === true;
     unacked?.deleteUpTo(ledger, entry, batchIndex, isUnseen);
     deadLetters?.onAcknowledgedUpTo(ledger, entry, batchIndex);
     negativeAcks.deleteUpTo(ledger, entry, batchIndex < 0 || batchIndex >= batchSize - 1, isUnseen);
   }
 
   #requireOrder(): void {
-    const { subscriptionType } = this.#options;
+    const { subscriptionType } = this.#partition.options;
     if (isOrdered(subscriptionType)) return;
     const text = `cumulative acknowledgement is not supported on ${subscriptionType} subscriptions`;
-    throw new NotAllowedError(text, this.#context());
+    throw new NotAllowedError(text, this.#partition.errorContext);
   }
 
   /** Acknowledging such an entry would remove an unrelated message with the same id. */
@@ -180,25 +172,27 @@ export class Acknowledger<T> {
   #ownEntry(message: Message<T> | MessageId): ReceivedEntry<T> | undefined {
     if (typeof message !== "object" || message === null) return undefined;
     const entry = ReceivedMessage.entryOf(message as Message<T>);
-    return entry?.source === this.#options.source ? entry : undefined;
+    return entry?.source === this.#partition.source ? entry : undefined;
   }
 
   /** @param needsBatchSize whether to reject a batch index without a valid batch size */
   #locate(message: Message<T> | MessageId, needsBatchSize = true): MessageLocation {
     const id = this.#idOf(message);
-    const { acks, chunks } = this.#options;
     const { ledger, entry, batchIndex, batchSize, firstChunkMessageId } = id;
     const own = this.#ownEntry(message);
     if (this.#isFromOtherCluster(own)) {
-      throw new InvalidMessageError("the message was received before the switch to another cluster", this.#context());
+      throw new InvalidMessageError(
+        "the message was received before the switch to another cluster",
+        this.#partition.errorContext,
+      );
     }
     if (own !== undefined && batchSize > 0) return { entry: own, batchIndex, chunks: undefined };
     if (batchIndex >= 0 && batchSize !== 1) {
-      const batchAcks = acks.openBatch(ledger, entry);
+      const batchAcks = this.#acks.openBatch(ledger, entry);
       const size = batchAcks?.set.size ?? batchSize;
       if (needsBatchSize && batchIndex >= size) {
         const text = `message id ${id.toString()} has a missing or invalid batch size`;
-        throw new InvalidMessageError(text, this.#context());
+        throw new InvalidMessageError(text, this.#partition.errorContext);
       }
       return { entry: { ledger, entry, batchSize: size, batchAcks }, batchIndex, chunks: undefined };
     }
@@ -206,7 +200,9 @@ export class Acknowledger<T> {
       entry: { ledger, entry, batchSize: 0, batchAcks: undefined },
       batchIndex: -1,
       chunks:
-        own?.chunks?.all ?? chunks.positionsOf(ledger, entry) ?? (firstChunkMessageId && [firstChunkMessageId, id]),
+        own?.chunks?.all ??
+        this.#chunks.positionsOf(ledger, entry) ??
+        (firstChunkMessageId && [firstChunkMessageId, id]),
     };
   }
 
@@ -214,14 +210,9 @@ export class Acknowledger<T> {
     if (MessageId.isMessageId(message)) return message;
     const id: unknown = (message as Partial<Message<T>> | undefined | null)?.messageId;
     if (MessageId.isMessageId(id)) return id;
-    throw new InvalidMessageError(`expected a message or a message id, got ${typeof message}`, this.#context());
+    throw new InvalidMessageError(
+      `expected a message or a message id, got ${typeof message}`,
+      this.#partition.errorContext,
+    );
   }
-
-  #context(): { readonly topic: string; readonly consumerName: string } {
-    return { topic: this.#options.source.topic, consumerName: this.#options.consumerName };
-  }
-}
-
-function isList<T>(messages: Acknowledgeable<T>): messages is readonly (Message<T> | MessageId)[] {
-  return Array.isArray(messages);
 }

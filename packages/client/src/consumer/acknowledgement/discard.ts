@@ -1,7 +1,7 @@
-import { AckType } from "@pulsewire/protocol";
 import type { Message } from "../../message.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
-import type { AckableEntry, AckSender, AckTracker } from "./ack-tracker.ts";
+import type { EntryPosition } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import type { AckableEntry, AckTracker } from "./ack-tracker.ts";
 
 /**
  * Why the client acknowledges something that the application has not: no client could read it, or the user asked for
@@ -32,11 +32,12 @@ type DiscardTarget<T> =
 export type Discard<T = never> = (reason: DiscardReason, target: DiscardTarget<T>) => Promise<void>;
 
 export function createDiscard<T>(
+  { context, source }: PartitionContext<T>,
   acks: AckTracker,
-  sender: AckSender,
   acknowledge: (message: Message<T>) => Promise<void>,
-  log: (reason: DiscardReason, messageId: string) => void,
 ): Discard<T> {
+  const log = (reason: DiscardReason, messageId: string): void =>
+    context.logger.debug("acknowledged by the client", { topic: source.topic, messageId, reason });
   return (reason, target) => {
     if ("message" in target) {
       log(reason, target.message.messageId.toString());
@@ -53,8 +54,6 @@ export function createDiscard<T>(
     const { ledger, entry, validationError } = target;
     log(reason, `${ledger}:${entry}`);
     if (validationError === undefined) return acks.acknowledgeEntry(ledger, entry);
-    acks.unseen?.release(ledger, entry);
-    sender.write({ ackType: AckType.Individual, messageId: [{ ledgerId: ledger, entryId: entry }], validationError });
-    return Promise.resolve();
+    return acks.acknowledgeInvalid(ledger, entry, validationError);
   };
 }

@@ -4,23 +4,12 @@ import type { Message } from "../../message.ts";
 import type { Transaction } from "../../transaction/transaction.ts";
 import { type TransactionWork, workOf } from "../../transaction/transaction-work.ts";
 import type { Acknowledgeable } from "../consumer.ts";
-import { EntryMap } from "../entry-map.ts";
-import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
-import type { Redelivery } from "../redelivery/redelivery.ts";
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { AckTracker } from "./ack-tracker.ts";
 import type { Acknowledger, MessageLocation } from "./acknowledger.ts";
-
-export interface TransactionalAcksOptions<T> {
-  /** Includes the partition suffix, as the coordinator expects. */
-  readonly topic: string;
-  readonly subscription: string;
-  readonly subscriptionType: SubscriptionType;
-  readonly acknowledger: Pick<Acknowledger<T>, "transfer" | "transferUpTo">;
-  readonly acks: Pick<AckTracker, "request" | "flush">;
-  readonly redelivery: Pick<Redelivery<T>, "entries">;
-}
+import type { Redelivery } from "./redelivery.ts";
 
 /**
  * Sends transactional acknowledgements immediately and waits for each response, which may report a conflict.
@@ -29,15 +18,26 @@ export interface TransactionalAcksOptions<T> {
  * registered. This class requests redelivery of the rest.
  */
 export class TransactionalAcks<T> {
-  readonly #options: TransactionalAcksOptions<T>;
+  readonly #partition: PartitionContext<T>;
+  readonly #acknowledger: Acknowledger<T>;
+  readonly #acks: AckTracker;
+  readonly #redelivery: Redelivery<T>;
   /** Entries to redeliver if the transaction aborts. */
   readonly #toRedeliver: WeakMap<TransactionWork, EntryPosition[]> = new WeakMap();
   /** The ack sets of each pending transaction. */
   readonly #acknowledged: Map<TransactionWork, EntryMap<AckSet>> = new Map();
   #lastCumulative: TransactionWork | undefined;
 
-  constructor(options: TransactionalAcksOptions<T>) {
-    this.#options = options;
+  constructor(
+    partition: PartitionContext<T>,
+    acknowledger: Acknowledger<T>,
+    acks: AckTracker,
+    redelivery: Redelivery<T>,
+  ) {
+    this.#partition = partition;
+    this.#acknowledger = acknowledger;
+    this.#acks = acks;
+    this.#redelivery = redelivery;
   }
 
   /**
@@ -46,7 +46,7 @@ export class TransactionalAcks<T> {
    */
   acknowledge(messages: Acknowledgeable<T>, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "acknowledge options");
-    const locations = this.#options.acknowledger.transfer(messages);
+    const locations = this.#acknowledger.transfer(messages);
     if (locations.length === 0 && work.stateError === undefined) return Promise.resolve();
     if (work.stateError === undefined) this.#claimAll(work, locations);
     return this.#acknowledge(work, AckType.Individual, locations);
@@ -55,7 +55,7 @@ export class TransactionalAcks<T> {
   /** @throws as {@link acknowledge}, and NotAllowedError for Shared and Key_Shared */
   acknowledgeCumulative(message: Message<T> | MessageId, transaction: Transaction): Promise<void> {
     const work = workOf(transaction, "acknowledgeCumulative options");
-    const { upTo, individual } = this.#options.acknowledger.transferUpTo(message);
+    const { upTo, individual } = this.#acknowledger.transferUpTo(message);
     if (upTo !== undefined && individual.length === 0) {
       this.#lastCumulative = work;
       return this.#acknowledge(work, AckType.Cumulative, [upTo]);
@@ -66,24 +66,26 @@ export class TransactionalAcks<T> {
     // While a cumulative acknowledgement is pending, Apache Pulsar commits no individual ones.
     const entries = individual.flatMap(toPositions);
     if (work.stateError === undefined) this.#redeliverOnAbort(work, entries);
-    else this.#options.redelivery.entries(entries);
+    else this.#redelivery.entries(entries);
     const text =
       "the cumulative acknowledgement would remove a message that was not received; abort the transaction and process the redelivered messages";
-    throw new TransactionConflictError(text, { topic: this.#options.topic });
+    throw new TransactionConflictError(text, { topic: this.#partition.options.topic });
   }
 
   #acknowledge(work: TransactionWork, ackType: number, locations: readonly MessageLocation[]): Promise<void> {
     const entries = locations.flatMap(toPositions);
-    const { topic, subscription, subscriptionType, acks, redelivery } = this.#options;
+    const { topic, subscription, subscriptionType } = this.#partition.options;
     if (work.stateError !== undefined) {
-      redelivery.entries(entries);
+      this.#redelivery.entries(entries);
       return Promise.reject(work.stateError);
     }
     // An abort redelivers whole batches, so the broker must know first which of their messages are done.
-    work.join(acks, () => ({ dropUnsent: () => acks.flush() }));
-    const request = (messageId: MessageIdData[]): Promise<void> => acks.request({ ackType, messageId, ...work.bits });
+    work.join(this.#acks, () => ({ dropUnsent: () => this.#acks.flush() }));
+    const request = (messageId: MessageIdData[]): Promise<void> =>
+      this.#acks.request({ ackType, messageId, ...work.bits });
     const acknowledge = async (): Promise<void> => {
       try {
+        // The topic includes the partition suffix, as the coordinator expects.
         await work.enlistSubscription(topic, subscription);
         await request(ackType === AckType.Cumulative ? locations.map(toCumulativeId) : toIds(locations));
         if (isOrdered(subscriptionType)) this.#redeliverOnAbort(work, entries);
@@ -116,7 +118,7 @@ export class TransactionalAcks<T> {
     if (others.length > 0) this.#redeliverOnAbort(work, others.flatMap(toPositions));
     const { ledger, entry } = first.entry;
     const message = `a message in entry ${ledger}:${entry} is already acknowledged in a transaction`;
-    throw new TransactionConflictError(message, { topic: this.#options.topic });
+    throw new TransactionConflictError(message, { topic: this.#partition.options.topic });
   }
 
   /** Claims a message for a transaction. Returns false if it is already claimed. */
@@ -136,10 +138,10 @@ export class TransactionalAcks<T> {
     if (present === undefined) {
       const toRedeliver = [...entries];
       this.#toRedeliver.set(work, toRedeliver);
-      work.join(this, () => ({ onAborted: () => this.#options.redelivery.entries(toRedeliver) }));
+      work.join(this, () => ({ onAborted: () => this.#redelivery.entries(toRedeliver) }));
     }
     // On an ordered subscription, one entry is enough to redeliver everything.
-    else if (!isOrdered(this.#options.subscriptionType)) present.push(...entries);
+    else if (!isOrdered(this.#partition.options.subscriptionType)) present.push(...entries);
   }
 }
 

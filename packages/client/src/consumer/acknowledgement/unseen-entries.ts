@@ -1,7 +1,6 @@
 import type { Int64 } from "@pulsewire/protocol";
-import { compareEntries, EntryMap } from "../entry-map.ts";
-import type { ReceivedEntry } from "../receiver-queue/received-entry.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import { compareEntries, EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { ReceivedEntry } from "../receiving/received-message.ts";
 import type { AckableEntry } from "./ack-tracker.ts";
 import type { MessageLocation } from "./acknowledger.ts";
 

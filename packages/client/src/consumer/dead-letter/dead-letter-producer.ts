@@ -2,7 +2,7 @@ import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
 import { DeadLetterEncryption } from "../../security/crypto/dead-letter-encryption.ts";
-import { ReceivedMessage } from "../receiver-queue/received-message.ts";
+import { ReceivedMessage } from "../receiving/received-message.ts";
 import { LazyProducer, type LazyProducerSettings } from "./lazy-producer.ts";
 
 /**

@@ -1,30 +1,19 @@
 import { compareInt64, type Int64, TopicName } from "@pulsewire/protocol";
-import type { ClientContext } from "../../core/client-context.ts";
 import { InvalidMessageError, PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import type { Schema } from "../../schema/schema.ts";
-import { EntryMap } from "../entry-map.ts";
-import { type ResolvedConsumerOptions, randomName } from "../options/resolve-consumer-options.ts";
-import { ReceivedMessage } from "../receiver-queue/received-message.ts";
-import type { EntryPosition } from "../redelivery/negative-acks.ts";
+import type { Discard } from "../acknowledgement/discard.ts";
+import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import { randomName } from "../options/resolve-consumer-options.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import { ReceivedMessage } from "../receiving/received-message.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import { copyMessage, DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "./dead-letter-message.ts";
 import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { passthroughSchema, writerSchemaOf } from "./dead-letter-schema.ts";
-
-export interface DeadLettersOptions<T> {
-  readonly policy: DeadLetterPolicy;
-  readonly options: ResolvedConsumerOptions<T>;
-  readonly context: ClientContext;
-  /** Aborted when the consumer closes or fails. */
-  readonly signal: AbortSignal;
-  /** Acknowledges a message once its dead letter is persisted. */
-  readonly acknowledge: (message: Message<T>) => Promise<void>;
-  /** Schedules redelivery of entries whose dead letter failed to publish. */
-  readonly redeliver: (entries: readonly EntryPosition[]) => void;
-}
 
 /** An entry's messages that the application holds on their final delivery, by batch index. */
 type LastDelivery<T> = Map<number, ReceivedMessage<T>>;
@@ -37,7 +26,9 @@ const MAX_COUNTED = 10_000;
  * acknowledged. If publishing fails it is redelivered, so it is always in at least one of the two topics.
  */
 export class DeadLetters<T> {
-  readonly #options: DeadLettersOptions<T>;
+  readonly #partition: PartitionContext<T>;
+  readonly #discard: Discard<T>;
+  readonly #negativeAcks: NegativeAcks;
   readonly #maxRedeliverCount: number;
   /** Redelivery counts for Exclusive and Failover subscriptions, where the broker does not keep them. */
   readonly #redeliveries: EntryMap<number> | undefined;
@@ -47,11 +38,17 @@ export class DeadLetters<T> {
   readonly #deadLetters: DeadLetterProducer;
   readonly #retryLetters: DeadLetterProducer;
 
-  constructor(options: DeadLettersOptions<T>) {
-    this.#options = options;
-    const { policy } = options;
+  constructor(
+    partition: PartitionContext<T>,
+    discard: Discard<T>,
+    negativeAcks: NegativeAcks,
+    policy: DeadLetterPolicy,
+  ) {
+    this.#partition = partition;
+    this.#discard = discard;
+    this.#negativeAcks = negativeAcks;
     this.#maxRedeliverCount = policy.maxRedeliverCount;
-    this.#redeliveries = isOrdered(options.options.subscriptionType) ? new EntryMap() : undefined;
+    this.#redeliveries = isOrdered(partition.options.subscriptionType) ? new EntryMap() : undefined;
     this.#deadLetters = this.#createProducer(this.#deadLetterOptions(policy));
     this.#retryLetters = this.#createProducer(this.#retryLetterOptions(policy));
   }
@@ -120,7 +117,7 @@ export class DeadLetters<T> {
    * `send`, and with InvalidMessageError for anything but a received message.
    */
   async sendLater(message: Message<T>, delayMs: number, properties: Readonly<Record<string, string>>): Promise<void> {
-    const { subscription } = this.#options.options;
+    const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
     const times = reconsumeTimesOf(message) + 1;
     const origin = { topic: TopicName.parse(message.topic).partitionedTopic.toString(), subscription };
@@ -136,7 +133,7 @@ export class DeadLetters<T> {
 
   /** Publishes a message to the dead letter topic. Rejects like {@link sendLater}. */
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
-    const { subscription } = this.#options.options;
+    const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
     const copy = { ...copyMessage(message, { topic: message.topic, subscription }, properties), schema };
     await this.#deadLetters.send(copy, message);
@@ -186,30 +183,30 @@ export class DeadLetters<T> {
 
   /** Never rejects. */
   async #publishAndAcknowledge(message: ReceivedMessage<T>): Promise<void> {
-    const { acknowledge, redeliver, options, context, signal } = this.#options;
+    const { options, context, signal } = this.#partition;
     const { topic } = options;
     try {
       await this.sendNow(message, {});
     } catch (error) {
       if (signal.aborted) return;
       context.logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });
-      redeliver(positionsOf(message));
+      for (const { ledger, entry } of positionsOf(message)) this.#negativeAcks.add(ledger, entry);
       return;
     }
-    await acknowledge(message).catch((error: unknown) => {
+    await this.#discard("deadLetter", { message }).catch((error: unknown) => {
       context.logger.warn("failed to acknowledge a dead-lettered message", { topic, error: describeError(error) });
     });
   }
 
   async #schemaOf(message: Message<T>): Promise<Schema<Uint8Array> | undefined> {
-    const { topic } = this.#options.options;
+    const { topic } = this.#partition.options;
     if (!isMessage(message)) throw new InvalidMessageError("expected a received message", { topic });
-    return writerSchemaOf(message, this.#options.context.lookup);
+    return writerSchemaOf(message, this.#partition.context.lookup);
   }
 
   #deadLetterOptions(policy: DeadLetterPolicy): ProducerOptions {
-    const { topic, subscription, consumerName } = this.#options.options;
-    const random = randomName(this.#options.context.random);
+    const { topic, subscription, consumerName } = this.#partition.options;
+    const random = randomName(this.#partition.context.random);
     return {
       batchingEnabled: false,
       chunkingEnabled: true,
@@ -221,7 +218,7 @@ export class DeadLetters<T> {
   }
 
   #retryLetterOptions(policy: DeadLetterPolicy): ProducerOptions {
-    const { topic, subscription } = this.#options.options;
+    const { topic, subscription } = this.#partition.options;
     return {
       batchingEnabled: false,
       chunkingEnabled: true,
@@ -231,8 +228,8 @@ export class DeadLetters<T> {
   }
 
   #createProducer(options: ProducerOptions): DeadLetterProducer {
-    const { context, signal } = this.#options;
-    const { schema, dataKeys } = this.#options.options;
+    const { context, signal } = this.#partition;
+    const { schema, dataKeys } = this.#partition.options;
     return new DeadLetterProducer(
       { context, signal, options: { ...options, schema: passthroughSchema(schema.info) } },
       dataKeys,

@@ -1,55 +1,57 @@
 import { untilAborted } from "@pulsewire/protocol/internal";
-import { InvalidConfigurationError, NotAllowedError, type PulsarError, type PulsarErrorContext } from "../../errors.ts";
+import { InvalidConfigurationError, NotAllowedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
-import { settleAll } from "../multi-topics/promises.ts";
-import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { rejected, unobserved } from "../rejected.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import { rejected, settleAll, unobserved } from "../promises.ts";
+import type { MessageQueue } from "../receiving/async-queue.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 
-export interface ReconsumeLaterSettings<T> {
-  readonly options: Pick<ResolvedConsumerOptions<T>, "retryEnable" | "subscriptionType">;
-  readonly deadLetters: Pick<DeadLetters<T>, "sendLater" | "sendNow"> | undefined;
-  readonly consumer: Pick<Consumer<T>, "acknowledge" | "acknowledgeCumulative" | "negativeAcknowledge">;
-  /** Returns the error to reject with once the consumer is closed. */
-  readonly closedWith: () => PulsarError | undefined;
-  readonly errorContext: PulsarErrorContext;
-}
-
 /** Publishes messages to the retry or dead letter topic, then acknowledges them. */
 export class ReconsumeLater<T> {
-  readonly #settings: ReconsumeLaterSettings<T>;
+  readonly #partition: PartitionContext<T>;
+  readonly #consumer: Consumer<T>;
+  readonly #queue: MessageQueue<unknown>;
+  readonly #deadLetters: DeadLetters<T> | undefined;
 
-  constructor(settings: ReconsumeLaterSettings<T>) {
-    this.#settings = settings;
+  constructor(
+    partition: PartitionContext<T>,
+    consumer: Consumer<T>,
+    queue: MessageQueue<unknown>,
+    deadLetters: DeadLetters<T> | undefined,
+  ) {
+    this.#partition = partition;
+    this.#consumer = consumer;
+    this.#queue = queue;
+    this.#deadLetters = deadLetters;
   }
 
   individual(messages: readonly Message<T>[], delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
-    const { consumer } = this.#settings;
-    return this.#run(messages, delayMs, options, (message) => consumer.acknowledge(message));
+    return this.#run(messages, delayMs, options, (message) => this.#consumer.acknowledge(message));
   }
 
   cumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
-    const { consumer, errorContext, options: own } = this.#settings;
+    const { errorContext, options: own } = this.#partition;
     if (!isOrdered(own.subscriptionType)) {
       const text = `cumulative acknowledgement is not supported on ${own.subscriptionType} subscriptions`;
       return rejected(new NotAllowedError(text, errorContext));
     }
-    return this.#run([message], delayMs, options, () => consumer.acknowledgeCumulative(message));
+    return this.#run([message], delayMs, options, () => this.#consumer.acknowledgeCumulative(message));
   }
 
   /** Messages that fail to publish are left untouched. */
   deadLetter(messages: readonly Message<T>[], { properties = {}, signal }: ReconsumeLaterOptions = {}): Promise<void> {
-    const { deadLetters, consumer, closedWith, errorContext } = this.#settings;
-    const error = closedWith();
+    const deadLetters = this.#deadLetters;
+    const { errorContext } = this.#partition;
+    const error = this.#queue.closedWith;
     if (error !== undefined) return rejected(error);
     if (deadLetters === undefined) {
       return rejected(new NotAllowedError("deadLetter() requires the deadLetterPolicy option", errorContext));
     }
     const send = async (message: Message<T>): Promise<void> => {
       await deadLetters.sendNow(message, properties);
-      await consumer.acknowledge(message);
+      await this.#consumer.acknowledge(message);
     };
     return unobserved(untilAborted(signal, () => settleAll(messages.map(send))));
   }
@@ -61,8 +63,9 @@ export class ReconsumeLater<T> {
     { properties = {}, signal }: ReconsumeLaterOptions = {},
     acknowledge: (message: Message<T>) => Promise<void>,
   ): Promise<void> {
-    const { deadLetters, options, consumer, closedWith, errorContext } = this.#settings;
-    const error = closedWith();
+    const deadLetters = this.#deadLetters;
+    const { options, errorContext } = this.#partition;
+    const error = this.#queue.closedWith;
     if (error !== undefined) return rejected(error);
     if (deadLetters === undefined || !options.retryEnable) {
       return rejected(new NotAllowedError("reconsumeLater() requires the retryEnable option", errorContext));
@@ -76,7 +79,7 @@ export class ReconsumeLater<T> {
       try {
         await deadLetters.sendLater(message, delayMs, properties);
       } catch (cause) {
-        consumer.negativeAcknowledge(message);
+        this.#consumer.negativeAcknowledge(message);
         throw cause;
       }
       await acknowledge(message);

@@ -1,9 +1,10 @@
-import { MessageId, TopicName } from "@pulsewire/protocol";
+import { MessageId } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarErrorContext } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ConsumerState } from "../consumer.ts";
+import { fullName } from "../options/topic-selection.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
-import { ReceivedMessage } from "../receiver-queue/received-message.ts";
+import { ReceivedMessage } from "../receiving/received-message.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";
 
 interface Topic<T> {
@@ -143,8 +144,8 @@ export class ConsumerSet<T> {
   }
 
   /** Groups messages by consumer. @throws InvalidMessageError like {@link ownerOf} */
-  byOwner(messages: readonly (Message<T> | MessageId)[]): Map<PartitionConsumer<T>, (Message<T> | MessageId)[]> {
-    const parts = new Map<PartitionConsumer<T>, (Message<T> | MessageId)[]>();
+  byOwner<M extends Message<T> | MessageId>(messages: readonly M[]): Map<PartitionConsumer<T>, M[]> {
+    const parts = new Map<PartitionConsumer<T>, M[]>();
     for (const message of messages) {
       const consumer = this.ownerOf(message);
       const own = parts.get(consumer);
@@ -179,12 +180,4 @@ export class ConsumerSet<T> {
 function stateOf<T>({ partitions, pendingState }: Topic<T>): ConsumerState {
   const states = new Set(Array.from(partitions.values(), ({ state }) => state));
   return WORST_FIRST.find((state) => states.has(state)) ?? pendingState;
-}
-
-function fullName(topic: string): string {
-  try {
-    return TopicName.parse(topic).toString();
-  } catch {
-    return topic;
-  }
 }

@@ -1,7 +1,7 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
-import { AsyncQueue, type TakeOptions } from "../receiver-queue/async-queue.ts";
+import { AsyncQueue, type TakeOptions } from "../receiving/async-queue.ts";
 
 export interface MessageSource<M> {
   readonly queuedMessages: number;

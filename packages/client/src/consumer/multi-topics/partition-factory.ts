@@ -1,6 +1,7 @@
 import type { TopicPartition, TopicPartitions } from "../../lookup/topic-partitions.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { PartitionConsumer, type PartitionConsumerOptions } from "../partition-consumer.ts";
+import { PartitionConsumer } from "../partition-consumer.ts";
+import type { PartitionConsumerOptions } from "../partition-context.ts";
 
 /** Creates and opens partition consumers. Readers supply their own implementation. */
 export interface PartitionFactory<T> {

@@ -1,23 +1,43 @@
 import { setMaxListeners } from "node:events";
 import type { TopicName } from "@pulsewire/protocol";
-import { AlreadyClosedError, PulsarError, UnknownServerError } from "../../errors.ts";
+import type { ClientContext } from "../../core/client-context.ts";
+import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../../errors.ts";
+import { PartitionUpdates } from "../../lookup/partition-updates.ts";
 import {
   findPartitions,
   parseTopic,
+  partitionsOf,
   type TopicPartition,
   type TopicPartitions,
 } from "../../lookup/topic-partitions.ts";
+import type { Message } from "../../message.ts";
 import { anySignal } from "../../util/any-signal.ts";
+import type { Consumer, ConsumerEvents } from "../consumer.ts";
+import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
-import { PartitionAttacher, type PartitionAttacherOptions } from "./partition-attacher.ts";
-import { PartitionDiscovery } from "./partition-discovery.ts";
-import { settleAll } from "./promises.ts";
+import { openAll, settleAll } from "../promises.ts";
+import type { ConsumerSet } from "./consumer-set.ts";
+import type { FanInQueue } from "./fan-in-queue.ts";
+import { type PartitionFactory, toPartitionOptions } from "./partition-factory.ts";
 
-/** Only {@link TopicAttachments} and its attacher modify `set`. */
-export interface TopicAttachmentsOptions<T> extends Omit<PartitionAttacherOptions<T>, "onFailed"> {
+interface TopicAttachmentsOptions<T> {
+  readonly options: ResolvedConsumerOptions<T>;
+  readonly context: ClientContext;
+  readonly factory: PartitionFactory<T>;
+  /** The user-facing consumer. */
+  readonly owner: Consumer<T>;
+  /** Receives each consumer once it has subscribed. Only {@link TopicAttachments} modifies it. */
+  readonly set: ConsumerSet<T>;
+  readonly queue: FanInQueue<Message<T>>;
+  /** Called when a partition is added, removed or changes state. */
+  readonly onChange: (error: PulsarError | undefined) => void;
+  readonly emit: <K extends keyof ConsumerEvents>(name: K, event: ConsumerEvents[K]) => void;
   /** Called when every topic has failed. */
   readonly onLastFailed: (error: PulsarError) => void;
 }
+
+/** Partition events that are re-emitted unchanged. */
+const FORWARDED = ["activeConsumerChange", "endOfTopic", "unreadableMessage", "chunksDiscarded"] as const;
 
 /**
  * Adds and removes a consumer's topics, watches them for new partitions, and fails a topic when one of its partitions
@@ -26,26 +46,16 @@ export interface TopicAttachmentsOptions<T> extends Omit<PartitionAttacherOption
 export class TopicAttachments<T> {
   readonly #options: TopicAttachmentsOptions<T>;
   readonly #isPattern: boolean;
-  readonly #attacher: PartitionAttacher<T>;
-  readonly #discovery: PartitionDiscovery;
+  /** Polls for new partitions, by topic. */
+  readonly #polls: Map<string, PartitionUpdates> = new Map();
   readonly #adding: Map<string, Promise<void>> = new Map();
   readonly #ended: AbortController = new AbortController();
+  #isPaused: boolean;
 
   constructor(options: TopicAttachmentsOptions<T>) {
     this.#options = options;
     this.#isPattern = options.options.selection.kind === "pattern";
-    this.#attacher = new PartitionAttacher({
-      ...options,
-      onFailed: (topic, partition, error) => this.#onFailed(topic, partition, error),
-    });
-    this.#discovery = new PartitionDiscovery({
-      intervalMs: options.options.autoUpdatePartitionsIntervalMs,
-      context: options.context,
-      known: (topic) => options.set.nextPartitionOf(topic),
-      onMore: async (added, signal) => {
-        await this.#attacher.attach([added], this.#linkSignal(signal), true);
-      },
-    });
+    this.#isPaused = options.options.startPaused;
     // Each subscribing partition adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
   }
@@ -54,7 +64,7 @@ export class TopicAttachments<T> {
   async addFirst(additions: readonly TopicPartitions[], signal: AbortSignal | undefined): Promise<void> {
     const { set } = this.#options;
     for (const { topic } of additions) set.register(topic, "connecting");
-    await this.#attacher.attach(additions, this.#linkSignal(signal), false);
+    await this.#attach(additions, this.#linkSignal(signal), false);
     for (const addition of additions) this.#watch(addition);
   }
 
@@ -119,11 +129,11 @@ export class TopicAttachments<T> {
     const name = parseTopic(topic).toString();
     await this.#adding.get(name)?.catch(() => {});
     if (!set.has(name)) return;
-    const wasWatched = await this.#discovery.stop(name);
+    const wasWatched = await this.#stopPolling(name);
     try {
       if (unsubscribes) await this.#unsubscribe(set.partitionsOf(name), undefined);
     } catch (error) {
-      if (wasWatched && set.has(name)) this.#discovery.start(name);
+      if (wasWatched && set.has(name)) this.#startPolling(name);
       throw error;
     }
     if (!set.has(name)) return;
@@ -153,24 +163,27 @@ export class TopicAttachments<T> {
     emit("topicRemoved", { topic });
   }
 
+  /** Pauses current and future partitions. */
   pause(): void {
-    this.#attacher.pause();
+    this.#isPaused = true;
+    for (const partition of this.#options.set.all) partition.pause();
   }
 
   resume(): void {
-    this.#attacher.resume();
+    this.#isPaused = false;
+    for (const partition of this.#options.set.all) partition.resume();
   }
 
   /** Unsubscribes from every partition and removes those that succeed. */
   async unsubscribe(options: { readonly force?: boolean | undefined } | undefined): Promise<void> {
     const { set } = this.#options;
-    const watched = this.#discovery.topics;
-    await this.#discovery.stopAll();
+    const watched = [...this.#polls.keys()];
+    await this.#stopAllPolling();
     await Promise.allSettled(this.#adding.values());
     try {
       await this.#unsubscribe(set.all, options);
     } catch (error) {
-      for (const topic of watched) if (set.has(topic)) this.#discovery.start(topic);
+      for (const topic of watched) if (set.has(topic)) this.#startPolling(topic);
       throw error;
     }
   }
@@ -178,7 +191,7 @@ export class TopicAttachments<T> {
   /** Closes all consumers and aborts pending subscribes. Never rejects. */
   async close(): Promise<void> {
     this.#ended.abort(new AlreadyClosedError("the consumer is closed", { topic: this.#options.options.topic }));
-    await this.#discovery.stopAll();
+    await this.#stopAllPolling();
     await Promise.allSettled(this.#adding.values());
     await Promise.all(this.#options.set.all.map((partition) => partition.close()));
   }
@@ -200,7 +213,7 @@ export class TopicAttachments<T> {
     // A failed topic stays "failed" until the retry succeeds.
     if (!set.has(topic)) set.register(topic, "connecting");
     try {
-      isNew = (await this.#attacher.attach([addition], this.#linkSignal(signal), isLater)).length > 0;
+      isNew = (await this.#attach([addition], this.#linkSignal(signal), isLater)).length > 0;
     } catch (error) {
       const isKnown = set.stateOf(topic) === "failed";
       if (!isKnown && set.partitionsOf(topic).length === 0) set.forget(topic);
@@ -212,9 +225,109 @@ export class TopicAttachments<T> {
     if (isNew) emit("topicAdded", { topic });
   }
 
+  /**
+   * Subscribes to all of the partitions or none. Resolves with the topics that had no consumers before.
+   *
+   * @param signal also closes the consumers that this call has already opened
+   * @param isLater whether the partitions were created after the consumer subscribed
+   */
+  async #attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
+    const { factory, set } = this.#options;
+    this.#requireNew(additions);
+    const added = additions.flatMap((addition) =>
+      addition.partitions.map((partition) => ({
+        topic: addition.topic,
+        partition,
+        consumer: this.#create(addition, partition, isLater),
+      })),
+    );
+    await openAll(
+      added.map(({ consumer }) => consumer),
+      (consumer, combinedSignal) => factory.open(consumer, combinedSignal, isLater),
+      signal,
+    );
+    if (signal.aborted) {
+      await Promise.all(added.map(({ consumer }) => consumer.close()));
+      throw signal.reason;
+    }
+    const topics = additions.map(({ topic }) => topic).filter((topic) => set.partitionsOf(topic).length === 0);
+    for (const { topic, partition, consumer } of added) {
+      // The paused state may have changed while subscribing.
+      if (this.#isPaused) consumer.pause();
+      else consumer.resume();
+      set.add(topic, partition.partitionIndex, consumer);
+    }
+    for (const { topic, consumer } of added)
+      if (consumer.state === "failed") this.#onFailed(topic, consumer, undefined);
+    return topics;
+  }
+
+  /** @throws NotAllowedError if both a topic and one of its partitions are listed */
+  #requireNew(additions: readonly TopicPartitions[]): void {
+    const names = new Set<string>();
+    for (const { topic: name } of additions.flatMap(({ partitions }) => partitions)) {
+      if (names.has(name) || this.#options.set.get(name) !== undefined) {
+        throw new NotAllowedError("cannot subscribe to both a partitioned topic and one of its partitions", {
+          topic: name,
+        });
+      }
+      names.add(name);
+    }
+  }
+
+  #create(addition: TopicPartitions, partition: TopicPartition, isLater: boolean): PartitionConsumer<T> {
+    const { options, context, factory, owner, queue, emit, onChange } = this.#options;
+    const consumer: PartitionConsumer<T> = factory.create(
+      {
+        options: toPartitionOptions(options, addition, partition, this.#isPaused),
+        // Only the parent consumer is registered with the client.
+        context: { ...context, onClosed: () => {} },
+        partitionIndex: partition.partitionIndex,
+        owner,
+        onAvailable: () => queue.onAvailable(consumer),
+      },
+      isLater,
+    );
+    consumer.on("stateChange", ({ state, error }) => {
+      if (state === "failed") this.#onFailed(addition.topic, consumer, error);
+      else if (state === "ready" || state === "reconnecting") onChange(error);
+    });
+    for (const name of FORWARDED) consumer.on(name, (event) => emit(name, event));
+    return consumer;
+  }
+
   #watch({ topic, count }: TopicPartitions): void {
     if (count > 0 && this.#options.options.autoUpdatePartitions && !this.#ended.signal.aborted)
-      this.#discovery.start(topic);
+      this.#startPolling(topic);
+  }
+
+  #startPolling(topic: string): void {
+    const { options, context, set } = this.#options;
+    const updates = new PartitionUpdates({
+      topic,
+      intervalMs: options.autoUpdatePartitionsIntervalMs,
+      context,
+      known: () => set.nextPartitionOf(topic),
+      // A rejection is logged and retried on the next poll.
+      onMore: async (count, signal) => {
+        const partitions = partitionsOf(parseTopic(topic), count, set.nextPartitionOf(topic));
+        await this.#attach([{ topic, partitions, count }], this.#linkSignal(signal), true);
+      },
+    });
+    this.#polls.set(topic, updates);
+    updates.start();
+  }
+
+  /** Cancels any poll in progress. Resolves with whether the topic was being watched. */
+  async #stopPolling(topic: string): Promise<boolean> {
+    const updates = this.#polls.get(topic);
+    this.#polls.delete(topic);
+    await updates?.stop();
+    return updates !== undefined;
+  }
+
+  async #stopAllPolling(): Promise<void> {
+    await Promise.all([...this.#polls.keys()].map((topic) => this.#stopPolling(topic)));
   }
 
   async #unsubscribe(
@@ -242,7 +355,7 @@ export class TopicAttachments<T> {
     const others = set.partitionsOf(topic);
     for (const partition of others) set.remove(partition);
     set.register(topic, "failed");
-    void this.#discovery.stop(topic);
+    void this.#stopPolling(topic);
     for (const partition of others) void partition.close();
     emit("topicFailed", { topic, error: reason });
     if ([...set.states.values()].every((state) => state === "failed")) onLastFailed(reason);

@@ -1,46 +1,35 @@
 import { MessageId } from "@pulsewire/protocol";
-import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { untilAborted } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../../core/call-options.ts";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import {
-  type ConsumerStatistics,
-  ConsumerStatisticsRecorder,
-  sumConsumerStatistics,
-} from "../../monitoring/statistics/consumer-statistics.ts";
+import { type ConsumerStatistics, sumConsumerStatistics } from "../../monitoring/statistics/consumer-statistics.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
+import { BaseConsumer } from "../base-consumer.ts";
 import type { BrokerConsumerStats } from "../broker-consumer-stats.ts";
 import type {
   Acknowledgeable,
   AcknowledgeOptions,
   Consumer,
-  ConsumerEvents,
   ConsumerState,
   NegativeAcknowledgeOptions,
-  ReceiveOptions,
   ReconsumeLaterOptions,
   SeekFunction,
   SeekTarget,
   UnsubscribeOptions,
 } from "../consumer.ts";
-import { ConsumerInterception } from "../interception/consumer-interception.ts";
+import { ConsumerInterception } from "../interceptors.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { chooseSeekTarget } from "../position/seek.ts";
-import { Receiver } from "../receiving/receiver.ts";
-import { rejected, unobserved } from "../rejected.ts";
+import { isAnyTrue, rejected, settleAll, unobserved } from "../promises.ts";
+import type { MessageQueue } from "../receiving/async-queue.ts";
+import { chooseSeekTarget } from "../subscription/seek.ts";
+import { isList, toList } from "../to-list.ts";
 import { ConsumerSet } from "./consumer-set.ts";
 import { FanInQueue } from "./fan-in-queue.ts";
 import type { MultiTopicsConsumer, RemoveTopicOptions } from "./multi-topics-consumer.ts";
-import type { PartitionFactory } from "./partition-factory.ts";
-import { isAnyTrue, settleAll } from "./promises.ts";
+import { consumerFactory, type PartitionFactory } from "./partition-factory.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
-
-export interface TopicsConsumerOptions<T> {
-  readonly options: ResolvedConsumerOptions<T>;
-  readonly context: ClientContext;
-  readonly factory: PartitionFactory<T>;
-}
 
 /** Adds and removes topics in the background. */
 export interface TopicUpdates {
@@ -54,63 +43,49 @@ export interface TopicUpdates {
  * This class reads their queues round-robin and routes each acknowledgement to its partition. {@link TopicAttachments}
  * manages the set of topics.
  */
-export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
-  readonly topic: string;
-  readonly subscription: string;
-  readonly name: string;
+export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsConsumer<T> {
   /** Not part of the public API. */
   readonly attachments: TopicAttachments<T>;
   readonly #context: ClientContext;
   readonly #set: ConsumerSet<T>;
   readonly #queue: FanInQueue<Message<T>>;
-  readonly #emitter: TypedEmitter<ConsumerEvents>;
-  readonly #receiver: Receiver<T>;
+  readonly #incoming: MessageQueue<Message<T>>;
   readonly #interception: ConsumerInterception<T> | undefined;
   #updates: TopicUpdates | undefined;
   #lastState: ConsumerState = "connecting";
   #failure: PulsarError | undefined;
   #closing: Promise<void> | undefined;
   #isOpen = false;
-  readonly #statistics: ConsumerStatisticsRecorder;
   #isClosed = false;
   readonly #onWaiting = (): void => {
     for (const partition of this.#set.all) partition.onWaiting();
   };
 
-  constructor({ options, context, factory }: TopicsConsumerOptions<T>) {
-    this.topic = options.topic;
-    this.subscription = options.subscription;
-    this.name = options.consumerName;
+  constructor(
+    options: ResolvedConsumerOptions<T>,
+    context: ClientContext,
+    factory: PartitionFactory<T> = consumerFactory(),
+  ) {
+    super(options, context);
     this.#context = context;
-    this.#emitter = new TypedEmitter(context.logger);
     this.#queue = new FanInQueue(
       context.clock,
       options.autoScaledReceiverQueueSizeEnabled ? this.#onWaiting : undefined,
     );
-    this.#statistics = new ConsumerStatisticsRecorder(context.clock);
     this.#interception = ConsumerInterception.of(options.interceptors, this, context.logger);
-    this.#receiver = new Receiver({
-      options,
-      context,
-      queue: this.#queue,
-      consumer: this,
-      totals: this.#statistics.totals,
-      onListenerError: (event) => this.#emitter.emit("listenerError", event),
-      errorContext: this.#errorContext,
-      interception: this.#interception,
-    });
-    this.#set = new ConsumerSet(this.#queue, this.#errorContext);
+    this.#incoming = this.#interception?.around(this.#queue) ?? this.#queue;
+    this.#set = new ConsumerSet(this.#queue, this.errorContext);
     this.attachments = new TopicAttachments({
       options,
       context,
       factory,
       set: this.#set,
       owner: this,
-      onAvailable: (partition) => this.#queue.onAvailable(partition),
+      queue: this.#queue,
       onChange: (error) => this.#onChange(error),
       onLastFailed: (error) => this.#fail(error),
       emit: (name, event) => {
-        if (this.#isOpen) this.#emitter.emit(name, event);
+        if (this.#isOpen) this.emitter.emit(name, event);
       },
     });
   }
@@ -126,14 +101,14 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
       await attach();
       if (this.#failure !== undefined) throw this.#failure;
     } catch (error) {
-      this.#queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.#errorContext));
+      this.#queue.close(new AlreadyClosedError("the consumer failed to subscribe", this.errorContext));
       await this.attachments.close();
       throw error;
     }
     this.#isOpen = true;
     this.#lastState = this.state;
-    this.#emitter.emit("stateChange", { state: this.#lastState });
-    this.#receiver.start();
+    this.emitter.emit("stateChange", { state: this.#lastState });
+    this.startListener();
     this.#updates = updates;
     updates?.start();
   }
@@ -163,29 +138,16 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   statistics(): ConsumerStatistics {
     const partitions = new Map(this.#set.all.map((consumer) => [consumer.topic, consumer.statistics()]));
-    return sumConsumerStatistics(partitions, this.#statistics.snapshot(0));
+    return sumConsumerStatistics(partitions, this.recorder.snapshot(0));
   }
 
-  /** Starts the next statistics interval. */
-  restartStatistics(): void {
-    this.#statistics.restart();
+  override restartStatistics(): void {
+    super.restartStatistics();
     for (const partition of this.#set.all) partition.restartStatistics();
   }
 
-  receive(options?: ReceiveOptions): Promise<Message<T>> {
-    return this.#receiver.receive(options);
-  }
-
-  batchReceive(options?: { readonly signal?: AbortSignal | undefined }): Promise<Message<T>[]> {
-    return this.#receiver.batchReceive(options);
-  }
-
-  messages(options?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>> {
-    return this.#receiver.messages(options);
-  }
-
-  [Symbol.asyncIterator](): AsyncIterableIterator<Message<T>> {
-    return this.messages();
+  protected get incoming(): MessageQueue<Message<T>> {
+    return this.#incoming;
   }
 
   /** Whether any partition has an unread message. Queries the brokers only if necessary. */
@@ -220,9 +182,8 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
-    const list = isList(messages) ? messages : [messages];
     // A topic can be removed while its messages are being processed. They stay on the subscription.
-    const present = list.filter((message) => !this.#set.isFromRemovedConsumer(message));
+    const present = toList(messages).filter((message) => !this.#set.isFromRemovedConsumer(message));
     for (const [partition, own] of this.#set.byOwner(present)) {
       partition.negativeAcknowledge(own, options);
     }
@@ -247,10 +208,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
   ): Promise<void> {
     if (this.#queue.closedWith !== undefined) return rejected(this.#queue.closedWith);
     try {
-      const list = Array.isArray(messages) ? (messages as readonly Message<T>[]) : [messages as Message<T>];
-      const settled = [...this.#set.byOwner(list)].map(([partition, own]) =>
-        publish(partition, own as readonly Message<T>[]),
-      );
+      const settled = [...this.#set.byOwner(toList(messages))].map(([partition, own]) => publish(partition, own));
       return unobserved(settleAll(settled));
     } catch (error) {
       return rejected(error);
@@ -284,7 +242,7 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   getLastMessageId(): Promise<MessageId> {
     const message = "each partition has its own last message id: use getLastMessageIds()";
-    return rejected(new NotSupportedError(message, this.#errorContext));
+    return rejected(new NotSupportedError(message, this.errorContext));
   }
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
@@ -331,18 +289,6 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     return untilAborted(call?.signal, () => closing);
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
-  }
-
-  on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
-    return this.#emitter.on(name, listener);
-  }
-
-  get #errorContext(): { readonly topic: string; readonly consumerName: string } {
-    return { topic: this.topic, consumerName: this.name };
-  }
-
   async #seek(target: SeekTarget | SeekFunction): Promise<void> {
     if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
     const targetsOnePartition =
@@ -358,14 +304,14 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
 
   /** Never rejects. */
   async #close(): Promise<void> {
-    if (this.#receiver.isListening) await this.#receiver.stop();
-    this.#queue.close(new AlreadyClosedError("the consumer is closed", this.#errorContext));
-    this.#emitter.emit("stateChange", { state: "closing" });
+    if (this.hasListener) await this.stopListener();
+    this.#queue.close(new AlreadyClosedError("the consumer is closed", this.errorContext));
+    this.emitter.emit("stateChange", { state: "closing" });
     await this.#updates?.stop();
     await this.attachments.close();
     this.#isClosed = true;
     this.#interception?.close();
-    this.#emitter.emit("stateChange", { state: "closed" });
+    this.emitter.emit("stateChange", { state: "closed" });
     this.#context.onClosed(this);
   }
 
@@ -386,10 +332,6 @@ export class TopicsConsumer<T> implements MultiTopicsConsumer<T> {
     const { state } = this;
     if (state === this.#lastState) return;
     this.#lastState = state;
-    this.#emitter.emit("stateChange", error === undefined ? { state } : { state, error });
+    this.emitter.emit("stateChange", error === undefined ? { state } : { state, error });
   }
-}
-
-function isList<T>(messages: Acknowledgeable<T>): messages is readonly (Message<T> | MessageId)[] {
-  return Array.isArray(messages);
 }

@@ -2,12 +2,12 @@ import type { Schema } from "../../schema/schema.ts";
 import type { CryptoKeyReader } from "../../security/crypto/crypto-key-reader.ts";
 import type { ConsumerCryptoFailureAction } from "../../security/crypto/entry-decryption.ts";
 import type { DeadLetterPolicy } from "../dead-letter/dead-letter-policy.ts";
-import type { ConsumerInterceptor } from "../interception/consumer-interceptor.ts";
+import type { ConsumerInterceptor } from "../interceptors.ts";
 import type { BatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
-import type { RedeliveryBackoff } from "../redelivery/redelivery-backoff.ts";
 import type { KeySharedPolicy } from "../subscription/key-shared-policy.ts";
 import type { MessageLimits } from "./message-limits.ts";
+import type { RedeliveryBackoff } from "./redelivery-backoff.ts";
 import type { RegexSubscriptionMode } from "./topic-selection.ts";
 
 /** How the consumers of a subscription share its messages. */

@@ -23,7 +23,7 @@ export interface MessageLimits {
   readonly expireTimeOfIncompleteChunkedMessageMs?: number | undefined;
 }
 
-export type ResolvedMessageLimits = { readonly [K in keyof MessageLimits]-?: NonNullable<MessageLimits[K]> };
+type ResolvedMessageLimits = { readonly [K in keyof MessageLimits]-?: NonNullable<MessageLimits[K]> };
 
 export function readMessageLimits(read: OptionReader): ResolvedMessageLimits {
   const autoAck = read.boolean("autoAckOldestChunkedMessageOnQueueFull", false);

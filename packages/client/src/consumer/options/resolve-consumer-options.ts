@@ -1,53 +1,41 @@
 import type { Random } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
-import type { Schema as SchemaType } from "../../schema/schema.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
-import {
-  DEFAULT_MAX_RECONSUME_TIMES,
-  type DeadLetterPolicy,
-  readDeadLetterPolicy,
-} from "../dead-letter/dead-letter-policy.ts";
-import type { ConsumerInterceptor } from "../interception/consumer-interceptor.ts";
+import { DEFAULT_MAX_RECONSUME_TIMES, readDeadLetterPolicy } from "../dead-letter/dead-letter-policy.ts";
+import type { ConsumerInterceptor } from "../interceptors.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
-import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "../redelivery/redelivery-backoff.ts";
-import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE, type KeySharedPolicy } from "../subscription/key-shared-policy.ts";
+import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
+import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "./redelivery-backoff.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
 
-/** Options without a default. */
-type Optional =
-  | "messageListener"
-  | "deadLetterPolicy"
-  | "keySharedPolicy"
-  | "negativeAckRedeliveryBackoff"
-  | "ackTimeoutRedeliveryBackoff";
+/** Applies defaults to every option except those in `Optional`. */
+export type WithDefaults<O, Optional extends keyof O = never> = {
+  readonly [K in keyof Required<O>]: K extends Optional ? O[K] : Exclude<O[K], undefined>;
+};
 
-/** Consumer options with defaults applied. */
-export type ResolvedConsumerOptions<T> = Readonly<
-  {
-    [K in Exclude<keyof ConsumerSettings<T>, Optional | "batchReceivePolicy" | "cryptoKeyReader">]-?: Exclude<
-      ConsumerSettings<T>[K],
-      undefined
-    >;
-  } & {
-    /** The topic as given, or a generated name for multiple topics. */
-    topic: string;
-    selection: TopicSelection;
-    messageListener: MessageListener<T> | undefined;
-    batchReceivePolicy: ResolvedBatchReceivePolicy;
-    /** Always set with `retryEnable`. */
-    deadLetterPolicy: DeadLetterPolicy | undefined;
-    keySharedPolicy: KeySharedPolicy | undefined;
-    /** Decrypted data keys, shared by all partitions. Undefined without a key reader. */
-    dataKeys: DataKeys | undefined;
-    negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-    ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-  }
->;
+/** Values that are computed from the options, or that differ in type from the option of the same name. */
+interface Computed {
+  /** The topic as given, or a generated name for multiple topics. */
+  readonly topic: string;
+  readonly selection: TopicSelection;
+  readonly batchReceivePolicy: ResolvedBatchReceivePolicy;
+  /** Decrypted data keys, shared by all partitions. Undefined without a key reader. */
+  readonly dataKeys: DataKeys | undefined;
+  readonly negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
+  readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
+}
+
+/** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */
+export type ResolvedConsumerOptions<T> = Computed &
+  WithDefaults<
+    Omit<ConsumerSettings<T>, keyof Computed | "cryptoKeyReader">,
+    "messageListener" | "deadLetterPolicy" | "keySharedPolicy"
+  >;
 
 const SUBSCRIPTION_TYPES: readonly SubscriptionType[] = ["Exclusive", "Shared", "Failover", "Key_Shared"];
 
@@ -116,8 +104,8 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
 }
 
 /** Defaults to raw bytes, in which case T is Uint8Array. */
-export function readSchema<T>(read: OptionReader): SchemaType<T> {
-  const fallback = Schema.bytes as SchemaType<unknown> as SchemaType<T>;
+export function readSchema<T>(read: OptionReader): Schema<T> {
+  const fallback = Schema.bytes as Schema<unknown> as Schema<T>;
   return read.value("schema", fallback, isSchema<T>, "a Schema");
 }
 
@@ -134,7 +122,7 @@ function isInterceptors<T>(value: unknown): value is readonly ConsumerIntercepto
   return Array.isArray(value) && value.every((item) => typeof item === "object" && item !== null);
 }
 
-function isSchema<T>(value: unknown): value is SchemaType<T> {
+function isSchema<T>(value: unknown): value is Schema<T> {
   if (typeof value !== "object" || value === null) return false;
   const { encode, decode } = value as Readonly<Record<string, unknown>>;
   return typeof encode === "function" && typeof decode === "function";

@@ -1,7 +1,7 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { OptionReader } from "../../core/option-reader.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
-import { InvalidPatternError, parseTopicsPattern, type TopicsPattern } from "../pattern/topics-pattern.ts";
+import { InvalidPatternError, parseTopicsPattern, type TopicsPattern } from "../multi-topics/topics-pattern.ts";
 
 /** Whether a pattern matches persistent topics, non-persistent topics or both. */
 export type RegexSubscriptionMode = "PersistentOnly" | "NonPersistentOnly" | "AllTopics";
@@ -78,7 +78,7 @@ function parse(read: OptionReader, given: string | RegExp): TopicsPattern {
   }
 }
 
-function fullName(topic: string): string {
+export function fullName(topic: string): string {
   try {
     return TopicName.parse(topic).toString();
   } catch {

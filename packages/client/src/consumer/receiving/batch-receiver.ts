@@ -1,23 +1,18 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { type Clock, untilAborted } from "@pulsewire/protocol/internal";
 import { type PulsarError, TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
+import type { MessageQueue } from "./async-queue.ts";
 import type { ResolvedBatchReceivePolicy } from "./batch-receive-policy.ts";
 
 /** Implements `batchReceive()`. Concurrent calls are served in order. */
-export class BatchReceiver<T, M extends Message<T>> {
-  readonly #queue: Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
+export class BatchReceiver<T> {
+  readonly #queue: MessageQueue<Message<T>>;
   readonly #policy: ResolvedBatchReceivePolicy;
   readonly #clock: Clock;
   readonly #timeoutError: TimeoutError = new TimeoutError("batch receive timed out");
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    queue: Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">,
-    policy: ResolvedBatchReceivePolicy,
-    clock: Clock,
-  ) {
+  constructor(queue: MessageQueue<Message<T>>, policy: ResolvedBatchReceivePolicy, clock: Clock) {
     this.#queue = queue;
     this.#policy = policy;
     this.#clock = clock;
@@ -38,7 +33,7 @@ export class BatchReceiver<T, M extends Message<T>> {
 
   async #collect(startedAtMs: number, signal: AbortSignal | undefined): Promise<Message<T>[]> {
     const { maxNumMessages, maxNumBytes, timeoutMs } = this.#policy;
-    const batch: M[] = [];
+    const batch: Message<T>[] = [];
     let bytes = 0;
     for (;;) {
       const message = this.#queue.tryTake() ?? (await this.#next(startedAtMs, timeoutMs, signal, batch.length > 0));
@@ -57,7 +52,7 @@ export class BatchReceiver<T, M extends Message<T>> {
     timeoutMs: number,
     signal: AbortSignal | undefined,
     hasAny: boolean,
-  ): Promise<M | undefined> {
+  ): Promise<Message<T> | undefined> {
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) throw closedWith;
     const onTimeout = (): PulsarError => this.#timeoutError;

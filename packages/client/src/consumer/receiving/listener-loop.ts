@@ -1,20 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import type { TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
-import type { Consumer } from "../consumer.ts";
-import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
+import type { Consumer, ConsumerEvents } from "../consumer.ts";
+import { callListener } from "../diagnostics.ts";
+import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+import type { MessageQueue } from "./async-queue.ts";
 import type { MessageListener } from "./message-listener.ts";
-import { callListener } from "./receiving-diagnostics.ts";
-
-export interface ListenerLoopOptions<T, M extends Message<T>> {
-  readonly queue: Pick<AsyncQueue<M>, "tryTake" | "take">;
-  readonly listener: MessageListener<T>;
-  /** Maximum number of concurrent listener calls. */
-  readonly concurrency: number;
-  readonly subscriptionType: SubscriptionType;
-  readonly consumer: Consumer<T>;
-  readonly onError: (message: Message<T>, error: unknown) => void;
-}
 
 /** The loop whose listener is running. A listener that closes its own consumer must not wait for itself. */
 const running: AsyncLocalStorage<object> = new AsyncLocalStorage();
@@ -23,11 +14,15 @@ const running: AsyncLocalStorage<object> = new AsyncLocalStorage();
  * Calls the listener with bounded concurrency, preserving per-key order on Key_Shared subscriptions. Messages stay in
  * the queue until a slot is free, which applies backpressure to the broker.
  */
-export class ListenerLoop<T, M extends Message<T>> {
-  readonly #options: ListenerLoopOptions<T, M>;
+export class ListenerLoop<T> {
+  readonly #queue: MessageQueue<Message<T>>;
+  readonly #listener: MessageListener<T>;
+  readonly #consumer: Consumer<T>;
+  readonly #emitter: TypedEmitter<ConsumerEvents>;
   readonly #stop: AbortController = new AbortController();
   /** Messages queued behind a running call with the same key. */
-  readonly #waiting: Map<string, M[]> = new Map();
+  readonly #waiting: Map<string, Message<T>[]> = new Map();
+  readonly #concurrency: number;
   readonly #hasKeyOrder: boolean;
   /** Messages being processed or waiting for their key. */
   #held = 0;
@@ -35,9 +30,19 @@ export class ListenerLoop<T, M extends Message<T>> {
   #onFreed: (() => void) | undefined;
   #stopped: Promise<void> | undefined;
 
-  constructor(options: ListenerLoopOptions<T, M>) {
-    this.#options = options;
-    this.#hasKeyOrder = options.concurrency > 1 && options.subscriptionType === "Key_Shared";
+  constructor(
+    queue: MessageQueue<Message<T>>,
+    listener: MessageListener<T>,
+    consumer: Consumer<T>,
+    emitter: TypedEmitter<ConsumerEvents>,
+    { listenerConcurrency, subscriptionType }: ResolvedConsumerOptions<T>,
+  ) {
+    this.#queue = queue;
+    this.#listener = listener;
+    this.#consumer = consumer;
+    this.#emitter = emitter;
+    this.#concurrency = listenerConcurrency;
+    this.#hasKeyOrder = listenerConcurrency > 1 && subscriptionType === "Key_Shared";
   }
 
   /** Runs until stopped or the queue closes. */
@@ -60,14 +65,13 @@ export class ListenerLoop<T, M extends Message<T>> {
   }
 
   async #run(): Promise<void> {
-    const { queue, concurrency } = this.#options;
     const { signal } = this.#stop;
     while (!signal.aborted) {
-      if (this.#held >= concurrency) {
+      if (this.#held >= this.#concurrency) {
         await this.#freed();
         continue;
       }
-      const message = queue.tryTake() ?? (await queue.take({ signal }).catch(() => undefined));
+      const message = this.#queue.tryTake() ?? (await this.#queue.take({ signal }).catch(() => undefined));
       // Closed or stopped. No message was consumed.
       if (message === undefined) return;
       this.#held += 1;
@@ -86,7 +90,7 @@ export class ListenerLoop<T, M extends Message<T>> {
     });
   }
 
-  #handle(message: M): void {
+  #handle(message: Message<T>): void {
     const key = this.#hasKeyOrder ? keyOf(message) : undefined;
     if (key === undefined) {
       this.#call(message, () => {});
@@ -100,7 +104,7 @@ export class ListenerLoop<T, M extends Message<T>> {
     }
   }
 
-  #callInOrder(key: string, message: M): void {
+  #callInOrder(key: string, message: Message<T>): void {
     this.#call(message, () => {
       const next = this.#waiting.get(key)?.shift();
       if (next === undefined) this.#waiting.delete(key);
@@ -109,13 +113,12 @@ export class ListenerLoop<T, M extends Message<T>> {
   }
 
   /** Avoids allocating a promise for a synchronous listener. */
-  #call(message: M, then: () => void): void {
-    const { listener, consumer, onError } = this.#options;
+  #call(message: Message<T>, then: () => void): void {
     let outcome: void | Promise<void>;
     try {
-      outcome = running.run(this, callListener, listener, message, consumer);
+      outcome = running.run(this, callListener, this.#listener, message, this.#consumer);
     } catch (error) {
-      onError(message, error);
+      this.#onError(message, error);
       this.#done(then);
       return;
     }
@@ -124,8 +127,13 @@ export class ListenerLoop<T, M extends Message<T>> {
       return;
     }
     Promise.resolve(outcome)
-      .catch((error: unknown) => onError(message, error))
+      .catch((error: unknown) => this.#onError(message, error))
       .finally(() => this.#done(then));
+  }
+
+  #onError(message: Message<T>, error: unknown): void {
+    this.#consumer.negativeAcknowledge(message);
+    this.#emitter.emit("listenerError", { messageId: message.messageId, topic: message.topic, error });
   }
 
   #done(then: () => void): void {

@@ -1,26 +1,23 @@
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
-import { type DiagnosedReceiver, diagnosedReceive, isReceiveObserved } from "./receiving-diagnostics.ts";
-
-export interface MessageStream<T, M extends Message<T>> {
-  readonly queue: Pick<AsyncQueue<M>, "tryTake" | "take">;
-  readonly signal: AbortSignal | undefined;
-  readonly of: DiagnosedReceiver;
-}
+import { anySignal } from "../../util/any-signal.ts";
+import { type DiagnosedConsumer, diagnosedReceive, isReceiveObserved } from "../diagnostics.ts";
+import { unobserved } from "../promises.ts";
+import type { MessageQueue } from "./async-queue.ts";
 
 /** Iterates over a queue until close or abort. An already queued message costs only one resolved promise. */
-export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIterator<Message<T>> {
-  readonly #stream: MessageStream<T, M>;
+export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
+  readonly #queue: MessageQueue<Message<T>>;
+  readonly #options: DiagnosedConsumer;
   readonly #stop: AbortController = new AbortController();
   /** Aborted by the caller's signal or when the iteration ends. */
   readonly #signal: AbortSignal;
   #isDone = false;
 
-  constructor(stream: MessageStream<T, M>) {
-    this.#stream = stream;
-    const { signal } = this.#stop;
-    this.#signal = stream.signal === undefined ? signal : AbortSignal.any([stream.signal, signal]);
+  constructor(queue: MessageQueue<Message<T>>, options: DiagnosedConsumer, signal: AbortSignal | undefined) {
+    this.#queue = queue;
+    this.#options = options;
+    this.#signal = signal === undefined ? this.#stop.signal : anySignal(signal, this.#stop.signal);
   }
 
   [Symbol.asyncIterator](): this {
@@ -30,7 +27,7 @@ export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIt
   next(): Promise<IteratorResult<Message<T>, undefined>> {
     if (!isReceiveObserved()) return this.#next();
     return diagnosedReceive(
-      this.#stream.of,
+      this.#options,
       false,
       () => this.#next(),
       ({ value }) => (value === undefined ? [] : [value]),
@@ -39,8 +36,8 @@ export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIt
 
   #next(): Promise<IteratorResult<Message<T>, undefined>> {
     if (this.#isDone || this.#signal.aborted) return this.return();
-    const message = this.#stream.queue.tryTake();
-    if (message === undefined) return this.#waitForNext();
+    const message = this.#queue.tryTake();
+    if (message === undefined) return unobserved(this.#wait());
     return Promise.resolve({ done: false, value: message });
   }
 
@@ -51,17 +48,10 @@ export class MessageIterator<T, M extends Message<T>> implements AsyncIterableIt
     return Promise.resolve({ done: true, value: undefined });
   }
 
-  #waitForNext(): Promise<IteratorResult<Message<T>, undefined>> {
-    const next = this.#wait();
-    // Avoids an unhandled rejection if the consumer fails before the promise is awaited.
-    next.catch(() => {});
-    return next;
-  }
-
   async #wait(): Promise<IteratorResult<Message<T>, undefined>> {
     const signal = this.#signal;
     try {
-      const message = await this.#stream.queue.take({ signal });
+      const message = await this.#queue.take({ signal });
       return { done: false, value: message };
     } catch (error) {
       this.#isDone = true;

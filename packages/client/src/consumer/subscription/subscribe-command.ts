@@ -10,15 +10,12 @@ import {
   schemaInfoToWire,
 } from "@pulsewire/protocol";
 import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { type StartPosition, toStartMessageId } from "../position/start-position.ts";
+import type { PartitionContext } from "../partition-context.ts";
 import type { KeySharedPolicy } from "./key-shared-policy.ts";
+import { type StartPosition, toStartMessageId } from "./start-position.ts";
 
-/** The SUBSCRIBE fields that do not come from the options. */
+/** The SUBSCRIBE fields that change between connections. */
 export interface SubscribeState {
-  readonly consumerId: number;
-  /** Includes the partition suffix, if any. */
-  readonly topic: string;
   /** Where a non-durable subscription starts. If undefined, the broker decides. */
   readonly start: StartPosition | undefined;
   /** Starts a reader this many seconds in the past, instead of at `start`. */
@@ -33,18 +30,17 @@ export function isOrdered(type: SubscriptionType): boolean {
 }
 
 export function toSubscribe<T>(
-  options: ResolvedConsumerOptions<T>,
+  { options, consumerId, isDurable }: PartitionContext<T>,
   state: SubscribeState,
   protocolVersion: number,
 ): Omit<CommandSubscribe, "requestId"> {
-  const isDurable = options.subscriptionMode === "Durable";
   const { start, startMessageRollbackDurationSec } = state;
   const { info } = options.schema;
   return {
-    topic: state.topic,
+    topic: options.topic,
     subscription: options.subscription,
     subType: SubType[options.subscriptionType],
-    consumerId: state.consumerId,
+    consumerId,
     consumerName: options.consumerName,
     priorityLevel: options.priorityLevel,
     durable: isDurable,

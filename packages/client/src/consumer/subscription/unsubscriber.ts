@@ -1,16 +1,6 @@
 import type { Connection } from "../../connection/connection.ts";
-import type { PulsarErrorContext } from "../../errors.ts";
-import type { Session } from "../../session/session.ts";
 import type { Redirect } from "../../session/session-types.ts";
-
-export interface UnsubscriberOptions {
-  readonly session: Session;
-  readonly consumerId: number;
-  readonly operationTimeoutMs: number;
-  readonly errorContext: PulsarErrorContext;
-  /** Called once the broker has removed the subscription and the consumer. */
-  readonly onRemoved: () => Promise<void>;
-}
+import type { PartitionContext } from "../partition-context.ts";
 
 interface PendingUnsubscribe {
   readonly connection: Connection;
@@ -20,12 +10,15 @@ interface PendingUnsubscribe {
 
 /** Deletes a subscription. Concurrent calls run in order, and the first success resolves the rest. */
 export class Unsubscriber {
-  readonly #options: UnsubscriberOptions;
+  readonly #partition: PartitionContext<unknown>;
+  /** Called once the broker has removed the subscription and the consumer. */
+  readonly #onRemoved: () => Promise<void>;
   #running: Promise<void> | undefined;
   #pending: PendingUnsubscribe | undefined;
 
-  constructor(options: UnsubscriberOptions) {
-    this.#options = options;
+  constructor(partition: PartitionContext<unknown>, onRemoved: () => Promise<void>) {
+    this.#partition = partition;
+    this.#onRemoved = onRemoved;
   }
 
   /** On a broker error, rejects and changes nothing. */
@@ -55,7 +48,8 @@ export class Unsubscriber {
   }
 
   async #request(force: boolean | undefined): Promise<void> {
-    const { session, consumerId, operationTimeoutMs, errorContext, onRemoved } = this.#options;
+    const { session, consumerId, errorContext } = this.#partition;
+    const { operationTimeoutMs } = this.#partition.context;
     const connection = await session.whenReady({ timeoutMs: operationTimeoutMs });
     const pending: PendingUnsubscribe = { connection, closedWith: undefined };
     this.#pending = pending;
@@ -66,6 +60,6 @@ export class Unsubscriber {
       if (pending.closedWith !== undefined) session.closedByBroker(connection, pending.closedWith.redirect);
       throw error;
     }
-    await onRemoved();
+    await this.#onRemoved();
   }
 }

@@ -13,8 +13,7 @@ export async function createTableView<T>(
   // The client tracks the view, not its inner reader.
   const onClosed: ClientContext["onClosed"] = (reader) => context.onClosed(view ?? reader);
   const reader = await createReader(options.reader, { ...context, onClosed }, signal);
-  const { unreadableMessageListener } = options;
-  view = new ReaderTableView({ reader, context, unreadableMessageListener });
+  view = new ReaderTableView(reader, context, options.unreadableMessageListener);
   try {
     if (options.isPersistent) await view.refresh({ signal });
     return view;

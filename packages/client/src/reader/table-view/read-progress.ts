@@ -1,28 +1,25 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/protocol/internal";
-import { Deferred, waitFor } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, waitFor } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Reader } from "../reader.ts";
 
-export interface ReadProgressOptions {
-  readonly reader: Pick<Reader<unknown>, "topic" | "getLastMessageIds" | "hasMessageAvailable">;
-  readonly clock: Clock;
-  /** Maximum time without progress while messages are available. */
-  readonly timeoutMs: number;
-}
-
 /** Tracks the read position of each partition so that callers can wait to catch up. */
 export class ReadProgress {
-  readonly #options: ReadProgressOptions;
+  readonly #reader: Reader<unknown>;
+  readonly #clock: Clock;
+  /** Maximum time without progress while messages are available. */
+  readonly #timeoutMs: number;
   /** Last message read, by partition. */
   readonly #last: Map<string, MessageId> = new Map();
   #count = 0;
   #next: Deferred<void> | undefined;
   #end: { readonly error: unknown } | undefined;
 
-  constructor(options: ReadProgressOptions) {
-    this.#options = options;
+  constructor(reader: Reader<unknown>, clock: Clock, timeoutMs: number) {
+    this.#reader = reader;
+    this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
   }
 
   /** Call after a message has been applied. */
@@ -49,11 +46,10 @@ export class ReadProgress {
    * extend the wait. If a last message is compacted away or unreadable, the wait ends when the broker has no more.
    */
   async untilCaughtUp(signal: AbortSignal | undefined): Promise<void> {
-    const { reader } = this.#options;
-    const ends = (await this.#wait(reader.getLastMessageIds(), signal)).filter(({ entryId }) => entryId >= 0n);
+    const ends = (await this.#wait(this.#reader.getLastMessageIds(), signal)).filter(({ entryId }) => entryId >= 0n);
     while (!ends.every((end) => this.#hasPassed(end))) {
       const before = this.#count;
-      const hasMore = await this.#wait(reader.hasMessageAvailable(), signal);
+      const hasMore = await this.#wait(this.#reader.hasMessageAvailable(), signal);
       if (hasMore && this.#count === before) await this.#untilNext(signal);
       // Yield so that delivered messages are applied and a burst needs only one check.
       await this.#yield();
@@ -62,26 +58,25 @@ export class ReadProgress {
   }
 
   #hasPassed(end: MessageId): boolean {
-    const last = this.#last.get(end.topic ?? this.#options.reader.topic);
+    const last = this.#last.get(end.topic ?? this.#reader.topic);
     return last !== undefined && !last.isBefore(end);
   }
 
   #untilNext(signal: AbortSignal | undefined): Promise<void> {
     if (this.#end !== undefined) throw this.#end.error;
     this.#next ??= new Deferred<void>().ignoreRejection();
-    return this.#wait(this.#next.promise, signal, this.#options.timeoutMs);
+    return this.#wait(this.#next.promise, signal, this.#timeoutMs);
   }
 
   #wait<V>(promise: Promise<V>, signal: AbortSignal | undefined, timeoutMs?: number): Promise<V> {
-    const { clock, reader } = this.#options;
     const onTimeout = (): TimeoutError =>
-      new TimeoutError(`timed out after ${this.#options.timeoutMs} ms waiting for a message from the backlog`, {
-        topic: reader.topic,
+      new TimeoutError(`timed out after ${this.#timeoutMs} ms waiting for a message from the backlog`, {
+        topic: this.#reader.topic,
       });
-    return waitFor(promise, { signal, clock, timeoutMs, onTimeout });
+    return waitFor(promise, { signal, clock: this.#clock, timeoutMs, onTimeout });
   }
 
   #yield(): Promise<void> {
-    return new Promise((resolve) => void this.#options.clock.setTimeout(resolve, 0));
+    return new Promise((resolve) => void this.#clock.setTimeout(resolve, 0));
   }
 }

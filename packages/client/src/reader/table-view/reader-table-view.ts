@@ -8,32 +8,32 @@ import { ChangeStream } from "./change-stream.ts";
 import { ReadProgress } from "./read-progress.ts";
 import type { TableChange, TableView, TableViewEvents, UnreadableTableMessage } from "./table-view.ts";
 
-export interface ReaderTableViewOptions<T> {
-  /** Starts at the earliest message. The view owns and closes it. */
-  readonly reader: Reader<T> & Pick<Closable, "restartStatistics">;
-  readonly context: Pick<ClientContext, "clock" | "logger" | "operationTimeoutMs">;
-  readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
-}
+type TableReader<T> = Reader<T> & Pick<Closable, "restartStatistics">;
 
 /** Applies a reader's messages to a map in order, notifying listeners after each change. */
 export class ReaderTableView<T> implements TableView<T> {
   readonly topic: string;
   readonly name: string;
-  readonly #reader: ReaderTableViewOptions<T>["reader"];
-  readonly #context: ReaderTableViewOptions<T>["context"];
+  readonly #reader: TableReader<T>;
+  readonly #context: ClientContext;
   readonly #entries: Map<string, T> = new Map();
   readonly #emitter: TypedEmitter<TableViewEvents & { readonly change: TableChange<T> }>;
   readonly #streams: Set<ChangeStream<T>> = new Set();
   readonly #progress: ReadProgress;
 
-  constructor({ reader, context, unreadableMessageListener }: ReaderTableViewOptions<T>) {
+  /** @param reader starts at the earliest message. The view owns and closes it. */
+  constructor(
+    reader: TableReader<T>,
+    context: ClientContext,
+    unreadableMessageListener?: Listener<UnreadableTableMessage>,
+  ) {
     const { clock, logger, operationTimeoutMs: timeoutMs } = context;
     this.topic = reader.topic;
     this.name = reader.name;
     this.#reader = reader;
     this.#context = context;
     this.#emitter = new TypedEmitter(logger);
-    this.#progress = new ReadProgress({ reader, clock, timeoutMs });
+    this.#progress = new ReadProgress(reader, clock, timeoutMs);
     if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);
     reader.on("stateChange", (event) => this.#emitter.emit("stateChange", event));
     reader.on("unreadableMessage", ({ messageId, error }) =>

@@ -22,11 +22,10 @@ export interface TableViewOptions<T = Uint8Array> extends Omit<TopicReaderOption
   readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
 }
 
-export interface ResolvedTableViewOptions<T> {
+export interface ResolvedTableViewOptions<T> extends Pick<TableViewOptions<T>, "unreadableMessageListener"> {
   readonly reader: ResolvedReaderOptions<T>;
   /** A non-persistent topic has no backlog to read first. */
   readonly isPersistent: boolean;
-  readonly unreadableMessageListener: Listener<UnreadableTableMessage> | undefined;
 }
 
 /**

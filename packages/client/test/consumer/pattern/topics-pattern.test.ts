@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { isPortablePattern } from "../../../src/consumer/pattern/portable-pattern.ts";
-import { parseTopicsPattern } from "../../../src/consumer/pattern/topics-pattern.ts";
+import { isPortablePattern } from "../../../src/consumer/multi-topics/portable-pattern.ts";
+import { parseTopicsPattern } from "../../../src/consumer/multi-topics/topics-pattern.ts";
 
 const matching = (pattern: RegExp | string, topics: readonly string[]): string[] => {
   const { matches } = parseTopicsPattern(pattern);

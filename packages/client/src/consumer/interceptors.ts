@@ -1,15 +1,39 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { Logger } from "@pulsewire/protocol/internal";
-import type { Message } from "../../message.ts";
-import { guarded } from "../../util/guarded.ts";
-import type { Acknowledgeable, Consumer } from "../consumer.ts";
-import type { AsyncQueue } from "../receiver-queue/async-queue.ts";
-import { unobserved } from "../rejected.ts";
-import type { ConsumerInterceptor } from "./consumer-interceptor.ts";
+import type { Message } from "../message.ts";
+import { guarded } from "../util/guarded.ts";
+import type { Acknowledgeable, Consumer } from "./consumer.ts";
+import { unobserved } from "./promises.ts";
+import type { MessageQueue } from "./receiving/async-queue.ts";
+import { toList } from "./to-list.ts";
+
+/**
+ * Hooks into message delivery and acknowledgement. Interceptors run in array order. Errors and rejections are logged
+ * and otherwise ignored.
+ */
+export interface ConsumerInterceptor<T> {
+  /**
+   * Called just before a message is delivered to the application. Returns the message, or a replacement with the same
+   * `messageId`. A replacement can be acknowledged, but `reconsumeLater` accepts only the original.
+   */
+  beforeConsume?(consumer: Consumer<T>, message: Message<T>): Message<T>;
+  /**
+   * Called for each message once `acknowledge` settles.
+   *
+   * @param error undefined on success
+   */
+  onAcknowledge?(consumer: Consumer<T>, messageId: MessageId, error: unknown): void;
+  /** Called once `acknowledgeCumulative` settles. */
+  onAcknowledgeCumulative?(consumer: Consumer<T>, messageId: MessageId, error: unknown): void;
+  /** Called with the ids of the entries to redeliver when the negative acknowledgement delay expires. */
+  onNegativeAcksSend?(consumer: Consumer<T>, messageIds: readonly MessageId[]): void;
+  /** Called with the ids of the entries to redeliver when the ack timeout expires. */
+  onAckTimeoutSend?(consumer: Consumer<T>, messageIds: readonly MessageId[]): void;
+  /** Called once when the consumer is closed by `close()`. */
+  close?(): void;
+}
 
 export type RedeliveryReason = "negativeAck" | "ackTimeout";
-
-type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
 /** Runs a consumer's interceptors. */
 export class ConsumerInterception<T> {
@@ -48,9 +72,8 @@ export class ConsumerInterception<T> {
 
   /** Notifies the interceptors once `acknowledged` settles. */
   onAcknowledged(messages: Acknowledgeable<T>, acknowledged: Promise<void>, isCumulative: boolean): void {
-    const list = Array.isArray(messages) ? (messages as readonly (Message<T> | MessageId)[]) : [messages];
     const notify = (error: unknown): void => {
-      for (const message of list as readonly (Message<T> | MessageId)[]) {
+      for (const message of toList(messages)) {
         const id = MessageId.isMessageId(message) ? message : message.messageId;
         this.#each((interceptor) => {
           if (isCumulative) return interceptor.onAcknowledgeCumulative?.(this.#consumer, id, error);

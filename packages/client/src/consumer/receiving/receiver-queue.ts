@@ -1,43 +1,20 @@
-import { type CommandMessage, MessageId, type MessageIdData } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/protocol/internal";
-import { messageReceived } from "../../monitoring/channels.ts";
-import type { ConsumerTotals } from "../../monitoring/statistics/consumer-statistics.ts";
+import { type CommandMessage, encodeCommand, MessageId, type MessageIdData } from "@pulsewire/protocol";
+import { messageReceived, type ReceivedDiagnostics } from "../../monitoring/channels.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
-import { type DeadLetters, positionsOf } from "../dead-letter/dead-letters.ts";
+import type { Discard } from "../acknowledgement/discard.ts";
+import type { Redelivery } from "../acknowledgement/redelivery.ts";
+import { positionsOf } from "../dead-letter/dead-letters.ts";
 import type { EntryMap } from "../entry-map.ts";
-import { StartFilter, type StartPosition } from "../position/start-position.ts";
-import { RewindCheck } from "../redelivery/rewind-check.ts";
-import type { UnackedMessages } from "../redelivery/unacked-messages.ts";
+import type { PartitionConsumerOptions, PartitionContext } from "../partition-context.ts";
+import { EARLIEST, StartFilter, type StartPosition } from "../subscription/start-position.ts";
 import { AsyncQueue } from "./async-queue.ts";
-import { EntryDecoder, type EntryDecoderOptions, type MessageFrame } from "./entry-decoder.ts";
-import { Permits } from "./permits.ts";
-import type { QueueSize } from "./queue-size.ts";
-import { ReceivedMessage } from "./received-message.ts";
+import { ChunkCollector } from "./chunk-collector.ts";
+import { EntryDecoder, type EntrySink, type MessageFrame } from "./entry-decoder.ts";
+import { FlowControl } from "./flow-control.ts";
+import { type ChunkPositions, ReceivedMessage } from "./received-message.ts";
+import { RewindCheck } from "./rewind-check.ts";
 import { permitsOfBytes, type UnreadableEntry } from "./unreadable-entry.ts";
-
-export interface ReceiverQueueOptions<T> extends Omit<EntryDecoderOptions<T>, "sink"> {
-  readonly acks: AckTracker;
-  readonly clock: Clock;
-  readonly queueSize: QueueSize;
-  /** Non-persistent messages all share one id, so they cannot be filtered by position. */
-  readonly isPersistent: boolean;
-  /** Whether each message is cumulatively acknowledged on delivery, as for a reader. */
-  readonly acknowledgesTaken: boolean;
-  /** Grants permits to the broker. Never called with 0. */
-  readonly flow: (permits: number) => void;
-  readonly redeliverAll: () => void;
-  readonly onUnreadable: (entry: UnreadableEntry) => void;
-  /** Tracks delivered messages for the ack timeout. */
-  readonly unacked: UnackedMessages | undefined;
-  /** Set if there is a dead letter policy. */
-  readonly deadLetters: Pick<DeadLetters<T>, "withholds" | "onTaken"> | undefined;
-  /** Called when a message is queued because no receive is pending. */
-  readonly onQueued: (() => void) | undefined;
-  /** Called for each delivered message while the diagnostics channel has subscribers. */
-  readonly onObserved: (message: ReceivedMessage<T>) => void;
-  readonly totals: Pick<ConsumerTotals, "msgsReceived" | "bytesReceived">;
-}
 
 /** Permits count messages, so a few small frames could expand to gigabytes. Past this, frames wait until the queue is empty. */
 const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
@@ -46,11 +23,14 @@ const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
  * Decodes incoming frames in order, queues their messages and releases a permit for each message that is received or
  * dropped. Also tracks the application's read position.
  */
-export class ReceiverQueue<T> {
+export class ReceiverQueue<T> implements EntrySink<T> {
+  readonly chunks: ChunkCollector;
   readonly queue: AsyncQueue<ReceivedMessage<T>>;
-  readonly #options: ReceiverQueueOptions<T>;
+  readonly #partition: PartitionContext<T>;
+  readonly #acks: AckTracker;
+  readonly #redelivery: Redelivery<T>;
   readonly #decoder: EntryDecoder<T>;
-  readonly #permits: Permits;
+  readonly #flowControl: FlowControl;
   readonly #rewind: RewindCheck;
   /** Frames that wait for a codec, a key or room in the queue, and those behind them. */
   readonly #parked: RingQueue<MessageFrame> = new RingQueue();
@@ -68,66 +48,36 @@ export class ReceiverQueue<T> {
   /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
 
-  constructor(options: ReceiverQueueOptions<T>, start: StartPosition) {
-    this.#options = options;
-    this.#filter = createFilter(start, options);
-    const { acks, unacked, deadLetters, totals, queueSize } = options;
-    this.#permits = new Permits(queueSize.messages);
-    const hasPermits = (): boolean => this.#permits.inUse > this.queue.length && this.#parked.length === 0;
-    this.#rewind = new RewindCheck(options.clock, hasPermits, options.redeliverAll);
+  constructor(
+    partition: PartitionContext<T>,
+    acks: AckTracker,
+    redelivery: Redelivery<T>,
+    discard: Discard,
+    { start = EARLIEST, onAvailable }: PartitionConsumerOptions<T>,
+  ) {
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#redelivery = redelivery;
+    const { options, clock, acknowledgesTaken } = partition;
+    this.#filter = this.#createFilter(start);
+    this.#flowControl = new FlowControl(options);
+    if (options.startPaused) this.#flowControl.pause();
+    const hasPermits = (): boolean => this.#flowControl.inUse > this.queue.length && this.#parked.length === 0;
+    this.#rewind = new RewindCheck(clock, hasPermits, () => redelivery.all());
     this.queue = new AsyncQueue(
-      options.clock,
-      (message) => {
-        this.#lastTaken = message;
-        totals.msgsReceived += 1;
-        totals.bytesReceived += message.size;
-        if (messageReceived.hasSubscribers) options.onObserved(message);
-        const entry = ReceivedMessage.entryOf(message);
-        if (entry !== undefined) {
-          const batchIndex = ReceivedMessage.batchIndexOf(message);
-          acks.unseen?.onReceived(entry, batchIndex);
-          if (options.acknowledgesTaken) void acks.acknowledgeCumulative(entry, batchIndex);
-          unacked?.add(entry, batchIndex);
-        }
-        if (deadLetters !== undefined) deadLetters.onTaken(message);
-        this.#releasePermits(1);
-        if (this.#waitsForRoom) this.#resumeIfEmpty();
-      },
+      clock,
+      (message) => this.#onTaken(message),
       () => this.onWaiting(),
-      options.onQueued,
+      onAvailable,
     );
-    this.#decoder = new EntryDecoder({
-      ...options,
-      sink: {
-        onDecoded: (messages, permits) => {
-          if (messages[0] !== undefined) this.#measure(messages[0], messages.length + permits);
-          let withheld = 0;
-          for (const message of messages) {
-            if (deadLetters?.withholds(message) === true) {
-              withheld += 1;
-              // Its dead letter may still fail, so a cumulative acknowledgement must not remove it.
-              for (const position of positionsOf(message)) acks.unseen?.add(position);
-            } else this.queue.push(message);
-          }
-          this.#releasePermits(permits + withheld);
-          this.#flow(this.#permits.resize(queueSize.messages));
-        },
-        onUnreadable: (entry, chunks) => {
-          options.onUnreadable(entry);
-          if (entry.validationError === undefined) unacked?.add({ ...entry, chunks }, -1);
-          this.#releasePermits(entry.permits);
-        },
-      },
-    });
+    const negativeAcks = acknowledgesTaken ? undefined : redelivery.negativeAcks;
+    this.chunks = new ChunkCollector(partition, discard, negativeAcks, () => this.#lastDecoded);
+    this.#decoder = new EntryDecoder(partition, acks, discard, this.chunks, this);
   }
 
   /** The consumer epoch, incremented by each full redelivery. Messages from earlier epochs are dropped. */
   get epoch(): number {
     return this.#epoch;
-  }
-
-  get lastDecoded(): MessageIdData | undefined {
-    return this.#lastDecoded;
   }
 
   /** Once the start position is reached, a durable subscription needs no more filtering. */
@@ -163,15 +113,16 @@ export class ReceiverQueue<T> {
     return oldest;
   }
 
-  /** Returns the permits for the first FLOW, or 0. */
-  attach(maxMessageSizeBytes: number): number {
+  /** Sends the first FLOW on a new connection. */
+  attach(maxMessageSizeBytes: number): void {
     this.#generation += 1;
     this.#isAttached = true;
-    const { queueSize, isPersistent } = this.#options;
     // Non-persistent topics drop messages when there are no permits, so starting small would lose the first burst.
-    if (isPersistent) queueSize.onAttached(maxMessageSizeBytes);
-    this.#permits.resize(queueSize.messages);
-    return this.#permits.restart(this.queue.waiting);
+    if (this.#partition.isPersistent) this.#flowControl.onAttached(maxMessageSizeBytes);
+    const permits = this.#flowControl.restart(this.queue.waiting);
+    // Flush before FLOW to reduce redelivery of acknowledged messages.
+    this.#acks.flush();
+    this.#flow(permits);
   }
 
   /** Drops prefetched messages, which the broker will redeliver. */
@@ -183,26 +134,23 @@ export class ReceiverQueue<T> {
 
   /** Stops granting permits. Messages already requested still arrive. */
   pause(): void {
-    this.#permits.pause();
+    this.#flowControl.pause();
   }
 
   resume(): void {
     // The next SUBSCRIBE grants a full queue anyway.
-    const permits = this.#permits.resume(this.#isAttached ? this.queue.waiting : 0);
+    const permits = this.#flowControl.resume(this.#isAttached ? this.queue.waiting : 0);
     this.#flow(permits);
   }
 
   /** Called when a receive starts waiting. */
   onWaiting(): void {
-    const { queueSize } = this.#options;
-    queueSize.onWaiting();
-    this.#flow(this.#permits.resize(queueSize.messages));
-    this.#flow(this.#permits.demand(this.queue.waiting));
+    this.#flow(this.#flowControl.onWaiting(this.queue.waiting));
   }
 
   /** Changes the start filter but keeps the read position. */
   filterFrom(start: StartPosition): void {
-    this.#filter = createFilter(start, this.#options);
+    this.#filter = this.#createFilter(start);
   }
 
   /** Drops prefetched messages and the read position, for a seek. */
@@ -285,6 +233,55 @@ export class ReceiverQueue<T> {
     return false;
   }
 
+  onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void {
+    const { deadLetters } = this.#redelivery;
+    if (messages[0] !== undefined) this.#measure(messages[0], messages.length + permits);
+    let withheld = 0;
+    for (const message of messages) {
+      if (deadLetters?.withholds(message) === true) {
+        withheld += 1;
+        // Its dead letter may still fail, so a cumulative acknowledgement must not remove it.
+        for (const position of positionsOf(message)) this.#acks.unseen?.add(position);
+      } else this.queue.push(message);
+    }
+    this.#releasePermits(permits + withheld);
+    this.#flow(this.#flowControl.resize());
+  }
+
+  onUnreadable(unreadable: UnreadableEntry, chunks: ChunkPositions | undefined): void {
+    const { ledger, entry, error, validationError, permits } = unreadable;
+    const { context, source, emitter } = this.#partition;
+    const isAcknowledged = validationError !== undefined;
+    context.logger.warn("failed to read a message", { topic: source.topic, error: error.message, isAcknowledged });
+    const messageId = new MessageId(ledger, entry, source.partitionIndex);
+    emitter.emit("unreadableMessage", { messageId, error, isAcknowledged });
+    if (!isAcknowledged) this.#redelivery.unacked?.add({ ...unreadable, chunks }, -1);
+    this.#releasePermits(permits);
+  }
+
+  /** Called as each message is handed to the application. */
+  #onTaken(message: ReceivedMessage<T>): void {
+    const { totals, acknowledgesTaken } = this.#partition;
+    const { unacked, deadLetters } = this.#redelivery;
+    this.#lastTaken = message;
+    totals.msgsReceived += 1;
+    totals.bytesReceived += message.size;
+    if (messageReceived.hasSubscribers) {
+      const { topic, subscription, consumerName } = this.#partition.options;
+      messageReceived.publish({ topic, subscription, consumerName, message } satisfies ReceivedDiagnostics);
+    }
+    const entry = ReceivedMessage.entryOf(message);
+    if (entry !== undefined) {
+      const batchIndex = ReceivedMessage.batchIndexOf(message);
+      this.#acks.unseen?.onReceived(entry, batchIndex);
+      if (acknowledgesTaken) void this.#acks.acknowledgeCumulative(entry, batchIndex);
+      unacked?.add(entry, batchIndex);
+    }
+    if (deadLetters !== undefined) deadLetters.onTaken(message);
+    this.#releasePermits(1);
+    if (this.#waitsForRoom) this.#resumeIfEmpty();
+  }
+
   #resumeIfEmpty(): void {
     if (this.queue.length > 0) return;
     this.#waitsForRoom = false;
@@ -297,7 +294,7 @@ export class ReceiverQueue<T> {
   #resume(generation: number): void {
     while (!this.#isStale(generation)) {
       const frame = this.#parked.peek();
-      if (frame === undefined) this.#options.decryption.forgetFailures();
+      if (frame === undefined) this.#decoder.decryption.forgetFailures();
       if (frame === undefined || !this.#decode(frame)) return;
       this.#parked.shift();
     }
@@ -313,7 +310,7 @@ export class ReceiverQueue<T> {
     this.#generation += 1;
     this.#lastDecoded = undefined;
     this.#waitsForRoom = false;
-    this.#options.decryption.forgetFailures();
+    this.#decoder.decryption.forgetFailures();
     let permits = this.queue.clear();
     for (const { message, buffer, start, end } of this.#parked.drain()) {
       permits += permitsOfBytes(message, buffer, start, end);
@@ -326,25 +323,24 @@ export class ReceiverQueue<T> {
     const entry = ReceivedMessage.entryOf(first);
     if (entry === undefined) return;
     if (entry.metadata.compression) this.#decompressedBytes += entry.payload.length;
-    const isLast = this.#permits.inUse - this.queue.length <= permits;
-    this.#options.queueSize.onEntry(entry.payload.length, Math.max(1, entry.batchSize), isLast);
+    const isLast = this.#flowControl.inUse - this.queue.length <= permits;
+    this.#flowControl.onEntry(entry.payload.length, Math.max(1, entry.batchSize), isLast);
   }
 
   #releasePermits(count: number): void {
     // While disconnected, permits cannot be granted, and the next SUBSCRIBE grants a full queue anyway.
     if (count === 0 || !this.#isAttached) return;
-    const permits = this.#permits.release(count, this.queue.waiting);
-    if (permits > 0) this.#options.flow(permits);
+    this.#flow(this.#flowControl.release(count, this.queue.waiting));
   }
 
-  #flow(permits: number): void {
-    if (permits > 0 && this.#isAttached) this.#options.flow(permits);
+  #flow(messagePermits: number): void {
+    if (messagePermits <= 0 || !this.#isAttached) return;
+    const { connection, consumerId } = this.#partition;
+    connection?.write(encodeCommand("FLOW", { consumerId, messagePermits }));
   }
-}
 
-function createFilter(
-  start: StartPosition,
-  { acknowledgesSkipped, isPersistent }: Pick<ReceiverQueueOptions<unknown>, "acknowledgesSkipped" | "isPersistent">,
-): StartFilter {
-  return new StartFilter(isPersistent ? start : { kind: "earliest" }, acknowledgesSkipped);
+  #createFilter(start: StartPosition): StartFilter {
+    const { isPersistent, isDurable } = this.#partition;
+    return new StartFilter(isPersistent ? start : EARLIEST, isDurable);
+  }
 }

@@ -1,20 +1,23 @@
-import type { Message } from "../../message.ts";
+import type { Channel } from "node:diagnostics_channel";
+import type { Message } from "../message.ts";
 import {
+  type AcknowledgedDiagnostics,
   type ListenerDiagnostics,
   listenerEnd,
   listenerStart,
   type ReceiveDiagnostics,
   receiveEnd,
   receiveStart,
-} from "../../monitoring/channels.ts";
-import { diagnosedConsumer } from "../acknowledgement/acknowledgement-diagnostics.ts";
-import type { Consumer } from "../consumer.ts";
-import type { MessageListener } from "./message-listener.ts";
+} from "../monitoring/channels.ts";
+import type { Acknowledgeable, Consumer } from "./consumer.ts";
+import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
+import type { MessageListener } from "./receiving/message-listener.ts";
+import { toList } from "./to-list.ts";
 
-export interface DiagnosedReceiver {
-  readonly consumer: Pick<Consumer<never>, "topic" | "subscription" | "name">;
-  readonly isDurable: boolean;
-}
+export type DiagnosedConsumer = Pick<
+  ResolvedConsumerOptions<never>,
+  "topic" | "subscription" | "consumerName" | "subscriptionMode"
+>;
 
 /** Check this first to avoid the overhead of {@link diagnosedReceive}. */
 export function isReceiveObserved(): boolean {
@@ -23,12 +26,13 @@ export function isReceiveObserved(): boolean {
 
 /** Publishes start and end events around a receive. */
 export function diagnosedReceive<R>(
-  { consumer, isDurable }: DiagnosedReceiver,
+  { topic, subscription, consumerName, subscriptionMode }: DiagnosedConsumer,
   isBatch: boolean,
   receive: () => Promise<R>,
   toMessages: (received: R) => readonly Message<unknown>[],
 ): Promise<R> {
-  const diagnostics: ReceiveDiagnostics = { ...diagnosedConsumer(consumer), isDurable, isBatch };
+  const isDurable = subscriptionMode === "Durable";
+  const diagnostics: ReceiveDiagnostics = { topic, subscription, consumerName, isDurable, isBatch };
   receiveStart.publish(diagnostics);
   const received = receive();
   received.then(
@@ -46,8 +50,9 @@ export function callListener<T>(
 ): void | Promise<void> {
   if (!listenerStart.hasSubscribers && !listenerEnd.hasSubscribers) return listener(message, consumer);
   const diagnostics: ListenerDiagnostics = {
-    ...diagnosedConsumer(consumer),
     topic: message.topic,
+    subscription: consumer.subscription,
+    consumerName: consumer.name,
     message,
     call: () => listener(message, consumer),
   };
@@ -61,5 +66,17 @@ export function callListener<T>(
   } catch (error) {
     onFailed(error);
     throw error;
+  }
+}
+
+/** Publishes one event per acknowledged or negatively acknowledged message. */
+export function publishAcknowledged<T>(
+  channel: Channel,
+  { topic, subscription, consumerName }: DiagnosedConsumer,
+  messages: Acknowledgeable<T>,
+  isCumulative: boolean,
+): void {
+  for (const message of toList(messages)) {
+    channel.publish({ topic, subscription, consumerName, message, isCumulative } satisfies AcknowledgedDiagnostics);
   }
 }

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
-import { rejected } from "../rejected.ts";
+import { rejected } from "../promises.ts";
 
 export interface TakeOptions {
   /** Default: no timeout. */
@@ -10,6 +10,8 @@ export interface TakeOptions {
   /** Creates the timeout error. Required with `timeoutMs`. */
   readonly onTimeout?: ((timeoutMs: number) => PulsarError) | undefined;
 }
+
+export type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
 interface Waiter<M> {
   readonly resolve: (message: M) => void;

@@ -3,7 +3,7 @@ import {
   BatchReader,
   type CommandMessage,
   type CompressionCodec,
-  type CompressionRegistry,
+  compressionRegistry,
   compressionTypeFromWire,
   decodeEntry,
   decompressPayload,
@@ -11,32 +11,19 @@ import {
   type MessageMetadata,
   ValidationError,
 } from "@pulsewire/protocol";
-import type { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
+import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
-import type { StartFilter } from "../position/start-position.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import type { StartFilter } from "../subscription/start-position.ts";
 import type { ChunkCollector, CollectedMessage } from "./chunk-collector.ts";
-import type { ChunkPositions, EntrySource, ReceivedEntry } from "./received-entry.ts";
-import { ReceivedMessage } from "./received-message.ts";
+import { type ChunkPositions, type ReceivedEntry, ReceivedMessage } from "./received-message.ts";
 import { permitsOf, permitsOfBytes, toUndecryptable, toUnreadable, type UnreadableEntry } from "./unreadable-entry.ts";
 
 export interface EntrySink<T> {
   /** Each message holds one permit. `permits` counts the entry's remaining permits, which can be released. */
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void;
   onUnreadable(entry: UnreadableEntry, chunks: ChunkPositions | undefined): void;
-}
-
-export interface EntryDecoderOptions<T> {
-  readonly source: EntrySource<T>;
-  readonly acks: Pick<AckTracker, "isAcknowledged" | "openBatch" | "sendBatchIndexes" | "unseen">;
-  readonly discard: Discard;
-  readonly maxDecompressedSizeBytes: number;
-  readonly chunks: ChunkCollector;
-  readonly compression: CompressionRegistry;
-  readonly decryption: EntryDecryption;
-  readonly sink: EntrySink<T>;
-  /** Whether to acknowledge messages before the start position. A durable subscription would keep them forever. */
-  readonly acknowledgesSkipped: boolean;
 }
 
 /** A MESSAGE command and the range of its payload. The buffer is safe to retain. */
@@ -56,10 +43,27 @@ const NOTHING: readonly never[] = [];
  * Each of an entry's permits is either held by a message or released. Indexes excluded by `ack_set` use no permit.
  */
 export class EntryDecoder<T> {
-  readonly #options: EntryDecoderOptions<T>;
+  readonly decryption: EntryDecryption;
+  readonly #partition: PartitionContext<T>;
+  readonly #acks: AckTracker;
+  readonly #discard: Discard;
+  readonly #chunks: ChunkCollector;
+  readonly #sink: EntrySink<T>;
 
-  constructor(options: EntryDecoderOptions<T>) {
-    this.#options = options;
+  constructor(
+    partition: PartitionContext<T>,
+    acks: AckTracker,
+    discard: Discard,
+    chunks: ChunkCollector,
+    sink: EntrySink<T>,
+  ) {
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#discard = discard;
+    this.#chunks = chunks;
+    this.#sink = sink;
+    const { options, context, signal } = partition;
+    this.decryption = new EntryDecryption({ ...options, requestOptions: { ...context, signal } });
   }
 
   /**
@@ -70,7 +74,7 @@ export class EntryDecoder<T> {
    */
   decode(frame: MessageFrame, filter: StartFilter, loadFailure?: Error): Promise<unknown> | undefined {
     const { message, buffer, start, end } = frame;
-    const { source, acks, chunks, decryption, compression, sink } = this.#options;
+    const { source } = this.#partition;
     let entry: Entry | undefined;
     let whole: CollectedMessage | undefined;
     try {
@@ -83,7 +87,7 @@ export class EntryDecoder<T> {
       if (loading !== undefined) return loading;
       const { encryptionKeys } = entry.metadata;
       if (encryptionKeys !== undefined && encryptionKeys.length > 0) {
-        const opened = decryption.open(entry, encryptionKeys);
+        const opened = this.decryption.open(entry, encryptionKeys);
         if (opened.kind === "waiting") return opened.until;
         if (opened.kind === "refused") {
           this.#reject(toUndecryptable(message, opened, permits, source.topic), entry, undefined);
@@ -92,16 +96,16 @@ export class EntryDecoder<T> {
         entry = opened.entry;
       }
       const type = compressionTypeFromWire(entry.metadata.compression ?? 0);
-      const codec = compression.get(type);
-      if (codec === undefined) return compression.load(type);
+      const codec = compressionRegistry.get(type);
+      if (codec === undefined) return compressionRegistry.load(type);
       if (!isChunk(entry.metadata)) {
         this.#decodeWhole(message, entry, codec, filter, permits);
         return undefined;
       }
       const { ledgerId, entryId } = message.messageId;
-      acks.unseen?.add({ ledger: ledgerId, entry: entryId });
-      whole = chunks.add(message, entry.metadata, entry.payload);
-      if (whole === undefined) sink.onDecoded(NOTHING, 1);
+      this.#acks.unseen?.add({ ledger: ledgerId, entry: entryId });
+      whole = this.#chunks.add(message, entry.metadata, entry.payload);
+      if (whole === undefined) this.#sink.onDecoded(NOTHING, 1);
       else this.#decodeWhole(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole);
     } catch (error) {
       const permits = permitsOfBytes(message, buffer, start, end);
@@ -112,31 +116,29 @@ export class EntryDecoder<T> {
 
   /** Discards an unreadable entry or leaves it on the subscription, along with the other chunks of its message. */
   #reject(unreadable: UnreadableEntry, decoded: Entry | undefined, positions: ChunkPositions | undefined): void {
-    const { acks, chunks, discard, sink } = this.#options;
     const { ledger, entry, validationError } = unreadable;
     if (validationError === undefined) {
-      acks.unseen?.add({ ledger, entry });
+      this.#acks.unseen?.add({ ledger, entry });
       const uuid = decoded?.metadata.uuid;
-      if (uuid !== undefined && positions === undefined) chunks.skip(uuid);
+      if (uuid !== undefined && positions === undefined) this.#chunks.skip(uuid);
     } else {
       const reason = validationError === ValidationError.DecryptionError ? "undecryptable" : "corrupt";
-      for (const chunk of positions?.all.slice(0, -1) ?? []) void discard(reason, chunk);
-      void discard(reason, unreadable);
+      for (const chunk of positions?.all.slice(0, -1) ?? []) void this.#discard(reason, chunk);
+      void this.#discard(reason, unreadable);
     }
-    sink.onUnreadable(unreadable, positions);
+    this.#sink.onUnreadable(unreadable, positions);
   }
 
   /** Skips markers, and duplicates that have a pending acknowledgement. */
   #shouldSkip(message: CommandMessage, metadata: MessageMetadata, permits: number): boolean {
-    const { acks, discard, sink } = this.#options;
     const { ledgerId, entryId } = message.messageId;
     if (metadata.markerType !== undefined) {
-      void discard("marker", { ledger: ledgerId, entry: entryId });
-      sink.onDecoded(NOTHING, permits);
+      void this.#discard("marker", { ledger: ledgerId, entry: entryId });
+      this.#sink.onDecoded(NOTHING, permits);
       return true;
     }
-    if (acks.isAcknowledged(ledgerId, entryId)) {
-      sink.onDecoded(NOTHING, permits);
+    if (this.#acks.isAcknowledged(ledgerId, entryId)) {
+      this.#sink.onDecoded(NOTHING, permits);
       return true;
     }
     return false;
@@ -150,24 +152,26 @@ export class EntryDecoder<T> {
     permits: number,
     collected?: CollectedMessage,
   ): void {
-    const { source, acks, discard, sink, acknowledgesSkipped, maxDecompressedSizeBytes: maxSize } = this.#options;
+    const { source, isDurable } = this.#partition;
+    const { maxDecompressedSizeBytes: maxSize } = this.#partition.options;
     const { metadata } = entry;
     const chunks = collected?.positions;
     const { ledgerId, entryId } = message.messageId;
     const firstIndex = filter.firstIndexOf(ledgerId, entryId, metadata.publishTime);
     if (firstIndex === Number.POSITIVE_INFINITY) {
       for (const position of chunks?.all ?? [{ ledger: ledgerId, entry: entryId }]) {
-        if (acknowledgesSkipped) void discard("beforeSeekTarget", position);
-        else acks.unseen?.release(position.ledger, position.entry);
+        // A durable subscription would keep skipped messages forever.
+        if (isDurable) void this.#discard("beforeSeekTarget", position);
+        else this.#acks.unseen?.release(position.ledger, position.entry);
       }
-      sink.onDecoded(NOTHING, permits);
+      this.#sink.onDecoded(NOTHING, permits);
       return;
     }
     const size = metadata.uncompressedSize ?? 0;
     if (size > maxSize && codec.type !== "NONE") {
       throw new RangeError(`its decompressed size of ${size} bytes exceeds maxDecompressedSizeBytes (${maxSize})`);
     }
-    if (message.ackSet !== undefined && message.ackSet.length > 0) acks.sendBatchIndexes();
+    if (message.ackSet !== undefined && message.ackSet.length > 0) this.#acks.sendBatchIndexes();
     const received: ReceivedEntry<T> = {
       source,
       clusterEpoch: source.clusterEpoch,
@@ -187,14 +191,14 @@ export class EntryDecoder<T> {
       metadata.numMessagesInBatch === undefined
         ? [new ReceivedMessage(received, -1, metadata, 0, received.payload.length)]
         : this.#readBatch(received, firstIndex);
-    sink.onDecoded(messages, permits - messages.length);
+    this.#sink.onDecoded(messages, permits - messages.length);
   }
 
   #readBatch(entry: ReceivedEntry<T>, firstIndex: number): ReceivedMessage<T>[] {
-    const { acks, discard, acknowledgesSkipped } = this.#options;
+    const { isDurable } = this.#partition;
     const { batchSize, ackSet } = entry;
     const wanted = ackSet === undefined ? undefined : AckSet.fromWords(ackSet, batchSize);
-    const open = acks.openBatch(entry.ledger, entry.entry);
+    const open = this.#acks.openBatch(entry.ledger, entry.entry);
     const reader = new BatchReader(entry.payload, batchSize);
     const messages: ReceivedMessage<T>[] = [];
     for (let single = reader.next(); single !== undefined; single = reader.next()) {
@@ -203,7 +207,7 @@ export class EntryDecoder<T> {
       if (open !== undefined && !open.set.isUnacknowledged(index)) continue;
       if (single.compactedOut === true || index < firstIndex) {
         const reason = single.compactedOut === true ? "compactedOut" : "beforeSeekTarget";
-        if (acknowledgesSkipped) void discard(reason, { batch: entry, index });
+        if (isDurable) void this.#discard(reason, { batch: entry, index });
         continue;
       }
       messages.push(new ReceivedMessage(entry, index, single, reader.payloadStart, reader.payloadEnd));

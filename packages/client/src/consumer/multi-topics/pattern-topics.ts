@@ -1,6 +1,6 @@
 import { TopicName } from "@pulsewire/protocol";
 import type { PulsarError } from "../../errors.ts";
-import type { TopicAttachments } from "../multi-topics/topic-attachments.ts";
+import type { TopicAttachments } from "./topic-attachments.ts";
 
 /** Keeps a consumer's topics and partitions in sync with those that match its pattern. */
 export class PatternTopics<T> {

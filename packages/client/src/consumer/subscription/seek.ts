@@ -1,29 +1,12 @@
 import { AckSet, type CommandSeek, MessageId, type MessageIdData } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/protocol/internal";
 import type { Connection } from "../../connection/connection.ts";
 import { InvalidConfigurationError, PulsarError } from "../../errors.ts";
-import type { Session } from "../../session/session.ts";
 import { sleep } from "../../util/sleep.ts";
+import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { SeekFunction, SeekTarget } from "../consumer.ts";
-import { type StartPosition, toStartPosition } from "./start-position.ts";
-
-export interface SeekerOptions {
-  readonly session: Session;
-  readonly consumerId: number;
-  readonly topic: string;
-  readonly consumerName: string;
-  readonly clock: Clock;
-  readonly operationTimeoutMs: number;
-  readonly startMessageIdInclusive: boolean;
-  /** Aborted when the consumer closes or fails. */
-  readonly signal: AbortSignal;
-  /** Flushes anything that must reach the broker before the seek. */
-  readonly prepare: () => void;
-  /** Discards the state of the old position. */
-  readonly moveTo: (position: StartPosition) => void;
-  /** Called if the seek fails or is unconfirmed after `moveTo` has run. */
-  readonly onSeekFailed: () => void;
-}
+import type { PartitionContext } from "../partition-context.ts";
+import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
+import { EARLIEST, type StartPosition, toStartPosition } from "./start-position.ts";
 
 /** Initial delay before retrying a seek interrupted by a topic unload. Doubles on each retry. */
 const FIRST_RETRY_MS = 100;
@@ -39,13 +22,25 @@ interface Attempt {
  * Runs seeks one at a time. The broker disconnects consumers before it responds to SEEK, so CLOSE_CONSUMER is treated
  * as the moment the cursor moves. A seek completes once the response arrives and the consumer has resubscribed.
  */
-export class Seeker {
-  readonly #options: SeekerOptions;
+export class Seeker<T> {
+  readonly #partition: PartitionContext<T>;
+  readonly #acks: AckTracker;
+  readonly #receiverQueue: ReceiverQueue<T>;
+  /** Discards the state of the old position. */
+  readonly #moveTo: (position: StartPosition) => void;
   #attempt: Attempt | undefined;
   #last: Promise<void> = Promise.resolve();
 
-  constructor(options: SeekerOptions) {
-    this.#options = options;
+  constructor(
+    partition: PartitionContext<T>,
+    acks: AckTracker,
+    receiverQueue: ReceiverQueue<T>,
+    moveTo: (position: StartPosition) => void,
+  ) {
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#receiverQueue = receiverQueue;
+    this.#moveTo = moveTo;
   }
 
   /** Whether the broker has closed the consumer for a seek in progress. */
@@ -54,9 +49,9 @@ export class Seeker {
   }
 
   async seek(asked: SeekTarget | SeekFunction): Promise<void> {
-    const target = chooseSeekTarget(asked, this.#options.topic);
+    const target = chooseSeekTarget(asked, this.#partition.options.topic);
     if (target === undefined) return;
-    const position = toPosition(target, this.#options.startMessageIdInclusive);
+    const position = toPosition(target, this.#partition.options.startMessageIdInclusive);
     const done = this.#last.then(() => this.#run(target, position));
     this.#last = done.catch(() => {});
     await done;
@@ -71,13 +66,15 @@ export class Seeker {
   }
 
   async #run(target: SeekTarget, position: StartPosition): Promise<void> {
-    const { session, clock, operationTimeoutMs, consumerId, topic, consumerName, prepare, signal } = this.#options;
+    const { session, clock, consumerId, signal } = this.#partition;
+    const { operationTimeoutMs } = this.#partition.context;
+    const { topic, consumerName } = this.#partition.options;
     const deadline = clock.monotonicNow() + operationTimeoutMs;
     const remaining = (): number => Math.max(1, deadline - clock.monotonicNow());
     let hasMoved = false;
     for (let delayMs = FIRST_RETRY_MS; ; delayMs = Math.min(2 * delayMs, LONGEST_RETRY_MS)) {
       const connection = await session.whenReady({ timeoutMs: remaining() });
-      prepare();
+      this.#acks.flush();
       const attempt: Attempt = { connection, position, hasMoved: false };
       this.#attempt = attempt;
       try {
@@ -94,7 +91,8 @@ export class Seeker {
           // Retry if the topic was unloaded. The broker may report that after the error.
           if (attempt.hasMoved || session.connection !== connection) continue;
         }
-        if (hasMoved) this.#options.onSeekFailed();
+        // The cursor position is unknown, so accept whatever the broker sends.
+        if (hasMoved) this.#receiverQueue.filterFrom(EARLIEST);
         throw error;
       }
       this.#attempt = undefined;
@@ -106,7 +104,7 @@ export class Seeker {
   #move(attempt: Attempt): void {
     if (attempt.hasMoved) return;
     attempt.hasMoved = true;
-    this.#options.moveTo(attempt.position);
+    this.#moveTo(attempt.position);
   }
 }
 

@@ -1,25 +1,10 @@
 import { compareInt64, type Int64 } from "@pulsewire/protocol";
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
-import { EntryMap } from "../entry-map.ts";
-
-/** Identifies an entry in a topic. Each chunk of a message is its own entry. */
-export interface EntryPosition {
-  readonly ledger: Int64;
-  readonly entry: Int64;
-}
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
 
 /** Matches the Java client. A shorter delay would put a failing consumer in a tight redelivery loop. */
 const MIN_DELAY_MS = 100;
-
-export interface NegativeAcksOptions {
-  readonly clock: Clock;
-  /** Milliseconds from the negative acknowledgement to the redelivery. */
-  readonly negativeAckRedeliveryDelayMs: number;
-  /** Low bits of the due time to round off, so that entries share a command. Reduced for short delays. */
-  readonly negativeAckPrecisionBitCnt: number;
-  /** Called with the entries that are due. */
-  readonly redeliver: (entries: readonly EntryPosition[]) => void;
-}
 
 /**
  * Holds negatively acknowledged entries until their delay expires, then requests redelivery in bulk. Nothing is sent to
@@ -38,14 +23,12 @@ export class NegativeAcks {
   /** When the timer fires. */
   #armedFor = Number.POSITIVE_INFINITY;
 
-  constructor({
-    clock,
-    negativeAckRedeliveryDelayMs: delayMs,
-    negativeAckPrecisionBitCnt: bits,
-    redeliver,
-  }: NegativeAcksOptions) {
+  /** @param redeliver called with the entries that are due */
+  constructor({ clock, options }: PartitionContext<unknown>, redeliver: (entries: readonly EntryPosition[]) => void) {
+    const { negativeAckRedeliveryDelayMs: delayMs, negativeAckPrecisionBitCnt: bits } = options;
     this.#clock = clock;
     this.#delayMs = Math.max(delayMs, MIN_DELAY_MS);
+    // Due times are rounded so that entries share a command, but less so for short delays.
     this.#precisionMs = 2 ** Math.min(bits, Math.floor(Math.log2(this.#delayMs / 8)));
     this.#redeliver = redeliver;
   }

@@ -4,8 +4,8 @@ import type { ClientContext } from "../../core/client-context.ts";
 import { PulsarError } from "../../errors.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { retry } from "../../session/retry.ts";
-import type { TopicUpdates } from "../multi-topics/topics-consumer.ts";
 import { TopicListWatcher } from "./topic-list-watcher.ts";
+import type { TopicUpdates } from "./topics-consumer.ts";
 import type { TopicsPattern } from "./topics-pattern.ts";
 
 export interface TopicDiscoveryOptions {

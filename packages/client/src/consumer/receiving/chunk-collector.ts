@@ -8,34 +8,14 @@ import {
   type MessageIdData,
   type MessageMetadata,
 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import type { Timer } from "@pulsewire/protocol/internal";
 import type { Discard, DiscardReason } from "../acknowledgement/discard.ts";
+import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
 import type { ChunksDiscarded } from "../consumer.ts";
-import { compareEntries, EntryMap } from "../entry-map.ts";
-import type { SubscriptionType } from "../options/consumer-options.ts";
-import type { EntryPosition, NegativeAcks } from "../redelivery/negative-acks.ts";
+import { compareEntries, EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { PartitionContext } from "../partition-context.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
-import type { ChunkPositions, EntrySource } from "./received-entry.ts";
-
-export interface ChunkCollectorOptions {
-  readonly source: EntrySource<unknown>;
-  readonly clock: Clock;
-  readonly subscriptionType: SubscriptionType;
-  readonly maxPendingChunkedMessages: number;
-  readonly expireTimeOfIncompleteChunkedMessageMs: number;
-  readonly autoAckOldestChunkedMessageOnQueueFull: boolean;
-  readonly maxPendingChunkedMessagesBytes: number;
-  readonly discard: Discard;
-  /** Undefined for a reader, which cannot go back. */
-  readonly negativeAcks: NegativeAcks | undefined;
-  /** Asks for the end of the topic and the subscription's position. Resolves to undefined on failure. */
-  readonly fetchLastMessageId: () => Promise<CommandGetLastMessageIdResponse | undefined>;
-  /** Asks for the number of unacknowledged entries. Resolves to undefined on failure. */
-  readonly fetchBacklog: () => Promise<number | undefined>;
-  /** The last entry that the consumer has decoded. */
-  readonly lastDecoded: () => MessageIdData | undefined;
-  readonly onDiscarded: (event: ChunksDiscarded) => void;
-}
+import type { ChunkPositions } from "./received-message.ts";
 
 /** A complete chunked message. Its payload is still compressed. */
 export interface CollectedMessage {
@@ -72,7 +52,12 @@ const MAX_REMEMBERED = 10_000;
  * back by a full queue, a pause or the broker.
  */
 export class ChunkCollector {
-  readonly #options: ChunkCollectorOptions;
+  readonly #partition: PartitionContext<unknown>;
+  readonly #discard: Discard;
+  /** Undefined for a reader, which cannot go back. */
+  readonly #negativeAcks: NegativeAcks | undefined;
+  /** The last entry that the consumer has decoded. */
+  readonly #lastDecoded: () => MessageIdData | undefined;
   readonly #assembler: ChunkedMessageAssembler;
   /** By uuid, oldest first. */
   readonly #incomplete: Map<string, Incomplete> = new Map();
@@ -89,12 +74,20 @@ export class ChunkCollector {
   #evicted: MessageId | undefined;
   #timer: Timer | undefined;
 
-  constructor(options: ChunkCollectorOptions) {
-    this.#options = options;
+  constructor(
+    partition: PartitionContext<unknown>,
+    discard: Discard,
+    negativeAcks: NegativeAcks | undefined,
+    lastDecoded: () => MessageIdData | undefined,
+  ) {
+    this.#partition = partition;
+    this.#discard = discard;
+    this.#negativeAcks = negativeAcks;
+    this.#lastDecoded = lastDecoded;
     this.#assembler = new ChunkedMessageAssembler({
-      maxPendingMessages: options.maxPendingChunkedMessages,
+      maxPendingMessages: partition.options.maxPendingChunkedMessages,
       expireAfterMs: 0,
-      maxPendingBytes: options.maxPendingChunkedMessagesBytes,
+      maxPendingBytes: partition.options.maxPendingChunkedMessagesBytes,
     });
   }
 
@@ -105,11 +98,11 @@ export class ChunkCollector {
 
   /** Adds a chunk, and returns the message that it completes. */
   add(message: CommandMessage, metadata: MessageMetadata, payload: Uint8Array): CollectedMessage | undefined {
-    const { source, clock } = this.#options;
+    const { source, clock } = this.#partition;
     const { ledgerId: ledger, entryId: entry } = message.messageId;
     const { uuid = "", chunkId = -1, numChunksFromMsg = -1, totalChunkMsgSize = -1, publishTime } = metadata;
     const id = new MessageId(ledger, entry, source.partitionIndex, -1, 0, undefined, source.topic);
-    this.#options.negativeAcks?.delete(ledger, entry);
+    this.#negativeAcks?.delete(ledger, entry);
     if (!this.#admit(id, metadata)) return undefined;
     // Otherwise two messages could evict each other on every redelivery.
     if (this.#released.has(uuid) && !this.#incomplete.has(this.#assembler.pinned ?? "")) this.#assembler.pinned = uuid;
@@ -183,13 +176,13 @@ export class ChunkCollector {
     this.#stalls.clear();
     this.#assembler.clear();
     this.#incomplete.clear();
-    this.#options.clock.clearTimeout(this.#timer);
+    this.#partition.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
 
   /** Handles repeated chunks, and those that a shared subscription delivers out of order. Returns whether to assemble it. */
   #admit(id: MessageId, { uuid = "", chunkId = -1, publishTime }: MessageMetadata): boolean {
-    const { subscriptionType } = this.#options;
+    const { subscriptionType } = this.#partition.options;
     const finished = this.#finished.get(uuid);
     if (chunkId === 0) this.#finished.delete(uuid);
     else if (finished?.publishTime === publishTime && finished.last.isBefore(id)) {
@@ -221,7 +214,7 @@ export class ChunkCollector {
 
   #discardDuplicate(uuid: string, id: MessageId): void {
     this.#forgetReleased(uuid, [id]);
-    void this.#options.discard("duplicateChunk", id);
+    void this.#discard("duplicateChunk", id);
   }
 
   /** Removes these ids from a message's released chunks, and returns the rest. */
@@ -233,8 +226,8 @@ export class ChunkCollector {
 
   /** Replaces an earlier schedule. The delay defaults to that of a negative acknowledgement. */
   #redeliver({ ledger, entry }: EntryPosition, delayMs?: number): void {
-    this.#options.negativeAcks?.delete(ledger, entry);
-    this.#options.negativeAcks?.add(ledger, entry, delayMs);
+    this.#negativeAcks?.delete(ledger, entry);
+    this.#negativeAcks?.add(ledger, entry, delayMs);
   }
 
   #complete(
@@ -258,7 +251,8 @@ export class ChunkCollector {
     if (reason !== undefined) this.#acknowledge(reason, chunks);
     else {
       this.#release(chunks);
-      if (chunks.reason === "gap" && !isOrdered(this.#options.subscriptionType)) void this.#checkOrphans(chunks);
+      if (chunks.reason === "gap" && !isOrdered(this.#partition.options.subscriptionType))
+        void this.#checkOrphans(chunks);
     }
   }
 
@@ -271,10 +265,12 @@ export class ChunkCollector {
       case "expired":
         return "expiredChunk";
       case "evicted":
-        return this.#options.autoAckOldestChunkedMessageOnQueueFull ? "evictedChunk" : undefined;
+        return this.#partition.options.autoAckOldestChunkedMessageOnQueueFull ? "evictedChunk" : undefined;
       case "gap":
         // An ordered subscription would have delivered the missing chunk first.
-        return isOrdered(this.#options.subscriptionType) && !this.#isStillNeeded(uuid) ? "orphanedChunk" : undefined;
+        return isOrdered(this.#partition.options.subscriptionType) && !this.#isStillNeeded(uuid)
+          ? "orphanedChunk"
+          : undefined;
     }
   }
 
@@ -289,8 +285,8 @@ export class ChunkCollector {
     if (incomplete !== undefined && reason !== "restarted") remember(this.#finished, uuid, incomplete);
     this.#incomplete.delete(uuid);
     this.#forgetReleased(uuid, messageIds);
-    void this.#options.discard(why, { chunks: messageIds });
-    this.#options.onDiscarded({ messageIds, reason, isAcknowledged: true });
+    void this.#discard(why, { chunks: messageIds });
+    this.#report({ messageIds, reason, isAcknowledged: true });
     this.#redeliverEvicted();
   }
 
@@ -302,7 +298,7 @@ export class ChunkCollector {
 
   /** Leaves chunks on the subscription. Those of one message are redelivered together, so that they arrive in order. */
   #release({ uuid, reason, messageIds }: DiscardedChunks, delayMs?: number): void {
-    const { subscriptionType, onDiscarded } = this.#options;
+    const { subscriptionType } = this.#partition.options;
     const all = [...this.#forgetReleased(uuid, messageIds), ...messageIds].sort(compareEntries);
     remember(this.#released, uuid, all);
     const first = this.#incomplete.get(uuid)?.first;
@@ -312,7 +308,7 @@ export class ChunkCollector {
     this.#incomplete.delete(uuid);
     if (!isOrdered(subscriptionType)) for (const id of all) this.#redeliver(id, delayMs);
     else if (reason === "evicted") this.#evicted = all[0];
-    if (messageIds.length > 0) onDiscarded({ messageIds, reason, isAcknowledged: false });
+    if (messageIds.length > 0) this.#report({ messageIds, reason, isAcknowledged: false });
   }
 
   #timesReleased(firstChunk: MessageId): number {
@@ -321,7 +317,7 @@ export class ChunkCollector {
 
   /** On a shared subscription, another consumer may hold the missing chunk unless all earlier entries are acknowledged. */
   async #checkOrphans({ uuid, messageIds }: DiscardedChunks): Promise<void> {
-    const acknowledged = (await this.#options.fetchLastMessageId())?.consumerMarkDeletePosition;
+    const acknowledged = (await this.#fetchLastMessageId())?.consumerMarkDeletePosition;
     if (acknowledged === undefined) return;
     const isNext = (id: MessageId, index: number): boolean =>
       id.ledger === acknowledged.ledgerId && id.entryId === BigInt(acknowledged.entryId) + BigInt(index + 1);
@@ -329,13 +325,32 @@ export class ChunkCollector {
     this.#acknowledge("orphanedChunk", { uuid, reason: "gap", messageIds });
   }
 
+  #report(event: ChunksDiscarded): void {
+    const { context, source, emitter } = this.#partition;
+    const { reason, isAcknowledged } = event;
+    if (reason !== "restarted" && reason !== "gap") {
+      context.logger.warn("dropped an incomplete chunked message", { topic: source.topic, reason, isAcknowledged });
+    }
+    emitter.emit("chunksDiscarded", event);
+  }
+
+  async #fetchLastMessageId(): Promise<CommandGetLastMessageIdResponse | undefined> {
+    return this.#partition.isPersistent ? this.#partition.fetchLastMessageId().catch(() => undefined) : undefined;
+  }
+
+  async #fetchBacklog(): Promise<number | undefined> {
+    return (await this.#partition.fetchStats().catch(() => undefined))?.msgBacklog;
+  }
+
   #arm(): void {
-    const { clock, expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#options;
+    const { clock } = this.#partition;
+    const { expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#partition.options;
     if (expireMs > 0 && this.#incomplete.size > 0) this.#timer ??= clock.setTimeout(() => this.#onTimer(), expireMs);
   }
 
   #onTimer(): void {
-    const { clock, expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#options;
+    const { clock } = this.#partition;
+    const { expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#partition.options;
     this.#timer = undefined;
     const overdue = [...this.#incomplete].filter(([, message]) => message.isOverdue);
     if (overdue.length > 0) void this.#expire(overdue);
@@ -348,10 +363,9 @@ export class ChunkCollector {
 
   /** Acknowledges overdue messages if the backlog holds nothing else, or the consumer has read past any further chunk. */
   async #expire(overdue: readonly [string, Incomplete][]): Promise<void> {
-    const { fetchLastMessageId, fetchBacklog, lastDecoded } = this.#options;
-    const [heldBefore, decodedBefore] = [this.#heldChunks, lastDecoded()];
-    const [backlog, answer] = await Promise.all([fetchBacklog(), fetchLastMessageId()]);
-    const decoded = lastDecoded();
+    const [heldBefore, decodedBefore] = [this.#heldChunks, this.#lastDecoded()];
+    const [backlog, answer] = await Promise.all([this.#fetchBacklog(), this.#fetchLastMessageId()]);
+    const decoded = this.#lastDecoded();
     if (backlog === undefined || answer === undefined || decoded === undefined) return;
     const otherEntries = backlog - Math.min(heldBefore, this.#heldChunks);
     const isIdle = decoded === decodedBefore;
@@ -363,7 +377,7 @@ export class ChunkCollector {
       message.topicEnd ??= answer.lastMessageId;
       message.hiddenEntries ??= Math.max(0, otherEntries);
       if (!isAllKnown && entriesPast(message.topicEnd, decoded) < message.hiddenEntries) {
-        if (!isFirstCheck && this.#options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
+        if (!isFirstCheck && this.#partition.options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
         continue;
       }
       if (this.#awaitsRedelivery(uuid, message, MessageId.latest) || this.#releaseKey(uuid, message, 2)) continue;
@@ -381,7 +395,7 @@ export class ChunkCollector {
 
   /** Counts released chunks that are certainly in the backlog. On a shared subscription, another consumer may have taken them. */
   #releasedAfter(acknowledged: MessageIdData | undefined): number {
-    if (acknowledged === undefined || !isOrdered(this.#options.subscriptionType)) return 0;
+    if (acknowledged === undefined || !isOrdered(this.#partition.options.subscriptionType)) return 0;
     const position = { ledger: acknowledged.ledgerId, entry: acknowledged.entryId };
     const ids = [...this.#released].flatMap(([uuid, ids]) => (this.#incomplete.has(uuid) ? [] : ids));
     return ids.filter((id) => compareEntries(id, position) > 0).length;
@@ -390,7 +404,7 @@ export class ChunkCollector {
   /** A key may have moved to another consumer, which gets none of its chunks while this one holds the first. */
   #releaseKey(uuid: string, { last }: Incomplete, maxTimes: number): boolean {
     const times = this.#stalls.get(last.toString()) ?? 0;
-    if (this.#options.subscriptionType !== "Key_Shared" || times >= maxTimes) return false;
+    if (this.#partition.options.subscriptionType !== "Key_Shared" || times >= maxTimes) return false;
     remember(this.#stalls, last.toString(), times + 1);
     this.#releaseOverdue(uuid);
     return true;
@@ -402,7 +416,7 @@ export class ChunkCollector {
 
   /** Whether the consumer itself released a chunk that continues the message. */
   #awaitsRedelivery(uuid: string, { last, early, nextChunkId }: Incomplete, before: MessageId): boolean {
-    if (isOrdered(this.#options.subscriptionType)) return false;
+    if (isOrdered(this.#partition.options.subscriptionType)) return false;
     if ([...early.values()].includes(nextChunkId)) return true;
     return (
       this.#released.get(uuid)?.some((id) => last.isBefore(id) && id.isBefore(before) && !early.has(id.toString())) ===

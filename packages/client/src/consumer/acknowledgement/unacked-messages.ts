@@ -1,19 +1,8 @@
 import { compareInt64, type Int64 } from "@pulsewire/protocol";
-import type { Clock, Timer } from "@pulsewire/protocol/internal";
-import { EntryMap } from "../entry-map.ts";
-import type { EntryPosition } from "./negative-acks.ts";
-import { type ResolvedRedeliveryBackoff, redeliveryDelayMs } from "./redelivery-backoff.ts";
-
-export interface UnackedMessagesOptions {
-  readonly clock: Clock;
-  /** Overridden by `ackTimeoutRedeliveryBackoff`. */
-  readonly ackTimeoutMs: number;
-  /** Interval between checks for expired messages. */
-  readonly ackTimeoutTickMs: number;
-  readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
-  /** Called with the expired entries. */
-  readonly redeliver: (entries: readonly EntryPosition[]) => void;
-}
+import type { Timer } from "@pulsewire/protocol/internal";
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
+import type { PartitionContext } from "../partition-context.ts";
 
 export interface TrackedEntry {
   readonly ledger: Int64;
@@ -34,12 +23,14 @@ interface Tracked {
  * timer runs while any message is tracked.
  */
 export class UnackedMessages {
-  readonly #options: UnackedMessagesOptions;
+  readonly #partition: PartitionContext<unknown>;
+  readonly #redeliver: (entries: readonly EntryPosition[]) => void;
   readonly #entries: EntryMap<Tracked> = new EntryMap();
   #timer: Timer | undefined;
 
-  constructor(options: UnackedMessagesOptions) {
-    this.#options = options;
+  constructor(partition: PartitionContext<unknown>, redeliver: (entries: readonly EntryPosition[]) => void) {
+    this.#partition = partition;
+    this.#redeliver = redeliver;
   }
 
   get size(): number {
@@ -48,7 +39,8 @@ export class UnackedMessages {
 
   /** @param batchIndex -1 if the entry is not a batch */
   add(entry: TrackedEntry, batchIndex: number): void {
-    const { clock, ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = this.#options;
+    const { clock } = this.#partition;
+    const { ackTimeoutMs, ackTimeoutRedeliveryBackoff: backoff } = this.#partition.options;
     const delayMs = backoff === undefined ? ackTimeoutMs : redeliveryDelayMs(backoff, entry.redeliveryCount);
     let tracked = this.#entries.get(entry.ledger, entry.entry);
     if (tracked === undefined) {
@@ -81,18 +73,19 @@ export class UnackedMessages {
 
   clear(): void {
     this.#entries.clear();
-    this.#options.clock.clearTimeout(this.#timer);
+    this.#partition.clock.clearTimeout(this.#timer);
     this.#timer = undefined;
   }
 
   #arm(): void {
-    const { clock, ackTimeoutTickMs } = this.#options;
+    const { clock } = this.#partition;
+    const { ackTimeoutTickMs } = this.#partition.options;
     this.#timer ??= clock.setTimeout(() => this.#onTick(), ackTimeoutTickMs);
   }
 
   #onTick(): void {
     this.#timer = undefined;
-    const now = this.#options.clock.monotonicNow();
+    const now = this.#partition.clock.monotonicNow();
     const expired: EntryPosition[] = [];
     this.#entries.deleteWhere(({ entry, due }) => {
       if (!isAnyDue(due, now)) return false;
@@ -100,7 +93,7 @@ export class UnackedMessages {
       return true;
     });
     if (this.#entries.size > 0) this.#arm();
-    if (expired.length > 0) this.#options.redeliver(expired);
+    if (expired.length > 0) this.#redeliver(expired);
   }
 }
 

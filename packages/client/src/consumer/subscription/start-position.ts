@@ -7,6 +7,8 @@ export type StartPosition =
   | { readonly kind: "id"; readonly id: MessageId; readonly isInclusive: boolean }
   | { readonly kind: "time"; readonly publishTime: number };
 
+export const EARLIEST: StartPosition = { kind: "earliest" };
+
 /** `MessageId.earliest` and `MessageId.latest` map to their own kinds. */
 export function toStartPosition(id: MessageId, isInclusive: boolean): StartPosition {
   if (id.equals(MessageId.earliest)) return { kind: "earliest" };

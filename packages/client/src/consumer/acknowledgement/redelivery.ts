@@ -1,0 +1,114 @@
+import { encodeCommand, MessageId } from "@pulsewire/protocol";
+import { DeadLetters } from "../dead-letter/dead-letters.ts";
+import { EntryMap, type EntryPosition } from "../entry-map.ts";
+import type { ConsumerInterception, RedeliveryReason } from "../interceptors.ts";
+import type { PartitionContext } from "../partition-context.ts";
+import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
+import { isOrdered } from "../subscription/subscribe-command.ts";
+import type { AckTracker } from "./ack-tracker.ts";
+import type { Discard } from "./discard.ts";
+import { NegativeAcks } from "./negative-acks.ts";
+import { UnackedMessages } from "./unacked-messages.ts";
+
+/** Entries per command, as in the Java client. */
+const MAX_ENTRIES = 1000;
+
+/** Requests redelivery after negative acknowledgements and ack timeouts, subject to the dead letter policy. */
+export class Redelivery<T> {
+  readonly negativeAcks: NegativeAcks;
+  /** Set if there is an ack timeout. */
+  readonly unacked: UnackedMessages | undefined;
+  /** Set if there is a dead letter policy. */
+  readonly deadLetters: DeadLetters<T> | undefined;
+  readonly #partition: PartitionContext<T>;
+  readonly #acks: AckTracker;
+  readonly #receiverQueue: () => ReceiverQueue<T>;
+  readonly #interception: ConsumerInterception<T> | undefined;
+
+  constructor(
+    partition: PartitionContext<T>,
+    acks: AckTracker,
+    receiverQueue: () => ReceiverQueue<T>,
+    interception: ConsumerInterception<T> | undefined,
+    discard: Discard<T>,
+  ) {
+    this.#partition = partition;
+    this.#acks = acks;
+    this.#receiverQueue = receiverQueue;
+    this.#interception = interception;
+    const { ackTimeoutMs, deadLetterPolicy: policy } = partition.options;
+    this.negativeAcks = new NegativeAcks(partition, (entries) => this.entries(entries, "negativeAck"));
+    if (ackTimeoutMs > 0)
+      this.unacked = new UnackedMessages(partition, (entries) => this.entries(entries, "ackTimeout"));
+    if (policy !== undefined) this.deadLetters = new DeadLetters(partition, discard, this.negativeAcks, policy);
+  }
+
+  /** Requests redelivery of all unacknowledged messages. */
+  all(): void {
+    const { options, consumerId, connection, isPersistent } = this.#partition;
+    if (connection === undefined || !isPersistent) return;
+    // Flush first, so that acknowledged messages are not redelivered.
+    this.#acks.flush();
+    this.forget();
+    const receiverQueue = this.#receiverQueue();
+    receiverQueue.chunks.clear(true);
+    const isCounted = isOrdered(options.subscriptionType);
+    const epoch = isCounted ? receiverQueue.epoch + 1 : receiverQueue.epoch;
+    const consumerEpoch = isCounted ? epoch : undefined;
+    connection.write(encodeCommand("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId, consumerEpoch }));
+    receiverQueue.startEpoch(epoch);
+  }
+
+  /** Also resets the redelivery counts, after a seek or cluster switch. */
+  reset(): void {
+    this.forget();
+    this.deadLetters?.reset();
+  }
+
+  /** Cancels scheduled redeliveries when the broker will redeliver everything anyway. */
+  forget(): void {
+    this.negativeAcks.clear();
+    this.unacked?.clear();
+    this.deadLetters?.clear();
+  }
+
+  /** Redelivers these entries, or everything on an ordered subscription. @param reason passed to interceptors */
+  entries(all: readonly EntryPosition[], reason?: RedeliveryReason): void {
+    const { options, consumerId, totals, connection, isPersistent } = this.#partition;
+    if (connection === undefined || !isPersistent) return;
+    const entries = this.deadLetters?.divertExhausted(all) ?? all;
+    if (entries.length === 0) return;
+    totals.redeliveriesRequested += entries.length;
+    if (reason !== undefined && this.#interception !== undefined) {
+      const { topic, partitionIndex } = this.#partition.source;
+      const ids = entries.map(
+        ({ ledger, entry }) => new MessageId(ledger, entry, partitionIndex, -1, 0, undefined, topic),
+      );
+      this.#interception.onRedelivery(ids, reason);
+    }
+    if (isOrdered(options.subscriptionType)) {
+      this.all();
+      return;
+    }
+    this.#acks.flush();
+    const named: EntryMap<true> = new EntryMap();
+    for (const { ledger, entry } of entries) {
+      named.set(ledger, entry, true);
+      this.unacked?.delete(ledger, entry, -1);
+    }
+    this.#receiverQueue().dropEntries(named);
+    for (const frame of encodeRedeliver(consumerId, entries)) connection.write(frame);
+  }
+}
+
+/** Splits the entries across as many commands as needed. */
+function encodeRedeliver(consumerId: number, entries: readonly EntryPosition[]): Uint8Array[] {
+  const frames: Uint8Array[] = [];
+  for (let start = 0; start < entries.length; start += MAX_ENTRIES) {
+    const messageIds = entries
+      .slice(start, start + MAX_ENTRIES)
+      .map(({ ledger, entry }) => ({ ledgerId: ledger, entryId: entry }));
+    frames.push(encodeCommand("REDELIVER_UNACKNOWLEDGED_MESSAGES", { consumerId, messageIds }));
+  }
+  return frames;
+}

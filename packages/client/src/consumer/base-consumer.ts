@@ -1,0 +1,151 @@
+import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
+import type { CallOptions } from "../core/call-options.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import {
+  InvalidConfigurationError,
+  NotAllowedError,
+  type PulsarError,
+  type PulsarErrorContext,
+  TimeoutError,
+} from "../errors.ts";
+import type { Message } from "../message.ts";
+import { ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-statistics.ts";
+import type { Consumer, ConsumerEvents, ReceiveOptions } from "./consumer.ts";
+import { diagnosedReceive, isReceiveObserved } from "./diagnostics.ts";
+import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
+import { rejected, unobserved } from "./promises.ts";
+import type { MessageQueue } from "./receiving/async-queue.ts";
+import { BatchReceiver } from "./receiving/batch-receiver.ts";
+import { ListenerLoop } from "./receiving/listener-loop.ts";
+import { MessageIterator } from "./receiving/message-iterator.ts";
+
+/**
+ * The base of single-partition and multi-topic consumers. Delivers the messages in the subclass's queue through
+ * `receive()`, `batchReceive()`, an iterator or the listener.
+ */
+export abstract class BaseConsumer<T> {
+  readonly topic: string;
+  readonly subscription: string;
+  readonly name: string;
+  // Subclasses read these through getters, so that logging or serialising a consumer does not expose them.
+  readonly #options: ResolvedConsumerOptions<T>;
+  readonly #context: ClientContext;
+  readonly #emitter: TypedEmitter<ConsumerEvents>;
+  readonly #recorder: ConsumerStatisticsRecorder;
+  #batches: BatchReceiver<T> | undefined;
+  #listener: ListenerLoop<T> | undefined;
+  readonly #createTimeoutError = (timeoutMs: number): PulsarError => {
+    this.#recorder.totals.receiveFailed += 1;
+    return new TimeoutError(`timed out after ${timeoutMs} ms waiting for a message`, this.errorContext);
+  };
+
+  constructor(options: ResolvedConsumerOptions<T>, context: ClientContext) {
+    this.topic = options.topic;
+    this.subscription = options.subscription;
+    this.name = options.consumerName;
+    this.#options = options;
+    this.#context = context;
+    this.#emitter = new TypedEmitter(context.logger);
+    this.#recorder = new ConsumerStatisticsRecorder(context.clock);
+  }
+
+  /** The messages to deliver, after any interceptors. */
+  protected abstract get incoming(): MessageQueue<Message<T>>;
+
+  abstract close(call?: CallOptions): Promise<void>;
+
+  receive(options: ReceiveOptions = {}): Promise<Message<T>> {
+    if (this.hasListener) return rejected(this.#listenerError());
+    if (!isReceiveObserved()) return this.#take(options);
+    return diagnosedReceive(
+      this.#options,
+      false,
+      () => this.#take(options),
+      (message) => [message],
+    );
+  }
+
+  batchReceive({ signal }: CallOptions = {}): Promise<Message<T>[]> {
+    if (this.hasListener) return rejected(this.#listenerError());
+    this.#batches ??= new BatchReceiver(this.incoming, this.#options.batchReceivePolicy, this.#context.clock);
+    const batches = this.#batches;
+    if (!isReceiveObserved()) return unobserved(batches.receive(signal));
+    return diagnosedReceive(
+      this.#options,
+      true,
+      () => unobserved(batches.receive(signal)),
+      (messages) => messages,
+    );
+  }
+
+  /** @throws NotAllowedError if a listener is set */
+  messages({ signal }: CallOptions = {}): AsyncIterableIterator<Message<T>> {
+    if (this.hasListener) throw this.#listenerError();
+    return new MessageIterator(this.incoming, this.#options, signal);
+  }
+
+  [Symbol.asyncIterator](): AsyncIterableIterator<Message<T>> {
+    return this.messages();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
+    return this.#emitter.on(name, listener);
+  }
+
+  /** Starts the next statistics interval. */
+  restartStatistics(): void {
+    this.#recorder.restart();
+  }
+
+  /** Starts the `messageListener`, if any. Call once, after any initial seek. */
+  startListener(this: BaseConsumer<T> & Consumer<T>): void {
+    const { messageListener } = this.#options;
+    if (messageListener === undefined) return;
+    this.#listener ??= new ListenerLoop(this.incoming, messageListener, this, this.#emitter, this.#options);
+    this.#listener.start();
+  }
+
+  /** Stops the listener and waits up to the operation timeout for running calls. */
+  protected async stopListener(): Promise<void> {
+    const { clock, operationTimeoutMs } = this.#context;
+    let onTimeout = (): void => {};
+    const timedOut = new Promise<void>((resolve) => {
+      onTimeout = resolve;
+    });
+    const timer = clock.setTimeout(onTimeout, operationTimeoutMs);
+    await Promise.race([this.#listener?.stop(), timedOut]);
+    clock.clearTimeout(timer);
+  }
+
+  protected get hasListener(): boolean {
+    return this.#options.messageListener !== undefined;
+  }
+
+  protected get emitter(): TypedEmitter<ConsumerEvents> {
+    return this.#emitter;
+  }
+
+  protected get recorder(): ConsumerStatisticsRecorder {
+    return this.#recorder;
+  }
+
+  protected get errorContext(): PulsarErrorContext {
+    return { topic: this.topic, consumerName: this.name };
+  }
+
+  #take({ timeoutMs, signal }: ReceiveOptions): Promise<Message<T>> {
+    if (timeoutMs !== undefined && (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs))) {
+      const problem = { option: "timeoutMs", given: String(timeoutMs), expected: "a number of milliseconds" };
+      return rejected(new InvalidConfigurationError("receive options", [problem]));
+    }
+    return this.incoming.take({ timeoutMs, signal, onTimeout: this.#createTimeoutError });
+  }
+
+  #listenerError(): NotAllowedError {
+    return new NotAllowedError("cannot receive from a consumer that has a messageListener", this.errorContext);
+  }
+}

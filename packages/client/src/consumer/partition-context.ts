@@ -1,0 +1,117 @@
+import { setMaxListeners } from "node:events";
+import type { CommandGetLastMessageIdResponse } from "@pulsewire/protocol";
+import type { Clock, TypedEmitter } from "@pulsewire/protocol/internal";
+import type { Connection, RequestOptions } from "../connection/connection.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import { type PulsarError, type PulsarErrorContext, TimeoutError } from "../errors.ts";
+import type { ConsumerTotals } from "../monitoring/statistics/consumer-statistics.ts";
+import { createWriterSchemas } from "../schema/writer-schemas.ts";
+import { Session } from "../session/session.ts";
+import type { Attachment } from "../session/session-types.ts";
+import { type BrokerConsumerStats, toBrokerConsumerStats } from "./broker-consumer-stats.ts";
+import type { Consumer, ConsumerEvents } from "./consumer.ts";
+import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
+import type { EntrySource } from "./receiving/received-message.ts";
+import type { StartPosition } from "./subscription/start-position.ts";
+
+export interface PartitionConsumerOptions<T> {
+  readonly options: ResolvedConsumerOptions<T>;
+  readonly context: ClientContext;
+  /** -1 for a non-partitioned topic. */
+  readonly partitionIndex: number;
+  /** Where a non-durable subscription starts. Defaults to its initial position. */
+  readonly start?: StartPosition | undefined;
+  /** Starts a non-durable subscription this many seconds in the past, instead of at `start`. */
+  readonly startMessageRollbackDurationSec?: number | undefined;
+  /** Acknowledges each message cumulatively on delivery. Default false. */
+  readonly acknowledgesTaken?: boolean | undefined;
+  /** Called when a message is queued because no receive is pending. */
+  readonly onAvailable?: (() => void) | undefined;
+  /** The user-facing parent consumer, if any. */
+  readonly owner?: Consumer<T> | undefined;
+}
+
+/** The identity, options and connection that the parts of one partition's consumer share. */
+export class PartitionContext<T> {
+  /** Omits the application's callbacks, which only the consumer itself calls. */
+  readonly options: Omit<ResolvedConsumerOptions<T>, "messageListener" | "interceptors">;
+  readonly context: ClientContext;
+  readonly clock: Clock;
+  readonly consumerId: number;
+  readonly session: Session;
+  readonly source: EntrySource<T>;
+  readonly emitter: TypedEmitter<ConsumerEvents>;
+  readonly totals: ConsumerTotals;
+  readonly errorContext: PulsarErrorContext;
+  /** Non-persistent messages all share one id, so they are never acknowledged, redelivered or filtered by position. */
+  readonly isPersistent: boolean;
+  readonly isDurable: boolean;
+  /** Whether each message is cumulatively acknowledged on delivery, as for a reader. */
+  readonly acknowledgesTaken: boolean;
+  /** The current connection. Unlike the session's, it stays set while closing. */
+  connection: Connection | undefined;
+  readonly #ended: AbortController = new AbortController();
+  /** Aborted when the consumer closes or fails. */
+  readonly signal: AbortSignal = this.#ended.signal;
+
+  constructor(
+    settings: PartitionConsumerOptions<T>,
+    emitter: TypedEmitter<ConsumerEvents>,
+    totals: ConsumerTotals,
+    attachment: Attachment,
+  ) {
+    const { options, context, partitionIndex } = settings;
+    const { topic, consumerName, schema } = options;
+    this.options = options;
+    this.context = context;
+    this.clock = context.clock;
+    this.consumerId = context.nextConsumerId();
+    this.session = new Session({ ...context, kind: "consumer", topic, attachment });
+    const writers = createWriterSchemas({ ...context, schema, topic, signal: this.signal });
+    this.source = { topic, partitionIndex, schema, writers, clusterEpoch: 0 };
+    this.emitter = emitter;
+    this.totals = totals;
+    this.errorContext = { topic, consumerName };
+    this.isPersistent = !topic.startsWith("non-persistent://");
+    this.isDurable = options.subscriptionMode === "Durable";
+    this.acknowledgesTaken = settings.acknowledgesTaken === true;
+    // Each pending request adds a listener, so a high count is not a leak.
+    setMaxListeners(0, this.signal);
+  }
+
+  /** Cancels pending requests. */
+  abort(error: PulsarError): void {
+    this.#ended.abort(error);
+  }
+
+  fetchStats(): Promise<BrokerConsumerStats> {
+    const { consumerId, source } = this;
+    return this.#request(async (connection, options) =>
+      toBrokerConsumerStats(source.topic, await connection.request("CONSUMER_STATS", { consumerId }, options)),
+    );
+  }
+
+  /** Asks for the end of the topic and the subscription's position. */
+  fetchLastMessageId(): Promise<CommandGetLastMessageIdResponse> {
+    const { consumerId } = this;
+    return this.#request((connection, options) => connection.request("GET_LAST_MESSAGE_ID", { consumerId }, options));
+  }
+
+  /** Sends a request once the consumer is attached, and repeats it after a reconnect until the operation timeout. */
+  async #request<R>(request: (connection: Connection, options: RequestOptions) => Promise<R>): Promise<R> {
+    const { session, clock, signal, errorContext: context } = this;
+    const { operationTimeoutMs } = this.context;
+    const deadline = clock.monotonicNow() + operationTimeoutMs;
+    for (;;) {
+      const connection = await session.whenReady({ timeoutMs: deadline - clock.monotonicNow() });
+      const timeoutMs = deadline - clock.monotonicNow();
+      if (timeoutMs <= 0)
+        throw new TimeoutError(`timed out after ${operationTimeoutMs} ms waiting to connect`, context);
+      try {
+        return await request(connection, { ...context, timeoutMs, signal });
+      } catch (error) {
+        if (signal.aborted || session.connection === connection || clock.monotonicNow() >= deadline) throw error;
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
+
+type QueueLimits = Pick<
+  ResolvedConsumerOptions<never>,
+  "receiverQueueSize" | "receiverQueueSizeBytes" | "autoScaledReceiverQueueSizeEnabled"
+>;
+
+/** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
+const SMOOTHING_FACTOR = 1 / 8;
+
+/**
+ * Tracks a consumer's flow control permits. Each permit lets the broker send one message.
+ *
+ * The first FLOW after SUBSCRIBE grants the whole receiver queue. Each received or dropped message releases its permit,
+ * and a FLOW is due once half the queue is free. A zero-size queue grants one permit per pending receive.
+ *
+ * Permits ignore size, so the byte limit uses an estimate from recent messages, starting at the broker's maximum. An
+ * auto-scaled queue starts at 1 and doubles whenever the application waits after the broker has used all its permits.
+ *
+ * Methods return the number of permits to send now. Never send 0: the broker would close the connection.
+ */
+export class FlowControl {
+  readonly #options: QueueLimits;
+  #scaled: number;
+  /** Estimated message size. 0 until first connected. */
+  #messageBytes = 0;
+  #hasSeenMessage = false;
+  #isExhausted = false;
+  #queueSize: number;
+  #threshold: number;
+  /** Negative for a zero-size queue while the broker holds permits for pending receives. */
+  #returned = 0;
+  #isPaused = false;
+
+  constructor(options: QueueLimits) {
+    this.#options = options;
+    const { receiverQueueSize, autoScaledReceiverQueueSizeEnabled } = options;
+    this.#scaled = autoScaledReceiverQueueSizeEnabled ? Math.min(1, receiverQueueSize) : receiverQueueSize;
+    this.#queueSize = this.#scaled;
+    this.#threshold = Math.max(1, this.#scaled >> 1);
+  }
+
+  /** The current number of messages to prefetch. */
+  get targetSize(): number {
+    const { receiverQueueSizeBytes } = this.#options;
+    if (this.#messageBytes * this.#scaled <= receiverQueueSizeBytes) return this.#scaled;
+    return Math.max(1, Math.floor(receiverQueueSizeBytes / this.#messageBytes));
+  }
+
+  /** Permits held by the broker or by queued messages. */
+  get inUse(): number {
+    return this.#queueSize - this.#returned;
+  }
+
+  /** Permits released but not yet granted. */
+  get returned(): number {
+    return this.#returned;
+  }
+
+  onAttached(largestMessageBytes: number): void {
+    if (!this.#hasSeenMessage) this.#messageBytes = largestMessageBytes;
+  }
+
+  /** @param isLast whether this entry used the broker's last permit */
+  onEntry(bytes: number, messages: number, isLast: boolean): void {
+    this.#isExhausted ||= isLast;
+    const size = bytes / messages;
+    const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
+    this.#messageBytes = isLarger ? size : this.#messageBytes + (size - this.#messageBytes) * SMOOTHING_FACTOR;
+    this.#hasSeenMessage = true;
+  }
+
+  /** Called when a receive starts waiting. @param waiting number of pending receives */
+  onWaiting(waiting: number): number {
+    if (this.#isExhausted) this.#scaled = Math.min(this.#scaled * 2, this.#options.receiverQueueSize);
+    this.#isExhausted = false;
+    return this.#queueSize === 0 ? this.#demand(waiting) : this.resize();
+  }
+
+  /** Applies {@link targetSize}. After shrinking, excess permits are withheld as they are released. */
+  resize(): number {
+    const queueSize = this.targetSize;
+    if (queueSize === this.#queueSize) return 0;
+    this.#returned += queueSize - this.#queueSize;
+    this.#queueSize = queueSize;
+    this.#threshold = Math.max(1, queueSize >> 1);
+    return this.#grant();
+  }
+
+  /** Resets for a new SUBSCRIBE, which voids earlier permits. @param waiting number of pending receives */
+  restart(waiting = 0): number {
+    this.resize();
+    this.#returned = this.#queueSize;
+    if (this.#queueSize === 0) return this.#demand(waiting);
+    return this.#grant();
+  }
+
+  release(count: number, waiting = 0): number {
+    this.#returned += count;
+    return this.#queueSize === 0 ? this.#demand(waiting) : this.#grant();
+  }
+
+  /** Grants permits for pending receives on a zero-size queue. */
+  #demand(waiting: number): number {
+    if (this.#isPaused || waiting === 0) return 0;
+    // A batch may have overdrawn the permits, so cover that deficit too.
+    const missing = Math.max(0, waiting + this.#returned);
+    this.#returned -= missing;
+    return missing;
+  }
+
+  /** Grants nothing until {@link resume}. */
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(waiting = 0): number {
+    this.#isPaused = false;
+    return this.#queueSize === 0 ? this.#demand(waiting) : this.#grant();
+  }
+
+  #grant(): number {
+    const returned = this.#returned;
+    if (returned < this.#threshold || this.#isPaused) return 0;
+    this.#returned = 0;
+    return returned;
+  }
+}

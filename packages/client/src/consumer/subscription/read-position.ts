@@ -1,0 +1,169 @@
+import { type CommandGetLastMessageIdResponse, compareInt64, MessageId, type MessageIdData } from "@pulsewire/protocol";
+import type { Connection, RequestOptions } from "../../connection/connection.ts";
+import { NotSupportedError } from "../../errors.ts";
+import type { PartitionConsumerOptions, PartitionContext } from "../partition-context.ts";
+import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
+import { EARLIEST, isPast, type StartPosition, toStartPosition } from "./start-position.ts";
+import type { SubscribeState } from "./subscribe-command.ts";
+
+/**
+ * Tracks the application's position in a topic, for `hasMessageAvailable` and for resuming a non-durable subscription
+ * after a reconnect. The broker stores the position of a durable one.
+ */
+export class ReadPosition<T> {
+  readonly #partition: PartitionContext<T>;
+  readonly #receiverQueue: ReceiverQueue<T>;
+  /** The position used for filtering and for `hasMessageAvailable`. */
+  #start: StartPosition;
+  /** The position sent in SUBSCRIBE: `#start`, or the earlier first chunk of an unread message. */
+  #subscribeFrom: StartPosition | undefined;
+  /** Applies until there is a position to resume from. */
+  #rollbackSec: number | undefined;
+  /** The cached end of the topic, which can save a request. */
+  #topicEnd: CommandGetLastMessageIdResponse | undefined;
+
+  constructor(partition: PartitionContext<T>, receiverQueue: ReceiverQueue<T>, settings: PartitionConsumerOptions<T>) {
+    this.#partition = partition;
+    this.#receiverQueue = receiverQueue;
+    this.#start = settings.start ?? EARLIEST;
+    this.#subscribeFrom = settings.start;
+    this.#rollbackSec = settings.startMessageRollbackDurationSec;
+  }
+
+  get subscribeState(): SubscribeState {
+    return {
+      start: this.#subscribeFrom,
+      startMessageRollbackDurationSec: this.#rollbackSec,
+      consumerEpoch: this.#receiverQueue.epoch,
+    };
+  }
+
+  /** The entry id is -1 if the topic is empty. Rejects with NotSupportedError for a non-persistent topic. */
+  async getLastMessageId(): Promise<MessageId> {
+    const { isPersistent, source, errorContext } = this.#partition;
+    if (!isPersistent) throw new NotSupportedError("a non-persistent topic has no last message id", errorContext);
+    return toLastMessageId(await this.#partition.fetchLastMessageId(), source.partitionIndex, source.topic);
+  }
+
+  /** Whether there is an unread message. Queries the broker only if necessary. */
+  async hasMessageAvailable(): Promise<boolean> {
+    const { queue } = this.#receiverQueue;
+    if (queue.closedWith !== undefined) throw queue.closedWith;
+    if (!this.#partition.isPersistent || queue.length > 0) return queue.length > 0;
+    const { lastRead } = this.#receiverQueue;
+    if (lastRead && this.#topicEnd && hasMessageAfter(this.#topicEnd, lastRead, this.#start)) return true;
+    this.#topicEnd = await this.#partition.fetchLastMessageId();
+    return queue.length > 0 || hasMessageAfter(this.#topicEnd, this.#receiverQueue.lastRead, this.#start);
+  }
+
+  /** Pins "latest" to a position, so that a non-durable subscription misses nothing during a reconnect. */
+  async onSubscribed(connection: Connection, request: RequestOptions): Promise<void> {
+    const { consumerId, isDurable, isPersistent } = this.#partition;
+    const isRelative = this.#subscribeFrom === undefined || this.#subscribeFrom.kind === "latest";
+    if (isDurable || !isPersistent || !isRelative) return;
+    const start = await findStart(connection, consumerId, request);
+    if (start !== undefined) this.#setStart(start);
+  }
+
+  /** Call before dropping prefetched messages. @param isSeeking whether a seek caused the disconnect */
+  onDisconnected(isSeeking: boolean): void {
+    this.#topicEnd = undefined;
+    if (!this.#partition.isDurable) this.#remember(isSeeking);
+    // An administrator may reset the subscription to before the target of a completed seek.
+    else if (this.#receiverQueue.isStartReached) this.#receiverQueue.filterFrom(EARLIEST);
+  }
+
+  /** Called after a seek. */
+  moveTo(position: StartPosition): void {
+    this.#setStart(position);
+    this.#topicEnd = undefined;
+  }
+
+  /** The broker drops a non-durable subscription on disconnect, so record where to resume. */
+  #remember(isSeeking: boolean): void {
+    const position = this.#receiverQueue.resumePosition;
+    if (position === undefined) {
+      // A timestamp position resubscribes from the earliest message and needs the filter. A seek keeps the cursor.
+      if (!isSeeking) this.#receiverQueue.filterFrom(this.#start);
+      return;
+    }
+    this.#setStart(position);
+    this.#receiverQueue.filterFrom(position);
+    if (position.kind !== "id") return;
+    // The first chunks of unread messages may precede the position.
+    let oldest = position.id.firstChunkMessageId ?? position.id;
+    for (const first of [this.#receiverQueue.chunks.oldestFirstChunk, this.#receiverQueue.oldestFirstChunk]) {
+      if (first?.isBefore(oldest) !== true) continue;
+      oldest = first;
+      this.#subscribeFrom = { kind: "id", id: oldest, isInclusive: true };
+    }
+  }
+
+  #setStart(position: StartPosition): void {
+    this.#start = position;
+    this.#subscribeFrom = position;
+    this.#rollbackSec = undefined;
+  }
+}
+
+/**
+ * Returns the position of a subscription that has delivered nothing yet. Undefined before protocol version 17 and for
+ * non-persistent topics.
+ */
+async function findStart(
+  connection: Connection,
+  consumerId: number,
+  options: RequestOptions,
+): Promise<StartPosition | undefined> {
+  try {
+    const { consumerMarkDeletePosition: before } = await connection.request(
+      "GET_LAST_MESSAGE_ID",
+      { consumerId },
+      options,
+    );
+    return before && toStartPosition(new MessageId(before.ledgerId, before.entryId), false);
+  } catch {
+    return undefined;
+  }
+}
+
+function toLastMessageId(response: CommandGetLastMessageIdResponse, partitionIndex: number, topic: string): MessageId {
+  const { ledgerId, entryId, batchIndex = -1, batchSize = 0, firstChunkMessageId: first } = response.lastMessageId;
+  // Implementations encode absent batch fields differently. Treat negative values as absent.
+  const size = batchIndex >= 0 && batchSize <= 0 ? batchIndex + 1 : Math.max(0, batchSize);
+  const firstChunk = first === undefined ? undefined : new MessageId(first.ledgerId, first.entryId, partitionIndex);
+  return new MessageId(ledgerId, entryId, partitionIndex, Math.max(-1, batchIndex), size, firstChunk, topic);
+}
+
+/**
+ * Whether the topic has a message that the reader has not read.
+ *
+ * @param lastRead the last message read, if any
+ * @param start the start position or last seek target
+ */
+function hasMessageAfter(
+  response: CommandGetLastMessageIdResponse,
+  lastRead: MessageId | undefined,
+  start: StartPosition,
+): boolean {
+  const last = toLastMessageId(response, -1, "");
+  if (last.entry < 0) return false;
+  if (lastRead !== undefined) return isPast(last, lastRead, false);
+  switch (start.kind) {
+    case "earliest":
+      return true;
+    case "id":
+      return isPast(last, start.id, start.isInclusive);
+    case "latest":
+    case "time":
+      // Only the broker knows the start message. Its cursor is just before it.
+      return isAfterMarkDelete(last, response.consumerMarkDeletePosition);
+  }
+}
+
+function isAfterMarkDelete(last: MessageId, markDelete: MessageIdData | undefined): boolean {
+  // Not reported before protocol version 17. A later call will find the next published message.
+  if (markDelete === undefined) return false;
+  const { ledgerId, entryId } = markDelete;
+  return (compareInt64(last.ledger, ledgerId) || compareInt64(last.entry, entryId)) > 0;
+}
