@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { FakeConsumerBroker, nth, takeAll } from "./consumer-fixture.ts";
+import { nth } from "../test-kit.ts";
+import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, single, texts } from "./entries.ts";
 
 function redelivered(broker: FakeConsumerBroker): (number | bigint)[] {

@@ -2,8 +2,9 @@ import { MessageId } from "@pulsewire/protocol";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { NotConnectedError } from "../../src/errors.ts";
+import { nth, outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, nth, outcome, takeAll, values } from "./consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, chunk, single, texts } from "./entries.ts";
 
 describe("individual acknowledgement", () => {

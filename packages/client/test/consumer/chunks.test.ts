@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ChunksDiscarded } from "../../src/consumer/consumer.ts";
+import { nth } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { chunk, single } from "./entries.ts";
 
 const PARTS = ["ab", "cd", "e"];

@@ -2,8 +2,9 @@ import { type CompressionType, compressionRegistry, encodeBrokerEntryMetadata } 
 import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { UnreadableMessage } from "../../src/consumer/consumer.ts";
+import { nth } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, damaged, type Entry, single, texts } from "./entries.ts";
 
 /** Prepends broker entry metadata to an entry's payload. */

@@ -2,8 +2,9 @@ import type { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { ConsumerInterceptor } from "../../src/consumer/interceptors.ts";
 import type { Message } from "../../src/message.ts";
+import { outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";
+import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 import { TopicsFixture } from "./multi-topics/topics-fixture.ts";
 

@@ -1,8 +1,9 @@
 import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { ConsumerBusyError, NotConnectedError, TimeoutError } from "../../src/errors.ts";
+import { outcome, TOPIC } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, outcome, TOPIC } from "./consumer-fixture.ts";
+import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
 describe("SUBSCRIBE", () => {
@@ -60,7 +61,7 @@ describe("close", () => {
     expect(broker.connection.log.filter((type) => type === "CLOSE_CONSUMER")).toHaveLength(1);
     expect(consumer.state).toBe("closed");
     expect(broker.connection.hasConsumer).toBe(false);
-    expect(broker.closedConsumers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 
   it("ignores messages that arrive afterwards", async () => {

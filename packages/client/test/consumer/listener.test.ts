@@ -1,6 +1,7 @@
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
-import { FakeConsumerBroker, outcome } from "./consumer-fixture.ts";
+import { outcome } from "../test-kit.ts";
+import { FakeConsumerBroker } from "./consumer-fixture.ts";
 import { single } from "./entries.ts";
 
 it("close() waits for the listener when a message arrives in the same tick", async () => {

@@ -2,8 +2,9 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
 import { AlreadyClosedError } from "../../src/errors.ts";
+import { outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, outcome, takeAll, values } from "./consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 
 setFlagsFromString("--expose-gc");
@@ -168,7 +169,7 @@ describe("iteration", () => {
     await broker.clock.advance(100);
     await expect(next).rejects.toMatchObject({ code: "UNKNOWN_SERVER_ERROR" });
     expect(consumer.state).toBe("failed");
-    expect(broker.closedConsumers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 
   it("allows closing the consumer from inside the loop", async () => {
@@ -212,6 +213,6 @@ describe("events", () => {
     await consumer.close();
     await reactions();
     expect(states).toEqual(["reconnecting", "ready", "closing", "closed"]);
-    expect(broker.closedConsumers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { FakeConsumerBroker, nth, takeAll, values } from "./consumer-fixture.ts";
+import { nth } from "../test-kit.ts";
+import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, chunk, single, texts } from "./entries.ts";
 
 describe("negative acknowledgement", () => {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { PartitionConsumer } from "../../src/consumer/partition-consumer.ts";
 import { TransactionConflictError } from "../../src/errors.ts";
+import { nth, outcome, TOPIC } from "../test-kit.ts";
 import { FakeCoordinators, openTransaction } from "../transaction/transaction-fixture.ts";
 import { reactions } from "../util/manual-clock.ts";
-import { FakeConsumerBroker, nth, outcome, TOPIC, takeAll } from "./consumer-fixture.ts";
+import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, single, texts } from "./entries.ts";
 
 const IDS = { txnidMostBits: 0, txnidLeastBits: 5 };

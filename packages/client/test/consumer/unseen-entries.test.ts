@@ -1,6 +1,7 @@
 import { compressionRegistry, MessageId, ProtocolError } from "@pulsewire/protocol";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { FakeConsumerBroker, nth, outcome, takeAll } from "./consumer-fixture.ts";
+import { nth, outcome } from "../test-kit.ts";
+import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, single } from "./entries.ts";
 
 const ENCRYPTED = { metadata: { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] } };

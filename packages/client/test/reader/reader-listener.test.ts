@@ -1,8 +1,9 @@
 import { MessageId } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import type { Reader } from "../../src/reader/reader.ts";
-import { FakeConsumerBroker, outcome } from "../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { batch, single, texts } from "../consumer/entries.ts";
+import { outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 
 it("delivers messages in order, disables readNext and emits listenerError", async () => {

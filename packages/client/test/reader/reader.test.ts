@@ -3,8 +3,9 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { BrokerMetadataError } from "../../src/errors.ts";
 import type { Reader } from "../../src/reader/reader.ts";
-import { FakeConsumerBroker, nth, outcome } from "../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { batch, chunk, damaged, single, texts } from "../consumer/entries.ts";
+import { nth, outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 
 /** Sets the broker's last message id. */
@@ -135,7 +136,7 @@ describe("a reader", () => {
     await loop;
     expect(seen).toEqual(["a", "b0", "b1"]);
     expect(broker.connection.acked).toEqual(["<=1:1"]);
-    expect(broker.closedConsumers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 });
 

@@ -5,9 +5,9 @@ import { createReader } from "../../src/reader/create-reader.ts";
 import type { Reader } from "../../src/reader/reader.ts";
 import { type ReaderOptions, resolveReaderOptions } from "../../src/reader/reader-options.ts";
 import { Schema } from "../../src/schema/schema.ts";
-import { outcome } from "../consumer/consumer-fixture.ts";
 import { single } from "../consumer/entries.ts";
 import { full, TopicsFixture } from "../consumer/multi-topics/topics-fixture.ts";
+import { outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 
 class ReaderFixture extends TopicsFixture {
@@ -65,7 +65,7 @@ describe("a multi-topic or partitioned reader", () => {
     expect(values).toEqual(["x", "z", "y"]);
     await reader.close();
     expect(fixture.attached).toEqual([]);
-    expect(fixture.broker.closedConsumers).toBe(1);
+    expect(fixture.broker.closedResources).toBe(1);
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 

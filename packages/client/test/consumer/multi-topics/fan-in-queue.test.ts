@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { FanInQueue, type MessageSource } from "../../../src/consumer/multi-topics/fan-in-queue.ts";
 import { AlreadyClosedError } from "../../../src/errors.ts";
+import { outcome } from "../../test-kit.ts";
 import { ManualClock } from "../../util/manual-clock.ts";
-import { outcome } from "../consumer-fixture.ts";
 
 class Source implements MessageSource<string> {
   readonly messages: string[] = [];

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { Consumer } from "../../../src/consumer/consumer.ts";
 import type { TopicConsumerOptions } from "../../../src/consumer/options/consumer-options.ts";
 import { ConsumerBusyError, TopicNotFoundError } from "../../../src/errors.ts";
+import { outcome } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
-import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
 import type { FakeConsumerConnection } from "../fake-consumer-connection.ts";
 import { full, recordEvents, TopicsFixture } from "./topics-fixture.ts";
@@ -183,7 +183,7 @@ describe("partitioned consumer", () => {
     expect(fixture.attached).toEqual([]);
     await consumer.close();
     expect(consumer.state).toBe("failed");
-    expect(fixture.broker.closedConsumers).toBe(1);
+    expect(fixture.broker.closedResources).toBe(1);
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
@@ -202,7 +202,7 @@ describe("partitioned consumer", () => {
     await consumer.close();
     expect(await outcome(waits)).toBe("ALREADY_CLOSED");
     expect(fixture.all.map(({ connection }) => connection.log.at(-1))).toEqual(["CLOSE_CONSUMER", "CLOSE_CONSUMER"]);
-    expect(fixture.broker.closedConsumers).toBe(1);
+    expect(fixture.broker.closedResources).toBe(1);
     expect(consumer.state).toBe("closed");
   });
 });

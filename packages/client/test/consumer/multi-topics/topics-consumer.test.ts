@@ -3,8 +3,8 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { MultiTopicsConsumer } from "../../../src/consumer/multi-topics/multi-topics-consumer.ts";
 import { AuthorizationError, BrokerMetadataError, ConsumerBusyError, TopicNotFoundError } from "../../../src/errors.ts";
+import { outcome } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
-import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
 import { full, recordEvents, TopicsFixture } from "./topics-fixture.ts";
 
@@ -220,7 +220,7 @@ describe("multi-topic consumer", () => {
     expect(consumer.state).toBe("failed");
     expect(await outcome(waits)).toBe("TOPIC_NOT_FOUND");
     expect(await outcome(consumer.addTopic("a"))).toBe("TOPIC_NOT_FOUND");
-    expect(fixture.broker.closedConsumers).toBe(1);
+    expect(fixture.broker.closedResources).toBe(1);
   });
 
   it("keeps only the topics that fail to unsubscribe", async () => {

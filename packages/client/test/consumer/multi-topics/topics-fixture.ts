@@ -42,8 +42,7 @@ export class TopicsFixture {
       nextConsumerId: () => id++,
       connector: { connect: async (topic) => this.#connect(topic) },
       lookup: {
-        lookup: () => Promise.reject(new Error("unexpected call")),
-        schema: () => Promise.reject(new Error("unexpected call")),
+        ...this.broker.context.lookup,
         partitions: async (topic) => this.partitions.get(topic) ?? 0,
         topicsOfNamespace: async (_namespace, options) => {
           this.listings.push(options);
@@ -53,7 +52,6 @@ export class TopicsFixture {
           return list;
         },
       },
-      serviceConnector: undefined,
     };
   }
 

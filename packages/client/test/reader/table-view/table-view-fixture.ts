@@ -3,8 +3,9 @@ import { createTableView } from "../../../src/reader/table-view/create-table-vie
 import type { ReaderTableView } from "../../../src/reader/table-view/reader-table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "../../../src/reader/table-view/table-view-options.ts";
 import { Schema } from "../../../src/schema/schema.ts";
-import { FakeConsumerBroker, TOPIC } from "../../consumer/consumer-fixture.ts";
+import { FakeConsumerBroker } from "../../consumer/consumer-fixture.ts";
 import { type Entry, single } from "../../consumer/entries.ts";
+import { TOPIC } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
 
 /** An entry with a key; null stands for a tombstone. */

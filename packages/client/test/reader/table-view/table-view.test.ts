@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { TopicNotFoundError } from "../../../src/errors.ts";
 import type { TableChange, UnreadableTableMessage } from "../../../src/reader/table-view/table-view.ts";
 import { Schema } from "../../../src/schema/schema.ts";
-import { outcome } from "../../consumer/consumer-fixture.ts";
 import { batch, damaged, single } from "../../consumer/entries.ts";
+import { outcome } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { keyed, TableFixture } from "./table-view-fixture.ts";
 
@@ -248,7 +248,7 @@ describe("createTableView", () => {
     await fixture.deliver(keyed(0, "a", "1"));
     abort.abort("enough");
     expect(await outcome(creating)).toBe("enough");
-    expect(fixture.broker.closedConsumers).toBe(1);
+    expect(fixture.broker.closedResources).toBe(1);
     expect(fixture.broker.clock.pendingTimers).toBe(0);
   });
 

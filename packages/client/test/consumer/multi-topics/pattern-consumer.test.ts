@@ -8,11 +8,11 @@ import {
   ServiceNotReadyError,
   UnsupportedVersionError,
 } from "../../../src/errors.ts";
+import { outcome } from "../../test-kit.ts";
 import { reactions } from "../../util/manual-clock.ts";
-import { outcome } from "../consumer-fixture.ts";
 import { single } from "../entries.ts";
-import { full, recordEvents } from "../multi-topics/topics-fixture.ts";
 import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
+import { full, recordEvents } from "./topics-fixture.ts";
 
 describe("pattern consumer", () => {
   it("subscribes to matching topics and partitions without creating any", async () => {

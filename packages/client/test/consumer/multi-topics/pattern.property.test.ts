@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AuthorizationError, NotConnectedError, TopicNotFoundError } from "../../../src/errors.ts";
 import { reactions } from "../../util/manual-clock.ts";
-import { full } from "../multi-topics/topics-fixture.ts";
 import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
+import { full } from "./topics-fixture.ts";
 
 const NAMES = ["t-a", "t-b", "t-p-partition-0", "t-p-partition-1", "other"];
 

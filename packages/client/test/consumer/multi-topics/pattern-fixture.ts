@@ -1,7 +1,7 @@
 import type { Consumer } from "../../../src/consumer/consumer.ts";
 import type { PatternConsumerOptions } from "../../../src/consumer/options/consumer-options.ts";
-import { full, TopicsFixture } from "../multi-topics/topics-fixture.ts";
 import { FakeServiceConnection } from "./fake-service-connection.ts";
+import { full, TopicsFixture } from "./topics-fixture.ts";
 
 /** The default discovery period. */
 export const PERIOD_MS = 60_000;
