@@ -786,6 +786,9 @@ importers:
 
   tools/go-client-suite:
     dependencies:
+      '@pulsewire/apache-pulsar':
+        specifier: workspace:*
+        version: link:../apache-pulsar
       '@pulsewire/broker':
         specifier: workspace:*
         version: link:../../packages/broker
@@ -795,6 +798,9 @@ importers:
       '@opentelemetry/api':
         specifier: 1.9.1
         version: 1.9.1
+      '@pulsewire/apache-pulsar':
+        specifier: workspace:*
+        version: link:../apache-pulsar
       '@pulsewire/broker':
         specifier: workspace:*
         version: link:../../packages/broker

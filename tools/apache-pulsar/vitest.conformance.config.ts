@@ -1,11 +1,9 @@
 import { defineConfig } from "vitest/config";
-import { checkRequirements } from "./src/requirements/check-requirements.ts";
-
-const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
+import { checkRequirements, isStrict } from "./src/requirements/check-requirements.ts";
 
 /** Tests that start Apache Pulsar. Without Java or Maven they are skipped, or fail with PULSEWIRE_STRICT=1. */
 export default defineConfig(async () => {
-  const { problems } = isStrict ? { problems: [] } : await checkRequirements();
+  const { problems } = isStrict() ? { problems: [] } : await checkRequirements();
   return {
     test: {
       include: [problems.length === 0 ? "test/real/*.test.ts" : "test/real/missing/*.test.ts"],

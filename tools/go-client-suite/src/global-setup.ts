@@ -1,3 +1,4 @@
+import { isStrict } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { TestProject } from "vitest/node";
 import { prepareSuite, type SuiteProgram } from "./suite-program.ts";
@@ -26,8 +27,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
     program = await prepareSuite((line) => process.stderr.write(`go-client-suite: ${line}\n`));
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    if (process.env["PULSEWIRE_STRICT"])
-      throw new Error(`the Go client's suite cannot be built: ${reason}`, { cause: error });
+    if (isStrict()) throw new Error(`the Go client's suite cannot be built: ${reason}`, { cause: error });
     project.provide("suite", { kind: "missing", reason: reason.split("\n", 1)[0] ?? "" });
     return async () => undefined;
   }

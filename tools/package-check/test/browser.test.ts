@@ -1,14 +1,14 @@
-import { createHmac, generateKeyPairSync, randomBytes } from "node:crypto";
+import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { gzipSync } from "node:zlib";
+import { createToken } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
-import { chromium } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { bundleForBrowsers } from "../src/bundle.ts";
-import { chromiumFlags, findChromium } from "../src/chromium.ts";
+import { openBrowser, skipNote } from "../src/chromium.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { startRelay } from "../src/relay.ts";
 
@@ -22,16 +22,12 @@ it("bundles the WebSocket client within its size budget and without Node modules
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP/u);
 });
 
-const executablePath = findChromium();
-const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
-const reason = "Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM";
-const isSkipped = executablePath === undefined && !isStrict;
+const skipped = skipNote();
 
-describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : ""}`, () => {
+describe.skipIf(skipped !== "")(`in Chromium${skipped}`, () => {
   it("produces, consumes and reads across a reconnect, and encrypts messages", async () => {
-    if (executablePath === undefined) throw new Error(reason);
     const secret = randomBytes(32);
-    const token = signedToken(secret, "somebody");
+    const token = createToken(secret, "somebody");
     await using broker = await EmbeddedBroker.start({
       authentication: { token: { secretKey: secret.toString("base64") } },
     });
@@ -42,7 +38,7 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
     const server = createServer((_request, response) => response.setHeader("content-type", "text/html").end(page));
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
-    const browser = await chromium.launch({ executablePath, args: [...chromiumFlags] });
+    const browser = await openBrowser();
     try {
       const tab = await browser.newPage();
       const errors: string[] = [];
@@ -74,10 +70,3 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
     }
   });
 });
-
-function signedToken(secret: Buffer, subject: string): string {
-  const signed = [{ alg: "HS256", typ: "JWT" }, { sub: subject }]
-    .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
-    .join(".");
-  return `${signed}.${createHmac("sha256", secret).update(signed).digest("base64url")}`;
-}

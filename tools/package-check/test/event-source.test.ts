@@ -5,14 +5,10 @@ import { EmbeddedBroker } from "@pulsewire/broker";
 import { PulsarClient } from "@pulsewire/client";
 import { createPulsar, type ExpressPulsar } from "@pulsewire/express";
 import express from "express";
-import { chromium } from "playwright-core";
 import { describe, expect, it, vi } from "vitest";
-import { chromiumFlags, findChromium } from "../src/chromium.ts";
+import { openBrowser, skipNote } from "../src/chromium.ts";
 
-const executablePath = findChromium();
-const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
-const reason = "Chromium not found: add it to PATH or set PULSEWIRE_CHROMIUM";
-const isSkipped = executablePath === undefined && !isStrict;
+const skipped = skipNote();
 const POLLING = { timeout: 60_000, interval: 100 };
 
 const page = `<!doctype html><script>
@@ -36,9 +32,8 @@ async function start(serviceUrl: string, port: number): Promise<Application> {
   return { pulsar, server };
 }
 
-describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : ""}`, () => {
+describe.skipIf(skipped !== "")(`in Chromium${skipped}`, () => {
   it("resumes an EventSource across server restarts without gaps or duplicates", async () => {
-    if (executablePath === undefined) throw new Error(reason);
     await using broker = await EmbeddedBroker.start();
     await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
     const producer = await client.createProducer({ topic: "events" });
@@ -48,7 +43,7 @@ describe.skipIf(isSkipped)(`in Chromium${isSkipped ? ` (skipped: ${reason})` : "
     };
     let application = await start(broker.serviceUrl, 0);
     const { port } = application.server.address() as AddressInfo;
-    const browser = await chromium.launch({ executablePath, args: [...chromiumFlags] });
+    const browser = await openBrowser();
     try {
       const tab = await browser.newPage();
       await tab.goto(`http://127.0.0.1:${port}/`);

@@ -1,14 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { reservePort } from "@pulsewire/apache-pulsar";
+import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import type { AxeResults } from "axe-core";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { browserProblems, isStrict, openBrowser } from "./browser.ts";
 import { Program } from "./program.ts";
 import { type RestartableBroker, startEmbeddedBroker } from "./restartable-broker.ts";
 
-const skipped = browserProblems.length === 0 || isStrict ? "" : ` (skipped: ${browserProblems.join("; ")})`;
+const skipped = skipNote();
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
 const desktop = { viewport: { width: 1280, height: 900 } };
 

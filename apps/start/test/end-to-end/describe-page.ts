@@ -1,9 +1,9 @@
 import { AdminClient, reservePort } from "@pulsewire/apache-pulsar";
 import { PulsarClient } from "@pulsewire/client";
 import { alertsTopic, onCall, telemetryTopic } from "@pulsewire/messages";
+import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { browserProblems, isStrict, openBrowser } from "./browser.ts";
 import { countMeasurements } from "./count-measurements.ts";
 import { Program } from "./program.ts";
 import type { RestartableBroker } from "./restartable-broker.ts";
@@ -21,8 +21,7 @@ export function describePage(
   start: () => Promise<RestartableBroker>,
   problems: readonly string[] = [],
 ): void {
-  const missing = isStrict ? [] : [...browserProblems, ...problems];
-  const skipped = missing.length === 0 ? "" : ` (skipped: ${missing.join("; ")})`;
+  const skipped = skipNote(problems);
 
   describe.skipIf(skipped !== "")(`dashboard on ${name}${skipped}`, () => {
     let broker: RestartableBroker;

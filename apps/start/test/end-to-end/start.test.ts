@@ -4,15 +4,14 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkRequirements, reservePort } from "@pulsewire/apache-pulsar";
+import { checkRequirements, isStrict, reservePort } from "@pulsewire/apache-pulsar";
 import type { Summary } from "@pulsewire/messages";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { isStrict } from "./browser.ts";
 import { Program } from "./program.ts";
 
 // All tests that use Pulsar's default ports are in this file, so they run sequentially.
 
-const { problems } = isStrict ? { problems: [] } : await checkRequirements();
+const { problems } = isStrict() ? { problems: [] } : await checkRequirements();
 const skipped = problems.length === 0 ? "" : ` (skipped: ${problems.join("; ")})`;
 /** Allows for downloading Apache Pulsar on the first run. */
 const timeout = 1_200_000;

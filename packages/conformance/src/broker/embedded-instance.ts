@@ -1,10 +1,17 @@
 import { type ChildProcess, fork } from "node:child_process";
-import { createHmac, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { AdminClient, createTlsFiles, reservePort, type TlsFiles, type TokenOptions } from "@pulsewire/apache-pulsar";
+import {
+  AdminClient,
+  createTlsFiles,
+  createToken,
+  reservePort,
+  type TlsFiles,
+  type TokenOptions,
+} from "@pulsewire/apache-pulsar";
 import type { BrokerOptions } from "@pulsewire/broker";
 import type { OwnBroker, OwnBrokerOptions } from "./broker-adapter.ts";
 import { toEmbeddedConfig } from "./embedded-settings.ts";
@@ -112,13 +119,7 @@ export class EmbeddedInstance implements OwnBroker {
     return new AdminClient(this.adminUrl, { token: this.#hasTokens ? this.token("admin") : undefined });
   }
 
-  readonly token = (subject: string, { expiresInMs }: TokenOptions = {}): string => {
-    const nowMs = Date.now();
-    const expiry = expiresInMs === undefined ? {} : { exp: Math.floor((nowMs + expiresInMs) / 1000) };
-    const claims = { sub: subject, iat: Math.floor(nowMs / 1000), ...expiry };
-    const signed = [{ alg: "HS256", typ: "JWT" }, claims].map(encodePart).join(".");
-    return `${signed}.${createHmac("sha256", this.#secret).update(signed).digest("base64url")}`;
-  };
+  readonly token = (subject: string, options?: TokenOptions): string => createToken(this.#secret, subject, options);
 
   async start(): Promise<void> {
     if (this.#state.kind === "running") return;
@@ -174,8 +175,4 @@ async function tlsOptions({ server, caFile }: TlsFiles): Promise<NonNullable<Bro
 
 async function reservePorts(): Promise<{ readonly port: number; readonly webServicePort: number }> {
   return { port: await reservePort(), webServicePort: await reservePort() };
-}
-
-function encodePart(part: object): string {
-  return Buffer.from(JSON.stringify(part)).toString("base64url");
 }

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { isStrict, report } from "../run/strict-mode.ts";
+import { isStrict } from "@pulsewire/apache-pulsar";
+import { report } from "../run/strict-mode.ts";
 import { interopFolder, type PeerCommand } from "./peer-build.ts";
 import { buildGo, buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 

@@ -1,5 +1,6 @@
 import { join } from "node:path";
-import { isStrict, report } from "../run/strict-mode.ts";
+import { isStrict } from "@pulsewire/apache-pulsar";
+import { report } from "../run/strict-mode.ts";
 import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 import { buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 

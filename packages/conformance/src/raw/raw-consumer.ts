@@ -6,6 +6,7 @@ import {
   type CommandSubscribe,
   type Entry,
   type Int64,
+  KeySharedMode,
   type MessageIdData,
   SubType,
 } from "@pulsewire/protocol";
@@ -165,4 +166,12 @@ function textsOf({ metadata, payload }: Entry): string[] {
   const reader = new BatchReader(payload, metadata.numMessagesInBatch);
   while (reader.next() !== undefined) texts.push(reader.payload().toString());
   return texts;
+}
+
+/** Returns the fields of a Key_Shared subscription to one sticky hash range. */
+export function sticky(start: number, end: number) {
+  return {
+    subType: SubType.Key_Shared,
+    keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start, end }] },
+  };
 }

@@ -1,8 +1,8 @@
-import { acquireShared, checkRequirements, quickStart } from "@pulsewire/apache-pulsar";
+import { acquireShared, checkRequirements, isStrict, quickStart } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
-import { isStrict, report } from "./strict-mode.ts";
+import { report } from "./strict-mode.ts";
 
 /** A broker that all test files share. */
 export interface ProvidedBroker {

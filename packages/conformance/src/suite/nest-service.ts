@@ -1,8 +1,12 @@
-import { type INestMicroservice, Module, type ModuleMetadata } from "@nestjs/common";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { Controller, type INestMicroservice, Module, type ModuleMetadata, type Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
+import { Payload } from "@nestjs/microservices";
 import {
   PulsarClientProxy,
   type PulsarClientProxyOptions,
+  PulsarRequest,
   PulsarServer,
   type PulsarServerOptions,
 } from "@pulsewire/nestjs";
@@ -41,4 +45,28 @@ export function connectNestClient(
   const proxy = new PulsarClientProxy({ client: { serviceUrl: context.broker.serviceUrl }, ...options });
   context.onEnd(() => proxy.close());
   return proxy;
+}
+
+/** Runs a service in a child process, passing it the service URL and the topic. Kills it when the test ends. */
+export function spawnNestService(context: BehaviourContext<BehaviourBroker>, program: string) {
+  const args = [program, context.broker.serviceUrl, context.topic];
+  const service = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
+  const ended = once(service, "close");
+  context.onEnd(async () => {
+    service.kill("SIGKILL");
+    await ended;
+  });
+  return { service, ended };
+}
+
+/** Returns a controller that replies to each number with its square. */
+export function squaresController(topic: string): Type {
+  @Controller()
+  class Squares {
+    @PulsarRequest(topic)
+    square(@Payload() value: number): number {
+      return value * value;
+    }
+  }
+  return Squares;
 }

@@ -101,7 +101,8 @@ function group(title: string, adapter: BrokerAdapter, reason: string | undefined
   else describe.skip(`${title} [${adapter.name}] (skipped: ${reason})`, declare);
 }
 
-function groupFixture<T>(start: () => Promise<T>, close: (instance: T) => Promise<void>): () => T {
+/** Starts a resource before a group's tests and closes it after them. Returns its getter. */
+export function groupFixture<T>(start: () => Promise<T>, close: (instance: T) => Promise<void>): () => T {
   let instance: T | undefined;
   beforeAll(async () => {
     instance = await start();
@@ -110,7 +111,7 @@ function groupFixture<T>(start: () => Promise<T>, close: (instance: T) => Promis
     if (instance !== undefined) await close(instance);
   });
   return () => {
-    if (instance === undefined) throw new Error("this group's broker is only available inside its tests");
+    if (instance === undefined) throw new Error("this group's fixture is only available inside its tests");
     return instance;
   };
 }

@@ -1,4 +1,4 @@
-import type { Consumer, Message, Producer, Reader } from "@pulsewire/client";
+import type { Consumer, Message, Producer, PulsarClient, Reader } from "@pulsewire/client";
 
 /** Timeout for an expected message. */
 const receiveTimeoutMs = 20_000;
@@ -54,4 +54,9 @@ export function numbered(count: number, from = 0): string[] {
 /** Sends the strings concurrently and waits for all receipts. */
 export async function sendAll(producer: Producer<Uint8Array>, values: readonly string[]): Promise<void> {
   await Promise.all(values.map((value) => producer.send({ value: Buffer.from(value) })));
+}
+
+/** Subscribes as `s`, from the earliest message. */
+export async function subscribe(client: PulsarClient, topic: string, more: object = {}): Promise<Consumer<Uint8Array>> {
+  return await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest", ...more });
 }

@@ -1,13 +1,8 @@
-import type { Consumer, PulsarClient } from "@pulsewire/client";
 import { MessageId } from "@pulsewire/client";
 import { expect } from "vitest";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
+import { numbered, receive, receiveRest, sendAll, subscribe, texts } from "../../src/suite/receiving.ts";
 import { createBatchProducer, sendBatch } from "../../src/suite/sending.ts";
-
-async function subscribe(client: PulsarClient, topic: string, more: object = {}): Promise<Consumer<Uint8Array>> {
-  return await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest", ...more });
-}
 
 onEachBroker("acknowledgement", (behaviour) => {
   behaviour("does not redeliver individually acknowledged messages", async ({ connect, topic }) => {

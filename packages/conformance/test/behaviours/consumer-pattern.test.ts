@@ -1,8 +1,9 @@
-import type { Consumer, PulsarClient } from "@pulsewire/client";
+import type { Consumer } from "@pulsewire/client";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
+import { publish } from "../../src/suite/sending.ts";
 
 const earliest = { subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
 
@@ -11,12 +12,6 @@ const noPolling = { patternAutoDiscoveryPeriodMs: 600_000 } as const;
 
 // The shortest allowed polling interval.
 const fastPolling = { patternAutoDiscoveryPeriodMs: 1000 } as const;
-
-async function publish(client: PulsarClient, topic: string, values: readonly string[]): Promise<void> {
-  const producer = await client.createProducer({ topic, batchingEnabled: false });
-  await sendAll(producer, values);
-  await producer.close();
-}
 
 async function untilTopics(consumer: Consumer<Uint8Array>, topics: readonly string[]): Promise<void> {
   await eventually(async () => {

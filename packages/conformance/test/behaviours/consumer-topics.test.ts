@@ -1,16 +1,11 @@
-import { MessageId, type PulsarClient } from "@pulsewire/client";
+import { MessageId } from "@pulsewire/client";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
+import { numbered, receive, receiveRest, texts } from "../../src/suite/receiving.ts";
+import { publish } from "../../src/suite/sending.ts";
 
 const earliest = { subscription: "s", subscriptionInitialPosition: "Earliest" } as const;
-
-async function publish(client: PulsarClient, topic: string, values: readonly string[]): Promise<void> {
-  const producer = await client.createProducer({ topic, batchingEnabled: false });
-  await sendAll(producer, values);
-  await producer.close();
-}
 
 onEachBroker("a multi-topic consumer", (behaviour) => {
   behaviour(

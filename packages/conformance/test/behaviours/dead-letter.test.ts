@@ -1,15 +1,10 @@
-import type { AdminClient } from "@pulsewire/apache-pulsar";
 import type { SubscriptionType } from "@pulsewire/client";
 import { MessageId } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { backlogOf } from "../../src/suite/backlog.ts";
 import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { receiveRest, texts } from "../../src/suite/receiving.ts";
-
-async function backlogOf(admin: Pick<AdminClient, "topicStats">, topic: string): Promise<unknown> {
-  const { subscriptions } = await admin.topicStats(topic);
-  return (subscriptions as Record<string, { readonly msgBacklog: number }>)["s"]?.msgBacklog;
-}
 
 /** Negatively acknowledges a poison message until it is dead-lettered. Returns a summary with the delivery count. */
 async function nackUntilDeadLettered(
@@ -80,7 +75,7 @@ onEachBroker("dead-lettering", (behaviour) => {
     const [good, bad] = [await consumer.receive({ timeoutMs: 10_000 }), await consumer.receive({ timeoutMs: 10_000 })];
     await consumer.deadLetter(bad, { properties: { reason: "no such customer" } });
     await consumer.acknowledge(good);
-    await expect.poll(() => backlogOf(context.admin, topic), { timeout: 10_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "s"), { timeout: 10_000 }).toBe(0);
     const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
     const deadLetter = await dead.receive({ timeoutMs: 10_000 });
     expect([deadLetter.data.toString(), deadLetter.key, deadLetter.properties["reason"]]).toEqual([
@@ -135,7 +130,7 @@ onEachBroker("dead-lettering", (behaviour) => {
     });
     expect(deadLetter.producerName).toMatch(new RegExp(`^${topic}-s-[a-z]{5}-[a-z]{5}-DLQ$`));
     await expect(consumer.receive({ timeoutMs: 1000 })).rejects.toMatchObject({ code: "TIMEOUT" });
-    await expect.poll(() => backlogOf(context.admin, topic)).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "s")).toBe(0);
   });
 
   behaviour("moves only the unacknowledged messages of a batch", async ({ connect, topic }) => {
@@ -254,8 +249,8 @@ onEachBroker("reconsumeLater", (behaviour) => {
     await consumer.reconsumeLater(message, 2000);
     const deadLetter = await dead.receive({ timeoutMs: 10_000 });
     expect(deadLetter.properties).toEqual({ ...expected, custom: "c2", RECONSUMETIMES: "3" });
-    await expect.poll(() => backlogOf(context.admin, topic)).toBe(0);
-    await expect.poll(() => backlogOf(context.admin, `${topic}-s-RETRY`)).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "s")).toBe(0);
+    await expect.poll(() => backlogOf(context, `${topic}-s-RETRY`, "s")).toBe(0);
   });
 
   behaviour("accepts a list and has a cumulative variant", async ({ connect, topic }) => {

@@ -1,10 +1,10 @@
-import { MessageId, type Producer, type PulsarClient } from "@pulsewire/client";
+import { MessageId, type PulsarClient } from "@pulsewire/client";
 import { expect } from "vitest";
 import { compact } from "../../src/suite/compact.ts";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, read, readAvailable, sendAll, texts } from "../../src/suite/receiving.ts";
-import { createBatchProducer } from "../../src/suite/sending.ts";
+import { createBatchProducer, sendKeyed } from "../../src/suite/sending.ts";
 
 /** Initial contents of the two partitions. `null` is a tombstone. */
 const contents: Readonly<Record<string, readonly [readonly (string | null)[], readonly (string | null)[]]>> = {
@@ -17,14 +17,6 @@ const contents: Readonly<Record<string, readonly [readonly (string | null)[], re
   ],
 };
 
-async function fill(producer: Producer<Uint8Array>, values: readonly (string | null)[]): Promise<MessageId[]> {
-  const sent = Promise.all(
-    values.map((value) => producer.send({ key: "k", value: value === null ? null : Buffer.from(value) })),
-  );
-  await producer.flush();
-  return await sent;
-}
-
 /** Sends one batch to each partition. */
 async function fillPartitions(
   client: PulsarClient,
@@ -34,7 +26,7 @@ async function fillPartitions(
   const ids: MessageId[][] = [];
   for (const [index, own] of values.entries()) {
     const producer = await createBatchProducer(client, `${topic}-partition-${String(index)}`);
-    ids.push(await fill(producer, own));
+    ids.push(await sendKeyed(producer, own));
     await producer.close();
   }
   return ids;

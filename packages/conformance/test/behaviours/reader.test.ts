@@ -1,9 +1,9 @@
-import { MessageId, type Producer } from "@pulsewire/client";
+import { MessageId } from "@pulsewire/client";
 import { expect } from "vitest";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, read, readAvailable, sendAll, texts } from "../../src/suite/receiving.ts";
-import { createBatchProducer, sendBatch } from "../../src/suite/sending.ts";
+import { createBatchProducer, sendBatch, sendKeyed } from "../../src/suite/sending.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 
 /** Initial contents of the topic. `null` is a tombstone. */
@@ -14,14 +14,6 @@ const contents: Readonly<Record<string, readonly (string | null)[]>> = {
   "a trailing tombstone": ["m-0", "m-1", null],
 };
 
-async function fill(producer: Producer<Uint8Array>, values: readonly (string | null)[]): Promise<MessageId[]> {
-  const sent = Promise.all(
-    values.map((value) => producer.send({ key: "k", value: value === null ? null : Buffer.from(value) })),
-  );
-  await producer.flush();
-  return await sent;
-}
-
 onEachBroker("reader", (behaviour) => {
   for (const [name, values] of Object.entries(contents)) {
     const expected = values.map((value) => value ?? "");
@@ -30,7 +22,7 @@ onEachBroker("reader", (behaviour) => {
 
       behaviour(`reads from earliest (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
         const client = connect();
-        await fill(await createBatchProducer(client, topic), values);
+        await sendKeyed(await createBatchProducer(client, topic), values);
         const reader = await client.createReader({ topic, startMessageId: "earliest", startMessageIdInclusive });
         expect(texts(await readAvailable(reader))).toEqual(expected);
       });
@@ -38,17 +30,17 @@ onEachBroker("reader", (behaviour) => {
       behaviour(`reads from latest (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
         const client = connect();
         const producer = await createBatchProducer(client, topic);
-        await fill(producer, values);
+        await sendKeyed(producer, values);
         const reader = await client.createReader({ topic, startMessageId: "latest", startMessageIdInclusive });
         expect(texts(await readAvailable(reader))).toEqual(startMessageIdInclusive ? expected.slice(-1) : []);
-        await fill(producer, ["new"]);
+        await sendKeyed(producer, ["new"]);
         expect(texts(await readAvailable(reader))).toEqual(["new"]);
       });
 
       if (values.length === 0) continue;
       behaviour(`reads from an id (${kind}) to the end: ${name}`, async ({ connect, topic }) => {
         const client = connect();
-        const ids = await fill(await createBatchProducer(client, topic), values);
+        const ids = await sendKeyed(await createBatchProducer(client, topic), values);
         for (const [index, startMessageId] of ids.entries()) {
           const reader = await client.createReader({ topic, startMessageId, startMessageIdInclusive });
           expect(texts(await readAvailable(reader))).toEqual(

@@ -6,15 +6,11 @@ import type { BehaviourBroker } from "../../src/suite/behaviour-context.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { keepMessages } from "../../src/suite/keep-messages.ts";
 import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { numbered, receive, receiveRest, sendAll, texts } from "../../src/suite/receiving.ts";
+import { numbered, receive, receiveRest, sendAll, subscribe, texts } from "../../src/suite/receiving.ts";
 import { createBatchProducer, sendBatch } from "../../src/suite/sending.ts";
 import { nextState } from "../../src/suite/state-changes.ts";
 
 type Behaviour = DeclareBehaviour<BehaviourBroker>;
-
-async function subscribe(client: PulsarClient, topic: string, more: object = {}): Promise<Consumer<Uint8Array>> {
-  return await client.subscribe({ topic, subscription: "s", subscriptionInitialPosition: "Earliest", ...more });
-}
 
 function send(producer: Producer<Uint8Array>, text: string, transaction?: Transaction): Promise<unknown> {
   return producer.send({ value: Buffer.from(text) }, { transaction });

@@ -1,79 +1,61 @@
-import { afterAll, beforeAll, expect, inject } from "vitest";
-import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
-import { Peer } from "../../src/interop/peer.ts";
-import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { expect } from "vitest";
+import { withPeer } from "../../src/interop/with-peer.ts";
 
 const TIMEOUT_MS = 10_000;
 
-const java = inject("peers").find(({ name }) => name === "java");
-const reason = java === undefined ? "peer clients are disabled" : java.kind === "missing" ? java.reason : undefined;
-
-onEachBroker(
-  "retry and dead letter topics shared with the java client",
-  (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest) => {
-    let peer: Peer;
-    beforeAll(async () => {
-      if (java?.kind !== "ready") throw new Error(reason);
-      peer = await Peer.start(java.program, broker.serviceUrl);
-    });
-    afterAll(async () => {
-      await peer?.[Symbol.asyncDispose]();
-    });
-
-    behaviour("both clients retry a message in turn and receive the same dead letter", async ({ connect, topic }) => {
-      const client = connect();
-      const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "ours" });
-      const theirDead = await peer.subscribe({ topic: `${topic}-s-DLQ`, subscription: "theirs", type: "Exclusive" });
-      const subscribe = () =>
-        client.subscribe({
-          topic,
-          subscription: "s",
-          subscriptionType: "Shared",
-          subscriptionInitialPosition: "Earliest",
-          retryEnable: true,
-          deadLetterPolicy: { maxRedeliverCount: 3 },
-        });
-      const theirs = () => peer.subscribe({ topic, subscription: "s", type: "Shared", maxReconsumeTimes: 3 });
-      const producer = await client.createProducer({ topic });
-      const id = await producer.send({
-        value: Buffer.from("x"),
-        key: "k",
-        eventTime: 1234,
-        properties: { orig: "1" },
+withPeer("java", "retry and dead letter topics shared with the java client", (behaviour, peer) => {
+  behaviour("both clients retry a message in turn and receive the same dead letter", async ({ connect, topic }) => {
+    const client = connect();
+    const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "ours" });
+    const theirDead = await peer().subscribe({ topic: `${topic}-s-DLQ`, subscription: "theirs", type: "Exclusive" });
+    const subscribe = () =>
+      client.subscribe({
+        topic,
+        subscription: "s",
+        subscriptionType: "Shared",
+        subscriptionInitialPosition: "Earliest",
+        retryEnable: true,
+        deadLetterPolicy: { maxRedeliverCount: 3 },
       });
-
-      for (const times of [0, 1, 2, 3]) {
-        const known = times === 0 ? {} : { RECONSUMETIMES: String(times) };
-        if (times % 2 === 0) {
-          const consumer = await subscribe();
-          const message = await consumer.receive({ timeoutMs: TIMEOUT_MS });
-          expect(message.properties).toMatchObject({ orig: "1", ...known });
-          await consumer.reconsumeLater(message, 100);
-          await consumer.close();
-        } else {
-          const consumer = await theirs();
-          const message = await consumer.reconsumeLater(100, TIMEOUT_MS);
-          expect(message?.properties).toMatchObject({ orig: "1", ...known });
-          await consumer.close();
-        }
-      }
-
-      const origin = `${id.ledgerId}:${id.entryId}:-1`;
-      const expected = {
-        orig: "1",
-        RECONSUMETIMES: "4",
-        DELAY_TIME: "100",
-        REAL_TOPIC: topic,
-        REAL_SUBSCRIPTION: "s",
-        ORIGIN_MESSAGE_ID: origin,
-        ORIGIN_MESSAGE_IDY_TIME: origin,
-      };
-      const ours = await dead.receive({ timeoutMs: TIMEOUT_MS });
-      expect([ours.data.toString(), ours.key, ours.eventTime, ours.properties]).toEqual(["x", "k", 1234, expected]);
-      const [their] = await theirDead.receive(1, TIMEOUT_MS);
-      expect([their?.key, their?.eventTime, their?.properties]).toEqual(["k", 1234, expected]);
-      await theirDead.close();
+    const theirs = () => peer().subscribe({ topic, subscription: "s", type: "Shared", maxReconsumeTimes: 3 });
+    const producer = await client.createProducer({ topic });
+    const id = await producer.send({
+      value: Buffer.from("x"),
+      key: "k",
+      eventTime: 1234,
+      properties: { orig: "1" },
     });
-  },
-  reason,
-);
+
+    for (const times of [0, 1, 2, 3]) {
+      const known = times === 0 ? {} : { RECONSUMETIMES: String(times) };
+      if (times % 2 === 0) {
+        const consumer = await subscribe();
+        const message = await consumer.receive({ timeoutMs: TIMEOUT_MS });
+        expect(message.properties).toMatchObject({ orig: "1", ...known });
+        await consumer.reconsumeLater(message, 100);
+        await consumer.close();
+      } else {
+        const consumer = await theirs();
+        const message = await consumer.reconsumeLater(100, TIMEOUT_MS);
+        expect(message?.properties).toMatchObject({ orig: "1", ...known });
+        await consumer.close();
+      }
+    }
+
+    const origin = `${id.ledgerId}:${id.entryId}:-1`;
+    const expected = {
+      orig: "1",
+      RECONSUMETIMES: "4",
+      DELAY_TIME: "100",
+      REAL_TOPIC: topic,
+      REAL_SUBSCRIPTION: "s",
+      ORIGIN_MESSAGE_ID: origin,
+      ORIGIN_MESSAGE_IDY_TIME: origin,
+    };
+    const ours = await dead.receive({ timeoutMs: TIMEOUT_MS });
+    expect([ours.data.toString(), ours.key, ours.eventTime, ours.properties]).toEqual(["x", "k", 1234, expected]);
+    const [their] = await theirDead.receive(1, TIMEOUT_MS);
+    expect([their?.key, their?.eventTime, their?.properties]).toEqual(["k", 1234, expected]);
+    await theirDead.close();
+  });
+});

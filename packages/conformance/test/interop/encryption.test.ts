@@ -1,11 +1,10 @@
 import { createHash, createPrivateKey } from "node:crypto";
 import { MemoryCryptoKeyReader } from "@pulsewire/client";
-import { afterAll, beforeAll, expect, inject } from "vitest";
-import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
-import { type CompressionName, Peer, type PeerMessage } from "../../src/interop/peer.ts";
+import { expect, inject } from "vitest";
+import type { CompressionName, PeerMessage } from "../../src/interop/peer.ts";
 import type { PeerName } from "../../src/interop/prepare-peers.ts";
+import { withPeer } from "../../src/interop/with-peer.ts";
 import { createCurveKeyPair, createRsaKeyPair, type KeyPair } from "../../src/suite/key-pairs.ts";
-import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { receive, receiveRest, texts } from "../../src/suite/receiving.ts";
 
 const rsa = createRsaKeyPair();
@@ -45,24 +44,14 @@ function digest(payload: Uint8Array): string {
 }
 
 for (const state of inject("peers")) {
-  const reason = state.kind === "missing" ? state.reason : undefined;
-  const declare = (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest): void => {
-    let peer: Peer;
-    beforeAll(async () => {
-      if (state.kind === "missing") throw new Error(state.reason);
-      peer = await Peer.start(state.program, broker.serviceUrl);
-    });
-    afterAll(async () => {
-      await peer?.[Symbol.asyncDispose]();
-    });
-
+  withPeer(state.name, `encryption with the ${state.name} client`, (behaviour, peer) => {
     for (const [kind, pair] of Object.entries(pairsOf[state.name])) {
       const publicKeys = { mine: pair.publicKey };
       const privateKeys = { mine: privateKeyFor(state.name, pair) };
 
       behaviour(`the peer decrypts our messages with its ${kind} key`, async ({ connect, topic }) => {
         const client = connect();
-        const consumer = await peer.subscribe({ topic, subscription: "s", type: "Exclusive", privateKeys });
+        const consumer = await peer().subscribe({ topic, subscription: "s", type: "Exclusive", privateKeys });
         // Add a second recipient whose key the peer does not have.
         const all = { other: otherRsa.publicKey, ...publicKeys };
         for (const [batching, compressionType] of variants) {
@@ -93,7 +82,7 @@ for (const state of inject("peers")) {
           cryptoKeyReader: new MemoryCryptoKeyReader({ privateKeys: { mine: pair.privateKey } }),
         });
         for (const [batching, compression] of variants) {
-          await peer.produce({ topic, batching, compression, messages, publicKeys });
+          await peer().produce({ topic, batching, compression, messages, publicKeys });
           const received = await receive(consumer, messages.length);
           expect(
             received.map(({ data, key, properties }) => ({ payload: data.toString("base64"), key, properties })),
@@ -107,7 +96,7 @@ for (const state of inject("peers")) {
       const client = connect();
       const publicKeys = { mine: rsa.publicKey };
       const privateKeys = { mine: privateKeyFor(state.name, rsa) };
-      const theirs = await peer.subscribe({ topic, subscription: "theirs", type: "Exclusive", privateKeys });
+      const theirs = await peer().subscribe({ topic, subscription: "theirs", type: "Exclusive", privateKeys });
       const ours = await client.subscribe({
         topic,
         subscription: "ours",
@@ -124,7 +113,7 @@ for (const state of inject("peers")) {
       expect(id.firstChunkMessageId).toBeDefined();
       const payload = large.toString("base64");
       const options = { topic, batching: false, compression: "NONE", chunking: true, publicKeys } as const;
-      await peer.produce({ ...options, messages: [{ payload }] });
+      await peer().produce({ ...options, messages: [{ payload }] });
       const expected = [digest(large), digest(large)];
       expect((await receive(ours, 2)).map(({ data }) => digest(data))).toEqual(expected);
       const received = await theirs.receive(2, 20_000);
@@ -145,18 +134,24 @@ for (const state of inject("peers")) {
         const sealed = { subscription: "sealed", cryptoFailureAction: "CONSUME" } as const;
         const retryConsumer = await client.subscribe({ topic: `${topic}-s-RETRY`, ...sealed });
         const publicKeys = { mine: rsa.publicKey };
-        await peer.produce({ topic, batching: true, compression: "LZ4", messages, publicKeys });
+        await peer().produce({ topic, batching: true, compression: "LZ4", messages, publicKeys });
         const received = await receive(ours, messages.length);
         await ours.reconsumeLater(received, 0);
         await ours.close();
         const copies = await receive(retryConsumer, messages.length);
         expect(copies.every(({ encryptionContext }) => encryptionContext?.isDecryptionFailed === true)).toBe(true);
         const privateKeys = { mine: rsa.privateKey };
-        const theirs = await peer.subscribe({ ...subscription, type: "Shared", maxReconsumeTimes: 3, privateKeys });
+        const theirs = await peer().subscribe({ ...subscription, type: "Shared", maxReconsumeTimes: 3, privateKeys });
         const again = await theirs.receive(messages.length, 10_000);
         expect(new Set(again.map(({ payload }) => payload))).toEqual(new Set(messages.map(({ payload }) => payload)));
         // The Java client publishes its retry messages unencrypted.
-        await peer.produce({ topic, batching: false, compression: "NONE", messages: messages.slice(0, 1), publicKeys });
+        await peer().produce({
+          topic,
+          batching: false,
+          compression: "NONE",
+          messages: messages.slice(0, 1),
+          publicKeys,
+        });
         await theirs.reconsumeLater(0, 10_000);
         expect((await receive(retryConsumer, 1))[0]?.encryptionContext).toBeUndefined();
         await theirs.close();
@@ -166,7 +161,7 @@ for (const state of inject("peers")) {
     behaviour("neither client delivers messages encrypted for another key", async ({ connect, topic }) => {
       const client = connect();
       const privateKeys = { mine: privateKeyFor(state.name, rsa) };
-      const theirs = await peer.subscribe({ topic, subscription: "theirs", type: "Exclusive", privateKeys });
+      const theirs = await peer().subscribe({ topic, subscription: "theirs", type: "Exclusive", privateKeys });
       const cryptoKeyReader = new MemoryCryptoKeyReader({ defaultPrivateKey: rsa.privateKey });
       const ours = await client.subscribe({ topic, subscription: "ours", cryptoKeyReader });
       const producer = await client.createProducer({
@@ -176,11 +171,10 @@ for (const state of inject("peers")) {
       });
       await producer.send({ value: Buffer.from("secret") });
       const publicKeys = { mine: otherRsa.publicKey };
-      await peer.produce({ topic, batching: false, compression: "NONE", messages, publicKeys });
+      await peer().produce({ topic, batching: false, compression: "NONE", messages, publicKeys });
       expect(texts(await receiveRest(ours))).toEqual([]);
       expect(await theirs.receive(1, 500)).toEqual([]);
       await theirs.close();
     });
-  };
-  onEachBroker(`encryption with the ${state.name} client`, declare, reason);
+  });
 }

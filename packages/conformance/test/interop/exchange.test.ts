@@ -1,9 +1,8 @@
 import { MessageId } from "@pulsewire/client";
-import { afterAll, beforeAll, expect, inject } from "vitest";
-import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
-import { type CompressionName, Peer, type PeerMessage } from "../../src/interop/peer.ts";
+import { expect, inject } from "vitest";
+import type { CompressionName, PeerMessage } from "../../src/interop/peer.ts";
 import type { PeerName } from "../../src/interop/prepare-peers.ts";
-import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { withPeer } from "../../src/interop/with-peer.ts";
 import { receive } from "../../src/suite/receiving.ts";
 
 const compressions: readonly CompressionName[] = ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"];
@@ -48,17 +47,7 @@ function normalizeId(id: MessageId, peer: PeerName): string {
 }
 
 for (const state of inject("peers")) {
-  const reason = state.kind === "missing" ? state.reason : undefined;
-  const declare = (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest): void => {
-    let peer: Peer;
-    beforeAll(async () => {
-      if (state.kind === "missing") throw new Error(state.reason);
-      peer = await Peer.start(state.program, broker.serviceUrl);
-    });
-    afterAll(async () => {
-      await peer?.[Symbol.asyncDispose]();
-    });
-
+  withPeer(state.name, `exchange with the ${state.name} client`, (behaviour, peer) => {
     for (const compression of compressions) {
       for (const batching of [true, false]) {
         const kind = `${batching ? "batched" : "single"}, ${compression}`;
@@ -78,7 +67,7 @@ for (const state of inject("peers")) {
           await producer.flush();
           const ids = await Promise.all(sends);
           expect(ids.every((id) => id.batchIndex >= 0)).toBe(batching);
-          const consumer = await peer.subscribe({ topic, subscription: "s", type: "Exclusive" });
+          const consumer = await peer().subscribe({ topic, subscription: "s", type: "Exclusive" });
           const received = await consumer.receive(messages.length, 10_000);
           await consumer.close();
           expect(received.map(fields)).toEqual(messages.map(fields));
@@ -89,7 +78,7 @@ for (const state of inject("peers")) {
 
         behaviour(`we read the peer's messages: ${kind}`, async ({ connect, topic }) => {
           const messages = kindsOfMessages(state.name);
-          const ids = await peer.produce({ topic, batching, compression, messages });
+          const ids = await peer().produce({ topic, batching, compression, messages });
           const consumer = await connect().subscribe({
             topic,
             subscription: "s",
@@ -118,7 +107,7 @@ for (const state of inject("peers")) {
 
     behaviour("both clients split a Shared subscription", async ({ connect, topic }) => {
       const subscription = { topic, subscription: "s" };
-      const theirs = await peer.subscribe({ ...subscription, type: "Shared", receiverQueueSize: 5 });
+      const theirs = await peer().subscribe({ ...subscription, type: "Shared", receiverQueueSize: 5 });
       const ours = await connect().subscribe({ ...subscription, subscriptionType: "Shared", receiverQueueSize: 5 });
       const producer = await connect().createProducer({ topic, batchingEnabled: false });
       const sent = Array.from({ length: 100 }, (_, index) => `m-${String(index)}`);
@@ -139,6 +128,5 @@ for (const state of inject("peers")) {
       expect(our.length).toBeGreaterThan(0);
       expect(share.length).toBeGreaterThan(0);
     });
-  };
-  onEachBroker(`exchange with the ${state.name} client`, declare, reason);
+  });
 }

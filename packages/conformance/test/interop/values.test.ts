@@ -1,10 +1,8 @@
 import { Schema } from "@pulsewire/client";
-import { afterAll, beforeAll, expect, inject } from "vitest";
-import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import { expect, inject } from "vitest";
 import { exchangedValues } from "../../src/interop/exchanged-values.ts";
-import { Peer } from "../../src/interop/peer.ts";
 import type { PeerName } from "../../src/interop/prepare-peers.ts";
-import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { withPeer } from "../../src/interop/with-peer.ts";
 import { receive } from "../../src/suite/receiving.ts";
 
 const TIMEOUT_MS = 20_000;
@@ -25,17 +23,7 @@ const plain = (value: unknown, name: string): unknown => {
 for (const state of inject("peers")) {
   const names = schemasOf[state.name];
   if (names.length === 0) continue;
-  const reason = state.kind === "missing" ? state.reason : undefined;
-  const declare = (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest): void => {
-    let peer: Peer;
-    beforeAll(async () => {
-      if (state.kind === "missing") throw new Error(state.reason);
-      peer = await Peer.start(state.program, broker.serviceUrl);
-    });
-    afterAll(async () => {
-      await peer?.[Symbol.asyncDispose]();
-    });
-
+  withPeer(state.name, `values exchanged with the ${state.name} client`, (behaviour, peer) => {
     for (const { name, schema, values, isSelfDescribing } of exchangedValues.filter((each) =>
       names.includes(each.name),
     )) {
@@ -46,11 +34,11 @@ for (const state of inject("peers")) {
         const producer = await connect().createProducer({ topic, schema });
         await Promise.all(ours.map((value) => producer.send({ value })));
         const request = { topic, subscription: "s", schema: name, count: ours.length, timeoutMs: TIMEOUT_MS };
-        expect(await peer.receiveValues(request)).toEqual(theirs);
+        expect(await peer().receiveValues(request)).toEqual(theirs);
       });
 
       behaviour(`we decode the peer's ${name} values`, async ({ connect, topic }) => {
-        await peer.produceValues(topic, name, theirs);
+        await peer().produceValues(topic, name, theirs);
         const client = connect();
         const earliest = { topic, subscriptionInitialPosition: "Earliest" } as const;
         const consumer = await client.subscribe({ ...earliest, subscription: "s", schema });
@@ -71,12 +59,11 @@ for (const state of inject("peers")) {
         const exchanged = exchangedValues.find((each) => each.name === name);
         const producer = await client.createProducer({ topic, schema: exchanged?.schema });
         await producer.send({ value: exchanged?.values[0]?.ours });
-        return (await peer.receiveValues({ ...request, topic }))[0];
+        return (await peer().receiveValues({ ...request, topic }))[0];
       };
       expect(await first("AVRO")).toMatchObject({ value: "9007199254740993" });
       expect(await first("PROTOBUF_NATIVE")).toMatchObject({ seconds: "9007199254740993" });
       expect(await first("INT64")).toBe("-9223372036854775808");
     });
-  };
-  onEachBroker(`values exchanged with the ${state.name} client`, declare, reason);
+  });
 }

@@ -1,13 +1,12 @@
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Controller } from "@nestjs/common";
-import { Payload } from "@nestjs/microservices";
-import { PulsarRecord, PulsarRequest } from "@pulsewire/nestjs";
+import { PulsarRecord } from "@pulsewire/nestjs";
 import { firstValueFrom, lastValueFrom } from "rxjs";
 import { expect } from "vitest";
 import { seededRandom } from "../../src/fault-proxy/random-faults.ts";
+import { backlogOf } from "../../src/suite/backlog.ts";
 import { NestInstances } from "../../src/suite/nest-instances.ts";
-import { connectNestClient, startNestService } from "../../src/suite/nest-service.ts";
+import { connectNestClient, squaresController, startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 
@@ -66,7 +65,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
         return deadLetter !== undefined;
       };
       while (deadLetters.size < expected.length && (await take(30_000)));
-      await expect.poll(() => backlogOf(context, topic), { timeout: 60_000 }).toBe(0);
+      await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 60_000 }).toBe(0);
       while (await take(500));
       expect([...deadLetters].sort((a, b) => a - b)).toEqual(expected);
 
@@ -84,14 +83,7 @@ onEachBroker("a Nest service under load", (behaviour) => {
 
   behaviour(`replies correctly to ${REQUESTS} requests, ${IN_FLIGHT} at a time`, async (context) => {
     const { topic } = context;
-
-    @Controller()
-    class Squares {
-      @PulsarRequest(topic)
-      square(@Payload() value: number): number {
-        return value * value;
-      }
-    }
+    const Squares = squaresController(topic);
     await startNestService(context, [Squares], { concurrency: 100 });
     await startNestService(context, [Squares], { concurrency: 100 });
     const client = connectNestClient(context);
@@ -107,11 +99,3 @@ onEachBroker("a Nest service under load", (behaviour) => {
     expect(answers).toEqual(Array.from({ length: REQUESTS }, (_, value) => value * value));
   });
 });
-
-async function backlogOf(
-  { admin }: { readonly admin: { topicStats(topic: string): Promise<Record<string, unknown>> } },
-  topic: string,
-): Promise<unknown> {
-  const { subscriptions } = await admin.topicStats(topic);
-  return (subscriptions as Record<string, { readonly msgBacklog: number }>)["service"]?.msgBacklog;
-}

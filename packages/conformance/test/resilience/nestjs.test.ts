@@ -1,11 +1,11 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Controller } from "@nestjs/common";
 import { Payload } from "@nestjs/microservices";
-import { PulsarEvent, PulsarRecord, PulsarRequest } from "@pulsewire/nestjs";
+import { PulsarEvent, PulsarRecord } from "@pulsewire/nestjs";
 import { firstValueFrom, lastValueFrom } from "rxjs";
 import { expect } from "vitest";
 import { cutConsumer } from "../../src/suite/cut-consumer.ts";
-import { connectNestClient, startNestService } from "../../src/suite/nest-service.ts";
+import { connectNestClient, squaresController, startNestService } from "../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { watchReorderedKeys } from "../../src/suite/reordered-keys.ts";
 
@@ -87,14 +87,7 @@ onEachBroker("instances of a Nest service whose connections are cut", (behaviour
   behaviour("reply to every request", async (context) => {
     const { topic } = context;
     let answered = 0;
-
-    @Controller()
-    class Squares {
-      @PulsarRequest(topic)
-      square(@Payload() value: number): number {
-        return value * value;
-      }
-    }
+    const Squares = squaresController(topic);
     const proxies = [await context.startProxy(), await context.startProxy()];
     for (const { serviceUrl } of proxies) await startNestService(context, [Squares], { client: { serviceUrl } });
     // Receives nothing, but keeps the subscription from losing all its consumers: see `cutConsumer`.

@@ -1,7 +1,7 @@
+import { isStrict } from "@pulsewire/apache-pulsar";
 import { describe, expect, it } from "vitest";
 import { apachePulsarFailures } from "../../src/known-failures/apache-pulsar.ts";
 import { knownFailure } from "../../src/known-failures/known-failures.ts";
-import { isStrict } from "../../src/run/strict-mode.ts";
 
 describe("known failures", () => {
   it("are empty for Apache Pulsar, the reference broker", () => {

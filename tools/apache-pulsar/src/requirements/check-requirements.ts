@@ -43,3 +43,9 @@ async function settle(finding: Promise<{ readonly version: string }>): Promise<R
     return { kind: "missing", reason: error instanceof Error ? error.message : String(error) };
   }
 }
+
+/** In strict mode, used in CI, a missing prerequisite fails a test instead of skipping it. */
+export function isStrict(env: NodeJS.ProcessEnv = process.env): boolean {
+  const value = env["PULSEWIRE_STRICT"];
+  return value !== undefined && value !== "" && value !== "0";
+}

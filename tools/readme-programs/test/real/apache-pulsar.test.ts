@@ -1,12 +1,11 @@
-import { acquireShared, checkRequirements, quickStart, type SharedPulsar } from "@pulsewire/apache-pulsar";
+import { acquireShared, checkRequirements, isStrict, quickStart, type SharedPulsar } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { findPrograms, startsItsOwnBroker } from "../../src/find-programs.ts";
 import { expectCleanExit } from "../../src/run-program.ts";
 
 const isExternal = Boolean(process.env["PULSAR_SERVICE_URL"]);
-const isStrict = !["", "0"].includes(process.env["PULSEWIRE_STRICT"] ?? "");
 const { ok, problems } = await checkRequirements();
-const reason = ok || isExternal || isStrict ? undefined : problems.join("; ");
+const reason = ok || isExternal || isStrict() ? undefined : problems.join("; ");
 
 describe.skipIf(reason !== undefined)(`on Apache Pulsar${reason === undefined ? "" : ` (skipped: ${reason})`}`, () => {
   let pulsar: SharedPulsar;

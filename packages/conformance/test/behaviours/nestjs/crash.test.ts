@@ -1,4 +1,3 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -6,22 +5,15 @@ import { Controller } from "@nestjs/common";
 import { PulsarRequest } from "@pulsewire/nestjs";
 import { lastValueFrom, type Observable, of, tap } from "rxjs";
 import { expect } from "vitest";
-import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
+import { connectNestClient, spawnNestService, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const PROGRAM = fileURLToPath(new URL("hanging-service.mjs", import.meta.url));
 
 onEachBroker("a request whose service crashes mid-response", (behaviour) => {
   behaviour("is retried on another instance without duplicating replies", async (context) => {
-    const { broker, topic } = context;
-    const service = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    const ended = once(service, "close");
-    context.onEnd(async () => {
-      service.kill("SIGKILL");
-      await ended;
-    });
+    const { topic } = context;
+    const { service, ended } = spawnNestService(context, PROGRAM);
     await once(createInterface({ input: service.stdout }), "line");
     const values: number[] = [];
     const client = connectNestClient(context, { requestTimeoutMs: 120_000 });

@@ -12,18 +12,10 @@ import {
 } from "@pulsewire/nestjs";
 import { firstValueFrom, Observable, of } from "rxjs";
 import { expect } from "vitest";
+import { backlogOf } from "../../../src/suite/backlog.ts";
 import { createRsaKeyPair } from "../../../src/suite/key-pairs.ts";
 import { connectNestClient, fastRetry, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
-
-async function backlogOf(
-  { admin }: { readonly admin: { topicStats(topic: string): Promise<Record<string, unknown>> } },
-  topic: string,
-  subscription = "service",
-): Promise<unknown> {
-  const { subscriptions } = await admin.topicStats(topic);
-  return (subscriptions as Record<string, { readonly msgBacklog: number }>)[subscription]?.msgBacklog;
-}
 
 /** Receives the first dead letter of a topic. */
 async function deadLetterOf(
@@ -60,7 +52,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     }
     await expect.poll(() => seen.length, { timeout: 20_000 }).toBe(4);
     expect(seen).toEqual(["plain", "promise", "stream", "empty"].map((kind) => [kind, "k", { source: "test" }]));
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
   });
 
   behaviour("is retried after a failure and dead-letters after maxAttempts", async (context) => {
@@ -87,7 +79,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
       [3, true],
     ]);
     expect(await deadLetterEvent).toMatchObject({ topic, deadLetterTopic: `${topic}-service-DLQ` });
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
   });
 
   behaviour("is retried through the retry topic, which tracks the attempts", async (context) => {
@@ -154,7 +146,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     await firstValueFrom(connectNestClient(context).emitBatch(topic, ["skipped", "bad"]));
     const deadLetter = await deadLetterOf(context.connect(), topic);
     expect([deadLetter.data.toString(), deadLetter.properties["pw-reason"]]).toEqual(['"bad"', "no such customer"]);
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     expect(calls).toBe(2);
   });
 
@@ -178,7 +170,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     const dead = await client.subscribe({ topic: `${topic}-service-DLQ`, subscription: "service" });
     const deadLetters = [await dead.receive({ timeoutMs: 20_000 }), await dead.receive({ timeoutMs: 20_000 })];
     expect(deadLetters.map(({ data }) => data.toString()).sort()).toEqual(["1", "{ no json"]);
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     expect(seen).toEqual([2]);
   });
 
@@ -232,7 +224,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
       exhausted += 1;
     });
     await firstValueFrom(connectNestClient(context).emit(topic, 1));
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     expect([calls, exhausted]).toEqual([4, 3]);
   });
 
@@ -260,7 +252,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     }
     await startNestService(context, [Orders]);
     await firstValueFrom(connectNestClient(context).emit(topic, 1));
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     await expect.poll(() => backlogOf(context, topic, "audit"), { timeout: 20_000 }).toBe(0);
     expect(calls.filter((name) => name !== "second").sort()).toEqual(["audit", "first"]);
     expect(calls.filter((name) => name === "second").length).toBeGreaterThan(1);
@@ -280,14 +272,14 @@ onEachBroker("a Nest event handler", (behaviour) => {
     await startNestService(context, [Orders]);
     await firstValueFrom(connectNestClient(context).emitBatch(topic, ["a", "b", "c"]));
     await expect.poll(() => held.length, { timeout: 20_000 }).toBe(3);
-    expect(await backlogOf(context, topic)).not.toBe(0);
+    expect(await backlogOf(context, topic, "service")).not.toBe(0);
     await held[0]?.ack();
     await held[1]?.deadLetter("by hand");
     held[2]?.nack();
     await held[2]?.ack();
     await expect.poll(() => held.length, { timeout: 20_000 }).toBe(4);
     await held[3]?.ack();
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     expect((await deadLetterOf(context.connect(), topic)).data.toString()).toBe('"b"');
   });
 
@@ -338,7 +330,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     await firstValueFrom(client.emit(guarded, 1));
     await firstValueFrom(client.emit(filtered, 2));
     expect((await deadLetterOf(context.connect(), guarded)).data.toString()).toBe("1");
-    await expect.poll(() => backlogOf(context, filtered), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, filtered, "service"), { timeout: 20_000 }).toBe(0);
     expect(calls).toBe(1);
   });
 
@@ -464,7 +456,7 @@ onEachBroker("a Nest event handler", (behaviour) => {
     await startNestService(context, [Metrics]);
     await firstValueFrom(connectNestClient(context).emitBatch(topic, ["1", "2", "3", "4", "bad", "6"]));
     expect((await deadLetterOf(context.connect(), topic)).data.toString()).toBe('"bad"');
-    await expect.poll(() => backlogOf(context, topic), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => backlogOf(context, topic, "service"), { timeout: 20_000 }).toBe(0);
     expect(batches.map((batch) => batch.join())).toEqual(["1,2,3,4", "bad,6", expect.anything(), expect.anything()]);
     expect(batches.slice(2).flat().sort()).toEqual(["6", "bad"]);
   });

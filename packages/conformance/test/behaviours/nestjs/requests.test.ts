@@ -15,7 +15,7 @@ import {
   toArray,
 } from "rxjs";
 import { expect } from "vitest";
-import { connectNestClient, startNestService } from "../../../src/suite/nest-service.ts";
+import { connectNestClient, squaresController, startNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 onEachBroker("a Nest request handler", (behaviour) => {
@@ -158,14 +158,7 @@ onEachBroker("a Nest request handler", (behaviour) => {
 
   behaviour("routes concurrent replies to the right callers", async (context) => {
     const { topic } = context;
-
-    @Controller()
-    class Squares {
-      @PulsarRequest(topic)
-      square(@Payload() value: number): number {
-        return value * value;
-      }
-    }
+    const Squares = squaresController(topic);
     await startNestService(context, [Squares], { concurrency: 100 });
     await startNestService(context, [Squares], { concurrency: 100 });
     const clients = [connectNestClient(context), connectNestClient(context)];

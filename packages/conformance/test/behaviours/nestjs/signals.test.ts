@@ -1,26 +1,16 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { firstValueFrom } from "rxjs";
 import { expect } from "vitest";
 import type { BehaviourBroker, BehaviourContext } from "../../../src/suite/behaviour-context.ts";
-import { connectNestClient } from "../../../src/suite/nest-service.ts";
+import { connectNestClient, spawnNestService } from "../../../src/suite/nest-service.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 const PROGRAM = fileURLToPath(new URL("signalled-service.mjs", import.meta.url));
 
 /** Starts the service and waits until it is listening. */
 async function startProcess(context: BehaviourContext<BehaviourBroker>) {
-  const { broker, topic } = context;
-  const service = spawn(process.execPath, [PROGRAM, broker.serviceUrl, topic], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const ended = once(service, "close");
-  context.onEnd(async () => {
-    service.kill("SIGKILL");
-    await ended;
-  });
+  const { service, ended } = spawnNestService(context, PROGRAM);
   const lines: string[] = [];
   createInterface({ input: service.stdout }).on("line", (line) => lines.push(line));
   const numbers = (step: string): number[] =>

@@ -1,6 +1,6 @@
-import { KeySharedMode, STICKY_HASH_RANGE_SIZE, SubType, stickyKeyHashSticky } from "@pulsewire/protocol";
+import { STICKY_HASH_RANGE_SIZE, SubType, stickyKeyHashSticky } from "@pulsewire/protocol";
 import { expect } from "vitest";
-import { subscribe } from "../../../src/raw/raw-consumer.ts";
+import { sticky, subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer, type RawProducer } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -74,11 +74,6 @@ async function sendKeys(producer: RawProducer, count: number): Promise<string[]>
   for (const key of keys) await producer.send(key, { metadata: { partitionKey: key } });
   return keys;
 }
-
-const sticky = (start: number, end: number) => ({
-  subType: Key_Shared,
-  keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start, end }] },
-});
 
 onEachBroker("protocol: Key_Shared", (behaviour) => {
   behaviour("routes keys by sticky hash range", async ({ connectRaw, topic }) => {

@@ -1,7 +1,7 @@
 import { InitialPosition, KeySharedMode, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { errorName } from "../../../src/raw/error-name.ts";
-import { subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
+import { sticky, subscribe, subscribeError } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -110,10 +110,6 @@ onEachBroker("protocol: subscriptions", (behaviour) => {
 
   behaviour("rejects overlapping sticky ranges", async ({ connectRaw, topic }) => {
     const client = await connectRaw();
-    const sticky = (start: number, end: number) => ({
-      subType: Key_Shared,
-      keySharedMeta: { keySharedMode: KeySharedMode.STICKY, hashRanges: [{ start, end }] },
-    });
     await subscribe(client, topic, sticky(0, 99));
     expect(await subscribeError(client, topic, sticky(99, 200))).toBe("ConsumerAssignError");
     await subscribe(client, topic, sticky(100, 200));
