@@ -1,42 +1,23 @@
-import { createHmac } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { MessageId, PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { EmbeddedBroker } from "../src/embedded-broker.ts";
 import { BrokerError } from "../src/errors.ts";
 import type { BrokerOptions } from "../src/options/broker-options.ts";
 import { ManualClock } from "../src/util/manual-clock.ts";
-
-const cleanups: (() => Promise<void>)[] = [];
-afterEach(async () => {
-  for (const end of cleanups.splice(0).reverse()) await end();
-});
+import { hmacToken, pem } from "./fixtures/credentials.ts";
+import { createFolder } from "./fixtures/folder.ts";
 
 async function start(options?: BrokerOptions): Promise<EmbeddedBroker> {
   const broker = await EmbeddedBroker.start(options);
-  cleanups.push(() => broker.close());
+  onTestFinished(() => broker.close());
   return broker;
 }
 
 function connect({ serviceUrl }: { readonly serviceUrl: string }): PulsarClient {
   const client = new PulsarClient({ serviceUrl, operationTimeoutMs: 5000 });
-  cleanups.push(() => client.close());
+  onTestFinished(() => client.close());
   return client;
-}
-
-function createFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), "pulsewire-broker-"));
-  cleanups.push(async () => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
-
-function tokenOf(claims: object, secret: Buffer): string {
-  const part = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
-  const signed = `${part({ alg: "HS256", typ: "JWT" })}.${part(claims)}`;
-  return `${signed}.${createHmac("sha256", secret).update(signed).digest("base64url")}`;
 }
 
 describe("starting", () => {
@@ -51,7 +32,7 @@ describe("starting", () => {
   it("names the port in use and suggests a fix", async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
-    cleanups.push(async () => void other.close());
+    onTestFinished(async () => void other.close());
     const address = other.address();
     const port = typeof address === "object" && address !== null ? address.port : 0;
     const failure: unknown = await EmbeddedBroker.start({ webServicePort: port }).catch((error: unknown) => error);
@@ -92,7 +73,7 @@ describe("addresses", () => {
     await connect(inner).createProducer({ topic: "found" });
     for (const serviceUrl of [broker.serviceUrl, broker.webServiceUrl]) {
       const client = new PulsarClient({ serviceUrl, listenerName: "outside" });
-      cleanups.push(() => client.close());
+      onTestFinished(() => client.close());
       await client.createProducer({ topic: "found" });
     }
     expect(inner.topics.get("found").producers).toHaveLength(3);
@@ -108,7 +89,6 @@ describe("addresses", () => {
 });
 
 describe("TLS and credentials", () => {
-  const pem = (name: string): string => readFileSync(new URL(`server/certificates/${name}`, import.meta.url), "utf8");
   const certificate = { cert: pem("localhost.pem"), key: pem("localhost.key"), ca: pem("ca.pem") };
 
   it("serves TLS and plain clients on separate ports", async () => {
@@ -116,7 +96,7 @@ describe("TLS and credentials", () => {
     expect(broker.serviceUrlTls).toMatch(/^pulsar\+ssl:\/\/localhost:\d+$/);
     expect(broker.webServiceUrlTls).toMatch(/^https:\/\/localhost:\d+$/);
     const secure = new PulsarClient({ serviceUrl: broker.serviceUrlTls ?? "", tls: { ca: pem("ca.pem") } });
-    cleanups.push(() => secure.close());
+    onTestFinished(() => secure.close());
     const consumer = await connect(broker).subscribe({ topic: "t", subscription: "s", schema: Schema.string });
     const producer = await secure.createProducer({ topic: "t", schema: Schema.string });
     await producer.send({ value: "secure" });
@@ -139,9 +119,9 @@ describe("TLS and credentials", () => {
     });
     await expect(connect(broker).createProducer({ topic: "t" })).rejects.toMatchObject({ code: "AUTHENTICATION" });
     const connectAs = (role: string): PulsarClient => {
-      const authentication = new TokenAuthentication(tokenOf({ sub: role }, secretKey));
+      const authentication = new TokenAuthentication(hmacToken({ sub: role }, "HS256", secretKey));
       const client = new PulsarClient({ serviceUrl: broker.serviceUrl, authentication });
-      cleanups.push(() => client.close());
+      onTestFinished(() => client.close());
       return client;
     };
     await connectAs("boss").createProducer({ topic: "t" });

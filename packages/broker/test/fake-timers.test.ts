@@ -1,9 +1,7 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { PulsarClient, Schema } from "@pulsewire/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { EmbeddedBroker } from "../src/index.ts";
+import { createFolder } from "./fixtures/folder.ts";
 
 // Vitest cannot fake nextTick in a forked worker.
 beforeEach(() => {
@@ -33,10 +31,9 @@ it("serves clients under fake timers", async () => {
 });
 
 it("writes to a data directory under fake timers", async () => {
-  const dataDir = await mkdtemp(join(tmpdir(), "pulsewire-"));
+  const dataDir = createFolder();
   const broker = await EmbeddedBroker.start({ dataDir });
   await useTopic(broker);
   await broker.restart({ kill: true });
   await broker.close();
-  await rm(dataDir, { recursive: true });
 });

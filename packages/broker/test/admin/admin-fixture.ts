@@ -5,7 +5,7 @@ import {
   type MessageMetadata,
   TopicName,
 } from "@pulsewire/protocol";
-import { afterEach } from "vitest";
+import { onTestFinished } from "vitest";
 import type { BrokerAddress } from "../../src/catalog/ownership.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { ComposedCore } from "../../src/core/composed-core.ts";
@@ -33,16 +33,6 @@ export interface AdminFixture {
   readonly callEndpoint: (endpoint: number, method: string, path: string) => Promise<Answer>;
 }
 
-const running: AdminFixture[] = [];
-
-afterEach(async () => {
-  for (const { core, listeners } of running.splice(0)) {
-    await Promise.all(listeners.map((listener) => listener.close()));
-    core.transactions.close();
-    await core.topics.close();
-  }
-});
-
 /** Starts a broker core and its HTTP listeners, and closes them after the test. */
 export async function startAdmin(options: BrokerOptions = {}, endpoints = 1): Promise<AdminFixture> {
   const resolved = resolveOptions(options);
@@ -67,7 +57,12 @@ export async function startAdmin(options: BrokerOptions = {}, endpoints = 1): Pr
     const isJson = text !== "" && response.headers.get("content-type") === "application/json";
     return { status: response.status, headers: response.headers, text, json: isJson ? tryJson(text) : undefined };
   };
-  const fixture: AdminFixture = {
+  onTestFinished(async () => {
+    await Promise.all(listeners.map((listener) => listener.close()));
+    core.transactions.close();
+    await core.topics.close();
+  });
+  return {
     core,
     listeners,
     call: (method, path, body, headers = {}) =>
@@ -79,8 +74,6 @@ export async function startAdmin(options: BrokerOptions = {}, endpoints = 1): Pr
       ),
     callEndpoint: (endpoint, method, path) => send(endpoint, method, path, {}),
   };
-  running.push(fixture);
-  return fixture;
 }
 
 function tryJson(text: string): unknown {

@@ -1,30 +1,13 @@
-import { createHmac, generateKeyPairSync, type KeyObject, sign } from "node:crypto";
+import { generateKeyPairSync } from "node:crypto";
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { type Authentication, createAuthentication } from "../../src/auth/authentication.ts";
 import type { AuthenticationOptions } from "../../src/auth/authentication-options.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
+import { hmacToken, SECRET, signedToken, tokenPart } from "../fixtures/credentials.ts";
 
-const SECRET = Buffer.from("0123456789abcdef0123456789abcdef");
 const NOW_MS = 1_700_000_000_000;
 const NO_CERTIFICATE = { commonName: undefined };
-
-const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
-
-function hmacToken(claims: object, algorithm = "HS256", secret: Uint8Array | string = SECRET): string {
-  const text = `${encode({ alg: algorithm })}.${encode(claims)}`;
-  const mac = createHmac(`sha${algorithm.slice(2)}`, secret)
-    .update(text)
-    .digest("base64url");
-  return `${text}.${mac}`;
-}
-
-function signedToken(claims: object, algorithm: string, key: KeyObject): string {
-  const text = `${encode({ alg: algorithm })}.${encode(claims)}`;
-  const options = algorithm.startsWith("ES") ? { key, dsaEncoding: "ieee-p1363" as const } : key;
-  const hash = algorithm === "EdDSA" ? null : `sha${algorithm.slice(2)}`;
-  return `${text}.${sign(hash, Buffer.from(text), options).toString("base64url")}`;
-}
 
 function create(options: AuthenticationOptions): Authentication {
   return createAuthentication(options, new ManualClock(NOW_MS));
@@ -78,7 +61,7 @@ describe("token authentication", () => {
     ["a malformed token", "not.a.token"],
     ["nothing", ""],
     ["another secret", hmacToken({ sub: "eve" }, "HS256", "x".repeat(32))],
-    ["no signature", `${encode({ alg: "none" })}.${encode({ sub: "eve" })}.`],
+    ["no signature", `${tokenPart({ alg: "none" })}.${tokenPart({ sub: "eve" })}.`],
     ["an expired token", hmacToken({ sub: "eve", exp: seconds })],
     ["a token that is not yet valid", hmacToken({ sub: "eve", nbf: seconds + 5 })],
     ["no role", hmacToken({ name: "eve" })],

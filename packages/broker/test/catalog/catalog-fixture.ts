@@ -4,21 +4,11 @@ import { TopicRegistry } from "../../src/catalog/topic-registry.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
-import type { JsonValue, MetadataStore } from "../../src/storage/storage.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
+import type { MetadataStore } from "../../src/storage/storage.ts";
 import type { Subscription } from "../../src/subscription/subscription.ts";
 import type { Topic } from "../../src/topic/topic.ts";
 import { silentLogger } from "../../src/util/logger.ts";
-
-export function mapMetadata(): MetadataStore {
-  const documents = new Map<string, JsonValue>();
-  return {
-    get: (path) => documents.get(path),
-    put: (path, value) => void documents.set(path, structuredClone(value)),
-    delete: (path) => void documents.delete(path),
-    list: (prefix) => [...documents.keys()].filter((path) => path.startsWith(`${prefix}/`)).sort(),
-    flush: () => Promise.resolve(),
-  };
-}
 
 /** A fake topic that records its calls. */
 export interface RecordingTopic {
@@ -42,7 +32,7 @@ export interface CatalogFixture {
 /** Creates a real catalog and topic registry with fake dependencies. */
 export function catalogFixture(
   config: Partial<BrokerConfig> = {},
-  metadata: MetadataStore = mapMetadata(),
+  metadata: MetadataStore = new MemoryStorage().metadata,
 ): CatalogFixture {
   const opened: RecordingTopic[] = [];
   const open = (name: TopicName): Topic => {

@@ -1,7 +1,8 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { Catalog } from "../../src/catalog/catalog.ts";
-import { catalogFixture, failureOf, mapMetadata } from "./catalog-fixture.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
+import { catalogFixture, failureOf } from "./catalog-fixture.ts";
 
 const PUBLIC_DEFAULT = NamespaceName.parse("public/default");
 const TOPIC = TopicName.parse("orders");
@@ -16,7 +17,7 @@ describe("catalog", () => {
   });
 
   it("restores its state from the store", () => {
-    const metadata = mapMetadata();
+    const metadata = new MemoryStorage().metadata;
     const first = catalogFixture({}, metadata).core.catalog;
     first.setNamespacePolicies(PUBLIC_DEFAULT, { messageTtlInSeconds: 5, maxProducersPerTopic: undefined });
     first.setPartitions(TOPIC, 3);

@@ -1,8 +1,9 @@
 import { NamespaceName, ServerError, TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { ServerFailure } from "../../src/server-failure.ts";
+import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Subscription } from "../../src/subscription/subscription.ts";
-import { catalogFixture, failureOf, mapMetadata } from "./catalog-fixture.ts";
+import { catalogFixture, failureOf } from "./catalog-fixture.ts";
 
 const PUBLIC_DEFAULT = NamespaceName.parse("public/default");
 const TOPIC = TopicName.parse("orders");
@@ -18,7 +19,7 @@ describe("topic registry", () => {
   });
 
   it("loads a stored topic after a restart, and forgets a non-persistent one", () => {
-    const metadata = mapMetadata();
+    const metadata = new MemoryStorage().metadata;
     const before = catalogFixture({}, metadata).core.topics;
     before.getOrCreate(TOPIC, true);
     before.getOrCreate(NON_PERSISTENT, true);

@@ -1,17 +1,12 @@
 import { PulsarClient, Schema } from "@pulsewire/client";
-import { afterEach, expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { EmbeddedCluster } from "../../src/cluster/embedded-cluster.ts";
-
-const cleanups: (() => Promise<void>)[] = [];
-afterEach(async () => {
-  for (const end of cleanups.splice(0).reverse()) await end();
-});
 
 async function startCluster(brokers: number): Promise<{ cluster: EmbeddedCluster; client: PulsarClient }> {
   const cluster = await EmbeddedCluster.start({ brokers });
-  cleanups.push(() => cluster.close());
+  onTestFinished(() => cluster.close());
   const client = new PulsarClient({ serviceUrl: cluster.brokers[0]?.serviceUrl ?? "" });
-  cleanups.push(() => client.close());
+  onTestFinished(() => client.close());
   return { cluster, client };
 }
 
@@ -44,7 +39,7 @@ it("moves a topic and its clients to the given broker", async () => {
 it("fails over when a broker stops, and refuses to stop the last one", async () => {
   const { cluster } = await startCluster(2);
   const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  cleanups.push(() => client.close());
+  onTestFinished(() => client.close());
   await client.subscribe({ topic: "t", subscription: "s" });
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
   await producer.send({ value: "one" });
@@ -60,7 +55,7 @@ it("fails over when a broker stops, and refuses to stop the last one", async () 
 it("restarts a killed broker at the same address", async () => {
   const { cluster } = await startCluster(2);
   const client = new PulsarClient({ serviceUrl: cluster.serviceUrl });
-  cleanups.push(() => client.close());
+  onTestFinished(() => client.close());
   const producer = await client.createProducer({ topic: "t", schema: Schema.string });
   await client.subscribe({ topic: "t", subscription: "keeps them" });
   await producer.send({ value: "one" });

@@ -3,26 +3,23 @@ import { describe, expect, it } from "vitest";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerFaults, createBrokerFaults } from "../../src/faults/broker-faults.ts";
 import { FaultInjector } from "../../src/faults/fault-injector.ts";
-import type { ClientConnection } from "../../src/server/client-connection.ts";
 import type { Topic } from "../../src/topic/topic.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
-import { fakeConnection } from "./fake-connection.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
 
 interface Setting {
   readonly faults: BrokerFaults;
   readonly injector: FaultInjector;
-  readonly connection: ClientConnection;
-  readonly other: ClientConnection;
-  readonly closed: string[];
+  readonly connection: FakeConnection;
+  readonly other: FakeConnection;
   readonly calls: string[];
 }
 
 /** One topic with producer 3 `p` and consumer 4 `c` of subscription `s`, both of connection 1. */
 function setUp(): Setting {
-  const closed: string[] = [];
   const calls: string[] = [];
-  const connection = fakeConnection(1, closed);
-  const other = fakeConnection(2, closed);
+  const connection = new FakeConnection(1);
+  const other = new FakeConnection(2);
   const producer = { connection, producerId: 3, producerName: "p", disconnect: () => calls.push("p") };
   const consumer = { connection, consumerId: 4, consumerName: "c", disconnect: () => calls.push("c") };
   const topic = {
@@ -40,7 +37,7 @@ function setUp(): Setting {
   } as unknown as BrokerCore;
   const injector = new FaultInjector(new ManualClock());
   const faults = createBrokerFaults({ core, injector, connections: () => [connection, other] });
-  return { faults, injector, connection, other, closed, calls };
+  return { faults, injector, connection, other, calls };
 }
 
 describe("command faults", () => {
@@ -137,10 +134,11 @@ describe("lookups", () => {
 
 describe("immediate faults", () => {
   it("drops one connection or all", () => {
-    const { faults, closed } = setUp();
+    const { faults, connection, other } = setUp();
     expect(faults.dropConnections({ connection: { id: 2 } })).toBe(1);
-    expect(closed).toEqual(["2: dropped by an injected fault"]);
-    expect(faults.dropConnections()).toBe(2);
+    expect([connection.closeReason, other.closeReason]).toEqual([undefined, "dropped by an injected fault"]);
+    expect(faults.dropConnections()).toBe(1);
+    expect(setUp().faults.dropConnections()).toBe(2);
   });
 
   it("closes producers and consumers of a topic or of its partitions, by name if one is given", () => {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { FaultInjector, type FaultRule } from "../../src/faults/fault-injector.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
-import { fakeConnection } from "./fake-connection.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
 
 const swallowSend: FaultRule = {
   description: "swallow SEND",
@@ -16,14 +16,14 @@ const swallowSend: FaultRule = {
 it("passes everything and is not armed when nothing is set", () => {
   const injector = new FaultInjector(new ManualClock());
   expect(injector.isArmed).toBe(false);
-  expect(injector.incoming(fakeConnection(1), "SEND", {})).toEqual({ kind: "pass" });
-  expect(injector.isStalled(fakeConnection(1))).toBe(false);
+  expect(injector.incoming(new FakeConnection(1), "SEND", {})).toEqual({ kind: "pass" });
+  expect(injector.isStalled(new FakeConnection(1))).toBe(false);
 });
 
 it("triggers from the nth match, the given number of times, then disarms", () => {
   const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, nth: 2, times: 2 });
-  const actions = Array.from({ length: 5 }, () => injector.incoming(fakeConnection(1), "SEND", {}).kind);
+  const actions = Array.from({ length: 5 }, () => injector.incoming(new FakeConnection(1), "SEND", {}).kind);
   expect(actions).toEqual(["pass", "swallow", "swallow", "pass", "pass"]);
   expect(handle.hits).toBe(2);
   expect(handle.isActive).toBe(false);
@@ -33,18 +33,18 @@ it("triggers from the nth match, the given number of times, then disarms", () =>
 it("ignores commands that do not match", () => {
   const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, matches: ({ id }) => id === 7 });
-  expect(injector.outgoing(fakeConnection(7), "SEND", {}).kind).toBe("pass");
-  expect(injector.incoming(fakeConnection(7), "ACK", {}).kind).toBe("pass");
-  expect(injector.incoming(fakeConnection(8), "SEND", {}).kind).toBe("pass");
+  expect(injector.outgoing(new FakeConnection(7), "SEND", {}).kind).toBe("pass");
+  expect(injector.incoming(new FakeConnection(7), "ACK", {}).kind).toBe("pass");
+  expect(injector.incoming(new FakeConnection(8), "SEND", {}).kind).toBe("pass");
   expect(handle.hits).toBe(0);
-  expect(injector.incoming(fakeConnection(7), "SEND", {}).kind).toBe("swallow");
+  expect(injector.incoming(new FakeConnection(7), "SEND", {}).kind).toBe("swallow");
 });
 
 it("applies one fault per command, in order", () => {
   const injector = new FaultInjector(new ManualClock());
   injector.add(swallowSend);
   injector.add({ ...swallowSend, action: () => ({ kind: "duplicate" }) });
-  const actions = Array.from({ length: 3 }, () => injector.incoming(fakeConnection(1), "SEND", {}).kind);
+  const actions = Array.from({ length: 3 }, () => injector.incoming(new FakeConnection(1), "SEND", {}).kind);
   expect(actions).toEqual(["swallow", "duplicate", "pass"]);
 });
 
@@ -52,9 +52,9 @@ it("resolves hit() when the count is reached", async () => {
   const injector = new FaultInjector(new ManualClock());
   const handle = injector.add({ ...swallowSend, times: 2 });
   const second = handle.hit(2);
-  injector.incoming(fakeConnection(1), "SEND", {});
+  injector.incoming(new FakeConnection(1), "SEND", {});
   await handle.hit();
-  injector.incoming(fakeConnection(1), "SEND", {});
+  injector.incoming(new FakeConnection(1), "SEND", {});
   await second;
   await expect(handle.hit(3)).rejects.toThrow('the fault "swallow SEND" ended after 2 hits');
 });
@@ -80,7 +80,7 @@ it("removes a fault whose predicate throws and passes the command", async () => 
     },
   });
   const hit = handle.hit();
-  expect(injector.incoming(fakeConnection(1), "SEND", {}).kind).toBe("pass");
+  expect(injector.incoming(new FakeConnection(1), "SEND", {}).kind).toBe("pass");
   await expect(hit).rejects.toThrow("my predicate");
   expect(handle.isActive).toBe(false);
 });
@@ -91,12 +91,12 @@ it("stalls matching connections until removed, and notifies once", () => {
   let changes = 0;
   injector.onceChanged(() => changes++);
   expect(injector.isArmed).toBe(true);
-  expect(injector.isStalled(fakeConnection(1))).toBe(true);
-  expect(injector.isStalled(fakeConnection(1))).toBe(true);
-  expect(injector.isStalled(fakeConnection(2))).toBe(false);
+  expect(injector.isStalled(new FakeConnection(1))).toBe(true);
+  expect(injector.isStalled(new FakeConnection(1))).toBe(true);
+  expect(injector.isStalled(new FakeConnection(2))).toBe(false);
   expect(handle.hits).toBe(1);
   handle.remove();
-  expect(injector.isStalled(fakeConnection(1))).toBe(false);
+  expect(injector.isStalled(new FakeConnection(1))).toBe(false);
   injector.stall(() => true, undefined).remove();
   expect(changes).toBe(1);
 });
@@ -108,9 +108,9 @@ it("times a stall with the broker's clock", () => {
   injector.stall(() => true, 100);
   injector.onceChanged(() => changes++);
   clock.advance(99);
-  expect(injector.isStalled(fakeConnection(1))).toBe(true);
+  expect(injector.isStalled(new FakeConnection(1))).toBe(true);
   clock.advance(1);
-  expect(injector.isStalled(fakeConnection(1))).toBe(false);
+  expect(injector.isStalled(new FakeConnection(1))).toBe(false);
   expect(changes).toBe(1);
 });
 

@@ -1,18 +1,13 @@
-import { createHmac } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { createAuthentication } from "../../src/auth/authentication.ts";
 import type { Clock } from "../../src/util/clock.ts";
+import { hmacToken, SECRET } from "../fixtures/credentials.ts";
 import { startFixture } from "../server/listener-fixture.ts";
 import type { RawClient } from "../server/raw-client.ts";
 
-const SECRET = Buffer.from("0123456789abcdef0123456789abcdef");
 const CHECK_MS = 60_000;
 
-function token(claims: object): Buffer {
-  const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
-  const text = `${encode({ alg: "HS256" })}.${encode(claims)}`;
-  return Buffer.from(`${text}.${createHmac("sha256", SECRET).update(text).digest("base64url")}`);
-}
+const token = (claims: object): Buffer => Buffer.from(hmacToken(claims));
 
 async function startWithTokens() {
   // The fixture creates the clock, so it is not available yet.

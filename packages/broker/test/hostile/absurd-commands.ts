@@ -1,4 +1,4 @@
-import type { Random } from "./random.ts";
+import type { Random } from "../fixtures/random.ts";
 
 /**
  * The kind of value for each field number: `i` an id, usually an open one; `n` a number; `t` a topic; `s` a string; `b`

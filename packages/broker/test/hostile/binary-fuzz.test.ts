@@ -1,11 +1,11 @@
 import { TopicName } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { EmbeddedBroker } from "../../src/embedded-broker.ts";
+import { FUZZ_SEED, fuzzBudgetMs, Random } from "../fixtures/random.ts";
 import { clientFrames } from "../server/handmade-frames.ts";
 import { RawClient } from "../server/raw-client.ts";
 import { absurdCommand, absurdSend, HOSTILE_TOPICS } from "./absurd-commands.ts";
 import { Bystander, connectTo, nextOf, portOf, sendFrame } from "./bystander.ts";
-import { FUZZ_SEED, fuzzBudgetMs, Random } from "./random.ts";
 import { startWatched, usedBytes } from "./watched-broker.ts";
 
 const BUDGET_MS = fuzzBudgetMs(4);

@@ -1,12 +1,12 @@
-import { readFileSync } from "node:fs";
 import { request } from "node:http";
 import { connect, type Socket } from "node:net";
 import { TopicName } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { EmbeddedBroker } from "../../src/embedded-broker.ts";
+import { pem } from "../fixtures/credentials.ts";
+import { FUZZ_SEED, fuzzBudgetMs, Random } from "../fixtures/random.ts";
 import { Bystander, portOf } from "./bystander.ts";
-import { FUZZ_SEED, fuzzBudgetMs, Random } from "./random.ts";
-import { addCleanup, startWatched, usedBytes, type WatchedBroker } from "./watched-broker.ts";
+import { startWatched, usedBytes, type WatchedBroker } from "./watched-broker.ts";
 
 const TIMEOUT_MS = 60_000;
 const MIB = 1024 * 1024;
@@ -14,7 +14,7 @@ const MIB = 1024 * 1024;
 function open(port: number): Socket {
   const socket = connect({ port, host: "127.0.0.1" });
   socket.on("error", () => {});
-  addCleanup(() => void socket.destroy());
+  onTestFinished(() => void socket.destroy());
   return socket;
 }
 
@@ -270,8 +270,6 @@ describe("the HTTP port", () => {
 
 describe("the TLS ports", () => {
   it("close non-TLS connections and keep serving", { timeout: TIMEOUT_MS }, async () => {
-    const pem = (name: string): string =>
-      readFileSync(new URL(`../server/certificates/${name}`, import.meta.url), "utf8");
     const tls = { cert: pem("localhost.pem"), key: pem("localhost.key") };
     const watched = await startWatched({ tls });
     const { serviceUrlTls = "", webServiceUrlTls = "" } = watched.broker;

@@ -1,8 +1,8 @@
 import { encodeCommand, SubType, TopicName } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { RawClient } from "../server/raw-client.ts";
 import { Bystander, connectTo, nextOf, openConsumer, openProducer, sendFrame } from "./bystander.ts";
-import { addCleanup, startWatched, usedBytes } from "./watched-broker.ts";
+import { startWatched, usedBytes } from "./watched-broker.ts";
 
 const TIMEOUT_MS = 120_000;
 const MIB = 1024 * 1024;
@@ -78,7 +78,7 @@ describe("memory", () => {
     const { broker, expectNoErrors } = await startWatched();
     const bystander = await Bystander.start(broker.serviceUrl, topicOf("bystander"));
     const clients: RawClient[] = [];
-    addCleanup(() => {
+    onTestFinished(() => {
       for (const client of clients) client.end();
     });
     const announcement = Buffer.alloc(100);

@@ -1,19 +1,9 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { afterEach, expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { EmbeddedBroker } from "../../src/embedded-broker.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
 import type { LogFields } from "../../src/util/logger.ts";
-
-const cleanups: (() => Promise<void> | void)[] = [];
-afterEach(async () => {
-  for (const end of cleanups.splice(0).reverse()) await end();
-});
-
-/** Registers cleanup for after the test. */
-export function addCleanup(end: () => Promise<void> | void): void {
-  cleanups.push(end);
-}
 
 /** A broker whose logged and uncaught errors are recorded. */
 export interface WatchedBroker {
@@ -36,7 +26,7 @@ export async function startWatched(options: BrokerOptions = {}): Promise<Watched
   process.on("uncaughtException", onUncaught);
   const logger = { debug: onLog, info: onLog, warn: onLog, error: onError };
   const broker = await EmbeddedBroker.start({ logger, ...options });
-  addCleanup(async () => {
+  onTestFinished(async () => {
     await broker.close();
     process.off("unhandledRejection", onUncaught);
     process.off("uncaughtException", onUncaught);

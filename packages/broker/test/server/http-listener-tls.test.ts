@@ -1,14 +1,13 @@
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { type HttpListener, startHttpListener } from "../../src/server/http-listener.ts";
 import { startAdmin } from "../admin/admin-fixture.ts";
+import { pem } from "../fixtures/credentials.ts";
 
-const pem = (name: string): string => readFileSync(new URL(`certificates/${name}`, import.meta.url), "utf8");
 const SERVER = {
   cert: pem("localhost.pem"),
   key: pem("localhost.key"),
@@ -18,17 +17,12 @@ const SERVER = {
 const TRUST = { ca: pem("ca.pem"), servername: "localhost" };
 const CLIENT = { ...TRUST, cert: pem("client.pem"), key: pem("client.key") };
 
-const listeners: HttpListener[] = [];
-afterEach(async () => {
-  await Promise.all(listeners.splice(0).map((listener) => listener.close()));
-});
-
 async function startSecure(ca = SERVER.ca): Promise<HttpListener> {
   const authentication = { tls: true };
   const tls = { cert: SERVER.cert, key: SERVER.key, ca: SERVER.ca };
   const { core } = await startAdmin({ authentication, tls, authorization: { superUserRoles: ["nobody"] } });
   const listener = await startHttpListener(core, { brokerId: 0, host: "127.0.0.1", port: 0, tls: { ...SERVER, ca } });
-  listeners.push(listener);
+  onTestFinished(() => listener.close());
   return listener;
 }
 

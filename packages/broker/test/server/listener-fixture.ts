@@ -1,5 +1,5 @@
 import type { ConnectionOptions } from "node:tls";
-import { afterEach } from "vitest";
+import { onTestFinished } from "vitest";
 import {
   type BinaryListener,
   type BinaryListenerOptions,
@@ -17,11 +17,6 @@ interface Fixture {
   readonly client: () => Promise<RawClient>;
 }
 
-const cleanUps: (() => Promise<void> | void)[] = [];
-afterEach(async () => {
-  for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
-});
-
 /** Starts a listener on a fake core, and closes it and its clients after the test. */
 export async function startFixture(
   core: ConstructorParameters<typeof FakeCore>[0] = {},
@@ -29,10 +24,10 @@ export async function startFixture(
 ): Promise<Fixture> {
   const fake = new FakeCore(core);
   const listener = await startBinaryListener(fake.core, { brokerId: 0, host: "127.0.0.1", port: 0, ...options });
-  cleanUps.push(() => listener.close());
+  onTestFinished(() => listener.close());
   const open = async (tls?: ConnectionOptions): Promise<RawClient> => {
     const client = await RawClient.connect(listener.port, tls);
-    cleanUps.push(() => client.end());
+    onTestFinished(() => client.end());
     return client;
   };
   return {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FUZZ_SEED, fuzzBudgetMs, Random } from "../hostile/random.ts";
+import { FUZZ_SEED, fuzzBudgetMs, Random } from "../fixtures/random.ts";
 import { clientFrames } from "./handmade-frames.ts";
 import { startFixture } from "./listener-fixture.ts";
 

@@ -1,11 +1,10 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { createAuthentication } from "../../src/auth/authentication.ts";
 import { systemClock } from "../../src/util/clock.ts";
+import { pem } from "../fixtures/credentials.ts";
 import { startFixture } from "./listener-fixture.ts";
 import { RawClient } from "./raw-client.ts";
 
-const pem = (name: string): string => readFileSync(new URL(`certificates/${name}`, import.meta.url), "utf8");
 const SERVER = { cert: pem("localhost.pem"), key: pem("localhost.key"), ca: pem("ca.pem") };
 const TRUST = { ca: pem("ca.pem"), servername: "localhost" };
 const CLIENT = { ...TRUST, cert: pem("client.pem"), key: pem("client.key") };

@@ -3,23 +3,8 @@ import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/brok
 import type { Position } from "../../src/position/position.ts";
 import { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import type { LedgerStore, NewEntry, OnStored, Storage } from "../../src/storage/storage.ts";
-import type { Clock } from "../../src/util/clock.ts";
 import { silentLogger } from "../../src/util/logger.ts";
-
-/** A clock with a settable time and no timers. */
-export class FixedClock implements Clock {
-  nowMs = 1_700_000_000_000;
-
-  now(): number {
-    return this.nowMs;
-  }
-
-  setTimeout(): object {
-    return {};
-  }
-
-  clearTimeout(): void {}
-}
+import { ManualClock } from "../../src/util/manual-clock.ts";
 
 export const METADATA: MessageMetadata = { producerName: "p", sequenceId: 0, publishTime: 0 };
 
@@ -30,7 +15,7 @@ export function entryOf(text: string): NewEntry {
 export function openLedger(
   storage: Storage,
   config: Partial<BrokerConfig> = {},
-  clock = new FixedClock(),
+  clock = new ManualClock(1_700_000_000_000),
 ): ManagedLedger {
   const core = { storage, clock, logger: silentLogger, config: { ...DEFAULT_BROKER_CONFIG, ...config } };
   return new ManagedLedger(core, "public/default/persistent/t");

@@ -2,22 +2,16 @@ import { expect, it } from "vitest";
 import { comparePositions, EARLIEST, LATEST, type Position } from "../../src/position/position.ts";
 import type { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
-import { entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
+import { ManualClock } from "../../src/util/manual-clock.ts";
+import { Random } from "../fixtures/random.ts";
+import { entryOf, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 interface ModelEntry {
   readonly position: Position;
   readonly text: string;
 }
 
-function createRandom(seed: number): (below: number) => number {
-  let state = seed >>> 0;
-  return (below) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
-}
-
-function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (below: number) => number): void {
+function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: Random): void {
   expect(textsOf(ledger)).toEqual(entries.map(({ text }) => text));
   expect(ledger.entryCount).toBe(entries.length);
   expect(ledger.sizeBytes).toBe(entries.reduce((sum, { text }) => sum + text.length, 0));
@@ -27,7 +21,9 @@ function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (b
   if (entries[0] !== undefined) expect(ledger.firstPosition()).toEqual(entries[0].position);
   const current = ids.at(-1) ?? 0;
   const anywhere = (): Position =>
-    [EARLIEST, LATEST, { ledgerId: random(current + 3), entryId: random(12) - 1 }][Math.min(random(12), 2)] ?? EARLIEST;
+    [EARLIEST, LATEST, { ledgerId: random.below(current + 3), entryId: random.below(12) - 1 }][
+      Math.min(random.below(12), 2)
+    ] ?? EARLIEST;
   for (let i = 0; i < 6; i++) {
     const a = anywhere();
     const b = anywhere();
@@ -43,7 +39,7 @@ function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (b
     expect(ledger.readFrom(ledger.next(a))?.position).toEqual(after?.position);
     const exact = entries.find(({ position }) => comparePositions(position, a) === 0);
     expect(ledger.read(a)?.bytes.toString()).toBe(exact?.text);
-    const from = random(entries.length + 1);
+    const from = random.below(entries.length + 1);
     const found = ledger.findFirst(({ position }) => {
       return entries.findIndex((entry) => comparePositions(entry.position, position) === 0) >= from;
     });
@@ -52,8 +48,8 @@ function check(ledger: ManagedLedger, entries: readonly ModelEntry[], random: (b
 }
 
 async function run(seed: number): Promise<void> {
-  const random = createRandom(seed);
-  const clock = new FixedClock();
+  const random = new Random(seed);
+  const clock = new ManualClock(1_700_000_000_000);
   const storage = new LateStore(new MemoryStorage());
   const config = { maxEntriesPerLedger: 7, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 60_000 };
   let ledger = openLedger(storage, config, clock);
@@ -63,7 +59,7 @@ async function run(seed: number): Promise<void> {
   let last: Position | undefined;
   let terminated = false;
   for (let step = 0; step < 120; step++) {
-    const action = random(20);
+    const action = random.below(20);
     if (action < 11) {
       const text = `m${step}`;
       if (!terminated) issued.push(text);
@@ -75,14 +71,14 @@ async function run(seed: number): Promise<void> {
         last = position;
         expect(ledger.lastConfirmed).toEqual(position);
       });
-    } else if (action < 14) storage.confirm(random(5));
+    } else if (action < 14) storage.confirm(random.below(5));
     else if (action === 14) ledger.roll();
-    else if (action === 15) clock.nowMs += random(3000);
+    else if (action === 15) clock.advance(random.below(3000));
     else if (action === 16) {
       const ids = ledger.ledgers.map(({ ledgerId }) => ledgerId);
       const current = ids.at(-1) ?? 0;
-      const upTo = { ledgerId: random(current + 2), entryId: random(8) };
-      const keep = random(current + 4);
+      const upTo = { ledgerId: random.below(current + 2), entryId: random.below(8) };
+      const keep = random.below(current + 4);
       storage.confirm();
       ledger.trim(upTo, ({ ledgerId }) => ledgerId !== keep);
       const left = new Set(ledger.ledgers.map(({ ledgerId }) => ledgerId));
@@ -97,11 +93,11 @@ async function run(seed: number): Promise<void> {
       confirmed = confirmed.filter(({ position }) => !removed.includes(position.ledgerId));
     } else if (action === 17) {
       storage.confirm();
-      if (random(2) === 0) await ledger.close();
+      if (random.below(2) === 0) await ledger.close();
       ledger = openLedger(storage, config, clock);
       last = confirmed.at(-1)?.position;
       expect(ledger.isTerminated).toBe(terminated);
-    } else if (action === 18 && random(10) === 0) {
+    } else if (action === 18 && random.below(10) === 0) {
       storage.confirm();
       expect(ledger.terminate()).toEqual(ledger.lastConfirmed);
       terminated = true;

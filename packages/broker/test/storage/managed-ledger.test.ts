@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { formatPosition, LATEST, type Position } from "../../src/position/position.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
-import { appended, entryOf, FixedClock, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
+import { ManualClock } from "../../src/util/manual-clock.ts";
+import { appended, entryOf, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 const EVERY = (): boolean => true;
 
@@ -141,15 +142,15 @@ describe("managed ledger", () => {
   });
 
   it("rolls when a ledger is full and old enough, or too old", async () => {
-    const clock = new FixedClock();
+    const clock = new ManualClock(1_700_000_000_000);
     const config = { maxEntriesPerLedger: 2, minLedgerRolloverMs: 1000, maxLedgerRolloverMs: 5000 };
     const ledger = openLedger(new MemoryStorage(), config, clock);
     for (const text of ["a", "b", "c"]) await appended(ledger, text);
     expect(ledger.ledgers).toHaveLength(1);
-    clock.nowMs += 1000;
+    clock.advance(1000);
     await appended(ledger, "d");
     expect(ledger.ledgers).toHaveLength(2);
-    clock.nowMs += 5000;
+    clock.advance(5000);
     await appended(ledger, "e");
     expect(ledger.ledgers.map(({ entries }) => entries)).toEqual([3, 1, 1]);
   });

@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import { EARLIEST, type Position } from "../../src/position/position.ts";
 import { Entry } from "../../src/storage/entry.ts";
 import { NonPersistentSubscription } from "../../src/subscription/non-persistent-subscription.ts";
-import { FakeConnection, subscribeRequest, TopicFixture } from "./subscription-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { subscribeRequest } from "../fixtures/requests.ts";
+import { TopicFixture } from "./subscription-fixture.ts";
 
 const POSITION: Position = { ledgerId: 0, entryId: 0 };
 
@@ -24,7 +26,7 @@ describe("a non-persistent subscription", () => {
   it("drops and counts messages when there are no permits", async () => {
     const { topic, subscription } = open();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     subscription.onPublished(entryOf("lost"));
     consumer.flow(1);
     subscription.onPublished(entryOf("a", 10));
@@ -40,7 +42,8 @@ describe("a non-persistent subscription", () => {
   it("dispatches round-robin to Shared consumers", async () => {
     const { subscription } = open();
     const clients = [new FakeConnection(), new FakeConnection()];
-    for (const client of clients) (await subscription.addConsumer(subscribeRequest(client, "Shared"))).flow(2);
+    for (const client of clients)
+      (await subscription.addConsumer(subscribeRequest(client, { type: "Shared" }))).flow(2);
     for (const key of ["a", "b", "c", "d", "e"]) subscription.onPublished(entryOf(key));
     expect(clients.map(keysOf)).toEqual([
       ["a", "c"],
@@ -51,7 +54,8 @@ describe("a non-persistent subscription", () => {
   it("keeps keys with their consumers", async () => {
     const { subscription } = open();
     const clients = [new FakeConnection(), new FakeConnection()];
-    for (const client of clients) (await subscription.addConsumer(subscribeRequest(client, "Key_Shared"))).flow(1000);
+    for (const client of clients)
+      (await subscription.addConsumer(subscribeRequest(client, { type: "Key_Shared" }))).flow(1000);
     for (let i = 0; i < 100; i++) subscription.onPublished(entryOf(`k${i % 10}`));
     const [one, two] = clients.map((client) => new Set(keysOf(client)));
     expect([...(one ?? [])].some((key) => two?.has(key))).toBe(false);
@@ -62,10 +66,10 @@ describe("a non-persistent subscription", () => {
     const { subscription } = open();
     const [first, second] = [new FakeConnection(), new FakeConnection()];
     const a = await subscription.addConsumer(
-      subscribeRequest(first, "Failover", { consumerName: "a", priorityLevel: 0 }),
+      subscribeRequest(first, { type: "Failover", consumerName: "a", priorityLevel: 0 }),
     );
     const b = await subscription.addConsumer(
-      subscribeRequest(second, "Failover", { consumerName: "b", priorityLevel: 1 }),
+      subscribeRequest(second, { type: "Failover", consumerName: "b", priorityLevel: 1 }),
     );
     a.flow(10);
     b.flow(10);
@@ -78,9 +82,9 @@ describe("a non-persistent subscription", () => {
 
   it("rejects a second Exclusive consumer and a different type", async () => {
     const { subscription } = open();
-    await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     for (const type of ["Exclusive", "Shared"] as const) {
-      const refused = subscription.addConsumer(subscribeRequest(new FakeConnection(), type));
+      const refused = subscription.addConsumer(subscribeRequest(new FakeConnection(), { type }));
       await expect(refused).rejects.toMatchObject({ serverError: 5 });
     }
   });

@@ -5,7 +5,9 @@ import { createDurableSubscription, openDurableSubscriptions } from "../../src/s
 import { createReaderSubscription } from "../../src/subscription/reader-subscription.ts";
 import type { Subscription } from "../../src/subscription/subscription.ts";
 import type { SubscribeRequest } from "../../src/topic/topic.ts";
-import { FakeConnection, settle, subscribeRequest, TopicFixture } from "./subscription-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { subscribeRequest } from "../fixtures/requests.ts";
+import { settle, TopicFixture } from "./subscription-fixture.ts";
 
 function durable(topic: TopicFixture, start: "earliest" | "latest" = "earliest"): Subscription {
   return topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", start, { owner: "me" }));
@@ -13,7 +15,7 @@ function durable(topic: TopicFixture, start: "earliest" | "latest" = "earliest")
 
 async function received(subscription: Subscription, fields: Partial<SubscribeRequest> = {}): Promise<string[]> {
   const client = new FakeConnection();
-  const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive", fields));
+  const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive", ...fields }));
   consumer.flow(1000);
   await settle();
   consumer.close();
@@ -21,7 +23,12 @@ async function received(subscription: Subscription, fields: Partial<SubscribeReq
 }
 
 function read(topic: TopicFixture, fields: Partial<SubscribeRequest>): Subscription {
-  const request = subscribeRequest(new FakeConnection(), "Exclusive", { isDurable: false, ...fields });
+  const request = subscribeRequest(new FakeConnection(), {
+    type: "Exclusive",
+    isDurable: false,
+    initialPosition: "Latest",
+    ...fields,
+  });
   return topic.keep(createReaderSubscription(topic.core, topic.asTopic, "r", request));
 }
 
@@ -37,7 +44,7 @@ describe("a durable subscription", () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const positions = ["a", "b", "c", "d"].map((text) => topic.publish(text, { numMessagesInBatch: 3 }));
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
     const [a, b, c] = positions;
     if (a === undefined || b === undefined || c === undefined) throw new Error("nothing was published");
     const messageId = [a, c, { ...b, ackSet: [6] }];
@@ -49,7 +56,7 @@ describe("a durable subscription", () => {
     expect(found).toMatchObject({ name: "s", isDurable: true, backlog: 2, properties: { owner: "me" } });
     if (found === undefined) return;
     const client = new FakeConnection();
-    const again = await found.addConsumer(subscribeRequest(client, "Shared"));
+    const again = await found.addConsumer(subscribeRequest(client, { type: "Shared" }));
     again.flow(10);
     await settle();
     expect(client.messages.map(({ message, entry }) => [entry.position, message.ackSet])).toEqual([
@@ -64,7 +71,7 @@ describe("a durable subscription", () => {
     const path = topic.storage.metadata.list("/cursors")[0] ?? "";
     expect(topic.storage.metadata.get(path)).toMatchObject({ markDelete: [1, -1] });
     const a = topic.publish("a");
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     await consumer.acknowledge({ consumerId: 1, ackType: AckType.Cumulative, messageId: [a] });
     expect(topic.storage.metadata.get(path)).toMatchObject({ markDelete: [1, -1] });
     topic.clock.advance(1000);
@@ -80,14 +87,14 @@ describe("a durable subscription", () => {
     topic.publish("a");
     const b = topic.publish("b", { numMessagesInBatch: 5 });
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     await consumer.seek({ ...b, ackSet: [28] });
     expect(client.commands).toEqual([
       { type: "CLOSE_CONSUMER", body: { consumerId: consumer.consumerId, requestId: -1 } },
     ]);
     expect(subscription.consumers).toEqual([]);
     const next = new FakeConnection();
-    (await subscription.addConsumer(subscribeRequest(next, "Exclusive"))).flow(10);
+    (await subscription.addConsumer(subscribeRequest(next, { type: "Exclusive" }))).flow(10);
     await settle();
     expect(next.messages.map(({ message }) => message.ackSet)).toEqual([[28]]);
   });
@@ -96,7 +103,7 @@ describe("a durable subscription", () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const [, b] = [topic.publish("a"), topic.publish("b")];
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     await consumer.seek(b);
     const path = topic.storage.metadata.list("/cursors")[0] ?? "";
     expect(topic.storage.metadata.get(path)).toMatchObject({ markDelete: [1, 0] });
@@ -155,7 +162,7 @@ describe("a durable subscription", () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Shared"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Shared" }));
     consumer.flow(10);
     topic.publish("a");
     await settle();
@@ -170,7 +177,7 @@ describe("a durable subscription", () => {
   it("continues with the remaining entries after ledgers are trimmed", async () => {
     const topic = new TopicFixture({ config: { maxEntriesPerLedger: 2, minLedgerRolloverMs: 0 } });
     const subscription = durable(topic);
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
     const positions = Array.from({ length: 6 }, (_, i) => {
       topic.clock.advance(1000);
       return topic.publish(`${i}`);
@@ -189,13 +196,15 @@ describe("a durable subscription", () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
     const [one, two] = [new FakeConnection(), new FakeConnection()];
-    const first = await subscription.addConsumer(subscribeRequest(one, "Shared"));
-    await subscription.addConsumer(subscribeRequest(two, "Shared"));
+    const first = await subscription.addConsumer(subscribeRequest(one, { type: "Shared" }));
+    await subscription.addConsumer(subscribeRequest(two, { type: "Shared" }));
     expect(() => first.unsubscribe(false)).toThrow("Unconnected or shared consumer attempting to unsubscribe");
     first.unsubscribe(true);
     expect([one.types, two.types]).toEqual([[], ["CLOSE_CONSUMER"]]);
     expect(topic.subscriptions.size).toBe(0);
-    await expect(subscription.addConsumer(subscribeRequest(one, "Shared"))).rejects.toMatchObject({ serverError: 6 });
+    await expect(subscription.addConsumer(subscribeRequest(one, { type: "Shared" }))).rejects.toMatchObject({
+      serverError: 6,
+    });
   });
 
   it("acknowledges cumulatively inside a batch only with batch index acknowledgement", async () => {
@@ -205,7 +214,7 @@ describe("a durable subscription", () => {
       const a = topic.publish("a");
       const b = topic.publish("b", { numMessagesInBatch: 10 });
       const client = new FakeConnection();
-      const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+      const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
       const messageId = [{ ...b, ackSet: [960] }];
       await consumer.acknowledge({ consumerId: 1, ackType: AckType.Cumulative, messageId });
       expect(subscription.markDeletePosition).toEqual(a);
@@ -219,7 +228,7 @@ describe("a durable subscription", () => {
   it("applies a transactional cumulative acknowledgement on commit", async () => {
     const topic = new TopicFixture();
     const subscription = durable(topic);
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     const a = topic.publish("a");
     const ack = { consumerId: 1, ackType: AckType.Cumulative, messageId: [a], txnidMostBits: 0, txnidLeastBits: 0 };
     await consumer.acknowledge(ack);
@@ -236,7 +245,7 @@ it("restores pending transactional acknowledgements after a reload", async () =>
   const positions = ["a", "b", "c"].map((text) => topic.publish(text, { numMessagesInBatch: 3 }));
   const [a, b, c] = positions;
   if (a === undefined || b === undefined || c === undefined) throw new Error("nothing was published");
-  const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
+  const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
   const big = 2n ** 62n;
   const ack = { consumerId: 1, ackType: AckType.Individual, txnidMostBits: 0, txnidLeastBits: big };
   await consumer.acknowledge({ ...ack, messageId: [a, { ...b, ackSet: [6] }] });
@@ -248,7 +257,7 @@ it("restores pending transactional acknowledgements after a reload", async () =>
   topic.subscriptions.clear();
   topic.keep(found);
   const client = new FakeConnection();
-  (await found.addConsumer(subscribeRequest(client, "Shared"))).flow(100);
+  (await found.addConsumer(subscribeRequest(client, { type: "Shared" }))).flow(100);
   await settle();
   expect(client.messages.map(({ message, entry }) => [entry.position, message.ackSet])).toEqual([[b, [4]]]);
   found.endTransaction({ mostBits: 0, leastBits: big }, "commit");
@@ -286,7 +295,7 @@ describe("a reader's subscription", () => {
     const topic = new TopicFixture();
     const subscription = read(topic, {});
     const a = topic.publish("a");
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     await consumer.seek(a);
     expect(topic.subscriptions.size).toBe(1);
     expect(await received(subscription)).toEqual(["a"]);
@@ -300,12 +309,12 @@ it("moves keys to a new Key_Shared consumer once transactions have acknowledged 
   const topic = new TopicFixture();
   const subscription = durable(topic);
   const [first, second] = [new FakeConnection(), new FakeConnection()];
-  const consumer = await subscription.addConsumer(subscribeRequest(first, "Key_Shared"));
+  const consumer = await subscription.addConsumer(subscribeRequest(first, { type: "Key_Shared" }));
   consumer.flow(1000);
   const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
   const batches = keys.map((partitionKey) => topic.publish("batch", { partitionKey, numMessagesInBatch: 2 }));
   await settle();
-  (await subscription.addConsumer(subscribeRequest(second, "Key_Shared"))).flow(1000);
+  (await subscription.addConsumer(subscribeRequest(second, { type: "Key_Shared" }))).flow(1000);
   for (const partitionKey of keys) topic.publish("later", { partitionKey });
   await settle();
   for (const [leastBits, word] of [0b10, 0b01].entries()) {

@@ -1,83 +1,18 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { type CommandMessage, encodeMessageMetadata, type MessageMetadata, TopicName } from "@pulsewire/protocol";
+import { AckType, encodeMessageMetadata, type MessageMetadata, TopicName } from "@pulsewire/protocol";
 import type { Policies } from "../../src/catalog/policies.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { Position } from "../../src/position/position.ts";
-import type { ClientConnection } from "../../src/server/client-connection.ts";
-import type { Entry } from "../../src/storage/entry.ts";
 import { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import type { SubscriptionCore } from "../../src/subscription/dispatch/dispatch-source.ts";
-import type { Subscription } from "../../src/subscription/subscription.ts";
-import type { ReadableTopic, SubscribeRequest } from "../../src/topic/topic.ts";
+import { createDurableSubscription } from "../../src/subscription/durable-subscription.ts";
+import type { AttachedConsumer, Subscription } from "../../src/subscription/subscription.ts";
+import type { ReadableTopic } from "../../src/topic/topic.ts";
 import { TransactionBuffer } from "../../src/transaction/transaction-buffer.ts";
 import { silentLogger } from "../../src/util/logger.ts";
 import { ManualClock } from "../../src/util/manual-clock.ts";
-
-/** Records the commands and messages sent to it. */
-export class FakeConnection {
-  static #lastId = 0;
-  readonly id = ++FakeConnection.#lastId;
-  readonly remoteAddress = "/127.0.0.1:51234";
-  readonly clientVersion = "test";
-  readonly role = undefined;
-  protocolVersion = 21;
-  isOpen = true;
-  isWritable = true;
-  isAlive = true;
-  liveChecks = 0;
-  readonly messages: { readonly message: CommandMessage; readonly entry: Entry }[] = [];
-  readonly commands: { readonly type: string; readonly body: unknown }[] = [];
-  #listeners: (() => void)[] = [];
-  /** Called after each message is recorded. */
-  onMessage: ((message: CommandMessage, entry: Entry) => void) | undefined;
-
-  get asClient(): ClientConnection {
-    return this as unknown as ClientConnection;
-  }
-
-  onceWritable(listener: () => void): void {
-    this.#listeners.push(listener);
-  }
-
-  drain(): void {
-    this.isWritable = true;
-    for (const listener of this.#listeners.splice(0)) listener();
-  }
-
-  send(type: string, body: unknown): void {
-    this.commands.push({ type, body });
-  }
-
-  sendMessage(message: CommandMessage, entry: Entry): number {
-    this.messages.push({ message, entry });
-    this.onMessage?.(message, entry);
-    return entry.bytes.length;
-  }
-
-  async checkAlive(): Promise<boolean> {
-    this.liveChecks++;
-    return this.isAlive;
-  }
-
-  close(): void {
-    this.isOpen = false;
-  }
-
-  /** Payload texts, in order. */
-  get texts(): string[] {
-    return this.messages.map(({ entry }) => textOf(entry));
-  }
-
-  get types(): string[] {
-    return this.commands.map(({ type }) => type);
-  }
-}
-
-export function textOf(entry: Entry): string {
-  return entry.bytes.subarray(4 + entry.bytes.readUInt32BE(0)).toString();
-}
 
 export interface FixtureOptions {
   readonly topic?: string;
@@ -174,45 +109,25 @@ export class TopicFixture {
   }
 }
 
-let consumerIds = 0;
-
-export function subscribeRequest(
-  connection: FakeConnection,
-  type: SubscribeRequest["type"],
-  fields: Partial<SubscribeRequest> = {},
-): SubscribeRequest {
-  return {
-    connection: connection.asClient,
-    consumerId: ++consumerIds,
-    consumerName: `c${consumerIds}`,
-    subscription: "s",
-    type,
-    priorityLevel: 0,
-    isDurable: true,
-    startPosition: undefined,
-    startMessageRollbackDurationMs: 0,
-    initialPosition: "Latest",
-    readCompacted: false,
-    replicateSubscriptionState: false,
-    metadata: {},
-    subscriptionProperties: {},
-    schema: undefined,
-    keySharedMeta: undefined,
-    consumerEpoch: undefined,
-    ...fields,
-  };
-}
-
 /** Lets everything that was scheduled run. */
 export async function settle(): Promise<void> {
   await nextTurn();
 }
 
-/** Returns a seeded generator of integers in [0, below). */
-export function createRandom(seed: number): (below: number) => number {
-  let state = seed >>> 0;
-  return (below) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
+/** Creates a topic with the durable subscription `s`. */
+export function openSubscription(options: FixtureOptions = {}): { topic: TopicFixture; subscription: Subscription } {
+  const topic = new TopicFixture(options);
+  return { topic, subscription: topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest")) };
+}
+
+export function ack(
+  consumer: AttachedConsumer,
+  position: Position,
+  ackSet?: readonly number[],
+): Promise<void> | undefined {
+  return consumer.acknowledge({
+    consumerId: consumer.consumerId,
+    ackType: AckType.Individual,
+    messageId: [{ ...position, ackSet }],
+  });
 }

@@ -1,7 +1,9 @@
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { BacklogQuota, BacklogQuotaType } from "../../src/catalog/policies.ts";
-import { FakeConnection, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest } from "../fixtures/requests.ts";
+import { publish, TopicFixture } from "./topic-fixture.ts";
 
 async function withBacklog(type: BacklogQuotaType, quota: Partial<BacklogQuota>) {
   const fixture = new TopicFixture({ config: { backlogQuotaCheckIntervalMs: 5000 } });

@@ -5,14 +5,9 @@ import type { Entry } from "../../src/storage/entry.ts";
 import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
 import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
 import type { AttachedProducer } from "../../src/topic/topic.ts";
-import {
-  FakeConnection,
-  HeldStorage,
-  producerRequest,
-  publish,
-  subscribeRequest,
-  TopicFixture,
-} from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest, subscribeRequest } from "../fixtures/requests.ts";
+import { HeldStorage, publish, TopicFixture } from "./topic-fixture.ts";
 
 async function attach(fixture = new TopicFixture()) {
   const topic = fixture.open();

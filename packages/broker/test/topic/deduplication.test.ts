@@ -2,8 +2,10 @@ import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest } from "../fixtures/requests.ts";
 import { LateStore } from "../storage/ledger-fixture.ts";
-import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
+import { HeldStorage, publish, TopicFixture } from "./topic-fixture.ts";
 
 function deduplicating(storage?: Storage): TopicFixture {
   const fixture = new TopicFixture({ ...(storage && { storage }) });

@@ -1,7 +1,9 @@
 import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it, vi } from "vitest";
 import { NonPersistentTopic } from "../../src/topic/non-persistent-topic.ts";
-import { FakeConnection, producerRequest, publish, subscribeRequest, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest, subscribeRequest } from "../fixtures/requests.ts";
+import { publish, TopicFixture } from "./topic-fixture.ts";
 
 function open() {
   const fixture = new TopicFixture({ name: "non-persistent://public/default/t" });

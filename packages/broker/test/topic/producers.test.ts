@@ -2,7 +2,9 @@ import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
 import type { AttachedProducer, ProducerRequest } from "../../src/topic/topic.ts";
-import { FakeConnection, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest } from "../fixtures/requests.ts";
+import { publish, TopicFixture } from "./topic-fixture.ts";
 
 const BROKER = "org.apache.pulsar.broker.service.BrokerServiceException";
 
@@ -120,7 +122,7 @@ describe("access modes", () => {
     const old = new FakeConnection();
     const fenced = await adder(topic)({}, old);
     const winner = await adder(topic)({ accessMode: "ExclusiveWithFencing" });
-    expect(old.sent).toEqual([]);
+    expect(old.commands).toEqual([]);
     expect(topic.producers).toEqual([winner]);
     publish(fenced, 0);
     expect(old.closeReason).toMatch(/fenced/);

@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
-import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest } from "../fixtures/requests.ts";
+import { HeldStorage, publish, TopicFixture } from "./topic-fixture.ts";
 
 async function attached(fixture = new TopicFixture(), name?: string) {
   const topic = fixture.open();

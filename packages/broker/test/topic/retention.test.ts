@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
 import type { AttachedProducer } from "../../src/topic/topic.ts";
-import { FakeConnection, producerRequest, publish, subscribeRequest, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest, subscribeRequest } from "../fixtures/requests.ts";
+import { publish, TopicFixture } from "./topic-fixture.ts";
 
 const MINUTE_MS = 60_000;
 

@@ -1,13 +1,8 @@
 import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
 import { describe, expect, it, vi } from "vitest";
-import {
-  FakeConnection,
-  HeldStorage,
-  producerRequest,
-  publish,
-  subscribeRequest,
-  TopicFixture,
-} from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest, subscribeRequest } from "../fixtures/requests.ts";
+import { HeldStorage, publish, TopicFixture } from "./topic-fixture.ts";
 
 const STRING: SchemaInfo = { name: "s", type: "STRING", schemaData: new Uint8Array(0), properties: {} };
 

@@ -3,7 +3,9 @@ import { describe, expect, it, vi } from "vitest";
 import type { PersistentTopic } from "../../src/topic/persistent-topic.ts";
 import type { AttachedProducer } from "../../src/topic/topic.ts";
 import { TopicDocuments } from "../../src/topic/topic-documents.ts";
-import { FakeConnection, HeldStorage, producerRequest, publish, TopicFixture } from "./topic-fixture.ts";
+import { FakeConnection } from "../fixtures/fake-connection.ts";
+import { producerRequest } from "../fixtures/requests.ts";
+import { HeldStorage, publish, TopicFixture } from "./topic-fixture.ts";
 
 const TXN = { mostBits: 0, leastBits: 7 };
 const IDS = { txnidMostBits: 0, txnidLeastBits: 7 };

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { PendingAcks } from "../../src/transaction/pending-acks.ts";
+import { Random } from "../fixtures/random.ts";
 
 const TXNS = 4;
 const ENTRIES = 3;
@@ -31,14 +32,6 @@ class NaivePendingAcks {
   }
 }
 
-function random(seed: number): (below: number) => number {
-  let state = seed;
-  return (below) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 4294967296) * below);
-  };
-}
-
 const byEntry = ([a]: [number, number[]], [b]: [number, number[]]): number => a - b;
 
 const acknowledged = (words: readonly (number | bigint)[], size: number): number[] =>
@@ -57,14 +50,14 @@ function wordsLeaving(size: number, indexes: readonly number[]): bigint[] {
 
 it("matches a per-message model", () => {
   for (let seed = 1; seed <= 150; seed++) {
-    const next = random(seed);
-    const sizes = Array.from({ length: ENTRIES }, () => [1, 3, 64, 65, 130][next(5)] ?? 1);
+    const random = new Random(seed);
+    const sizes = Array.from({ length: ENTRIES }, () => [1, 3, 64, 65, 130][random.below(5)] ?? 1);
     const acks = new PendingAcks();
     const naive = new NaivePendingAcks();
     for (let step = 0; step < 60; step++) {
-      const txn = next(TXNS);
+      const txn = random.below(TXNS);
       const id = { mostBits: 0, leastBits: txn };
-      if (next(8) === 0) {
+      if (random.below(8) === 0) {
         const released = acks.end(id);
         const seen = new Map(
           released?.individual.map(({ position, ackSet }) => [
@@ -77,11 +70,11 @@ it("matches a per-message model", () => {
         );
         continue;
       }
-      const entryId = next(ENTRIES);
+      const entryId = random.below(ENTRIES);
       const size = sizes[entryId] ?? 1;
       const all = Array.from({ length: size }, (_, i) => i);
-      const isWhole = next(6) === 0;
-      const some = new Set(Array.from({ length: 1 + next(4) }, () => next(size)));
+      const isWhole = random.below(6) === 0;
+      const some = new Set(Array.from({ length: 1 + random.below(4) }, () => random.below(size)));
       const indexes = isWhole ? all : all.filter((i) => some.has(i));
       const position = { ledgerId: 0, entryId };
       const words = isWhole ? [] : wordsLeaving(size, indexes);

@@ -1,7 +1,8 @@
 import fs from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { Storage } from "../../../src/storage/storage.ts";
-import { copyFolder, createFolder, FailingFiles, ledgerTexts, open, segmentsOf, store } from "./file-fixture.ts";
+import { createFolder } from "../../fixtures/folder.ts";
+import { copyFolder, FailingFiles, ledgerTexts, open, segmentsOf, store } from "./file-fixture.ts";
 
 const OPTIONS = { segmentBytes: 2000 };
 

@@ -1,18 +1,10 @@
 import fs from "node:fs";
-import os from "node:os";
 import path from "node:path";
-import { onTestFinished } from "vitest";
 import { type FileStorageOptions, openFileStorage } from "../../../src/storage/file/file-storage.ts";
 import { type LogFiles, logFiles } from "../../../src/storage/file/log-files.ts";
 import type { Storage } from "../../../src/storage/storage.ts";
 import { type Logger, silentLogger } from "../../../src/util/logger.ts";
-
-/** Creates a temporary folder and removes it after the test. */
-export function createFolder(): string {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "pulsewire-storage-"));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
+import { createFolder } from "../../fixtures/folder.ts";
 
 /** Copies a folder without its lock, simulating a crash. */
 export function copyFolder(folder: string): string {

@@ -1,29 +1,15 @@
 import fs from "node:fs";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { Storage } from "../../../src/storage/storage.ts";
+import { createFolder } from "../../fixtures/folder.ts";
 import { appended, openLedger, textsOf } from "../ledger-fixture.ts";
-import {
-  copyFolder,
-  createFolder,
-  createWarnings,
-  FailingFiles,
-  ledgerTexts,
-  open,
-  segmentsOf,
-  store,
-} from "./file-fixture.ts";
-
-const opened: Storage[] = [];
+import { copyFolder, createWarnings, FailingFiles, ledgerTexts, open, segmentsOf, store } from "./file-fixture.ts";
 
 async function openHere(...args: Parameters<typeof open>): Promise<Storage> {
   const storage = await open(...args);
-  opened.push(storage);
+  onTestFinished(() => storage.close().catch(() => {}));
   return storage;
 }
-
-afterEach(async () => {
-  for (const storage of opened.splice(0)) await storage.close().catch(() => {});
-});
 
 describe("file storage", { timeout: 60_000 }, () => {
   it("restores entries and documents when reopened", async () => {

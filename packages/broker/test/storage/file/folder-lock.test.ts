@@ -3,7 +3,8 @@ import { once } from "node:events";
 import fs from "node:fs";
 import { describe, expect, it } from "vitest";
 import { lockFolder } from "../../../src/storage/file/folder-lock.ts";
-import { createFolder, open } from "./file-fixture.ts";
+import { createFolder } from "../../fixtures/folder.ts";
+import { open } from "./file-fixture.ts";
 
 describe("data directory lock", () => {
   it("excludes a second storage in the same process until the first closes", async () => {

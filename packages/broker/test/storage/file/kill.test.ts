@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { createFolder, ledgerTexts, open, segmentsOf } from "./file-fixture.ts";
+import { createFolder } from "../../fixtures/folder.ts";
+import { ledgerTexts, open, segmentsOf } from "./file-fixture.ts";
 
 const PROGRAM = fileURLToPath(new URL("append-forever.ts", import.meta.url));
 const ROUNDS = 5;

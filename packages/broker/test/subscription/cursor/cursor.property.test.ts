@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { comparePositions, formatPosition, type Position } from "../../../src/position/position.ts";
 import { Cursor } from "../../../src/subscription/cursor/cursor.ts";
 import { fromCursorJson, toCursorJson } from "../../../src/subscription/cursor/cursor-document.ts";
-import { createRandom, TopicFixture } from "../subscription-fixture.ts";
+import { Random } from "../../fixtures/random.ts";
+import { TopicFixture } from "../subscription-fixture.ts";
 
 const BATCH = 40;
 
@@ -52,7 +53,7 @@ function check(cursor: Cursor, model: Model): void {
 }
 
 function run(seed: number): void {
-  const random = createRandom(seed);
+  const random = new Random(seed);
   const topic = new TopicFixture({ config: { maxEntriesPerLedger: 5, minLedgerRolloverMs: 0 } });
   const model = new Model();
   let cursor = new Cursor(
@@ -69,8 +70,8 @@ function run(seed: number): void {
   };
   for (let step = 0; step < 120; step++) {
     const all = [...model.entries.values()];
-    const picked = all[random(all.length)]?.position ?? { ledgerId: 1, entryId: 0 };
-    switch (random(9)) {
+    const picked = all[random.below(all.length)]?.position ?? { ledgerId: 1, entryId: 0 };
+    switch (random.below(9)) {
       case 0:
       case 1:
         topic.clock.advance(1000);
@@ -85,15 +86,15 @@ function run(seed: number): void {
       }
       case 4:
       case 5: {
-        const cut = random(BATCH);
+        const cut = random.below(BATCH);
         const isKept = (index: number): boolean => index % 7 !== cut % 7;
         cursor.acknowledgeBatch(picked.ledgerId, picked.entryId, wordsOf(isKept));
         model.keep(picked, isKept);
         break;
       }
       case 6: {
-        if (random(4) > 0) break;
-        const cut = random(BATCH);
+        if (random.below(4) > 0) break;
+        const cut = random.below(BATCH);
         if (all.length === 0) break;
         cursor.acknowledgeCumulative(
           picked,

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { EntryRanges } from "../../../src/subscription/cursor/entry-ranges.ts";
-import { createRandom } from "../subscription-fixture.ts";
+import { Random } from "../../fixtures/random.ts";
 
 it("is a sorted set of entries", { timeout: 60_000 }, () => {
   for (let seed = 1; seed <= 10; seed++) {
-    const random = createRandom(seed);
+    const random = new Random(seed);
     const ranges = new EntryRanges();
     const model = new Set<number>();
     for (let step = 0; step < 300; step++) {
-      const ledgerId = random(3);
-      const entryId = random(20);
+      const ledgerId = random.below(3);
+      const entryId = random.below(20);
       const key = ledgerId * 100 + entryId;
-      const kind = random(10);
+      const kind = random.below(10);
       if (kind < 6) expect(ranges.add(ledgerId, entryId)).toBe(!model.has(key) && model.add(key) !== undefined);
       else if (kind < 9) expect(ranges.remove(ledgerId, entryId)).toBe(model.delete(key));
       else {

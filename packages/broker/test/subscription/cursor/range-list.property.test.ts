@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { RangeList } from "../../../src/subscription/cursor/range-list.ts";
-import { FUZZ_SEED, Random } from "../../hostile/random.ts";
+import { FUZZ_SEED, Random } from "../../fixtures/random.ts";
 
 function rangesOf(numbers: ReadonlySet<number>): [number, number][] {
   const ranges: [number, number][] = [];

@@ -1,27 +1,16 @@
-import { AckType, KeySharedMode } from "@pulsewire/protocol";
+import { KeySharedMode } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
-import type { Position } from "../../../src/position/position.ts";
 import type { Entry } from "../../../src/storage/entry.ts";
-import { createDurableSubscription } from "../../../src/subscription/durable-subscription.ts";
 import type { AttachedConsumer, Subscription } from "../../../src/subscription/subscription.ts";
 import type { SubscribeRequest } from "../../../src/topic/topic.ts";
-import {
-  createRandom,
-  FakeConnection,
-  type FixtureOptions,
-  settle,
-  subscribeRequest,
-  TopicFixture,
-} from "../subscription-fixture.ts";
+import { FakeConnection } from "../../fixtures/fake-connection.ts";
+import { Random } from "../../fixtures/random.ts";
+import { subscribeRequest } from "../../fixtures/requests.ts";
+import { ack, openSubscription, settle } from "../subscription-fixture.ts";
 
 interface Attached {
   readonly client: FakeConnection;
   readonly consumer: AttachedConsumer;
-}
-
-function open(options: FixtureOptions = {}): { topic: TopicFixture; subscription: Subscription } {
-  const topic = new TopicFixture(options);
-  return { topic, subscription: topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest")) };
 }
 
 async function attach(
@@ -30,13 +19,9 @@ async function attach(
   fields: Partial<SubscribeRequest> = {},
   client = new FakeConnection(),
 ): Promise<Attached> {
-  const consumer = await subscription.addConsumer(subscribeRequest(client, "Key_Shared", fields));
+  const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Key_Shared", ...fields }));
   if (permits > 0) consumer.flow(permits);
   return { client, consumer };
-}
-
-function ack(consumer: AttachedConsumer, position: Position): Promise<void> | undefined {
-  return consumer.acknowledge({ consumerId: 1, ackType: AckType.Individual, messageId: [position] });
 }
 
 const sticky = (start: number, end: number, allowOutOfOrderDelivery = false): Partial<SubscribeRequest> => ({
@@ -45,7 +30,7 @@ const sticky = (start: number, end: number, allowOutOfOrderDelivery = false): Pa
 
 describe("a key-shared subscription", () => {
   it("keeps each key with one consumer, preferring the ordering key", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const all = [await attach(subscription, 1000), await attach(subscription, 1000)];
     for (let i = 0; i < 200; i++) {
       topic.publish(
@@ -67,7 +52,7 @@ describe("a key-shared subscription", () => {
   });
 
   it("keeps serving other consumers while one has no permits", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const all = [await attach(subscription, 0), await attach(subscription, 1000)];
     for (let i = 0; i < 40; i++) topic.publish(`k${i % 20}`, { partitionKey: `k${i % 20}` });
     await settle();
@@ -80,7 +65,7 @@ describe("a key-shared subscription", () => {
   });
 
   it("blocks a moved key until its previous consumer acknowledges", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const old = await attach(subscription, 1000);
     const first = Array.from({ length: 30 }, (_, i) => topic.publish(`${i}-1`, { partitionKey: `${i}` }));
     await settle();
@@ -99,7 +84,7 @@ describe("a key-shared subscription", () => {
 
   it("does not block moved keys with allowOutOfOrderDelivery", async () => {
     const keySharedMeta = { keySharedMode: KeySharedMode.AUTO_SPLIT, allowOutOfOrderDelivery: true };
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     await attach(subscription, 1000, { keySharedMeta });
     for (let i = 0; i < 30; i++) topic.publish(`${i}-1`, { partitionKey: `${i}` });
     await settle();
@@ -111,13 +96,13 @@ describe("a key-shared subscription", () => {
   });
 
   it("serves sticky ranges and rejects an overlap after a liveness check", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const low = await attach(subscription, 1000, sticky(0, 30_000));
     await expect(attach(subscription, 1, sticky(30_000, 40_000))).rejects.toMatchObject({
       serverError: 19,
       message: expect.stringContaining("Range conflict with consumer Consumer{") as string,
     });
-    expect(low.client.liveChecks).toBe(1);
+    expect(low.client.pings).toBe(1);
     await expect(
       attach(subscription, 1, { keySharedMeta: { keySharedMode: KeySharedMode.STICKY } }),
     ).rejects.toMatchObject({ serverError: 19, message: "Ranges for KeyShared policy must not be empty." });
@@ -136,7 +121,7 @@ describe("a key-shared subscription", () => {
   });
 
   it("delays messages, and sends them to the consumer of their key", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { client } = await attach(subscription, 10);
     topic.publish("late", { partitionKey: "k", deliverAtTime: topic.clock.now() + 500 });
     topic.publish("now", { partitionKey: "k" });
@@ -154,8 +139,8 @@ for (const useConsistentHashing of [true, false]) {
     timeout: 60_000,
   }, async () => {
     for (let seed = 1; seed <= 15; seed++) {
-      const random = createRandom(seed);
-      const { topic, subscription } = open({
+      const random = new Random(seed);
+      const { topic, subscription } = openSubscription({
         config: { subscriptionKeySharedUseConsistentHashing: useConsistentHashing, maxUnackedMessagesPerConsumer: 25 },
       });
       const attached: Attached[] = [];
@@ -189,9 +174,9 @@ for (const useConsistentHashing of [true, false]) {
         }
       };
       for (let step = 0; step < 150; step++) {
-        const one = attached[random(attached.length)];
-        const entry = one?.client.messages[random(one.client.messages.length)]?.entry;
-        switch (random(9)) {
+        const one = attached[random.below(attached.length)];
+        const entry = one?.client.messages[random.below(one.client.messages.length)]?.entry;
+        switch (random.below(9)) {
           case 0:
             if (attached.length < 5) {
               const client = new FakeConnection();
@@ -201,7 +186,7 @@ for (const useConsistentHashing of [true, false]) {
             break;
           case 1:
             // Keep one consumer, because the dispatcher resets when the last one leaves.
-            if (one !== undefined && attached.length > 1 && random(2) === 0) {
+            if (one !== undefined && attached.length > 1 && random.below(2) === 0) {
               attached.splice(attached.indexOf(one), 1);
               release(one.client);
               one.consumer.close();
@@ -210,12 +195,12 @@ for (const useConsistentHashing of [true, false]) {
           case 2:
           case 3:
           case 4: {
-            const key = `k${random(12)}`;
+            const key = `k${random.below(12)}`;
             topic.publish(`${published++}`, { partitionKey: key });
             break;
           }
           case 5:
-            one?.consumer.flow(1 + random(6));
+            one?.consumer.flow(1 + random.below(6));
             break;
           case 6:
             if (one === undefined || entry === undefined) break;
@@ -224,7 +209,7 @@ for (const useConsistentHashing of [true, false]) {
             one.consumer.redeliver([entry.position], undefined);
             break;
           case 7:
-            if (one === undefined || random(4) > 0) break;
+            if (one === undefined || random.below(4) > 0) break;
             release(one.client);
             one.consumer.redeliver([], undefined);
             break;

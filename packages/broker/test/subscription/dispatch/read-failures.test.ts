@@ -1,13 +1,13 @@
 import { expect, it, vi } from "vitest";
-import { createDurableSubscription } from "../../../src/subscription/durable-subscription.ts";
 import type { SubscribeRequest } from "../../../src/topic/topic.ts";
-import { FakeConnection, settle, subscribeRequest, TopicFixture } from "../subscription-fixture.ts";
+import { FakeConnection } from "../../fixtures/fake-connection.ts";
+import { subscribeRequest } from "../../fixtures/requests.ts";
+import { openSubscription, settle, type TopicFixture } from "../subscription-fixture.ts";
 
 async function subscribe(type: SubscribeRequest["type"]) {
-  const topic = new TopicFixture();
-  const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+  const { topic, subscription } = openSubscription();
   const client = new FakeConnection();
-  const consumer = await subscription.addConsumer(subscribeRequest(client, type));
+  const consumer = await subscription.addConsumer(subscribeRequest(client, { type }));
   return { topic, subscription, client, consumer };
 }
 
@@ -56,7 +56,7 @@ it("keeps a chunk that waits for its consumer when the next read fails", async (
   const { topic, subscription, client, consumer } = await subscribe("Shared");
   consumer.flow(1);
   for (const chunkId of [0, 1]) topic.publish(`chunk ${chunkId}`, { uuid: "u", chunkId, numChunksFromMsg: 2 });
-  const other = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
+  const other = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
   await settle();
   const readFrom = topic.ledger.readFrom.bind(topic.ledger);
   vi.spyOn(topic.ledger, "readFrom").mockImplementationOnce(readFrom).mockImplementationOnce(fail);

@@ -1,21 +1,11 @@
 import { AckType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { Position } from "../../../src/position/position.ts";
-import { createDurableSubscription } from "../../../src/subscription/durable-subscription.ts";
 import type { AttachedConsumer, Subscription } from "../../../src/subscription/subscription.ts";
-import {
-  createRandom,
-  FakeConnection,
-  type FixtureOptions,
-  settle,
-  subscribeRequest,
-  TopicFixture,
-} from "../subscription-fixture.ts";
-
-function open(options: FixtureOptions = {}): { topic: TopicFixture; subscription: Subscription } {
-  const topic = new TopicFixture(options);
-  return { topic, subscription: topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest")) };
-}
+import { FakeConnection } from "../../fixtures/fake-connection.ts";
+import { Random } from "../../fixtures/random.ts";
+import { subscribeRequest } from "../../fixtures/requests.ts";
+import { ack, openSubscription, settle } from "../subscription-fixture.ts";
 
 async function attach(
   subscription: Subscription,
@@ -23,22 +13,14 @@ async function attach(
   priorityLevel = 0,
 ): Promise<{ client: FakeConnection; consumer: AttachedConsumer }> {
   const client = new FakeConnection();
-  const consumer = await subscription.addConsumer(subscribeRequest(client, "Shared", { priorityLevel }));
+  const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Shared", priorityLevel }));
   if (permits > 0) consumer.flow(permits);
   return { client, consumer };
 }
 
-function ack(consumer: AttachedConsumer, position: Position, ackSet?: readonly number[]): Promise<void> | undefined {
-  return consumer.acknowledge({
-    consumerId: consumer.consumerId,
-    ackType: AckType.Individual,
-    messageId: [{ ...position, ackSet }],
-  });
-}
-
 describe("a shared subscription", () => {
   it("dispatches round-robin to consumers with permits", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const one = await attach(subscription, 2);
     const two = await attach(subscription, 10);
     for (const text of ["a", "b", "c", "d", "e"]) topic.publish(text);
@@ -48,7 +30,7 @@ describe("a shared subscription", () => {
   });
 
   it("serves the lower priority level first", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const low = await attach(subscription, 10, 1);
     const high = await attach(subscription, 2, 0);
     for (const text of ["a", "b", "c"]) topic.publish(text);
@@ -58,7 +40,7 @@ describe("a shared subscription", () => {
   });
 
   it("counts redeliveries from 1 and sends them before new messages", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { client, consumer } = await attach(subscription, 2);
     const a = topic.publish("a");
     topic.publish("b");
@@ -81,7 +63,7 @@ describe("a shared subscription", () => {
   });
 
   it("does not count redelivery after a disconnect, and resets counts when all consumers leave", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const one = await attach(subscription, 10);
     topic.publish("a");
     await settle();
@@ -99,7 +81,7 @@ describe("a shared subscription", () => {
   });
 
   it("ignores cumulative acknowledgements and unknown ids", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { consumer } = await attach(subscription, 10);
     const a = topic.publish("a");
     await settle();
@@ -114,7 +96,7 @@ describe("a shared subscription", () => {
   });
 
   it("redelivers and uses permits for only the unacknowledged part of a batch", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { client, consumer } = await attach(subscription, 10);
     const batch = topic.publish("batch", { numMessagesInBatch: 10 });
     await settle();
@@ -132,7 +114,7 @@ describe("a shared subscription", () => {
   });
 
   it("redelivers whole batches when batch index acknowledgement is off", async () => {
-    const { topic, subscription } = open({ config: { batchIndexAckEnabled: false } });
+    const { topic, subscription } = openSubscription({ config: { batchIndexAckEnabled: false } });
     const { client, consumer } = await attach(subscription, 100);
     const batch = topic.publish("batch", { numMessagesInBatch: 10 });
     await settle();
@@ -144,7 +126,7 @@ describe("a shared subscription", () => {
   });
 
   it("pauses a consumer with too many unacknowledged messages until half of them are acknowledged", async () => {
-    const { topic, subscription } = open({ config: { maxUnackedMessagesPerConsumer: 4 } });
+    const { topic, subscription } = openSubscription({ config: { maxUnackedMessagesPerConsumer: 4 } });
     const { client, consumer } = await attach(subscription, 100);
     const positions = Array.from({ length: 8 }, (_, i) => topic.publish(`${i}`));
     await settle();
@@ -159,7 +141,7 @@ describe("a shared subscription", () => {
   });
 
   it("pauses the whole subscription at its unacknowledged limit", async () => {
-    const { topic, subscription } = open({ policies: { maxUnackedMessagesPerSubscription: 4 } });
+    const { topic, subscription } = openSubscription({ policies: { maxUnackedMessagesPerSubscription: 4 } });
     const one = await attach(subscription, 100);
     const two = await attach(subscription, 100);
     const positions = Array.from({ length: 8 }, (_, i) => topic.publish(`${i}`));
@@ -174,7 +156,7 @@ describe("a shared subscription", () => {
   });
 
   it("holds delayed messages without blocking others", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { client } = await attach(subscription, 100);
     topic.publish("late", { deliverAtTime: topic.clock.now() + 2000 });
     topic.publish("later", { deliverAtTime: topic.clock.now() + 3000 });
@@ -194,7 +176,7 @@ describe("a shared subscription", () => {
   });
 
   it("keeps the chunks of a message together", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const clients = [await attach(subscription, 10), await attach(subscription, 10), await attach(subscription, 10)];
     for (let chunkId = 0; chunkId < 5; chunkId++) {
       for (const uuid of ["x", "y"]) topic.publish(uuid, { uuid, chunkId, numChunksFromMsg: 5 });
@@ -207,13 +189,13 @@ describe("a shared subscription", () => {
   });
 
   it("rejects consumers over the policy limit", async () => {
-    const { subscription } = open({ policies: { maxConsumersPerSubscription: 1 } });
+    const { subscription } = openSubscription({ policies: { maxConsumersPerSubscription: 1 } });
     await attach(subscription, 1);
     await expect(attach(subscription, 1)).rejects.toMatchObject({ serverError: 5 });
   });
 
   it("withholds messages acknowledged in a transaction and redelivers them on abort", async () => {
-    const { topic, subscription } = open();
+    const { topic, subscription } = openSubscription();
     const { client, consumer } = await attach(subscription, 100);
     const [a, b] = [topic.publish("a"), topic.publish("b")];
     await settle();
@@ -237,27 +219,28 @@ describe("a shared subscription", () => {
 /** Permits granted = permits left + messages sent. */
 it("conserves permits and messages under random traffic", { timeout: 60_000 }, async () => {
   for (let seed = 1; seed <= 15; seed++) {
-    const random = createRandom(seed);
-    const { topic, subscription } = open({ config: { maxUnackedMessagesPerConsumer: 30 } });
+    const random = new Random(seed);
+    const { topic, subscription } = openSubscription({ config: { maxUnackedMessagesPerConsumer: 30 } });
     const attached: { client: FakeConnection; consumer: AttachedConsumer; given: number }[] = [];
     const acked = new Set<number>();
     let published = 0;
     for (let step = 0; step < 150; step++) {
-      const one = attached[random(attached.length)];
-      switch (random(8)) {
+      const one = attached[random.below(attached.length)];
+      switch (random.below(8)) {
         case 0:
           if (attached.length < 4) attached.push({ ...(await attach(subscription, 5)), given: 5 });
           break;
         case 1:
-          if (one !== undefined && random(4) === 0) attached.splice(attached.indexOf(one), 1)[0]?.consumer.close();
+          if (one !== undefined && random.below(4) === 0)
+            attached.splice(attached.indexOf(one), 1)[0]?.consumer.close();
           break;
         case 2:
         case 3:
-          topic.publish(`${published++}`, random(2) === 0 ? { numMessagesInBatch: 1 + random(5) } : {});
+          topic.publish(`${published++}`, random.below(2) === 0 ? { numMessagesInBatch: 1 + random.below(5) } : {});
           break;
         case 4:
           if (one !== undefined) {
-            const permits = 1 + random(6);
+            const permits = 1 + random.below(6);
             one.given += permits;
             one.consumer.flow(permits);
           }
@@ -273,7 +256,7 @@ it("conserves permits and messages under random traffic", { timeout: 60_000 }, a
           }
           break;
         default: {
-          const entry = one?.client.messages[random(one.client.messages.length)]?.entry;
+          const entry = one?.client.messages[random.below(one.client.messages.length)]?.entry;
           if (one === undefined || entry === undefined) break;
           acked.add(entry.position.entryId);
           await ack(one.consumer, entry.position);

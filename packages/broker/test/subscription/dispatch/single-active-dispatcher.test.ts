@@ -1,14 +1,16 @@
 import { AckType } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { createDurableSubscription } from "../../../src/subscription/durable-subscription.ts";
-import { FakeConnection, settle, subscribeRequest, TopicFixture } from "../subscription-fixture.ts";
+import { FakeConnection } from "../../fixtures/fake-connection.ts";
+import { subscribeRequest } from "../../fixtures/requests.ts";
+import { openSubscription, settle, TopicFixture } from "../subscription-fixture.ts";
 
 describe("an exclusive subscription", () => {
   it("sends whole entries while permits remain, using one permit per message", async () => {
     const topic = new TopicFixture();
     const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "earliest"));
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     for (const text of ["a", "b", "c"]) topic.publish(text, { numMessagesInBatch: 10 });
     consumer.flow(1);
     await settle();
@@ -31,53 +33,50 @@ describe("an exclusive subscription", () => {
   });
 
   it("rejects a FLOW of zero permits", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const { subscription } = openSubscription();
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     expect(() => consumer.flow(0)).toThrow("FLOW");
   });
 
   it("pings the current consumer before rejecting a second, and replaces a dead one", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { subscription } = openSubscription();
     const holder = new FakeConnection();
-    await subscription.addConsumer(subscribeRequest(holder, "Exclusive"));
-    const second = subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    await subscription.addConsumer(subscribeRequest(holder, { type: "Exclusive" }));
+    const second = subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     await expect(second).rejects.toMatchObject({ serverError: 5, message: "Exclusive consumer is already connected" });
-    expect(holder.liveChecks).toBe(1);
+    expect(holder.pings).toBe(1);
     holder.isAlive = false;
-    const third = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
+    const third = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
     expect(subscription.consumers).toEqual([third]);
   });
 
   it("accepts one of two concurrent consumers", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { subscription } = openSubscription();
     const outcomes = await Promise.allSettled(
-      [1, 2].map(() => subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"))),
+      [1, 2].map(() => subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }))),
     );
     expect(outcomes.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
   });
 
   it("changes type only when no consumer is attached", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
-    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Exclusive"));
-    await expect(subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"))).rejects.toMatchObject({
+    const { subscription } = openSubscription();
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Exclusive" }));
+    await expect(
+      subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" })),
+    ).rejects.toMatchObject({
       serverError: 5,
       message:
         "Subscription is of different type. Active subscription type of 'Exclusive' is different than the connecting consumer's type 'Shared'.",
     });
     consumer.close();
-    await subscription.addConsumer(subscribeRequest(new FakeConnection(), "Shared"));
+    await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
     expect(subscription.type).toBe("Shared");
   });
 
   it("redelivers all unacknowledged messages regardless of ids, and never lowers the epoch", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive", { consumerEpoch: 0 }));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive", consumerEpoch: 0 }));
     topic.publish("a");
     const b = topic.publish("b");
     consumer.flow(100);
@@ -94,10 +93,9 @@ describe("an exclusive subscription", () => {
   });
 
   it("does not send to a client whose socket is full", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     consumer.flow(10);
     client.onMessage = () => {
       client.isWritable = false;
@@ -111,10 +109,9 @@ describe("an exclusive subscription", () => {
   });
 
   it("skips and acknowledges markers and aborted messages without using permits", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     const txn = { mostBits: 0, leastBits: 5 };
     const aborted = { txnidMostBits: 0, txnidLeastBits: 5 };
     topic.transactionBuffer.onAppended(txn, topic.publish("aborted", aborted));
@@ -129,10 +126,9 @@ describe("an exclusive subscription", () => {
   });
 
   it("never sends beyond the max read position", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     consumer.flow(10);
     topic.maxRead = topic.publish("a");
     topic.publish("b");
@@ -145,10 +141,9 @@ describe("an exclusive subscription", () => {
   });
 
   it("reports the end of the topic once everything is acknowledged", async () => {
-    const topic = new TopicFixture();
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription();
     const client = new FakeConnection();
-    const consumer = await subscription.addConsumer(subscribeRequest(client, "Exclusive"));
+    const consumer = await subscription.addConsumer(subscribeRequest(client, { type: "Exclusive" }));
     consumer.flow(10);
     const a = topic.publish("a");
     topic.terminate();
@@ -161,16 +156,15 @@ describe("an exclusive subscription", () => {
 
 describe("a failover subscription", () => {
   it("notifies the first consumer after the delay and later ones immediately", async () => {
-    const topic = new TopicFixture({ topic: "hm-failover" });
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription({ topic: "hm-failover" });
     const b = new FakeConnection();
-    await subscription.addConsumer(subscribeRequest(b, "Failover", { consumerName: "b" }));
+    await subscription.addConsumer(subscribeRequest(b, { type: "Failover", consumerName: "b" }));
     expect(b.commands).toEqual([]);
     topic.clock.advance(1000);
     expect(b.commands).toMatchObject([{ type: "ACTIVE_CONSUMER_CHANGE", body: { isActive: true } }]);
     for (const name of ["a", "c"]) {
       const other = new FakeConnection();
-      await subscription.addConsumer(subscribeRequest(other, "Failover", { consumerName: name }));
+      await subscription.addConsumer(subscribeRequest(other, { type: "Failover", consumerName: name }));
       expect(other.commands).toMatchObject([{ type: "ACTIVE_CONSUMER_CHANGE", body: { isActive: false } }]);
     }
     topic.clock.advance(5000);
@@ -178,8 +172,10 @@ describe("a failover subscription", () => {
   });
 
   it("selects by partition index within the highest priority", async () => {
-    const topic = new TopicFixture({ topic: "t-partition-1", config: { activeConsumerFailoverDelayMs: 0 } });
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription({
+      topic: "t-partition-1",
+      config: { activeConsumerFailoverDelayMs: 0 },
+    });
     const clients = new Map<string, FakeConnection>();
     for (const [consumerName, priorityLevel] of [
       ["a", 1],
@@ -189,7 +185,7 @@ describe("a failover subscription", () => {
       const client = new FakeConnection();
       clients.set(consumerName, client);
       const consumer = await subscription.addConsumer(
-        subscribeRequest(client, "Failover", { consumerName, priorityLevel }),
+        subscribeRequest(client, { type: "Failover", consumerName, priorityLevel }),
       );
       consumer.flow(10);
     }
@@ -199,11 +195,10 @@ describe("a failover subscription", () => {
   });
 
   it("redelivers unacknowledged messages to the next active consumer", async () => {
-    const topic = new TopicFixture({ topic: "t-partition-0" });
-    const subscription = topic.keep(createDurableSubscription(topic.core, topic.asTopic, "s", "latest"));
+    const { topic, subscription } = openSubscription({ topic: "t-partition-0" });
     const [first, second] = [new FakeConnection(), new FakeConnection()];
-    const a = await subscription.addConsumer(subscribeRequest(first, "Failover", { consumerName: "a" }));
-    const b = await subscription.addConsumer(subscribeRequest(second, "Failover", { consumerName: "b" }));
+    const a = await subscription.addConsumer(subscribeRequest(first, { type: "Failover", consumerName: "a" }));
+    const b = await subscription.addConsumer(subscribeRequest(second, { type: "Failover", consumerName: "b" }));
     a.flow(10);
     b.flow(10);
     topic.clock.advance(1000);
