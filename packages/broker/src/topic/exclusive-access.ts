@@ -1,25 +1,23 @@
 import { ServerError } from "@pulsewire/protocol";
 import { brokerFailure, producerFenced } from "./broker-exceptions.ts";
+import type { TopicDocuments } from "./topic-documents.ts";
 import type { TopicProducer } from "./topic-producer.ts";
-
-/** Stores the topic epoch, which increases whenever a new producer gains exclusive access. */
-export interface TopicEpochStore {
-  load(): number | undefined;
-  save(epoch: number): void;
-}
 
 export type AccessGrant = "granted" | "waiting";
 
 /** Enforces producer access modes. Tracks the exclusive producer, the wait queue and the topic epoch. */
 export class ExclusiveAccess {
-  readonly #epochs: TopicEpochStore;
+  readonly #documents: TopicDocuments | undefined;
   #holder: TopicProducer | undefined;
   #waiting: TopicProducer[] = [];
+  /** Increases whenever a new producer gains exclusive access. */
   #epoch: number | undefined;
 
-  constructor(epochs: TopicEpochStore) {
-    this.#epochs = epochs;
-    this.#epoch = epochs.load();
+  /** @param documents stores the topic epoch; undefined for a non-persistent topic */
+  constructor(documents: TopicDocuments | undefined) {
+    this.#documents = documents;
+    const epoch = documents?.get("epoch");
+    this.#epoch = typeof epoch === "number" ? epoch : undefined;
   }
 
   /** The producer with exclusive access. */
@@ -110,7 +108,7 @@ export class ExclusiveAccess {
     // A reconnecting producer keeps its epoch even if it is older, as waiting producers do in Apache Pulsar.
     this.#epoch = producer.requestedTopicEpoch ?? (this.#epoch ?? -1) + 1;
     producer.topicEpoch = this.#epoch;
-    this.#epochs.save(this.#epoch);
+    this.#documents?.put("epoch", this.#epoch);
   }
 
   #checkEpoch({ requestedTopicEpoch }: TopicProducer): void {

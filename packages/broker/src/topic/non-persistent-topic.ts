@@ -9,12 +9,11 @@ import { type DeliveryTotals, sumDeliveryTotals, ZERO_TOTALS } from "../subscrip
 import { NonPersistentSubscription } from "../subscription/non-persistent-subscription.ts";
 import type { AttachedConsumer, StatsOptions, Subscription } from "../subscription/subscription.ts";
 import { topicFenced, topicInUse } from "./broker-exceptions.ts";
-import { createTopicProducer, type ProducerContext } from "./create-topic-producer.ts";
 import { MessageRate } from "./message-rate.ts";
 import { checkPublish, highestSequenceIdOf } from "./publish-check.ts";
 import type { AttachedProducer, LastMessage, ProducerRequest, SubscribeRequest, Topic } from "./topic.ts";
 import type { TopicProducer } from "./topic-producer.ts";
-import { TopicProducers } from "./topic-producers.ts";
+import { type ProducerContext, TopicProducers } from "./topic-producers.ts";
 import { TopicSchema } from "./topic-schema.ts";
 import { commonTopicStats, EMPTY_TOPIC_STATS, sum, updateProducerRates } from "./topic-stats.ts";
 
@@ -32,38 +31,19 @@ export class NonPersistentTopic implements Topic, ProducerContext {
   readonly attachedProducers: TopicProducers;
   readonly subscriptions: Map<string, NonPersistentSubscription> = new Map();
   policies: Policies;
+  lastUsedMs: number;
   readonly #rate: MessageRate;
-  readonly #createdAtMs: number;
-  #lastUsedMs: number;
-  #topicEpoch: number | undefined;
   #isOpen = true;
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
 
   constructor(core: BrokerCore, name: TopicName) {
     this.core = core;
     this.name = name;
-    this.#createdAtMs = core.clock.now();
-    this.#lastUsedMs = this.#createdAtMs;
-    this.#rate = new MessageRate(this.#createdAtMs);
+    this.lastUsedMs = core.clock.now();
+    this.#rate = new MessageRate(this.lastUsedMs);
     this.policies = core.catalog.policiesOf(name);
     this.schema = new TopicSchema(core, name);
-    this.attachedProducers = new TopicProducers(
-      {
-        topicName: name.toString(),
-        maxProducers: () => this.policies.maxProducersPerTopic ?? 0,
-        checkOpen: () => this.checkAcceptsProducers(),
-        lastSequenceId: () => -1,
-        onPresenceChanged: () => {
-          this.#lastUsedMs = core.clock.now();
-        },
-      },
-      {
-        load: () => undefined,
-        save: (epoch) => {
-          this.#topicEpoch = epoch;
-        },
-      },
-    );
+    this.attachedProducers = new TopicProducers(this);
   }
 
   get topic(): Topic {
@@ -80,21 +60,13 @@ export class NonPersistentTopic implements Topic, ProducerContext {
 
   get inactiveSinceMs(): number | undefined {
     if (this.attachedProducers.count > 0 || this.#consumerCount > 0) return undefined;
-    let sinceMs = this.#lastUsedMs;
+    let sinceMs = this.lastUsedMs;
     for (const { lastActiveMs } of this.subscriptions.values()) sinceMs = Math.max(sinceMs, lastActiveMs);
     return sinceMs;
   }
 
-  get closedGraceMs(): number {
-    return this.core.config.keepAliveIntervalMs;
-  }
-
-  now(): number {
-    return this.core.clock.now();
-  }
-
   async addProducer(request: ProducerRequest): Promise<AttachedProducer> {
-    const producer = createTopicProducer(this, request);
+    const producer = this.attachedProducers.create(request);
     await this.attachedProducers.add(producer);
     return producer;
   }
@@ -110,7 +82,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
     if (limit > 0 && this.#consumerCount >= limit) {
       throw new ServerFailure(ServerError.ConsumerBusy, "Topic reached max consumers limit");
     }
-    this.#lastUsedMs = this.now();
+    this.lastUsedMs = this.core.clock.now();
     return this.#subscriptionOf(request.subscription).addConsumer(request);
   }
 
@@ -164,8 +136,8 @@ export class NonPersistentTopic implements Topic, ProducerContext {
   }
 
   runMaintenance(): void {
-    this.#rate.update(this.now());
-    updateProducerRates(this.attachedProducers.attached, this.now());
+    this.#rate.update(this.core.clock.now());
+    updateProducerRates(this.attachedProducers.attached, this.core.clock.now());
   }
 
   onPoliciesChanged(): void {
@@ -183,7 +155,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
       msgInCounter: this.#rate.messages,
       bytesInCounter: this.#rate.bytes,
       msgDropRate: sum(each, "msgDropRate"),
-      ...(this.#topicEpoch === undefined ? {} : { topicEpoch: this.#topicEpoch }),
+      ...(producers.topicEpoch === undefined ? {} : { topicEpoch: producers.topicEpoch }),
     };
   }
 

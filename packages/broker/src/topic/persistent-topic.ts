@@ -12,7 +12,6 @@ import type { TxnId } from "../transaction/txn-id.ts";
 import { BacklogQuotas } from "./backlog-quota.ts";
 import { topicFenced, topicInUse, topicTerminated } from "./broker-exceptions.ts";
 import { Compaction } from "./compaction.ts";
-import { createTopicProducer, type ProducerContext } from "./create-topic-producer.ts";
 import { Deduplication } from "./deduplication.ts";
 import { EntryIndex } from "./entry-index.ts";
 import { findLastMessage } from "./last-message.ts";
@@ -28,7 +27,7 @@ import type {
 import { TopicDocuments } from "./topic-documents.ts";
 import { TopicMaintenance } from "./topic-maintenance.ts";
 import type { TopicProducer } from "./topic-producer.ts";
-import { TopicProducers } from "./topic-producers.ts";
+import { type ProducerContext, TopicProducers } from "./topic-producers.ts";
 import { type PublisherTopic, TopicPublisher } from "./topic-publisher.ts";
 import { entriesAfter } from "./topic-recovery.ts";
 import { TopicSchema } from "./topic-schema.ts";
@@ -55,6 +54,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
   readonly topicSubscriptions: TopicSubscriptions;
   readonly compaction: Compaction;
   policies: Policies;
+  lastUsedMs: number;
   readonly #documents: TopicDocuments;
   readonly #publisher: TopicPublisher;
   readonly #markers: TransactionMarkers;
@@ -62,7 +62,6 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
   readonly #createdAtMs: number;
   readonly #transactionSnapshots: TransactionSnapshots;
   #state: "open" | "closed" | "deleted" = "open";
-  #lastUsedMs: number;
   #entriesAdded = 0;
   /** The cache key for `#bound`, which {@link maxReadPosition} computes. */
   #boundedBy: Position | undefined;
@@ -77,7 +76,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
     this.core = core;
     this.name = name;
     this.#createdAtMs = core.clock.now();
-    this.#lastUsedMs = this.#createdAtMs;
+    this.lastUsedMs = this.#createdAtMs;
     this.policies = core.catalog.policiesOf(name);
     this.ledger = new ManagedLedger(
       core,
@@ -91,24 +90,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
     this.compaction = new Compaction(core, this, this.#documents);
     this.#publisher = new TopicPublisher(core, this);
     this.#markers = new TransactionMarkers(core, this);
-    this.attachedProducers = new TopicProducers(
-      {
-        topicName: name.toString(),
-        maxProducers: () => this.policies.maxProducersPerTopic ?? 0,
-        checkOpen: () => this.checkAcceptsProducers(),
-        lastSequenceId: (producerName) => this.deduplication.lastSequenceId(producerName),
-        onPresenceChanged: () => {
-          this.#lastUsedMs = core.clock.now();
-        },
-      },
-      {
-        load: () => {
-          const epoch = this.#documents.get("epoch");
-          return typeof epoch === "number" ? epoch : undefined;
-        },
-        save: (epoch) => this.#documents.put("epoch", epoch),
-      },
-    );
+    this.attachedProducers = new TopicProducers(this, this.#documents);
     this.topicSubscriptions = new TopicSubscriptions(core, this);
     this.#maintenance = new TopicMaintenance(core, this);
     this.#transactionSnapshots = new TransactionSnapshots(this.transactionBuffer, this.ledger, this.#documents);
@@ -140,7 +122,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
 
   get inactiveSinceMs(): number | undefined {
     if (this.attachedProducers.count > 0 || this.topicSubscriptions.consumerCount > 0) return undefined;
-    let sinceMs = this.#lastUsedMs;
+    let sinceMs = this.lastUsedMs;
     for (const { lastActiveMs } of this.subscriptions.values()) sinceMs = Math.max(sinceMs, lastActiveMs);
     return sinceMs;
   }
@@ -161,16 +143,8 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
     return this.compaction.status;
   }
 
-  get closedGraceMs(): number {
-    return this.core.config.keepAliveIntervalMs;
-  }
-
-  now(): number {
-    return this.core.clock.now();
-  }
-
   async addProducer(request: ProducerRequest): Promise<AttachedProducer> {
-    const producer = createTopicProducer(this, request);
+    const producer = this.attachedProducers.create(request);
     await this.attachedProducers.add(producer);
     return producer;
   }
@@ -180,7 +154,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
     const isIdle =
       this.attachedProducers.count === 0 && this.topicSubscriptions.consumerCount === 0 && this.ledger.sizeBytes === 0;
     this.schema.checkConsumer(request.schema, this.policies, isIdle, request.connection.role);
-    this.#lastUsedMs = this.now();
+    this.lastUsedMs = this.core.clock.now();
     return this.topicSubscriptions.subscribe(request, this.policies);
   }
 
@@ -241,7 +215,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
 
   runMaintenance(): void {
     if (this.#state !== "open") return;
-    this.#publisher.rate.update(this.now());
+    this.#publisher.rate.update(this.core.clock.now());
     this.#maintenance.run();
     this.#transactionSnapshots.saveIfChanged();
   }
@@ -349,7 +323,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
       transactions: this.transactionBuffer,
       createdAtMs: this.#createdAtMs,
       entriesAdded: this.#entriesAdded,
-      nowMs: this.now(),
+      nowMs: this.core.clock.now(),
     };
   }
 }

@@ -1,4 +1,5 @@
 import type { CommandSend } from "@pulsewire/protocol";
+import type { BrokerCore } from "../core/broker-core.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import { producerFenced } from "./broker-exceptions.ts";
@@ -8,9 +9,7 @@ import type { AccessMode, AttachedProducer, ProducerRequest, Topic } from "./top
 /** The topic interface used by a producer. */
 export interface ProducerHost {
   readonly topic: Topic;
-  /** How long to tolerate in-flight SENDs after the broker closes a producer. */
-  readonly closedGraceMs: number;
-  now(): number;
+  readonly core: BrokerCore;
   publish(producer: TopicProducer, send: CommandSend, bytes: Buffer): void;
   /** Called once per producer. */
   onClosed(producer: TopicProducer): void;
@@ -62,7 +61,7 @@ export class TopicProducer implements AttachedProducer {
     this.accessMode = request.accessMode;
     this.requestedTopicEpoch = request.topicEpoch === undefined ? undefined : Number(request.topicEpoch);
     this.schemaVersion = schemaVersion;
-    this.#connectedSinceMs = host.now();
+    this.#connectedSinceMs = host.core.clock.now();
     this.rate = new MessageRate(this.#connectedSinceMs);
     this.chunkRate = new MessageRate(this.#connectedSinceMs);
   }
@@ -98,8 +97,8 @@ export class TopicProducer implements AttachedProducer {
         this.#host.publish(this, send, bytes);
         return;
       case "closed":
-        // The client has not seen CLOSE_PRODUCER yet. It will resend its pending messages.
-        if (this.#host.now() - this.#closedAtMs <= this.#host.closedGraceMs) return;
+        // The client has not seen CLOSE_PRODUCER yet, so tolerate SENDs for a while. It will resend its pending messages.
+        if (this.#host.core.clock.now() - this.#closedAtMs <= this.#host.core.config.keepAliveIntervalMs) return;
         this.connection.close(`SEND for closed producer ${this.producerId}`);
         return;
       case "waiting":
@@ -173,7 +172,7 @@ export class TopicProducer implements AttachedProducer {
 
   #end(state: "closed" | "fenced"): void {
     this.#state = state;
-    this.#closedAtMs = this.#host.now();
+    this.#closedAtMs = this.#host.core.clock.now();
     this.#host.onClosed(this);
     const answers = this.#onClosed;
     this.#onClosed = [];

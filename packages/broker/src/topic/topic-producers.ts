@@ -1,18 +1,28 @@
 import { ServerError } from "@pulsewire/protocol";
+import type { Policies } from "../catalog/policies.ts";
+import type { BrokerCore } from "../core/broker-core.ts";
 import { ServerFailure } from "../server-failure.ts";
+import type { BacklogQuotas } from "./backlog-quota.ts";
 import { brokerFailure } from "./broker-exceptions.ts";
-import { ExclusiveAccess, type TopicEpochStore } from "./exclusive-access.ts";
-import type { TopicProducer } from "./topic-producer.ts";
+import type { Deduplication } from "./deduplication.ts";
+import { ExclusiveAccess } from "./exclusive-access.ts";
+import { generateProducerName } from "./producer-names.ts";
+import type { ProducerRequest } from "./topic.ts";
+import type { TopicDocuments } from "./topic-documents.ts";
+import { type ProducerHost, TopicProducer } from "./topic-producer.ts";
+import type { TopicSchema } from "./topic-schema.ts";
 
-export interface ProducerHooks {
-  readonly topicName: string;
-  /** 0 for no limit. */
-  maxProducers(): number;
+/** The topic state needed to validate and attach a producer. */
+export interface ProducerContext extends ProducerHost {
+  readonly policies: Policies;
+  readonly schema: TopicSchema;
+  /** Undefined for non-persistent topics. */
+  readonly quotas: BacklogQuotas | undefined;
+  readonly deduplication?: Deduplication;
+  /** Updated when a producer is attached or removed. */
+  lastUsedMs: number;
   /** @throws ServerFailure if the topic does not accept producers */
-  checkOpen(): void;
-  lastSequenceId(producerName: string): number | bigint;
-  /** Called when a producer is attached or removed. */
-  onPresenceChanged(): void;
+  checkAcceptsProducers(): void;
 }
 
 /**
@@ -20,13 +30,13 @@ export interface ProducerHooks {
  * successor.
  */
 export class TopicProducers {
-  readonly #hooks: ProducerHooks;
+  readonly #context: ProducerContext;
   readonly #access: ExclusiveAccess;
   readonly #byName = new Map<string, TopicProducer>();
 
-  constructor(hooks: ProducerHooks, epochs: TopicEpochStore) {
-    this.#hooks = hooks;
-    this.#access = new ExclusiveAccess(epochs);
+  constructor(context: ProducerContext, documents?: TopicDocuments) {
+    this.#context = context;
+    this.#access = new ExclusiveAccess(documents);
   }
 
   /** Producers that can publish. */
@@ -37,10 +47,6 @@ export class TopicProducers {
   /** Producers waiting for exclusive access, in queue order. */
   get waiting(): readonly TopicProducer[] {
     return this.#access.waiting;
-  }
-
-  has(producerName: string): boolean {
-    return this.#byName.has(producerName);
   }
 
   get count(): number {
@@ -55,18 +61,30 @@ export class TopicProducers {
     return this.#access.topicEpoch;
   }
 
-  /** @throws ServerFailure ProducerBusy if the topic has reached its producer limit */
-  checkLimit(): void {
-    const limit = this.#hooks.maxProducers();
-    if (limit <= 0 || this.#byName.size < limit) return;
-    const message = `Topic '${this.#hooks.topicName}' reached max producers limit`;
-    throw new ServerFailure(ServerError.ProducerBusy, message);
+  /**
+   * Runs the producer checks in the same order as Apache Pulsar, then resolves the producer's name and schema version.
+   *
+   * @throws ServerFailure
+   */
+  create(request: ProducerRequest): TopicProducer {
+    const context = this.#context;
+    const { core, topic, policies } = context;
+    const { connection, producerName } = request;
+    context.checkAcceptsProducers();
+    if (producerName === undefined || !this.#byName.has(producerName)) this.#checkLimit();
+    context.quotas?.checkNewProducer(core.clock.now());
+    if (policies.encryptionRequired === true && !request.isEncrypted) {
+      throw new ServerFailure(ServerError.MetadataError, `Encryption is required in ${topic.name.toString()}`);
+    }
+    const schemaVersion = context.schema.versionForProducer(request.schema, policies, connection.role);
+    createInitialSubscription(context, request.initialSubscriptionName);
+    return new TopicProducer(context, request, nameOf(core, request), schemaVersion);
   }
 
   /**
    * Attaches or queues a producer. If its name is in use, first checks whether that producer is still alive.
    *
-   * @throws ServerFailure ProducerBusy, ProducerFenced, or any error from `checkOpen`
+   * @throws ServerFailure ProducerBusy, ProducerFenced, or any error from `checkAcceptsProducers`
    */
   async add(producer: TopicProducer): Promise<void> {
     while (!this.#tryAdd(producer)) {
@@ -81,7 +99,7 @@ export class TopicProducers {
   onClosed(producer: TopicProducer): void {
     if (this.#byName.get(producer.producerName) === producer) this.#byName.delete(producer.producerName);
     this.#promote(this.#access.leave(producer, this.#byName.size === 0));
-    this.#hooks.onPresenceChanged();
+    this.#context.lastUsedMs = this.#context.core.clock.now();
   }
 
   /** Sends CLOSE_PRODUCER to all attached and waiting producers. */
@@ -92,9 +110,9 @@ export class TopicProducers {
 
   /** Returns false if the name is in use and its holder needs a liveness check. */
   #tryAdd(producer: TopicProducer): boolean {
-    this.#hooks.checkOpen();
+    this.#context.checkAcceptsProducers();
     const holder = this.#byName.get(producer.producerName);
-    if (holder === undefined) this.checkLimit();
+    if (holder === undefined) this.#checkLimit();
     const grant = this.#access.enter(producer, this.attached, (others) => {
       for (const other of others) other.fence();
     });
@@ -107,10 +125,18 @@ export class TopicProducers {
     return true;
   }
 
+  /** @throws ServerFailure ProducerBusy if the topic has reached its producer limit */
+  #checkLimit(): void {
+    const limit = this.#context.policies.maxProducersPerTopic ?? 0;
+    if (limit <= 0 || this.#byName.size < limit) return;
+    const message = `Topic '${this.#context.topic.name.toString()}' reached max producers limit`;
+    throw new ServerFailure(ServerError.ProducerBusy, message);
+  }
+
   #attach(producer: TopicProducer): void {
     this.#byName.set(producer.producerName, producer);
-    producer.attach(this.#hooks.lastSequenceId(producer.producerName));
-    this.#hooks.onPresenceChanged();
+    producer.attach(this.#context.deduplication?.lastSequenceId(producer.producerName) ?? -1);
+    this.#context.lastUsedMs = this.#context.core.clock.now();
   }
 
   #promote(producer: TopicProducer | undefined): void {
@@ -124,7 +150,7 @@ export class TopicProducers {
   }
 
   #nameTaken({ producerName }: TopicProducer): ServerFailure {
-    const message = `Producer with name '${producerName}' is already connected to topic '${this.#hooks.topicName}'`;
+    const message = `Producer with name '${producerName}' is already connected to topic '${this.#context.topic.name.toString()}'`;
     return brokerFailure(ServerError.ProducerBusy, "NamingException", message);
   }
 }
@@ -136,4 +162,21 @@ function isSuccessorOf(producer: TopicProducer, holder: TopicProducer): boolean 
     producer.producerId === holder.producerId &&
     producer.epoch > holder.epoch
   );
+}
+
+function nameOf(core: BrokerCore, { producerName }: ProducerRequest): string {
+  return producerName === undefined || producerName === "" ? generateProducerName(core) : producerName;
+}
+
+function createInitialSubscription({ core, topic, policies }: ProducerContext, name: string | undefined): void {
+  if (name === undefined || name === "" || !topic.isPersistent || topic.subscriptions.has(name)) return;
+  const mayCreate =
+    policies.autoSubscriptionCreation?.allowAutoSubscriptionCreation ?? core.config.allowAutoSubscriptionCreation;
+  if (!mayCreate) {
+    throw new ServerFailure(
+      ServerError.NotAllowedError,
+      "Failed to create the initial subscription: Could not create the initial subscription due to the auto subscription creation is not allowed.",
+    );
+  }
+  topic.createSubscription(name, "earliest");
 }
