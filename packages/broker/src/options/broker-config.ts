@@ -1,5 +1,5 @@
 import type { Policies } from "../catalog/policies.ts";
-import type { SchemaCompatibilityStrategy } from "../schema/schema-registry.ts";
+import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 
 /**
  * Resolved, frozen broker settings. Names follow Pulsar's `standalone.conf`, with a unit suffix. Defaults match
