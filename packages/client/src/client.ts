@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { formatServiceUrl } from "@pulsewire/protocol";
 import {
+  anySignal,
   type Clock,
   type Listener,
   type Random,
@@ -43,7 +44,6 @@ import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
 import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
 import { Transactions } from "./transaction/transactions.ts";
-import { anySignal } from "./util/any-signal.ts";
 import { Limiter } from "./util/limiter.ts";
 
 /** Identifies the connection in a client event. */

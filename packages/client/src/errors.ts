@@ -1,3 +1,5 @@
+import { formatProblem, type OptionProblem } from "@pulsewire/protocol/internal";
+
 /** Stable error codes. A release may add codes but never changes existing ones. */
 export type PulsarErrorCode =
   | "ALREADY_CLOSED"
@@ -380,18 +382,7 @@ export class UnknownServerError extends PulsarError {
   readonly retryable = true;
 }
 
-/** Describes one invalid option. */
-export interface OptionProblem {
-  /** The option name, dotted if nested: `tls.ca`. */
-  readonly option: string;
-  /** A description of the value received. */
-  readonly given: string;
-  /** The accepted values, e.g. `an integer from 1 to 8`. */
-  readonly expected: string;
-}
-
-/** The `expected` value of an unknown option. */
-export const UNKNOWN_OPTION = "omitted (unknown option)";
+export type { OptionProblem };
 
 /** One or more options are invalid. The error lists all of them. */
 export class InvalidConfigurationError extends PulsarError {
@@ -402,10 +393,7 @@ export class InvalidConfigurationError extends PulsarError {
   readonly problems: readonly OptionProblem[];
 
   constructor(subject: string, problems: readonly OptionProblem[]) {
-    const list = problems.map(({ option, given, expected }) =>
-      expected === UNKNOWN_OPTION ? `unknown option "${option}"` : `${option} must be ${expected}, got ${given}`,
-    );
-    super(`invalid ${subject}: ${list.join("; ")}`);
+    super(`invalid ${subject}: ${problems.map(formatProblem).join("; ")}`);
     this.problems = problems;
   }
 }

@@ -1,9 +1,8 @@
 import { encodeCommand, type FeatureFlags } from "@pulsewire/protocol";
-import type { Timer } from "@pulsewire/protocol/internal";
+import { anySignal, type Timer } from "@pulsewire/protocol/internal";
 import { TimeoutError } from "../errors.ts";
 import type { AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestAuthData } from "../security/auth/request-credentials.ts";
-import { anySignal } from "../util/any-signal.ts";
 import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
 import { CLIENT_VERSION, PROTOCOL_VERSION } from "./client-version.ts";
 import type { Connection, ConnectionOptions } from "./connection.ts";

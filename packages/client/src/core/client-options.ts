@@ -3,6 +3,8 @@ import {
   type BackoffOptions,
   DEFAULT_BACKOFF,
   type Logger,
+  MAX_TIMER_MS,
+  type Resolved,
   safeLogger,
   silentLogger,
 } from "@pulsewire/protocol/internal";
@@ -89,15 +91,9 @@ export interface ClientSettings {
   readonly memoryLimitBytes?: number | undefined;
 }
 
-type WithoutDefault = "description" | "listenerName";
-type Defaulted = {
-  readonly [K in Exclude<keyof ClientSettings, WithoutDefault | "authentication" | "tls">]: NonNullable<
-    ClientSettings[K]
-  >;
-};
-
 /** Client options with defaults applied. */
-export interface ResolvedClientOptions extends Defaulted, Pick<ClientSettings, WithoutDefault> {
+export interface ResolvedClientOptions
+  extends Resolved<Omit<ClientSettings, "authentication" | "tls">, "description" | "listenerName"> {
   /** The initial cluster and its credentials. */
   readonly target: ServiceTarget;
   /** Used for clusters that have no credentials of their own. */
@@ -105,9 +101,6 @@ export interface ResolvedClientOptions extends Defaulted, Pick<ClientSettings, W
   readonly serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly backoff: BackoffOptions;
 }
-
-// Node fires a timer immediately if its delay exceeds this.
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
 export function resolveClientOptions(given: ClientOptions): ResolvedClientOptions {

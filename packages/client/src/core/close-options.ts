@@ -1,3 +1,4 @@
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import { OptionReader } from "./option-reader.ts";
 
 /** Options for closing a client. */
@@ -17,7 +18,7 @@ export interface CloseClientOptions {
 export function resolveCloseOptions(given: CloseClientOptions): CloseClientOptions {
   const options = new OptionReader("close options", given);
   const drain = options.boolean("drain", true);
-  const timeoutMs = options.integer("timeoutMs", { default: 0, min: 0, max: 2 ** 31 - 1 });
+  const timeoutMs = options.integer("timeoutMs", { default: 0, min: 0, max: MAX_TIMER_MS });
   const signal = options.value("signal", undefined, isSignal, "an AbortSignal");
   options.finish();
   return { drain, timeoutMs: options.has("timeoutMs") ? timeoutMs : undefined, signal };

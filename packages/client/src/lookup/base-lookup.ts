@@ -1,5 +1,5 @@
 import { TopicName } from "@pulsewire/protocol";
-import { Backoff, type Clock, type Random } from "@pulsewire/protocol/internal";
+import { anySignal, Backoff, type Clock, type Random } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../connection/broker-address.ts";
 import type { ResolvedClientOptions } from "../core/client-options.ts";
 import {
@@ -9,7 +9,6 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
-import { anySignal } from "../util/any-signal.ts";
 import type { Limiter } from "../util/limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import type { TopicSchema } from "./lookup-service.ts";

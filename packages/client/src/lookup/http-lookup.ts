@@ -1,4 +1,5 @@
 import { schemaVersionFromBytes, TopicName } from "@pulsewire/protocol";
+import { anySignal } from "@pulsewire/protocol/internal";
 import { type BrokerAddress, formatHostPort } from "../connection/broker-address.ts";
 import type { CallOptions } from "../core/call-options.ts";
 import {
@@ -10,7 +11,6 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
-import { anySignal } from "../util/any-signal.ts";
 import type { HttpResponse } from "../util/http-exchange.ts";
 import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";

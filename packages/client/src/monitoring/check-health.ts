@@ -1,9 +1,8 @@
-import { type Clock, waitFor } from "@pulsewire/protocol/internal";
+import { anySignal, type Clock, MAX_TIMER_MS, waitFor } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
-import { anySignal } from "../util/any-signal.ts";
 import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
 
 // The topic need not exist, and a lookup does not create it.
@@ -56,7 +55,7 @@ function readOptions(given: CheckHealthOptions): {
   readonly topics: readonly string[] | undefined;
 } {
   const options = new OptionReader("checkHealth options", given);
-  const timeoutMs = options.integer("timeoutMs", { default: 5000, min: 1, max: 2 ** 31 - 1 });
+  const timeoutMs = options.integer("timeoutMs", { default: 5000, min: 1, max: MAX_TIMER_MS });
   const topics = options.value("topics", undefined, isTopicList, "an array of topic names");
   options.value("signal", undefined, (value): value is AbortSignal => value instanceof AbortSignal, "an AbortSignal");
   options.finish();

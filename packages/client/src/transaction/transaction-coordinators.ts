@@ -1,13 +1,12 @@
 import { setMaxListeners } from "node:events";
 import { type CommandBodies, TopicName, TxnAction } from "@pulsewire/protocol";
-import { waitFor } from "@pulsewire/protocol/internal";
+import { anySignal, waitFor } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
-import { anySignal } from "../util/any-signal.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
 type CoordinatorRequest = "NEW_TXN" | "ADD_PARTITION_TO_TXN" | "ADD_SUBSCRIPTION_TO_TXN" | "END_TXN";

@@ -1,12 +1,10 @@
+import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { TransactionNotFoundError } from "../errors.ts";
 import { ClientTransaction } from "./client-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction.ts";
 import { TransactionCoordinators } from "./transaction-coordinators.ts";
-
-// Node's maximum timer delay.
-const MAX_TIMEOUT_MS = 2_147_483_647;
 
 /** Manages a client's transactions. Coordinators are not contacted until the first one opens. */
 export class Transactions {
@@ -23,7 +21,7 @@ export class Transactions {
   /** @throws InvalidConfigurationError, or NotAllowedError if the broker has transactions disabled */
   async open(given: TransactionOptions, signal: AbortSignal): Promise<Transaction> {
     const options = new OptionReader("transaction options", given);
-    const timeoutMs = options.integer("timeoutMs", { default: 60_000, min: 1, max: MAX_TIMEOUT_MS });
+    const timeoutMs = options.integer("timeoutMs", { default: 60_000, min: 1, max: MAX_TIMER_MS });
     options.finish();
     const startedAtMs = this.#context.clock.monotonicNow();
     const coordinators = this.#coordinators;

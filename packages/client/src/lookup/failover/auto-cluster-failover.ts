@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, MAX_TIMER_MS, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { createSocketProbe, type ServiceProbe } from "./probe-service.ts";
@@ -24,8 +24,6 @@ export interface FailoverEnvironment {
   readonly clock: Clock;
   readonly probe: ServiceProbe;
 }
-
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /**
  * Fails over to a secondary cluster when the current one is unreachable, and switches back when the primary recovers

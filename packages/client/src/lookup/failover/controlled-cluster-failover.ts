@@ -1,10 +1,9 @@
-import { type Clock, systemClock } from "@pulsewire/protocol/internal";
+import { anySignal, type Clock, MAX_TIMER_MS, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../../core/tls-options.ts";
 import { noAuthentication } from "../../security/auth/authentication.ts";
 import { createAuthentication } from "../../security/auth/create-authentication.ts";
 import { TlsContext, warnIfInsecure } from "../../security/tls/tls-context.ts";
-import { anySignal } from "../../util/any-signal.ts";
 import { HttpRequester } from "../http-requester.ts";
 import { PeriodicCheck } from "./periodic-check.ts";
 import { isServiceInfo, type ServiceInfo } from "./service-target.ts";
@@ -30,7 +29,6 @@ export interface ControlledClusterFailoverOptions {
   readonly readAnswer?: ((answer: unknown) => ServiceInfo) | undefined;
 }
 
-const MAX_TIMER_MS = 2 ** 31 - 1;
 const REQUEST_TIMEOUT_MS = 10_000;
 
 /** Polls a controller URL and switches the client to the cluster it returns (PIP-121). */

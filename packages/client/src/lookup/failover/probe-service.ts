@@ -1,8 +1,7 @@
 import { parseServiceUrl } from "@pulsewire/protocol";
-import type { Clock } from "@pulsewire/protocol/internal";
+import { anySignal, type Clock } from "@pulsewire/protocol/internal";
 import type { HostPort } from "../../connection/broker-address.ts";
 import { createSocketDialer } from "../../connection/socket-dialer.ts";
-import { anySignal } from "../../util/any-signal.ts";
 
 /** Resolves with whether a service is reachable. Never rejects. */
 export type ServiceProbe = (serviceUrl: string, signal: AbortSignal) => Promise<boolean>;

@@ -1,5 +1,4 @@
-import type { Clock } from "@pulsewire/protocol/internal";
-import { anySignal } from "../../../util/any-signal.ts";
+import { anySignal, type Clock } from "@pulsewire/protocol/internal";
 import { exchange, type HttpResponse } from "../../../util/http-exchange.ts";
 import type { TlsContext } from "../../tls/tls-context.ts";
 import { type AccessToken, readAccessToken } from "./access-token.ts";

@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from "@pulsewire/protocol/internal";
+import { type Clock, MAX_TIMER_MS, systemClock } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../../core/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../../../core/tls-options.ts";
 import { TlsContext } from "../../tls/tls-context.ts";
@@ -40,8 +40,6 @@ export interface OAuth2AuthenticationOptions {
   /** Timeout for the issuer's response. Default 30,000, minimum 1. */
   readonly readTimeoutMs?: number | undefined;
 }
-
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /**
  * Authenticates with the OAuth 2.0 client credentials flow. All connections and clients that use an instance share one
