@@ -235,7 +235,10 @@ it("prevents the commit after a failed send", async () => {
 it("rejects an invalid transaction", async () => {
   const producer = await new FakeBroker().create();
   const sent = producer.send({ value: "x" }, { transaction: {} as ClientTransaction });
-  await expect(sent).rejects.toMatchObject({ code: "INVALID_CONFIGURATION", message: /transaction must be/ });
+  await expect(sent).rejects.toMatchObject({
+    code: "INVALID_CONFIGURATION",
+    message: expect.stringMatching(/transaction must be/),
+  });
 });
 
 it("sets the transaction id in the command and metadata of each chunk", async () => {
