@@ -1,12 +1,11 @@
 import { type CompressionCodec, type MessageId, TopicName } from "@pulsewire/protocol";
-import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
+import { anySignal, type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
 import { PartitionUpdates } from "../lookup/partition-updates.ts";
 import { type ProducerStatistics, sumProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
-import { anySignal } from "../util/any-signal.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
 import { PartitionProducer } from "./partition-producer.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState, ProducerStateChange } from "./producer.ts";

@@ -1,4 +1,5 @@
 import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
+import { MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../core/option-reader.ts";
 import { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
@@ -134,9 +135,7 @@ type WithoutDefault =
   | "messageRouter";
 
 /** {@link ProducerOptions} with defaults applied. */
-export type ResolvedProducerOptions<T> = {
-  readonly [K in Exclude<keyof ProducerOptions<T>, WithoutDefault>]: NonNullable<ProducerOptions<T>[K]>;
-} & { readonly [K in WithoutDefault]: ProducerOptions<T>[K] } & {
+export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDefault> & {
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
 };
@@ -155,8 +154,6 @@ const BATCHING_TYPES: readonly BatchingType[] = ["Default", "KeyBased"];
 const ROUTING_MODES: readonly MessageRoutingMode[] = ["RoundRobinPartition", "SinglePartition", "CustomPartition"];
 const HASHING_SCHEMES: readonly HashingScheme[] = ["JavaStringHash", "Murmur3_32Hash", "BoostHash"];
 
-// The maximum delay of setTimeout.
-const LONGEST_TIMER_MS = 2_147_483_647;
 // Effectively unlimited, so that the broker's limit applies.
 const LARGEST_CHUNK_BYTES = 2_147_483_647;
 
@@ -185,7 +182,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     name: reader.text("name"),
     // Without a schema, T defaults to Uint8Array, which matches `Schema.bytes`.
     schema: reader.value("schema", Schema.bytes, isSchema, "a schema") as Schema<T>,
-    sendTimeoutMs: reader.integer("sendTimeoutMs", { default: 30_000, min: 0, max: LONGEST_TIMER_MS }),
+    sendTimeoutMs: reader.integer("sendTimeoutMs", { default: 30_000, min: 0, max: MAX_TIMER_MS }),
     batchingEnabled: reader.boolean("batchingEnabled", true),
     batchingType: reader.oneOf("batchingType", BATCHING_TYPES, "Default"),
     batcher: reader.value("batcher", undefined, isBatcher<T>, "a function"),
@@ -194,7 +191,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     batchingMaxPublishDelayMs: reader.integer("batchingMaxPublishDelayMs", {
       default: 1,
       min: 1,
-      max: LONGEST_TIMER_MS,
+      max: MAX_TIMER_MS,
     }),
     maxPendingMessages: reader.integer("maxPendingMessages", { default: 0, min: 0 }),
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),
@@ -219,7 +216,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     autoUpdatePartitionsIntervalMs: reader.integer("autoUpdatePartitionsIntervalMs", {
       default: 60_000,
       min: 1,
-      max: LONGEST_TIMER_MS,
+      max: MAX_TIMER_MS,
     }),
   };
   if (!resolved.chunkingEnabled && reader.has("chunkMaxMessageSizeBytes")) {
