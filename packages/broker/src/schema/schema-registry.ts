@@ -210,5 +210,3 @@ function strictIdentity(schema: SchemaInfo): string {
     throw new ServerFailure(ServerError.UnknownError, `org.apache.avro.${kind}: ${error.message}`);
   }
 }
-
-export { SCHEMA_COMPATIBILITY_STRATEGIES, type SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
