@@ -1,4 +1,4 @@
-import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
+import { type Listener, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import {
@@ -13,7 +13,7 @@ import { ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-st
 import type { Consumer, ConsumerEvents, ReceiveOptions } from "./consumer.ts";
 import { diagnosedReceive, isReceiveObserved } from "./diagnostics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
-import { rejected, unobserved } from "./promises.ts";
+import { unobserved } from "./promises.ts";
 import type { MessageQueue } from "./receiving/async-queue.ts";
 import { BatchReceiver } from "./receiving/batch-receiver.ts";
 import { ListenerLoop } from "./receiving/listener-loop.ts";

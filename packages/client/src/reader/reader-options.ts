@@ -1,6 +1,6 @@
-import type { Random } from "@pulsewire/protocol/internal";
+import type { Random, Resolved } from "@pulsewire/protocol/internal";
 import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
-import { randomName, readSchema, type WithDefaults } from "../consumer/options/resolve-consumer-options.ts";
+import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -76,7 +76,7 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
 type Replaced = "startMessageId" | "startTimestamp" | "startMessageFromRollbackDurationMs" | "subscriptionRolePrefix";
 
 export interface ResolvedReaderOptions<T>
-  extends WithDefaults<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader"> {
+  extends Resolved<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader"> {
   /** Has one element if `topic` was set. */
   readonly topics: readonly string[];
   /** Whether `topics` was set. */

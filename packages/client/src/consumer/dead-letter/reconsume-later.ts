@@ -1,9 +1,9 @@
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { rejected, untilAborted } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError, NotAllowedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { rejected, settleAll, unobserved } from "../promises.ts";
+import { settleAll, unobserved } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";

@@ -1,5 +1,6 @@
 import { setMaxListeners } from "node:events";
 import type { TopicName } from "@pulsewire/protocol";
+import { anySignal } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../../errors.ts";
 import { PartitionUpdates } from "../../lookup/partition-updates.ts";
@@ -11,7 +12,6 @@ import {
   type TopicPartitions,
 } from "../../lookup/topic-partitions.ts";
 import type { Message } from "../../message.ts";
-import { anySignal } from "../../util/any-signal.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";

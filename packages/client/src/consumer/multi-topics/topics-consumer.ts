@@ -1,5 +1,5 @@
 import { MessageId } from "@pulsewire/protocol";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { rejected, untilAborted } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../../core/call-options.ts";
 import type { ClientContext } from "../../core/client-context.ts";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
@@ -21,7 +21,7 @@ import type {
 } from "../consumer.ts";
 import { ConsumerInterception } from "../interceptors.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { isAnyTrue, rejected, settleAll, unobserved } from "../promises.ts";
+import { isAnyTrue, settleAll, unobserved } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
 import { chooseSeekTarget } from "../subscription/seek.ts";
 import { isList, toList } from "../to-list.ts";

@@ -1,3 +1,4 @@
+import type { Resolved } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../../core/option-reader.ts";
 
 /** Limits on compressed and chunked messages, for consumers and readers. */
@@ -23,9 +24,7 @@ export interface MessageLimits {
   readonly expireTimeOfIncompleteChunkedMessageMs?: number | undefined;
 }
 
-type ResolvedMessageLimits = { readonly [K in keyof MessageLimits]-?: NonNullable<MessageLimits[K]> };
-
-export function readMessageLimits(read: OptionReader): ResolvedMessageLimits {
+export function readMessageLimits(read: OptionReader): Resolved<MessageLimits> {
   const autoAck = read.boolean("autoAckOldestChunkedMessageOnQueueFull", false);
   return {
     maxDecompressedSizeBytes: read.integer("maxDecompressedSizeBytes", { default: 256 * 1024 ** 2, min: 1 }),

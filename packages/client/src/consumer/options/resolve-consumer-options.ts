@@ -1,4 +1,4 @@
-import type { Random } from "@pulsewire/protocol/internal";
+import type { Random, Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
@@ -12,11 +12,6 @@ import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./cons
 import { readMessageLimits } from "./message-limits.ts";
 import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "./redelivery-backoff.ts";
 import { readTopicSelection, type TopicSelection } from "./topic-selection.ts";
-
-/** Applies defaults to every option except those in `Optional`. */
-export type WithDefaults<O, Optional extends keyof O = never> = {
-  readonly [K in keyof Required<O>]: K extends Optional ? O[K] : Exclude<O[K], undefined>;
-};
 
 /** Values that are computed from the options, or that differ in type from the option of the same name. */
 interface Computed {
@@ -32,7 +27,7 @@ interface Computed {
 
 /** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */
 export type ResolvedConsumerOptions<T> = Computed &
-  WithDefaults<
+  Resolved<
     Omit<ConsumerSettings<T>, keyof Computed | "cryptoKeyReader">,
     "messageListener" | "deadLetterPolicy" | "keySharedPolicy"
   >;

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { rejected } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
-import { rejected } from "../promises.ts";
 
 export interface TakeOptions {
   /** Default: no timeout. */

@@ -1,6 +1,6 @@
+import { anySignal } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { anySignal } from "../../util/any-signal.ts";
 import { type DiagnosedConsumer, diagnosedReceive, isReceiveObserved } from "../diagnostics.ts";
 import { unobserved } from "../promises.ts";
 import type { MessageQueue } from "./async-queue.ts";
