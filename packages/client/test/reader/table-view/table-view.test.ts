@@ -270,7 +270,7 @@ describe("createTableView", () => {
         { option: "readCompacted", given: "false" },
         { option: "readerListener", given: '"me"' },
         { option: "receiverQueueSize", given: "0" },
-        { option: "colour", given: '"red"' },
+        { option: "colour", given: "a value" },
       ],
     });
   });
