@@ -1,6 +1,6 @@
 import { configDefaults, defineConfig } from "vitest/config";
 import { server } from "../../vitest.config.ts";
-import { hasPeers } from "./src/run/strict-mode.ts";
+import { hasPeers } from "./src/run/environment.ts";
 
 const common = {
   exclude: hasPeers() ? configDefaults.exclude : [...configDefaults.exclude, "test/interop/**"],

@@ -23,12 +23,12 @@ export type { AuthenticationOptions, TokenAuthenticationOptions } from "./auth/a
 export type { AuthorizationOptions } from "./auth/authorization-options.ts";
 export type { BacklogQuota, BacklogQuotaType, Policies } from "./catalog/policies.ts";
 export type { SchemaCompatibilityStrategy } from "./schema/compatibility-strategy.ts";
-export type { LogFields, Logger } from "./util/logger.ts";
+export type { LogFields, Logger } from "@pulsewire/protocol/internal";
 
 // Time
 export { systemClock } from "./util/clock.ts";
 export type { Clock, Timer } from "./util/clock.ts";
-export { ManualClock } from "./util/manual-clock.ts";
+export { ManualClock } from "@pulsewire/protocol/internal";
 
 // Inspection
 export type { InspectedTopics } from "./inspect/inspected-topics.ts";

@@ -1,10 +1,10 @@
 import { createServer } from "node:net";
 import { MessageId, PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { EmbeddedBroker } from "../src/embedded-broker.ts";
 import { BrokerError } from "../src/errors.ts";
 import type { BrokerOptions } from "../src/options/broker-options.ts";
-import { ManualClock } from "../src/util/manual-clock.ts";
 import { hmacToken, pem } from "./fixtures/credentials.ts";
 import { createFolder } from "./fixtures/folder.ts";
 

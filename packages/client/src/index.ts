@@ -27,7 +27,7 @@ export type {
   DeadLetterProducerOptions,
   LetterProducerOptions,
 } from "./consumer/dead-letter/dead-letter-policy.ts";
-export type { ConsumerInterceptor } from "./consumer/interception/consumer-interceptor.ts";
+export type { ConsumerInterceptor } from "./consumer/interceptors.ts";
 export type { MultiTopicsConsumer, RemoveTopicOptions } from "./consumer/multi-topics/multi-topics-consumer.ts";
 export type {
   ConsumerOptions,
@@ -40,10 +40,10 @@ export type {
   TopicConsumerOptions,
 } from "./consumer/options/consumer-options.ts";
 export type { MessageLimits } from "./consumer/options/message-limits.ts";
+export type { RedeliveryBackoff } from "./consumer/options/redelivery-backoff.ts";
 export type { RegexSubscriptionMode } from "./consumer/options/topic-selection.ts";
 export type { BatchReceivePolicy } from "./consumer/receiving/batch-receive-policy.ts";
 export type { MessageListener } from "./consumer/receiving/message-listener.ts";
-export type { RedeliveryBackoff } from "./consumer/redelivery/redelivery-backoff.ts";
 export type { KeySharedPolicy, StickyHashRange } from "./consumer/subscription/key-shared-policy.ts";
 export type { CallOptions } from "./core/call-options.ts";
 export type { ClientOptions, ClientServiceOptions, ClientSettings } from "./core/client-options.ts";

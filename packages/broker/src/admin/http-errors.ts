@@ -1,6 +1,6 @@
 import { ProtocolError, ServerError } from "@pulsewire/protocol";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { type ServerErrorCode, ServerFailure } from "../server-failure.ts";
-import type { Logger } from "../util/logger.ts";
 import { type HttpResponse, json } from "./http-exchange.ts";
 
 export function httpError(status: number, reason: string): ServerFailure {

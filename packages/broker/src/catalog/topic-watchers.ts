@@ -1,5 +1,5 @@
 import type { NamespaceName, TopicName } from "@pulsewire/protocol";
-import type { Logger } from "../util/logger.ts";
+import type { Logger } from "@pulsewire/protocol/internal";
 
 type OnChange = (created: readonly string[], deleted: readonly string[]) => void;
 

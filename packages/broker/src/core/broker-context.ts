@@ -1,7 +1,7 @@
+import type { Logger } from "@pulsewire/protocol/internal";
 import type { BrokerConfig } from "../options/broker-config.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { Clock } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 
 /** The part of the core that does not depend on any service. */
 export interface BrokerContext {

@@ -1,6 +1,5 @@
+import { type Logger, queueMicrotask } from "@pulsewire/protocol/internal";
 import type { InspectedClient } from "../inspect/inspected-client.ts";
-import type { Logger } from "../util/logger.ts";
-import { queueMicrotask } from "../util/timers.ts";
 
 /** Events emitted by the broker. */
 export interface BrokerEventMap {

@@ -1,3 +1,4 @@
+import type { Logger } from "@pulsewire/protocol/internal";
 import { type Authentication, createAuthentication } from "../auth/authentication.ts";
 import { type Authorization, createAuthorization } from "../auth/authorization.ts";
 import { Catalog } from "../catalog/catalog.ts";
@@ -12,7 +13,6 @@ import { NonPersistentTopic } from "../topic/non-persistent-topic.ts";
 import { PersistentTopic } from "../topic/persistent-topic.ts";
 import { TransactionCoordinator } from "../transaction/transaction-coordinator.ts";
 import type { Clock } from "../util/clock.ts";
-import type { Logger } from "../util/logger.ts";
 import type { BrokerCore } from "./broker-core.ts";
 import { createTransactionParticipants } from "./transaction-participants.ts";
 

@@ -1,7 +1,7 @@
 import { type CommandBodies, type CommandType, ServerError, TopicName } from "@pulsewire/protocol";
+import { nearestName } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
-import { nearestName } from "../options/nearest-name.ts";
 import type { ClientConnection } from "../server/client-connection.ts";
 import { matchesTopic, subjectOf } from "./command-subject.ts";
 

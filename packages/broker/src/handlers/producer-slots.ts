@@ -1,6 +1,6 @@
 import type { Int64 } from "@pulsewire/protocol";
+import { monotonicNow } from "@pulsewire/protocol/internal";
 import type { AttachedProducer } from "../topic/topic.ts";
-import { monotonicNow } from "../util/timers.ts";
 
 /** The state of one producer id on a connection. */
 export interface ProducerSlot {

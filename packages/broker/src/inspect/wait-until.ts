@@ -1,5 +1,5 @@
+import { monotonicNow, setTimeout } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
-import { monotonicNow, setTimeout } from "../util/timers.ts";
 
 /** Options for the `waitFor` methods. */
 export interface WaitOptions {

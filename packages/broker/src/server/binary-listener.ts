@@ -1,13 +1,13 @@
 import { createServer as createPlainServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket } from "node:tls";
 import { encodeCommand, ServerError } from "@pulsewire/protocol";
+import { clearTimeout, setTimeout } from "@pulsewire/protocol/internal";
 import type { PeerCertificate } from "../auth/authentication.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
 import { dispatch } from "../handlers/dispatch.ts";
 import { Session } from "../handlers/session.ts";
 import type { AdvertisedListener } from "../options/broker-options.ts";
-import { clearTimeout, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
 import { Connection } from "./connection.ts";
 import { NO_REQUEST_ID } from "./error-responses.ts";

@@ -11,10 +11,10 @@ import {
   type FrameView,
   ProtocolError,
 } from "@pulsewire/protocol";
+import { clearTimeout, nextTick, setTimeout } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { ServerFailure } from "../server-failure.ts";
 import type { Entry } from "../storage/entry.ts";
-import { clearTimeout, nextTick, setTimeout } from "../util/timers.ts";
 import type { ClientConnection } from "./client-connection.ts";
 import { errorResponseFor } from "./error-responses.ts";
 import { FaultFilter } from "./fault-filter.ts";

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { clearTimeout, setTimeout } from "../util/timers.ts";
+import { clearTimeout, setTimeout } from "@pulsewire/protocol/internal";
 
 /** Large enough for a schema, the largest legitimate body. */
 export const MAX_HTTP_BODY_BYTES: number = 4 * 1024 * 1024;

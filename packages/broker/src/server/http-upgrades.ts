@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
-import type { Logger } from "../util/logger.ts";
+import type { Logger } from "@pulsewire/protocol/internal";
 
 /** Takes over an upgrade request's socket. `head` contains any bytes already read after the request. */
 export type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;

@@ -1,4 +1,4 @@
-import { clearInterval, clearTimeout, setInterval, setTimeout } from "../util/timers.ts";
+import { clearInterval, clearTimeout, setInterval, setTimeout } from "@pulsewire/protocol/internal";
 
 export interface KeepAliveOptions {
   readonly intervalMs: number;

@@ -1,4 +1,4 @@
-import { nextTick, queueMicrotask } from "../util/timers.ts";
+import { nextTick, queueMicrotask } from "@pulsewire/protocol/internal";
 
 export interface FrameSink {
   readonly writableLength: number;

@@ -1,4 +1,5 @@
 import { isMarker, ServerError } from "@pulsewire/protocol";
+import { setImmediate } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { comparePositions, type Position } from "../position/position.ts";
 import { ServerFailure } from "../server-failure.ts";
@@ -6,7 +7,6 @@ import type { Entry, EntryReader } from "../storage/entry.ts";
 import type { ManagedLedger } from "../storage/managed-ledger.ts";
 import type { JsonValue } from "../storage/storage.ts";
 import type { TransactionBuffer } from "../transaction/transaction-buffer.ts";
-import { setImmediate } from "../util/timers.ts";
 import { CompactedLedger, withPosition } from "./compacted-ledger.ts";
 import { compactEntry, LatestByKey } from "./compaction-keys.ts";
 import type { TopicDocuments } from "./topic-documents.ts";

@@ -1,8 +1,8 @@
 import { ProtocolError, ServerError, TopicName } from "@pulsewire/protocol";
+import { queueMicrotask } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Timer } from "../util/clock.ts";
-import { queueMicrotask } from "../util/timers.ts";
 import { TransactionFinisher, type TransactionParticipants } from "./transaction-finisher.ts";
 import {
   deleteTransaction,

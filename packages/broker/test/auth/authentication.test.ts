@@ -1,9 +1,9 @@
 import { generateKeyPairSync } from "node:crypto";
 import { ServerError } from "@pulsewire/protocol";
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { type Authentication, createAuthentication } from "../../src/auth/authentication.ts";
 import type { AuthenticationOptions } from "../../src/auth/authentication-options.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { hmacToken, SECRET, signedToken, tokenPart } from "../fixtures/credentials.ts";
 
 const NOW_MS = 1_700_000_000_000;

@@ -1,4 +1,5 @@
 import type { TopicName } from "@pulsewire/protocol";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { Catalog } from "../../src/catalog/catalog.ts";
 import { TopicRegistry } from "../../src/catalog/topic-registry.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
@@ -8,7 +9,6 @@ import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { MetadataStore } from "../../src/storage/storage.ts";
 import type { Subscription } from "../../src/subscription/subscription.ts";
 import type { Topic } from "../../src/topic/topic.ts";
-import { silentLogger } from "../../src/util/logger.ts";
 
 /** A fake topic that records its calls. */
 export interface RecordingTopic {

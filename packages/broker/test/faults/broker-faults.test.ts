@@ -1,10 +1,10 @@
 import { LookupType, ServerError, TopicName } from "@pulsewire/protocol";
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerFaults, createBrokerFaults } from "../../src/faults/broker-faults.ts";
 import { FaultInjector } from "../../src/faults/fault-injector.ts";
 import type { Topic } from "../../src/topic/topic.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeConnection } from "../fixtures/fake-connection.ts";
 
 interface Setting {

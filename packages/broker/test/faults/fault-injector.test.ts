@@ -1,6 +1,6 @@
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { FaultInjector, type FaultRule } from "../../src/faults/fault-injector.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeConnection } from "../fixtures/fake-connection.ts";
 
 const swallowSend: FaultRule = {

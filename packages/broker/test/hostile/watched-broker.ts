@@ -1,9 +1,9 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import type { LogFields } from "@pulsewire/protocol/internal";
 import { expect, onTestFinished } from "vitest";
 import { EmbeddedBroker } from "../../src/embedded-broker.ts";
 import type { BrokerOptions } from "../../src/options/broker-options.ts";
-import type { LogFields } from "../../src/util/logger.ts";
 
 /** A broker whose logged and uncaught errors are recorded. */
 export interface WatchedBroker {

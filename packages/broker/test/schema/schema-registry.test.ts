@@ -1,9 +1,9 @@
 import { packKeyValueSchema, type SchemaInfo, type SchemaType, ServerError } from "@pulsewire/protocol";
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { SchemaRegistry } from "../../src/schema/schema-registry.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
 import type { Storage } from "../../src/storage/storage.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
 

@@ -1,4 +1,5 @@
 import { type NamespaceName, ServerError, type TopicName } from "@pulsewire/protocol";
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { type Authentication, createAuthentication } from "../../src/auth/authentication.ts";
 import { type Authorization, createAuthorization } from "../../src/auth/authorization.ts";
 import type { Policies } from "../../src/catalog/policies.ts";
@@ -7,7 +8,6 @@ import type { FaultAction, FaultInjector } from "../../src/faults/fault-injector
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { StoredSchema } from "../../src/schema/schema-documents.ts";
 import { ServerFailure } from "../../src/server-failure.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { FakeTopic } from "./fake-topic.ts";
 
 /** A fault injector that the test controls directly. */

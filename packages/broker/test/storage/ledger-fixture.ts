@@ -1,10 +1,9 @@
 import type { MessageMetadata } from "@pulsewire/protocol";
+import { ManualClock, silentLogger } from "@pulsewire/protocol/internal";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { Position } from "../../src/position/position.ts";
 import { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import type { LedgerStore, NewEntry, OnStored, Storage } from "../../src/storage/storage.ts";
-import { silentLogger } from "../../src/util/logger.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 export const METADATA: MessageMetadata = { producerName: "p", sequenceId: 0, publishTime: 0 };
 

@@ -1,8 +1,8 @@
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { comparePositions, EARLIEST, LATEST, type Position } from "../../src/position/position.ts";
 import type { ManagedLedger } from "../../src/storage/managed-ledger.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { Random } from "../fixtures/random.ts";
 import { entryOf, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 

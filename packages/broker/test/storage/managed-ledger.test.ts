@@ -1,8 +1,8 @@
+import { ManualClock } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { BrokerError } from "../../src/errors.ts";
 import { formatPosition, LATEST, type Position } from "../../src/position/position.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 import { appended, entryOf, LateStore, METADATA, openLedger, textsOf } from "./ledger-fixture.ts";
 
 const EVERY = (): boolean => true;

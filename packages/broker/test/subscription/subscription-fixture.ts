@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AckType, encodeMessageMetadata, type MessageMetadata, TopicName } from "@pulsewire/protocol";
+import { ManualClock, silentLogger } from "@pulsewire/protocol/internal";
 import type { Policies } from "../../src/catalog/policies.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
 import type { Position } from "../../src/position/position.ts";
@@ -11,8 +12,6 @@ import { createDurableSubscription } from "../../src/subscription/durable-subscr
 import type { AttachedConsumer, Subscription } from "../../src/subscription/subscription.ts";
 import type { ReadableTopic } from "../../src/topic/topic.ts";
 import { TransactionBuffer } from "../../src/transaction/transaction-buffer.ts";
-import { silentLogger } from "../../src/util/logger.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 export interface FixtureOptions {
   readonly topic?: string;

@@ -1,4 +1,5 @@
 import { type CommandSend, type MessageMetadata, type TopicName, TopicName as TopicNames } from "@pulsewire/protocol";
+import { ManualClock, silentLogger } from "@pulsewire/protocol/internal";
 import type { Policies } from "../../src/catalog/policies.ts";
 import type { BrokerCore } from "../../src/core/broker-core.ts";
 import { type BrokerConfig, DEFAULT_BROKER_CONFIG } from "../../src/options/broker-config.ts";
@@ -8,8 +9,6 @@ import { encodePayloadPart } from "../../src/topic/payload-part-encoder.ts";
 import { PersistentTopic } from "../../src/topic/persistent-topic.ts";
 import type { AttachedProducer } from "../../src/topic/topic.ts";
 import { formatTxnId, type TxnId } from "../../src/transaction/txn-id.ts";
-import { silentLogger } from "../../src/util/logger.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 /** Holds appends until `release` is called. */
 export class HeldStorage implements Storage, LedgerStore {

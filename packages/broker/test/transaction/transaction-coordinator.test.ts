@@ -1,4 +1,5 @@
 import { ServerError } from "@pulsewire/protocol";
+import { ManualClock, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { ServerFailure } from "../../src/server-failure.ts";
 import { MemoryStorage } from "../../src/storage/memory-storage.ts";
@@ -6,8 +7,6 @@ import type { Storage } from "../../src/storage/storage.ts";
 import { TransactionCoordinator, type TransactionLimits } from "../../src/transaction/transaction-coordinator.ts";
 import type { TransactionParticipants } from "../../src/transaction/transaction-finisher.ts";
 import { formatTxnId, type TxnId } from "../../src/transaction/txn-id.ts";
-import { silentLogger } from "../../src/util/logger.ts";
-import { ManualClock } from "../../src/util/manual-clock.ts";
 
 const TOPIC = "persistent://public/default/t";
 const UNKNOWN: TxnId = { mostBits: 0, leastBits: 12345 };

@@ -16,10 +16,6 @@ export class FakeBroker extends TestBroker<FakeConnection> {
     super(() => new FakeConnection(), { memoryLimiter: new Limiter(memoryLimitBytes) });
   }
 
-  get closedProducers(): number {
-    return this.closedResources;
-  }
-
   async create(options: Partial<ProducerOptions<string>> = {}): Promise<Producer<string>> {
     const resolved = resolveProducerOptions({ topic: TOPIC, schema: Schema.string, ...options });
     return createPartitionProducer(resolved, this.context, -1);

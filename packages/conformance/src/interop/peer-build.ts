@@ -5,7 +5,7 @@ import { mkdir, readFile, rename, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { report } from "../run/strict-mode.ts";
+import { report } from "../run/environment.ts";
 
 /** Contains the source code of the peer programs. */
 export const interopFolder: string = fileURLToPath(new URL("../../interop", import.meta.url));

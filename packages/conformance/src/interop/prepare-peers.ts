@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { isStrict } from "@pulsewire/apache-pulsar";
-import { report } from "../run/strict-mode.ts";
+import { report } from "../run/environment.ts";
 import { interopFolder, type PeerCommand } from "./peer-build.ts";
 import { buildGo, buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { isStrict } from "@pulsewire/apache-pulsar";
-import { report } from "../run/strict-mode.ts";
+import { report } from "../run/environment.ts";
 import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 import { buildJava, buildPythonEnvironment } from "./peer-recipes.ts";
 

@@ -2,8 +2,8 @@ import type { TestProject } from "vitest/node";
 import { preparePeers } from "../interop/prepare-peers.ts";
 import { prepareScenarios } from "../interop/prepare-scenarios.ts";
 import { chosenBrokers } from "./chosen-brokers.ts";
+import { hasPeers } from "./environment.ts";
 import { type ProvidedBroker, provideBroker } from "./provide-broker.ts";
-import { hasPeers } from "./strict-mode.ts";
 
 /** Starts the shared brokers, unless the environment names an external one, and builds the peer clients. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {

@@ -2,7 +2,7 @@ import { acquireShared, checkRequirements, isStrict, quickStart } from "@pulsewi
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
-import { report } from "./strict-mode.ts";
+import { report } from "./environment.ts";
 
 /** A broker that all test files share. */
 export interface ProvidedBroker {

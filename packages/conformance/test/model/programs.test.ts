@@ -5,7 +5,7 @@ import { DELAY_TICK_MS } from "../../src/model/model.ts";
 import { MAX_MESSAGE_BYTES, programs } from "../../src/model/program.ts";
 import { RestartBarrier } from "../../src/model/restart-barrier.ts";
 import { runProgram } from "../../src/model/runner.ts";
-import { report } from "../../src/run/strict-mode.ts";
+import { report } from "../../src/run/environment.ts";
 import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 
 const RANDOM_MS = Number(process.env["PULSEWIRE_MODEL_MINUTES"] ?? 0) * 60_000;

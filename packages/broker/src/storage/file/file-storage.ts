@@ -1,6 +1,6 @@
 import path from "node:path";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
-import type { Logger } from "../../util/logger.ts";
 import { sizeOfEntry } from "../owned-bytes.ts";
 import type { JsonValue, LedgerStore, MetadataStore, NewEntry, OnStored, Storage } from "../storage.ts";
 import type { CommitItem, EntryItem } from "./commit-batch.ts";

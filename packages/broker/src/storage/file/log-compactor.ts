@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
-import type { Logger } from "../../util/logger.ts";
 import { toLocation } from "./file-ledger.ts";
 import { type LogFiles, segmentFile } from "./log-files.ts";
 import type { LogIndex } from "./log-index.ts";

@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
+import type { Logger } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
-import type { Logger } from "../../util/logger.ts";
 import type { JsonValue } from "../storage.ts";
 import { toLocation } from "./file-ledger.ts";
 import { type LogFiles, segmentFile, segmentNumber } from "./log-files.ts";

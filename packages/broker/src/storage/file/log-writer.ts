@@ -1,5 +1,5 @@
+import { clearTimeout, setImmediate, setTimeout } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../../errors.ts";
-import { clearTimeout, setImmediate, setTimeout } from "../../util/timers.ts";
 import type { JsonValue, NewEntry, OnStored } from "../storage.ts";
 import { CommitBatch, type CommitItem } from "./commit-batch.ts";
 import type { FileLedger, Location } from "./file-ledger.ts";

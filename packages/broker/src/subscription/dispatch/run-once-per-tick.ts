@@ -1,5 +1,5 @@
+import { queueMicrotask } from "@pulsewire/protocol/internal";
 import type { Timer } from "../../util/clock.ts";
-import { queueMicrotask } from "../../util/timers.ts";
 import type { SubscriptionCore } from "./dispatch-source.ts";
 
 const MIN_RETRY_MS = 100;

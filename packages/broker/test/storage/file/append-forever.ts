@@ -1,8 +1,9 @@
 // Appends to several ledgers in the given directory until killed, printing `ledger entry` for each confirmed append.
 // Also deletes ledgers to trigger log compaction.
+
 import { writeSync } from "node:fs";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { openFileStorage } from "../../../src/storage/file/file-storage.ts";
-import { silentLogger } from "../../../src/util/logger.ts";
 
 const LEDGERS = 3;
 const CONCURRENCY = 40;

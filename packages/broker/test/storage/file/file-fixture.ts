@@ -1,9 +1,9 @@
 import fs from "node:fs";
 import path from "node:path";
+import { type Logger, silentLogger } from "@pulsewire/protocol/internal";
 import { type FileStorageOptions, openFileStorage } from "../../../src/storage/file/file-storage.ts";
 import { type LogFiles, logFiles } from "../../../src/storage/file/log-files.ts";
 import type { Storage } from "../../../src/storage/storage.ts";
-import { type Logger, silentLogger } from "../../../src/util/logger.ts";
 import { createFolder } from "../../fixtures/folder.ts";
 
 /** Copies a folder without its lock, simulating a crash. */

@@ -200,7 +200,7 @@ describe("a producer whose public keys cannot be read", () => {
     await producer.close();
     await reactions();
     expect(broker.clock.pendingTimers).toBe(0);
-    expect(broker.closedProducers).toBe(1);
+    expect(broker.closedResources).toBe(1);
   });
 });
 

@@ -1,1 +1,0 @@
-export { type LogFields, type Logger, silentLogger } from "@pulsewire/protocol/internal";

@@ -1,1 +1,0 @@
-export type { ConsumerInterceptor } from "../interceptors.ts";

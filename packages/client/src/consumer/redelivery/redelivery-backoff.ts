@@ -1,1 +1,0 @@
-export type { RedeliveryBackoff } from "../options/redelivery-backoff.ts";

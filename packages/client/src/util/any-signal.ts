@@ -1,1 +1,0 @@
-export { anySignal } from "@pulsewire/protocol/internal";
