@@ -133,6 +133,11 @@ function avoidPulsarFaults(program: Program): Program {
   // Loading a topic replays its transactional acknowledgements. That undoes a seek, and can spin forever and block every
   // subscription of the broker (apache/pulsar#26368).
   if (acksInTransactions) omit("unload", "restart");
+  // An unload right after a reload, while the topic recovers its transactions, has blocked every subscription too.
+  if (steps.some(({ op }) => op === "sendInTransaction")) {
+    const firstReload = steps.findIndex(({ op }) => op === "unload" || op === "restart");
+    steps = steps.filter(({ op }, index) => op !== "unload" || index === firstReload);
+  }
   return { ...program, steps, consumer: safe };
 }
 
