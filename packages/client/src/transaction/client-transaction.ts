@@ -293,7 +293,10 @@ export class ClientTransaction implements Transaction, TransactionWork {
     const participants = [...this.#participants.values()];
     this.release();
     this.#options.onEnded(this);
-    if (outcome !== "COMMITTED") for (const participant of participants) participant.onAborted?.();
+    for (const participant of participants) {
+      if (outcome === "COMMITTED") participant.onCommitted?.();
+      else participant.onAborted?.();
+    }
   }
 
   #invalidStatus(consequence: string): PulsarError {

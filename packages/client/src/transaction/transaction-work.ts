@@ -10,6 +10,7 @@ export interface TransactionParticipant {
   dropUnsent?(error: PulsarError, resends: boolean): void;
   /** Called once the abort is complete. */
   onAborted?(): void;
+  onCommitted?(): void;
 }
 
 /** The internal transaction interface used by producers and consumers. */

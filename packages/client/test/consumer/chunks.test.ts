@@ -335,3 +335,22 @@ describe("chunked messages", () => {
 function metadataOf(chunkId: number): object {
   return { uuid: "u", chunkId, numChunksFromMsg: PARTS.length, totalChunkMsgSize: PARTS.join("").length };
 }
+
+describe("a missing first chunk after a rewind", () => {
+  it.each([
+    ["is requested again, since the broker may have skipped it", [0, 1, 2], ["abcde"], []],
+    ["orphans the others once it is missing twice", [1, 2], [], ["1:1", "1:2"]],
+  ])("%s", async (_, redelivered, received, acked) => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe();
+    consumer.redeliverUnacknowledgedMessages();
+    broker.connection.deliver(chunk(1, "u", 1, PARTS), chunk(2, "u", 2, PARTS));
+    await broker.clock.advance(1000);
+    expect(broker.connection.acked).toEqual([]);
+    expect(broker.connection.redeliveries).toHaveLength(2);
+    broker.connection.deliver(...redelivered.map((id) => chunk(id, "u", id, PARTS)));
+    await broker.clock.advance(1000);
+    expect(values(await takeAll(consumer))).toEqual(received);
+    expect(broker.connection.acked).toEqual(acked);
+  });
+});

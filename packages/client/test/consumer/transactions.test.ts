@@ -176,3 +176,21 @@ describe("after an abort", () => {
     expect(broker.connection.redeliveries[0]?.messageIds).toMatchObject([{ entryId: 0 }]);
   });
 });
+
+describe.each(["acknowledge", "acknowledgeCumulative"] as const)("a chunked message passed to %s()", (method) => {
+  it.each([
+    ["keeps its last chunk after an abort, however often the first is skipped", "abort", 0],
+    ["has a stray chunk acknowledged after a commit", "commit", 2],
+  ] as const)("%s", async (_, end, plainAcks) => {
+    const { broker, consumer, transaction } = await setUp("Exclusive");
+    const last = () => chunk(1, "u", 1, ["x", "y"]);
+    broker.connection.deliver(chunk(0, "u", 0, ["x", "y"]), last());
+    await consumer[method](await consumer.receive(), { transaction });
+    await transaction[end]();
+    for (let round = 0; round < 2; round++) {
+      broker.connection.deliver(last());
+      await broker.clock.advance(1000);
+    }
+    expect(broker.connection.acks.slice(1)).toHaveLength(plainAcks);
+  });
+});

@@ -65,6 +65,7 @@ export class Acknowledger<T> {
 
   #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
     const acknowledged = this.#acks.acknowledgeCumulative(entry, batchIndex);
+    this.#chunks.forgetUpTo(entry.ledger, entry.entry);
     this.#untrackUpTo(entry, batchIndex);
     return acknowledged;
   }
@@ -81,7 +82,6 @@ export class Acknowledger<T> {
       unacked?.delete(entry.ledger, entry.entry, batchIndex);
       deadLetters?.onAcknowledged(entry.ledger, entry.entry, batchIndex);
       if (batchIndex >= 0) continue;
-      if (all !== undefined) this.#chunks.forget(entry.ledger, entry.entry);
       for (const position of all ?? [entry]) {
         negativeAcks.delete(position.ledger, position.entry);
         this.#acks.unseen?.release(position.ledger, position.entry);
@@ -97,6 +97,14 @@ export class Acknowledger<T> {
     const plan = this.#acks.unseen?.plan(location.entry, location.batchIndex, true);
     this.#untrackUpTo(location.entry, location.batchIndex);
     return plan ?? { upTo: location, individual: [] };
+  }
+
+  /** Chunks are tracked until the commit, so that none is taken for an orphan after an abort. */
+  onCommitted(locations: readonly MessageLocation[], isCumulative: boolean): void {
+    for (const { entry } of locations) {
+      if (isCumulative) this.#chunks.forgetUpTo(entry.ledger, entry.entry);
+      else this.#chunks.forget(entry.ledger, entry.entry);
+    }
   }
 
   /** @param givenDelayMs overrides the configured delay @throws InvalidMessageError */
@@ -149,7 +157,6 @@ export class Acknowledger<T> {
   /** Cancels redelivery and dead-lettering up to this message. */
   #untrackUpTo({ ledger, entry, batchSize }: AckableEntry, batchIndex: number): void {
     const { negativeAcks, unacked, deadLetters } = this.#redelivery;
-    this.#chunks.forgetUpTo(ledger, entry);
     const isUnseen = (ledger: Int64, entry: Int64): boolean => this.#acks.unseen?.has(ledger, entry) === true;
     unacked?.deleteUpTo(ledger, entry, batchIndex, isUnseen);
     deadLetters?.onAcknowledgedUpTo(ledger, entry, batchIndex);

@@ -81,13 +81,17 @@ export class TransactionalAcks<T> {
     }
     // An abort redelivers whole batches, so the broker must know first which of their messages are done.
     work.join(this.#acks, () => ({ dropUnsent: () => this.#acks.flush() }));
+    const isCumulative = ackType === AckType.Cumulative;
+    if (isCumulative || locations.some(({ chunks }) => chunks !== undefined)) {
+      work.join(locations, () => ({ onCommitted: () => this.#acknowledger.onCommitted(locations, isCumulative) }));
+    }
     const request = (messageId: MessageIdData[]): Promise<void> =>
       this.#acks.request({ ackType, messageId, ...work.bits });
     const acknowledge = async (): Promise<void> => {
       try {
         // The topic includes the partition suffix, as the coordinator expects.
         await work.enlistSubscription(topic, subscription);
-        await request(ackType === AckType.Cumulative ? locations.map(toCumulativeId) : toIds(locations));
+        await request(isCumulative ? locations.map(toCumulativeId) : toIds(locations));
         if (isOrdered(subscriptionType)) this.#redeliverOnAbort(work, entries);
       } catch (error) {
         // A conflicting message belongs to the other transaction. For a list, the broker does not say which one it is.

@@ -69,6 +69,10 @@ export class ChunkCollector {
   readonly #stalls: Map<string, number> = new Map();
   /** How often the consumer released a first chunk on a shared subscription, by its id. */
   readonly #releaseCounts: Map<string, number> = new Map();
+  /** Full redeliveries requested on this connection. */
+  #rewinds = 0;
+  /** The value of `#rewinds` when a message first lacked a chunk, by uuid. */
+  readonly #gaps: Map<string, number> = new Map();
   readonly #delivered: EntryMap<readonly EntryPosition[]> = new EntryMap();
   /** A chunk that was evicted on an ordered subscription and is not yet scheduled for redelivery. */
   #evicted: MessageId | undefined;
@@ -131,6 +135,7 @@ export class ChunkCollector {
       case "complete":
         this.#incomplete.delete(uuid);
         this.#released.delete(uuid);
+        this.#gaps.delete(uuid);
         remember(this.#finished, uuid, { last: id, publishTime });
         this.#redeliverEvicted();
         return this.#complete(outcome.payload, outcome.chunkMessageIds, id, redeliveryCount);
@@ -171,7 +176,9 @@ export class ChunkCollector {
     else {
       this.#released.clear();
       this.#releaseCounts.clear();
+      this.#gaps.clear();
     }
+    this.#rewinds = isAttached ? this.#rewinds + 1 : 0;
     this.#evicted = undefined;
     this.#stalls.clear();
     this.#assembler.clear();
@@ -247,6 +254,7 @@ export class ChunkCollector {
   }
 
   #onDiscarded(chunks: DiscardedChunks): void {
+    if (chunks.reason === "gap" && this.#retryGap(chunks)) return;
     const reason = this.#reasonToAcknowledge(chunks);
     if (reason !== undefined) this.#acknowledge(reason, chunks);
     else {
@@ -254,6 +262,17 @@ export class ChunkCollector {
       if (chunks.reason === "gap" && !isOrdered(this.#partition.options.subscriptionType))
         void this.#checkOrphans(chunks);
     }
+  }
+
+  /** Apache Pulsar can skip entries after a rewind, so a gap must then show in two deliveries. Returns true in the first. */
+  #retryGap({ uuid, reason, messageIds }: DiscardedChunks): boolean {
+    if (this.#rewinds === 0 || !isOrdered(this.#partition.options.subscriptionType)) return false;
+    if (this.#released.has(uuid) || (this.#gaps.get(uuid) ?? this.#rewinds) < this.#rewinds) return false;
+    if (messageIds[0] !== undefined) this.#redeliver(messageIds[0], 0);
+    remember(this.#gaps, uuid, this.#rewinds);
+    this.#incomplete.delete(uuid);
+    this.#report({ messageIds, reason, isAcknowledged: false });
+    return true;
   }
 
   #reasonToAcknowledge({ reason, uuid }: DiscardedChunks): DiscardReason | undefined {
