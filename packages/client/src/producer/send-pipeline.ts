@@ -323,7 +323,8 @@ export class SendPipeline {
   /** Handles each error code as the Java client does. */
   onSendError({ sequenceId, error: code, message }: CommandSendError): void {
     const error = fromServerError(code, message, this.#errorContext());
-    switch (code) {
+    // A newer broker can send codes that this client does not know.
+    switch (code as number) {
       case ServerError.NotAllowedError: {
         const op = this.#pending.takeWritten(sequenceId);
         if (op !== undefined) this.#reject([op], error);

@@ -65,7 +65,10 @@ export function checkOptions<T extends object>(
   rules: { readonly [K in keyof Required<T>]: OptionRule },
 ): void {
   // An array passes the OBJECT rule, so it must pass here too.
-  const reader = new OptionReader(subject, Array.isArray(options) ? { ...options } : options);
+  const reader = new OptionReader(
+    subject,
+    Array.isArray(options) ? Object.fromEntries(Object.entries(options)) : options,
+  );
   for (const [name, { expected, accepts, isRequired }] of Object.entries<OptionRule>(rules)) {
     if (isRequired && !reader.has(name)) reader.reject(name, expected);
     reader.value(name, undefined, (value): value is unknown => accepts(value), expected);

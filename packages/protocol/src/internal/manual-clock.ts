@@ -122,6 +122,7 @@ export class AsyncManualClock extends ManualClock implements Clock {
   }
 
   /** Advances time, firing due timers in order and flushing promises after each. */
+  // oxlint-disable-next-line no-misused-promises -- never used through the synchronous base type
   override async advance(ms: number): Promise<void> {
     const timeMs = this.monotonicNow() + ms;
     await flushPromises();

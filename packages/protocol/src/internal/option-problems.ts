@@ -45,6 +45,6 @@ export function showValue(value: unknown, isSecret = false): string {
   }
   if (value === undefined || value === null || typeof value === "boolean") return String(value);
   if (typeof value === "object") return Array.isArray(value) ? `an array of length ${value.length}` : "an object";
-  if (isSecret || typeof value === "function" || typeof value === "symbol") return `a ${typeof value}`;
-  return typeof value === "bigint" ? `${value}n` : String(value);
+  if (!isSecret && typeof value === "number") return String(value);
+  return !isSecret && typeof value === "bigint" ? `${value}n` : `a ${typeof value}`;
 }

@@ -23,4 +23,6 @@ export const monotonicNow: () => number = performance.now.bind(performance);
 // These three are undefined in browsers.
 export const setImmediate: NodeOnly<"setImmediate"> = globalThis.setImmediate;
 export const clearImmediate: NodeOnly<"clearImmediate"> = globalThis.clearImmediate;
-export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = globalThis.process?.nextTick;
+export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = globalThis.process?.nextTick?.bind(
+  globalThis.process,
+);
