@@ -210,15 +210,13 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 
   behaviour("stores no duplicates with deduplication when receipts are lost", async (context) => {
-    const { admin, topic } = context;
-    await admin.createTopic(topic);
-    const policy = `${topic.replace("://", "/").replace(/^/u, "/admin/v2/")}/deduplicationEnabled`;
-    await admin.request("POST", policy, true);
+    const namespace = await context.newNamespace();
+    await context.admin.setNamespacePolicy(namespace, "deduplication", true);
+    const topic = context.newTopic(namespace);
     const proxy = await context.startProxy();
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
     const producer = await client.createProducer({ topic, name: "p" });
     const consumer = await context.connect().subscribe({ topic, subscription: "s" });
-    // Topic policies apply asynchronously. The broker tracks the producer's sequence id from then on.
     const collector = new NumberCollector(consumer);
     const traffic = new SteadyTraffic(producer);
     for (let round = 0; round < 3; round++) {
