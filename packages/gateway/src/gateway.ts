@@ -6,7 +6,7 @@ import type { Logger } from "@pulsewire/client";
 import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
 import { parseEndpointPath } from "@pulsewire/protocol/websocket";
 import { WebSocketServer } from "ws";
-import { type ClientLease, type ClientPool, CredentialClients, singleClientPool } from "./clients/client-pool.ts";
+import { type ClientLease, type ClientPool, PerCredentialClientPool, singleClientPool } from "./clients/client-pool.ts";
 import { readCredentials } from "./clients/credentials.ts";
 import { openHandler } from "./handlers/open-handler.ts";
 import type { SessionHandler } from "./handlers/session-handler.ts";
@@ -54,7 +54,7 @@ export class WebSocketGateway implements AsyncDisposable {
     // Each pending upgrade adds a listener.
     setMaxListeners(0, this.#ending.signal);
     this.#logger = logger;
-    this.#clients = typeof client === "function" ? new CredentialClients(client) : singleClientPool(client);
+    this.#clients = typeof client === "function" ? new PerCredentialClientPool(client) : singleClientPool(client);
     this.#server = new WebSocketServer({
       noServer: true,
       clientTracking: false,

@@ -77,6 +77,6 @@ function versionOf({ core, connection }: Session, topic: TopicName, schema: Sche
   }
   const wanted = policies.schemaCompatibilityStrategy ?? "UNDEFINED";
   const strategy = wanted === "UNDEFINED" ? core.config.schemaCompatibilityStrategy : wanted;
-  const mayAdd = policies.isAllowAutoUpdateSchema ?? true;
-  return schemaVersionToBytes(BigInt(core.schemas.getOrAdd(name, schema, strategy, mayAdd, connection.role)));
+  const allowAutoUpdate = policies.isAllowAutoUpdateSchema ?? true;
+  return schemaVersionToBytes(BigInt(core.schemas.getOrAdd(name, schema, strategy, allowAutoUpdate, connection.role)));
 }

@@ -6,7 +6,7 @@ import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { incompatible } from "./schema-failure.ts";
-import { isAvroDefined, schemaText } from "./schema-text.ts";
+import { hasAvroDefinition, schemaText } from "./schema-text.ts";
 import { keyValueOf, rootMessageOf } from "./validate-schema-data.ts";
 
 /**
@@ -21,7 +21,7 @@ export function checkCompatible(
   strategy: SchemaCompatibilityStrategy,
 ): void {
   if (schema.type === "JSON") checkJson(existing, schema, strategy);
-  else if (isAvroDefined(schema)) checkAvro(existing, schema, strategy);
+  else if (hasAvroDefinition(schema)) checkAvro(existing, schema, strategy);
   else if (schema.type === "PROTOBUF_NATIVE") checkProtobufNative(existing, schema, strategy);
   else if (schema.type === "KEY_VALUE") checkKeyValue(existing, schema, strategy);
   else if (strategy === "ALWAYS_INCOMPATIBLE") {

@@ -9,7 +9,7 @@ import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { checkCompatible } from "./schema-compatibility.ts";
 import { deleteSchemas, putSchema, readSchemas, type StoredSchema, schemaIdOf } from "./schema-documents.ts";
 import { incompatible } from "./schema-failure.ts";
-import { isAvroDefined, isSameDefinition, schemaText } from "./schema-text.ts";
+import { hasAvroDefinition, isSameDefinition, schemaText } from "./schema-text.ts";
 import { validateSchemaData } from "./validate-schema-data.ts";
 
 type SchemaRegistryCore = Pick<BrokerContext, "storage" | "clock">;
@@ -58,22 +58,22 @@ export class SchemaRegistry {
 
   /**
    * Returns the schema's version, first adding it if it is new and compatible.
-   * @throws ServerFailure IncompatibleSchema if it conflicts with a stored version, or is new and `mayAdd` is false
+   * @throws ServerFailure IncompatibleSchema if it conflicts with a stored version, or is new and `allowAutoUpdate` is false
    */
   getOrAdd(
     topic: string,
     schema: SchemaInfo,
     strategy: SchemaCompatibilityStrategy,
-    mayAdd: boolean,
+    allowAutoUpdate: boolean,
     user = "",
   ): number {
     const schemaId = schemaIdOf(topic);
-    if (mayAdd) validateSchemaData(schema);
+    if (allowAutoUpdate) validateSchemaData(schema);
     const versions = this.#versions(schemaId);
     const existing = sinceTombstone(versions);
     const known = findEqual(existing, schema);
     if (known !== undefined) return known.version;
-    if (!mayAdd) throw incompatible("Schema not found and schema auto updating is disabled.");
+    if (!allowAutoUpdate) throw incompatible("Schema not found and schema auto updating is disabled.");
     this.#check(existing, schema, strategy);
     return this.#append(schemaId, versions, schema, false, user);
   }
@@ -118,9 +118,9 @@ export class SchemaRegistry {
   #check(existing: readonly StoredSchema[], schema: SchemaInfo, strategy: SchemaCompatibilityStrategy): void {
     if (existing.length === 0 || strategy === "ALWAYS_COMPATIBLE") return;
     // FULL is Pulsar's default.
-    const decided = strategy === "UNDEFINED" ? "FULL" : strategy;
-    if (decided.endsWith("_TRANSITIVE")) checkAll(existing, schema, decided);
-    else checkLatest(existing, schema, decided);
+    const effectiveStrategy = strategy === "UNDEFINED" ? "FULL" : strategy;
+    if (effectiveStrategy.endsWith("_TRANSITIVE")) checkAll(existing, schema, effectiveStrategy);
+    else checkLatest(existing, schema, effectiveStrategy);
   }
 
   #append(schemaId: string, versions: StoredSchema[], schema: SchemaInfo, isDeleted: boolean, user: string): number {
@@ -186,13 +186,15 @@ function requireSameType({ schema: { type } }: StoredSchema, schema: SchemaInfo)
 
 /** Finds an equal stored schema. Compares Avro definitions semantically and others byte for byte. */
 function findEqual(existing: readonly StoredSchema[], schema: SchemaInfo): StoredSchema | undefined {
-  if (!isAvroDefined(schema) || existing.length === 0) {
+  if (!hasAvroDefinition(schema) || existing.length === 0) {
     return existing.find((stored) => isSameDefinition(stored.schema, schema));
   }
   const identity = strictIdentity(schema);
   return existing.find(
     (stored) =>
-      isAvroDefined(stored.schema) && strictIdentity(stored.schema) === identity && stored.schema.type === schema.type,
+      hasAvroDefinition(stored.schema) &&
+      strictIdentity(stored.schema) === identity &&
+      stored.schema.type === schema.type,
   );
 }
 

@@ -10,6 +10,6 @@ export function isSameDefinition(a: SchemaInfo, b: SchemaInfo): boolean {
 }
 
 /** Types whose definition is an Avro schema. */
-export function isAvroDefined({ type }: SchemaInfo): boolean {
+export function hasAvroDefinition({ type }: SchemaInfo): boolean {
   return type === "AVRO" || type === "JSON" || type === "PROTOBUF";
 }

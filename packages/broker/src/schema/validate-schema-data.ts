@@ -4,12 +4,12 @@ import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import { legacyJsonSchemaId } from "./legacy-json-schema.ts";
 import { protobufRootMessage } from "./protobuf-native.ts";
 import { invalidSchemaData } from "./schema-failure.ts";
-import { isAvroDefined, schemaText } from "./schema-text.ts";
+import { hasAvroDefinition, schemaText } from "./schema-text.ts";
 
 /** Validates a definition against its type. @throws ServerFailure IncompatibleSchema, status 422 */
 export function validateSchemaData(schema: SchemaInfo): void {
   const { type, schemaData } = schema;
-  if (isAvroDefined(schema)) validateStruct(schema);
+  if (hasAvroDefinition(schema)) validateStruct(schema);
   else if (type === "PROTOBUF_NATIVE") rootMessageOf(schemaData);
   else if (type === "STRING") validateString(schema);
   else if (type === "AUTO_CONSUME") throw invalidSchemaData(`Schema ${type} is a client-side schema type`);

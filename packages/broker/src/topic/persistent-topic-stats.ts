@@ -43,7 +43,7 @@ export function persistentTopicStats(common: JsonObject, parts: StatsParts): Jso
     oldestBacklogMessageAgeSeconds:
       oldest === undefined ? -1 : Math.max(Math.floor((nowMs - oldest.publishTimeMs) / 1000), 0),
     ...(oldest === undefined ? {} : { oldestBacklogMessageSubscriptionName: oldest.subscription }),
-    publishRateLimitedTimes: publisher.throttle.limitedTimes,
+    publishRateLimitedTimes: publisher.throttle.throttleCount,
     earliestMsgPublishTimeInBacklogs: earliest(subscriptions.map((each) => each["earliestMsgPublishTimeInBacklog"])),
     ongoingTxnCount: transactions.open.size,
     abortedTxnCount: transactions.endCounts.abort,

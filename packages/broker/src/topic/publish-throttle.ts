@@ -15,7 +15,7 @@ export class PublishThrottle {
   #refilledAtMs = 0;
   #timer: Timer | undefined;
   /** Number of times that publishing was throttled. */
-  limitedTimes = 0;
+  throttleCount = 0;
 
   constructor(clock: () => Clock) {
     this.#clock = clock;
@@ -47,7 +47,7 @@ export class PublishThrottle {
   /** Calls back once tokens are available. Ignored if a callback is already pending. */
   whenReady(callback: () => void): void {
     if (this.#timer !== undefined) return;
-    this.limitedTimes++;
+    this.throttleCount++;
     const waitMs = this.#rate === undefined ? 0 : this.#waitMs(this.#rate);
     this.#timer = this.#clock().setTimeout(
       () => {

@@ -50,8 +50,8 @@ export class TopicSchema {
   }
 
   #add(schema: SchemaInfo, policies: Policies, role: string | undefined): number {
-    const mayAdd = policies.isAllowAutoUpdateSchema ?? true;
-    return this.#core.schemas.getOrAdd(this.#topic, schema, this.#strategy(policies), mayAdd, role);
+    const allowAutoUpdate = policies.isAllowAutoUpdateSchema ?? true;
+    return this.#core.schemas.getOrAdd(this.#topic, schema, this.#strategy(policies), allowAutoUpdate, role);
   }
 
   #checkProducerWithout(policies: Policies): void {

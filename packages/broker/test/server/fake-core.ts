@@ -152,11 +152,11 @@ export class FakeCore {
     return {
       latest: (topic: string) => this.schemas.get(topic)?.at(-1),
       byVersion: (topic: string, version: number) => this.schemas.get(topic)?.[version],
-      getOrAdd: (topic: string, schema: StoredSchema["schema"], strategy: string, mayAdd: boolean) => {
+      getOrAdd: (topic: string, schema: StoredSchema["schema"], strategy: string, allowAutoUpdate: boolean) => {
         const versions = this.schemas.get(topic) ?? [];
         const found = versions.findIndex((stored) => stored.schema.type === schema.type);
         if (found >= 0) return found;
-        if (versions.length > 0 || !mayAdd) {
+        if (versions.length > 0 || !allowAutoUpdate) {
           throw new ServerFailure(ServerError.IncompatibleSchema, `incompatible by ${strategy}`);
         }
         this.schemas.set(topic, [{ version: 0, schema, timestampMs: 0, isDeleted: false, user: "" }]);

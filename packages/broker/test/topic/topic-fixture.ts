@@ -86,8 +86,8 @@ export class TopicFixture {
     const { openTransactions, schemaCalls } = this;
     const schemas = {
       latest: () => (this.hasSchema ? { version: 3, isDeleted: false } : undefined),
-      getOrAdd: (topic: string, _schema: unknown, strategy: string, mayAdd: boolean) => {
-        schemaCalls.push(`add ${topic} ${strategy} ${mayAdd}`);
+      getOrAdd: (topic: string, _schema: unknown, strategy: string, allowAutoUpdate: boolean) => {
+        schemaCalls.push(`add ${topic} ${strategy} ${allowAutoUpdate}`);
         return 3;
       },
       checkConsumer: (topic: string) => schemaCalls.push(`check ${topic}`),

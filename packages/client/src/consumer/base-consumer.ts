@@ -11,9 +11,9 @@ import {
 import type { Message } from "../message.ts";
 import { ConsumerStatisticsRecorder } from "../monitoring/statistics/consumer-statistics.ts";
 import type { Consumer, ConsumerEvents, ReceiveOptions } from "./consumer.ts";
-import { diagnosedReceive, isReceiveObserved } from "./diagnostics.ts";
+import { isReceiveObserved, receiveWithDiagnostics } from "./diagnostics.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
-import { unobserved } from "./promises.ts";
+import { ignoreRejection } from "./promises.ts";
 import type { MessageQueue } from "./receiving/async-queue.ts";
 import { BatchReceiver } from "./receiving/batch-receiver.ts";
 import { ListenerLoop } from "./receiving/listener-loop.ts";
@@ -57,7 +57,7 @@ export abstract class BaseConsumer<T> {
   receive(options: ReceiveOptions = {}): Promise<Message<T>> {
     if (this.hasListener) return rejected(this.#listenerError());
     if (!isReceiveObserved()) return this.#take(options);
-    return diagnosedReceive(
+    return receiveWithDiagnostics(
       this.#options,
       false,
       () => this.#take(options),
@@ -69,11 +69,11 @@ export abstract class BaseConsumer<T> {
     if (this.hasListener) return rejected(this.#listenerError());
     this.#batches ??= new BatchReceiver(this.incoming, this.#options.batchReceivePolicy, this.#context.clock);
     const batches = this.#batches;
-    if (!isReceiveObserved()) return unobserved(batches.receive(signal));
-    return diagnosedReceive(
+    if (!isReceiveObserved()) return ignoreRejection(batches.receive(signal));
+    return receiveWithDiagnostics(
       this.#options,
       true,
-      () => unobserved(batches.receive(signal)),
+      () => ignoreRejection(batches.receive(signal)),
       (messages) => messages,
     );
   }

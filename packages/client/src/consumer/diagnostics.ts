@@ -19,13 +19,13 @@ export type DiagnosedConsumer = Pick<
   "topic" | "subscription" | "consumerName" | "subscriptionMode"
 >;
 
-/** Check this first to avoid the overhead of {@link diagnosedReceive}. */
+/** Check this first to avoid the overhead of {@link receiveWithDiagnostics}. */
 export function isReceiveObserved(): boolean {
   return receiveStart.hasSubscribers || receiveEnd.hasSubscribers;
 }
 
 /** Publishes start and end events around a receive. */
-export function diagnosedReceive<R>(
+export function receiveWithDiagnostics<R>(
   { topic, subscription, consumerName, subscriptionMode }: DiagnosedConsumer,
   isBatch: boolean,
   receive: () => Promise<R>,

@@ -3,7 +3,7 @@ import type { Logger } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import { guarded } from "../util/guarded.ts";
 import type { Acknowledgeable, Consumer } from "./consumer.ts";
-import { unobserved } from "./promises.ts";
+import { ignoreRejection } from "./promises.ts";
 import type { MessageQueue } from "./receiving/async-queue.ts";
 import { toList } from "./to-list.ts";
 
@@ -63,7 +63,7 @@ export class ConsumerInterception<T> {
         const message = queue.tryTake();
         return message && this.#beforeConsume(message);
       },
-      take: (options) => unobserved(queue.take(options).then((message) => this.#beforeConsume(message))),
+      take: (options) => ignoreRejection(queue.take(options).then((message) => this.#beforeConsume(message))),
       get closedWith() {
         return queue.closedWith;
       },

@@ -31,7 +31,7 @@ import { checkDelay, ReconsumeLater } from "./dead-letter/reconsume-later.ts";
 import { publishAcknowledged } from "./diagnostics.ts";
 import { ConsumerInterception } from "./interceptors.ts";
 import { type PartitionConsumerOptions, PartitionContext } from "./partition-context.ts";
-import { unobserved } from "./promises.ts";
+import { ignoreRejection } from "./promises.ts";
 import type { AsyncQueue, MessageQueue } from "./receiving/async-queue.ts";
 import type { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
@@ -159,7 +159,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
           : this.#transactionalAcks.acknowledge(messages, transaction);
       return this.#reportAcknowledged(messages, acknowledged, false);
     } catch (error) {
-      return unobserved(rejectOperation(error, transaction));
+      return ignoreRejection(rejectOperation(error, transaction));
     }
   }
 
@@ -173,16 +173,16 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
           : this.#transactionalAcks.acknowledgeCumulative(message, transaction);
       return this.#reportAcknowledged(message, acknowledged, true);
     } catch (error) {
-      return unobserved(rejectOperation(error, transaction));
+      return ignoreRejection(rejectOperation(error, transaction));
     }
   }
 
   negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
-    const { connection, acknowledgesTaken } = this.#partition;
+    const { connection, autoAcknowledge } = this.#partition;
     const delayMs = options?.delayMs;
     if (delayMs !== undefined) checkDelay("negativeAcknowledge", delayMs);
     // A reconnect redelivers everything anyway, and messages acknowledged on delivery cannot be redelivered.
-    if (connection !== undefined && !acknowledgesTaken) this.#acknowledger.negativeAcknowledge(messages, delayMs);
+    if (connection !== undefined && !autoAcknowledge) this.#acknowledger.negativeAcknowledge(messages, delayMs);
     if (messageNegativelyAcknowledged.hasSubscribers) {
       publishAcknowledged(messageNegativelyAcknowledged, this.#partition.options, messages, false);
     }
@@ -225,28 +225,28 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void> {
-    return unobserved(untilAborted(call?.signal, () => this.#seeker.seek(target)));
+    return ignoreRejection(untilAborted(call?.signal, () => this.#seeker.seek(target)));
   }
 
   getLastMessageId(call?: CallOptions): Promise<MessageId> {
-    return unobserved(untilAborted(call?.signal, () => this.#position.getLastMessageId()));
+    return ignoreRejection(untilAborted(call?.signal, () => this.#position.getLastMessageId()));
   }
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
-    return unobserved(this.getLastMessageId(call).then((id) => [id]));
+    return ignoreRejection(this.getLastMessageId(call).then((id) => [id]));
   }
 
   getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
-    return unobserved(untilAborted(call?.signal, async () => [await this.#partition.fetchStats()]));
+    return ignoreRejection(untilAborted(call?.signal, async () => [await this.#partition.fetchStats()]));
   }
 
   /** Whether there is an unread message. Queries the broker only if necessary. */
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
-    return unobserved(untilAborted(call?.signal, () => this.#position.hasMessageAvailable()));
+    return ignoreRejection(untilAborted(call?.signal, () => this.#position.hasMessageAvailable()));
   }
 
   unsubscribe({ force, signal }: UnsubscribeOptions = {}): Promise<void> {
-    return unobserved(untilAborted(signal, () => this.#unsubscriber.unsubscribe(force)));
+    return ignoreRejection(untilAborted(signal, () => this.#unsubscriber.unsubscribe(force)));
   }
 
   close(call?: CallOptions): Promise<void> {

@@ -24,7 +24,7 @@ export interface PartitionConsumerOptions<T> {
   /** Starts a non-durable subscription this many seconds in the past, instead of at `start`. */
   readonly startMessageRollbackDurationSec?: number | undefined;
   /** Acknowledges each message cumulatively on delivery. Default false. */
-  readonly acknowledgesTaken?: boolean | undefined;
+  readonly autoAcknowledge?: boolean | undefined;
   /** Called when a message is queued because no receive is pending. */
   readonly onAvailable?: (() => void) | undefined;
   /** The user-facing parent consumer, if any. */
@@ -47,7 +47,7 @@ export class PartitionContext<T> {
   readonly isPersistent: boolean;
   readonly isDurable: boolean;
   /** Whether each message is cumulatively acknowledged on delivery, as for a reader. */
-  readonly acknowledgesTaken: boolean;
+  readonly autoAcknowledge: boolean;
   /** The current connection. Unlike the session's, it stays set while closing. */
   connection: Connection | undefined;
   readonly #ended: AbortController = new AbortController();
@@ -74,7 +74,7 @@ export class PartitionContext<T> {
     this.errorContext = { topic, consumerName };
     this.isPersistent = !topic.startsWith("non-persistent://");
     this.isDurable = options.subscriptionMode === "Durable";
-    this.acknowledgesTaken = settings.acknowledgesTaken === true;
+    this.autoAcknowledge = settings.autoAcknowledge === true;
     // Each pending request adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.signal);
   }

@@ -1,7 +1,7 @@
 import { anySignal } from "@pulsewire/protocol/internal";
 
 /** Suppresses the unhandled rejection that a close could cause before the promise is awaited. */
-export function unobserved<T>(promise: Promise<T>): Promise<T> {
+export function ignoreRejection<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;
 }

@@ -22,7 +22,7 @@ export class FlowControl {
   /** A pending memory reservation for the first blocked message. */
   #acquisition: { readonly abort: AbortController; readonly message: OutgoingMessage } | undefined;
   #isDraining = false;
-  #marks = 0;
+  #flushMarkers = 0;
   #pendingMessages = 0;
   #pendingBytes = 0;
 
@@ -62,7 +62,7 @@ export class FlowControl {
 
   /** Messages blocked waiting for capacity. */
   get waitingMessages(): number {
-    return this.#waiting.length - this.#marks;
+    return this.#waiting.length - this.#flushMarkers;
   }
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
@@ -93,13 +93,13 @@ export class FlowControl {
   }
 
   /** Calls back once every currently blocked message is accepted or withdrawn. */
-  afterWaiting(reached: () => void): void {
+  whenUnblocked(reached: () => void): void {
     if (this.#waiting.length === 0) {
       reached();
       return;
     }
     this.#waiting.push(reached);
-    this.#marks += 1;
+    this.#flushMarkers += 1;
     this.#onFlushBlocked();
   }
 
@@ -131,7 +131,7 @@ export class FlowControl {
     for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
       if (typeof next !== "function" && next.startedAtMs > startedAtMs) break;
       this.#remove(next);
-      if (typeof next === "function") this.#reach(next);
+      if (typeof next === "function") this.#fireMarker(next);
       else expired.push(next);
     }
     // The new head may need its own memory reservation.
@@ -144,7 +144,7 @@ export class FlowControl {
     this.#cancelAcquisition();
     const messages: OutgoingMessage[] = [];
     for (const entry of this.#waiting.drain()) {
-      if (typeof entry === "function") this.#reach(entry);
+      if (typeof entry === "function") this.#fireMarker(entry);
       else messages.push(entry);
     }
     return messages;
@@ -183,18 +183,18 @@ export class FlowControl {
       for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
         if (typeof next === "function") {
           this.#waiting.shift();
-          this.#reach(next);
+          this.#fireMarker(next);
           continue;
         }
         if (this.#acquisition !== undefined) return;
         if (!this.#hasSlot()) {
-          if (this.#marks > 0) this.#onFlushBlocked();
+          if (this.#flushMarkers > 0) this.#onFlushBlocked();
           // Check again: a batch that failed to encode frees its slots.
           if (!this.#hasSlot()) return;
         }
         if (!this.#memory.tryAcquire(next.sizeBytes)) {
           this.#acquire(next);
-          if (this.#marks > 0) this.#onFlushBlocked();
+          if (this.#flushMarkers > 0) this.#onFlushBlocked();
           return;
         }
         this.#accept(next);
@@ -227,8 +227,8 @@ export class FlowControl {
     this.#onUnblocked(message);
   }
 
-  #reach(reached: () => void): void {
-    this.#marks -= 1;
+  #fireMarker(reached: () => void): void {
+    this.#flushMarkers -= 1;
     reached();
   }
 

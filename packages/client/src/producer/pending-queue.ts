@@ -171,7 +171,7 @@ export class PendingQueue {
    * Removes the oldest entry if it is written and matches the receipt. Receipts arrive in send order, so a lower
    * sequence id ("stale") belongs to an abandoned entry, and a higher one ("ahead") means that a receipt was lost.
    */
-  takeReceipted(sequenceId: Int64): SendOp | "stale" | "ahead" {
+  takeForReceipt(sequenceId: Int64): SendOp | "stale" | "ahead" {
     const op = this.#ops.peek();
     if (op === undefined || this.#written === 0) return "stale";
     if (sequenceId < op.sequenceId) return "stale";

@@ -127,7 +127,7 @@ export class SendPipeline {
       this.#flushBatch();
       this.#pending.whenSettled(onSettled);
     };
-    this.flowControl.afterWaiting(settle);
+    this.flowControl.whenUnblocked(settle);
   }
 
   /** Handles a message that has passed flow control. */
@@ -137,7 +137,7 @@ export class SendPipeline {
       this.#armSendTimer();
       return;
     }
-    if (message.schema !== undefined && this.#waitsForVersion(message, message.schema)) return;
+    if (message.schema !== undefined && this.#holdForSchemaVersion(message, message.schema)) return;
     if (message.sequenceId !== undefined) this.sequenceIds.areExplicit = true;
     try {
       message.sequenceId ??= this.sequenceIds.next();
@@ -201,7 +201,7 @@ export class SendPipeline {
   }
 
   /** Resolves a per-message schema's version. Holds this and later messages until it is known. */
-  #waitsForVersion(message: OutgoingMessage, schema: SchemaInfo): boolean {
+  #holdForSchemaVersion(message: OutgoingMessage, schema: SchemaInfo): boolean {
     const version = this.#schemas.versionOf(schema);
     if (version instanceof Uint8Array) {
       message.schemaVersion = version;
@@ -237,7 +237,7 @@ export class SendPipeline {
   /** The broker stored an entry, or dropped it as a duplicate (id -1:-1). */
   onSendReceipt(receipt: CommandSendReceipt): void {
     const { sequenceId, messageId } = receipt;
-    const op = this.#pending.takeReceipted(sequenceId);
+    const op = this.#pending.takeForReceipt(sequenceId);
     if (typeof op === "object") {
       this.#settle(op, messageId);
       if (op.chunked !== undefined) this.#settleDuplicateChunks(op, receipt);
@@ -260,15 +260,15 @@ export class SendPipeline {
     if (isStored && op.mayBeInTransactionTwice) {
       const message = "the connection was lost before the receipt, so the message may be in its transaction twice";
       this.#reject([op], new NotConnectedError(message, this.#errorContext()));
-    } else if (isStored || this.#mayLackPosition(op)) this.#resolve(op, id);
+    } else if (isStored || this.#allowsMissingPosition(op)) this.#resolve(op, id);
     else {
       const message = `the broker dropped sequence id ${op.sequenceId} as a duplicate, but this producer had not published it before; check whether another producer uses the same name`;
       this.#reject([op], new BrokerPersistenceError(message, this.#errorContext()));
     }
   }
 
-  /** On a persistent topic, a receipt without a position means success only if the entry can have been stored before. */
-  #mayLackPosition(op: SendOp): boolean {
+  /** On a persistent topic, a receipt without a position means success only if the entry may already have been stored. */
+  #allowsMissingPosition(op: SendOp): boolean {
     return (
       !this.#isPersistent ||
       (op.writes > 1 && op.wasRejected !== true) ||
@@ -314,7 +314,7 @@ export class SendPipeline {
   #settleDuplicateChunks({ chunked }: SendOp, { sequenceId, messageId }: CommandSendReceipt): void {
     if (!this.#isPersistent || (messageId?.entryId ?? -1) >= 0) return;
     while (this.#pending.peek()?.chunked === chunked) {
-      const op = this.#pending.takeReceipted(sequenceId);
+      const op = this.#pending.takeForReceipt(sequenceId);
       if (typeof op !== "object") return;
       this.#settle(op, messageId);
     }

@@ -20,7 +20,7 @@ export function readerFactory<T>({
       const position: StartPosition = isLater ? { kind: "earliest" } : positionOf(parts.options.topic);
       const rollbackSec = start.kind === "rollback" && !isLater ? start.durationSec : undefined;
       const place = { start: position, startMessageRollbackDurationSec: rollbackSec };
-      const consumer = new PartitionConsumer({ ...parts, ...place, acknowledgesTaken: true });
+      const consumer = new PartitionConsumer({ ...parts, ...place, autoAcknowledge: true });
       const hasLast = TopicName.parse(parts.options.topic).isPersistent;
       if (start.kind === "id" && isInclusive && position.kind === "latest" && hasLast) beginsWithLast.add(consumer);
       return consumer;

@@ -50,10 +50,10 @@ describe("PendingQueue", () => {
   it("matches receipts with the oldest entry", () => {
     const queue = queueOf(1, 2, 3);
     writeAll(queue);
-    expect(queue.takeReceipted(0)).toBe("stale");
-    expect(queue.takeReceipted(2)).toBe("ahead");
-    expect(queue.takeReceipted(1)).toMatchObject({ sequenceId: 1 });
-    expect(queue.takeReceipted(1)).toBe("stale");
+    expect(queue.takeForReceipt(0)).toBe("stale");
+    expect(queue.takeForReceipt(2)).toBe("ahead");
+    expect(queue.takeForReceipt(1)).toMatchObject({ sequenceId: 1 });
+    expect(queue.takeForReceipt(1)).toBe("stale");
     expect(queue.length).toBe(2);
   });
 
@@ -61,14 +61,14 @@ describe("PendingQueue", () => {
     const queue = queueOf();
     queue.push({ ...op(0), sequenceId: 2n ** 53n + 1n });
     writeAll(queue);
-    expect(queue.takeReceipted(2n ** 53n)).toBe("stale");
-    expect(queue.takeReceipted(2n ** 53n + 2n)).toBe("ahead");
-    expect(queue.takeReceipted(2n ** 53n + 1n)).toMatchObject({ sequenceId: 2n ** 53n + 1n });
+    expect(queue.takeForReceipt(2n ** 53n)).toBe("stale");
+    expect(queue.takeForReceipt(2n ** 53n + 2n)).toBe("ahead");
+    expect(queue.takeForReceipt(2n ** 53n + 1n)).toMatchObject({ sequenceId: 2n ** 53n + 1n });
   });
 
   it("ignores a receipt for an unwritten entry", () => {
     const queue = queueOf(1);
-    expect(queue.takeReceipted(1)).toBe("stale");
+    expect(queue.takeForReceipt(1)).toBe("stale");
     expect(queue.length).toBe(1);
   });
 
@@ -95,7 +95,7 @@ describe("PendingQueue", () => {
     queue.takeWritten(2);
     queue.notifySettled();
     expect(settled).toBe(0);
-    queue.takeReceipted(1);
+    queue.takeForReceipt(1);
     queue.notifySettled();
     expect(settled).toBe(1);
     queue.takeAll();

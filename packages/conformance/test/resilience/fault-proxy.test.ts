@@ -210,7 +210,8 @@ onEachBroker("a broken connection", (behaviour) => {
   });
 
   behaviour("stores no duplicates with deduplication when receipts are lost", async (context) => {
-    const namespace = await context.newNamespace();
+    const namespace = `public/receipts-${Date.now()}`;
+    await context.admin.createNamespace(namespace);
     await context.admin.setNamespacePolicy(namespace, "deduplication", true);
     const topic = context.newTopic(namespace);
     const proxy = await context.startProxy();

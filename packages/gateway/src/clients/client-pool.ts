@@ -39,7 +39,7 @@ export function singleClientPool(client: GatewayClient): ClientPool {
 }
 
 /** Shares one client among all sessions with the same credentials. */
-export class CredentialClients implements ClientPool {
+export class PerCredentialClientPool implements ClientPool {
   readonly #create: ClientFactory;
   readonly #shared: Map<string | undefined, Shared> = new Map();
   readonly #closing: Set<Promise<void>> = new Set();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { CredentialClients } from "../../src/clients/client-pool.ts";
+import { PerCredentialClientPool } from "../../src/clients/client-pool.ts";
 import type { GatewayClient } from "../../src/clients/gateway-client.ts";
 
 beforeEach(() => {
@@ -15,14 +15,14 @@ const alice = { authorization: "Bearer alice" };
 const bob = { authorization: "Bearer bob" };
 
 function clientsWith(): {
-  readonly clients: CredentialClients;
+  readonly clients: PerCredentialClientPool;
   readonly created: GatewayClient[];
   /** The `onRefused` callback of each client. */
   readonly refusals: (() => void)[];
 } {
   const created: GatewayClient[] = [];
   const refusals: (() => void)[] = [];
-  const clients = new CredentialClients((_, { onRefused }) => {
+  const clients = new PerCredentialClientPool((_, { onRefused }) => {
     refusals.push(onRefused);
     const client = { close: vi.fn(async () => {}) } as unknown as GatewayClient;
     created.push(client);
@@ -84,7 +84,7 @@ it("calls the factory again after it fails", async () => {
     throw new Error("not now");
   });
   create.mockReturnValue({ close: async () => {} } as unknown as GatewayClient);
-  const clients = new CredentialClients(create);
+  const clients = new PerCredentialClientPool(create);
   await expect(clients.lease(alice, ignore, signal)).rejects.toThrow("not now");
   await expect(clients.lease(alice, ignore, signal)).resolves.toBeDefined();
 });
@@ -107,7 +107,7 @@ it("does not wait for a pending factory, and closes its client when it resolves"
         resolveClient = resolve;
       }),
   );
-  const clients = new CredentialClients(create);
+  const clients = new PerCredentialClientPool(create);
   const leaving = new AbortController();
   const [left, waiting] = [clients.lease(alice, ignore, leaving.signal), clients.lease(alice, ignore, signal)];
   leaving.abort(new Error("gone"));

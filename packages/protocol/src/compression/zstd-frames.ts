@@ -38,7 +38,7 @@ export function checkZstdFrames(input: Uint8Array, size: number): void {
     const dictionaryIdBytes = (1 << (descriptor & 3)) >>> 1;
     skip(1 - singleSegment + dictionaryIdBytes);
     const sizeBytes = descriptor >>> 6 === 0 ? singleSegment : 1 << (descriptor >>> 6);
-    const stated = read(sizeBytes) + (sizeBytes === 2 ? 256 : 0);
+    const declaredSize = read(sizeBytes) + (sizeBytes === 2 ? 256 : 0);
     let capacity = 0;
     for (let header = 0; (header & 1) === 0; ) {
       header = read(3);
@@ -48,8 +48,8 @@ export function checkZstdFrames(input: Uint8Array, size: number): void {
     }
     const checksumBytes = descriptor & 4;
     skip(checksumBytes);
-    min += stated;
-    max += sizeBytes === 0 ? capacity : Math.min(stated, capacity);
+    min += declaredSize;
+    max += sizeBytes === 0 ? capacity : Math.min(declaredSize, capacity);
   }
   if (size < min) throw wrongSize("ZSTD", size, "more");
   if (size > max) throw wrongSize("ZSTD", size, "fewer");

@@ -6,7 +6,7 @@ import { onAbortOrTimeout, type WaitOptions } from "../util/wait-for.ts";
 export type ReceiveOptions = WaitOptions;
 
 /** Number of consumed slots at which the array is compacted. */
-const COMPACT_FROM = 1024;
+const COMPACTION_THRESHOLD = 1024;
 
 /**
  * Holds either queued messages or waiting receivers, never both. A cancelled receiver is removed synchronously, so it
@@ -104,7 +104,7 @@ export class MessageQueue<M> {
     if (message === undefined) return undefined;
     this.#messages[this.#taken] = undefined;
     this.#taken += 1;
-    if (this.#taken >= COMPACT_FROM || this.#taken === this.#messages.length) this.clear(this.length);
+    if (this.#taken >= COMPACTION_THRESHOLD || this.#taken === this.#messages.length) this.clear(this.length);
     this.#onTaken(message);
     return message;
   }

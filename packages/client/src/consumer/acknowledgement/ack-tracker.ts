@@ -3,7 +3,7 @@ import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors.ts";
 import { EntryMap, type EntryPosition } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { unobserved } from "../promises.ts";
+import { ignoreRejection } from "../promises.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import { type AckBody, type BatchAcks, PendingAcks } from "./pending-acks.ts";
 import { UnseenEntries } from "./unseen-entries.ts";
@@ -75,14 +75,14 @@ export class AckTracker {
     if (!this.#partition.isPersistent) return DONE;
     if (entry.batchSize <= 1) return this.acknowledgeEntry(entry.ledger, entry.entry);
     const batch = this.#batchOf(entry);
-    if (!batch.set.ack(batchIndex)) return this.#settled();
+    if (!batch.set.ack(batchIndex)) return this.#pendingReceipt();
     if (batch.set.isEmpty) {
       this.#openBatches.delete(batch.ledger, batch.entry);
       return this.acknowledgeEntry(batch.ledger, batch.entry);
     }
     if (!this.#sendsBatchIndexes) return DONE;
     this.#pending.addBatch(batch);
-    return this.#added();
+    return this.#scheduleFlush();
   }
 
   /** Acknowledges a whole entry. */
@@ -90,7 +90,7 @@ export class AckTracker {
     if (!this.#partition.isPersistent) return DONE;
     this.unseen?.release(ledger, entry);
     this.#pending.addEntry(ledger, entry);
-    return this.#added();
+    return this.#scheduleFlush();
   }
 
   /**
@@ -103,7 +103,7 @@ export class AckTracker {
       this.unseen?.release(ledger, entry);
       this.#pending.addEntry(ledger, entry);
     }
-    return this.#added();
+    return this.#scheduleFlush();
   }
 
   /** Acknowledges an unreadable entry immediately, with the reason. */
@@ -119,12 +119,12 @@ export class AckTracker {
     const plan = this.unseen?.plan(entry, batchIndex);
     if (plan === undefined) return this.#acknowledgeUpTo(entry, batchIndex);
     const { upTo, individual } = plan;
-    const receipts = [upTo === undefined ? this.#settled() : this.#acknowledgeUpTo(upTo.entry, upTo.batchIndex)];
+    const receipts = [upTo === undefined ? this.#pendingReceipt() : this.#acknowledgeUpTo(upTo.entry, upTo.batchIndex)];
     for (const location of individual) {
       if (location.chunks === undefined) receipts.push(this.acknowledge(location.entry, location.batchIndex));
       else receipts.push(this.acknowledgeChunks(location.chunks));
     }
-    return unobserved(Promise.all(receipts).then(() => {}));
+    return ignoreRejection(Promise.all(receipts).then(() => {}));
   }
 
   #acknowledgeUpTo(entry: AckableEntry, batchIndex: number): Promise<void> {
@@ -136,7 +136,7 @@ export class AckTracker {
         : { ledger, entry: entry.entry, index: batchIndex, batch: this.#batchOf(entry) },
     );
     if (this.#openBatches.size > (isWhole ? 0 : 1)) this.#forgetOpenBatchesBefore(entry, isWhole);
-    return this.#added();
+    return this.#scheduleFlush();
   }
 
   /**
@@ -267,7 +267,7 @@ export class AckTracker {
   }
 
   /** Flushes the group or schedules a flush, and returns the group's promise. */
-  #added(): Promise<void> {
+  #scheduleFlush(): Promise<void> {
     const { acknowledgmentGroupTimeMs, maxAcknowledgmentGroupSize, ackReceiptEnabled } = this.#partition.options;
     const { clock } = this.#partition;
     const settled = ackReceiptEnabled ? this.#pending.receipt.promise : DONE;
@@ -276,7 +276,7 @@ export class AckTracker {
     return settled;
   }
 
-  #settled(): Promise<void> {
+  #pendingReceipt(): Promise<void> {
     return this.#partition.options.ackReceiptEnabled && !this.#pending.isEmpty ? this.#pending.receipt.promise : DONE;
   }
 

@@ -5,7 +5,7 @@ import type { Acknowledgeable } from "../consumer.ts";
 import type { EntryPosition } from "../entry-map.ts";
 import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { unobserved } from "../promises.ts";
+import { ignoreRejection } from "../promises.ts";
 import type { ChunkCollector } from "../receiving/chunk-collector.ts";
 import { type ReceivedEntry, ReceivedMessage } from "../receiving/received-message.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
@@ -47,7 +47,7 @@ export class Acknowledger<T> {
     const [first] = settled;
     if (first !== undefined && settled.size === 1) return first;
     // The list may span several groups.
-    return unobserved(Promise.all(settled).then(() => {}));
+    return ignoreRejection(Promise.all(settled).then(() => {}));
   }
 
   /** @throws InvalidMessageError or NotAllowedError */
@@ -99,7 +99,7 @@ export class Acknowledger<T> {
     return plan ?? { upTo: location, individual: [] };
   }
 
-  /** Chunks are tracked until the commit, so that none is taken for an orphan after an abort. */
+  /** Chunks are tracked until the commit, so that they are not treated as orphans after an abort. */
   onCommitted(locations: readonly MessageLocation[], isCumulative: boolean): void {
     for (const { entry } of locations) {
       if (isCumulative) this.#chunks.forgetUpTo(entry.ledger, entry.entry);

@@ -3,7 +3,7 @@ import { InvalidConfigurationError, NotAllowedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
 import type { PartitionContext } from "../partition-context.ts";
-import { settleAll, unobserved } from "../promises.ts";
+import { ignoreRejection, settleAll } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { DeadLetters } from "./dead-letters.ts";
@@ -53,7 +53,7 @@ export class ReconsumeLater<T> {
       await deadLetters.sendNow(message, properties);
       await this.#consumer.acknowledge(message);
     };
-    return unobserved(untilAborted(signal, () => settleAll(messages.map(send))));
+    return ignoreRejection(untilAborted(signal, () => settleAll(messages.map(send))));
   }
 
   /** Messages that fail to publish are negatively acknowledged. */
@@ -84,7 +84,7 @@ export class ReconsumeLater<T> {
       }
       await acknowledge(message);
     };
-    return unobserved(untilAborted(signal, () => settleAll(messages.map(send))));
+    return ignoreRejection(untilAborted(signal, () => settleAll(messages.map(send))));
   }
 }
 

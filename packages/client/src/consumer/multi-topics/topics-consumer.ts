@@ -21,7 +21,7 @@ import type {
 } from "../consumer.ts";
 import { ConsumerInterception } from "../interceptors.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
-import { isAnyTrue, settleAll, unobserved } from "../promises.ts";
+import { ignoreRejection, isAnyTrue, settleAll } from "../promises.ts";
 import type { MessageQueue } from "../receiving/async-queue.ts";
 import { chooseSeekTarget } from "../subscription/seek.ts";
 import { isList, toList } from "../to-list.ts";
@@ -156,28 +156,28 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     if (closedWith !== undefined) return rejected(closedWith);
     if (this.#queue.length > 0) return Promise.resolve(true);
     // A disconnected partition must not delay the result when another has a message.
-    return unobserved(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));
+    return ignoreRejection(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));
   }
 
   acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
     const { closedWith } = this.#queue;
-    if (closedWith !== undefined) return unobserved(rejectOperation(closedWith, options?.transaction));
+    if (closedWith !== undefined) return ignoreRejection(rejectOperation(closedWith, options?.transaction));
     try {
       if (!isList(messages)) return this.#set.ownerOf(messages).acknowledge(messages, options);
       const settled = [...this.#set.byOwner(messages)].map(([partition, own]) => partition.acknowledge(own, options));
-      return unobserved(settleAll(settled));
+      return ignoreRejection(settleAll(settled));
     } catch (error) {
-      return unobserved(rejectOperation(error, options?.transaction));
+      return ignoreRejection(rejectOperation(error, options?.transaction));
     }
   }
 
   acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
     const { closedWith } = this.#queue;
-    if (closedWith !== undefined) return unobserved(rejectOperation(closedWith, options?.transaction));
+    if (closedWith !== undefined) return ignoreRejection(rejectOperation(closedWith, options?.transaction));
     try {
       return this.#set.ownerOf(message).acknowledgeCumulative(message, options);
     } catch (error) {
-      return unobserved(rejectOperation(error, options?.transaction));
+      return ignoreRejection(rejectOperation(error, options?.transaction));
     }
   }
 
@@ -209,7 +209,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     if (this.#queue.closedWith !== undefined) return rejected(this.#queue.closedWith);
     try {
       const settled = [...this.#set.byOwner(toList(messages))].map(([partition, own]) => publish(partition, own));
-      return unobserved(settleAll(settled));
+      return ignoreRejection(settleAll(settled));
     } catch (error) {
       return rejected(error);
     }
@@ -237,7 +237,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   seek(target: SeekTarget | SeekFunction, call?: CallOptions): Promise<void> {
-    return unobserved(untilAborted(call?.signal, () => this.#seek(target)));
+    return ignoreRejection(untilAborted(call?.signal, () => this.#seek(target)));
   }
 
   getLastMessageId(): Promise<MessageId> {
@@ -246,28 +246,28 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
-    return unobserved(Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))));
+    return ignoreRejection(Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))));
   }
 
   getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
     const stats = Promise.all(this.#set.all.map((partition) => partition.getBrokerConsumerStats(call)));
-    return unobserved(stats.then((each) => each.flat()));
+    return ignoreRejection(stats.then((each) => each.flat()));
   }
 
   addTopic(topic: string, { signal }: CallOptions = {}): Promise<void> {
     const { closedWith } = this.#queue;
-    return closedWith === undefined ? unobserved(this.attachments.addTopic(topic, signal)) : rejected(closedWith);
+    return closedWith === undefined ? ignoreRejection(this.attachments.addTopic(topic, signal)) : rejected(closedWith);
   }
 
   removeTopic(topic: string, { unsubscribe = false, signal }: RemoveTopicOptions = {}): Promise<void> {
     const { closedWith } = this.#queue;
     return closedWith === undefined
-      ? unobserved(untilAborted(signal, () => this.attachments.removeTopic(topic, unsubscribe)))
+      ? ignoreRejection(untilAborted(signal, () => this.attachments.removeTopic(topic, unsubscribe)))
       : rejected(closedWith);
   }
 
   unsubscribe({ force, signal }: UnsubscribeOptions = {}): Promise<void> {
-    return unobserved(untilAborted(signal, () => this.#unsubscribe(force)));
+    return ignoreRejection(untilAborted(signal, () => this.#unsubscribe(force)));
   }
 
   async #unsubscribe(force: boolean | undefined): Promise<void> {

@@ -18,7 +18,13 @@ import type { PartitionContext } from "../partition-context.ts";
 import type { StartFilter } from "../subscription/start-position.ts";
 import type { ChunkCollector, CollectedMessage } from "./chunk-collector.ts";
 import { type ChunkPositions, type ReceivedEntry, ReceivedMessage } from "./received-message.ts";
-import { permitsOf, permitsOfBytes, toUndecryptable, toUnreadable, type UnreadableEntry } from "./unreadable-entry.ts";
+import {
+  permitsOf,
+  permitsOfRawEntry,
+  toUndecryptable,
+  toUnreadable,
+  type UnreadableEntry,
+} from "./unreadable-entry.ts";
 
 export interface EntrySink<T> {
   /** Each message holds one permit. `permits` counts the entry's remaining permits, which can be released. */
@@ -99,16 +105,16 @@ export class EntryDecoder<T> {
       const codec = compressionRegistry.get(type);
       if (codec === undefined) return compressionRegistry.load(type);
       if (!isChunk(entry.metadata)) {
-        this.#decodeWhole(message, entry, codec, filter, permits);
+        this.#decodePayload(message, entry, codec, filter, permits);
         return undefined;
       }
       const { ledgerId, entryId } = message.messageId;
       this.#acks.unseen?.add({ ledger: ledgerId, entry: entryId });
       whole = this.#chunks.add(message, entry.metadata, entry.payload);
       if (whole === undefined) this.#sink.onDecoded(NOTHING, 1);
-      else this.#decodeWhole(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole);
+      else this.#decodePayload(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole);
     } catch (error) {
-      const permits = permitsOfBytes(message, buffer, start, end);
+      const permits = permitsOfRawEntry(message, buffer, start, end);
       this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.positions);
     }
     return undefined;
@@ -144,7 +150,7 @@ export class EntryDecoder<T> {
     return false;
   }
 
-  #decodeWhole(
+  #decodePayload(
     message: CommandMessage,
     entry: Entry,
     codec: CompressionCodec,

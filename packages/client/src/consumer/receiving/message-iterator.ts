@@ -1,8 +1,8 @@
 import { anySignal } from "@pulsewire/protocol/internal";
 import { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
-import { type DiagnosedConsumer, diagnosedReceive, isReceiveObserved } from "../diagnostics.ts";
-import { unobserved } from "../promises.ts";
+import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "../diagnostics.ts";
+import { ignoreRejection } from "../promises.ts";
 import type { MessageQueue } from "./async-queue.ts";
 
 /** Iterates over a queue until close or abort. An already queued message costs only one resolved promise. */
@@ -26,7 +26,7 @@ export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
 
   next(): Promise<IteratorResult<Message<T>, undefined>> {
     if (!isReceiveObserved()) return this.#next();
-    return diagnosedReceive(
+    return receiveWithDiagnostics(
       this.#options,
       false,
       () => this.#next(),
@@ -37,7 +37,7 @@ export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
   #next(): Promise<IteratorResult<Message<T>, undefined>> {
     if (this.#isDone || this.#signal.aborted) return this.return();
     const message = this.#queue.tryTake();
-    if (message === undefined) return unobserved(this.#wait());
+    if (message === undefined) return ignoreRejection(this.#wait());
     return Promise.resolve({ done: false, value: message });
   }
 

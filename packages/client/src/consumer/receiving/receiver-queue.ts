@@ -14,7 +14,7 @@ import { EntryDecoder, type EntrySink, type MessageFrame } from "./entry-decoder
 import { FlowControl } from "./flow-control.ts";
 import { type ChunkPositions, ReceivedMessage } from "./received-message.ts";
 import { RewindCheck } from "./rewind-check.ts";
-import { permitsOfBytes, type UnreadableEntry } from "./unreadable-entry.ts";
+import { permitsOfRawEntry, type UnreadableEntry } from "./unreadable-entry.ts";
 
 /** Permits count messages, so a few small frames could expand to gigabytes. Past this, frames wait until the queue is empty. */
 const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
@@ -43,7 +43,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   #hasEpochs = false;
   /** Bytes decompressed since the queue was last empty. */
   #decompressedBytes = 0;
-  #waitsForRoom = false;
+  #isDecodingPaused = false;
   #lastTaken: ReceivedMessage<T> | undefined;
   /** The last decoded entry. All its messages have been queued or dropped. */
   #lastDecoded: MessageIdData | undefined;
@@ -58,7 +58,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#partition = partition;
     this.#acks = acks;
     this.#redelivery = redelivery;
-    const { options, clock, acknowledgesTaken } = partition;
+    const { options, clock, autoAcknowledge } = partition;
     this.#filter = this.#createFilter(start);
     this.#flowControl = new FlowControl(options);
     if (options.startPaused) this.#flowControl.pause();
@@ -70,7 +70,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
       () => this.onWaiting(),
       onAvailable,
     );
-    const negativeAcks = acknowledgesTaken ? undefined : redelivery.negativeAcks;
+    const negativeAcks = autoAcknowledge ? undefined : redelivery.negativeAcks;
     this.chunks = new ChunkCollector(partition, discard, negativeAcks, () => this.#lastDecoded);
     this.#decoder = new EntryDecoder(partition, acks, discard, this.chunks, this);
   }
@@ -185,7 +185,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
       return entry !== undefined && entries.has(entry.ledger, entry.entry);
     });
     this.#releasePermits(count);
-    if (this.#waitsForRoom) this.#resumeIfEmpty();
+    if (this.#isDecodingPaused) this.#resumeIfEmpty();
   }
 
   /** Messages that arrive after close are ignored and stay on the subscription. */
@@ -198,7 +198,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
       // The check may have started a new epoch.
       if (epoch < this.#epoch) {
         this.#rewind.expect(messageId);
-        this.#releasePermits(permitsOfBytes(message, buffer, start, end));
+        this.#releasePermits(permitsOfRawEntry(message, buffer, start, end));
         return;
       }
     }
@@ -210,8 +210,8 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   /** Returns false if the frame must be parked. */
   #decode(frame: MessageFrame): boolean {
     if (this.queue.length === 0) this.#decompressedBytes = 0;
-    this.#waitsForRoom = this.#decompressedBytes >= MAX_DECOMPRESSED_AHEAD_BYTES;
-    if (this.#waitsForRoom) return false;
+    this.#isDecodingPaused = this.#decompressedBytes >= MAX_DECOMPRESSED_AHEAD_BYTES;
+    if (this.#isDecodingPaused) return false;
     const loading = this.#decoder.decode(frame, this.#filter);
     if (loading === undefined) {
       this.#lastDecoded = frame.message.messageId;
@@ -261,7 +261,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
 
   /** Called as each message is handed to the application. */
   #onTaken(message: ReceivedMessage<T>): void {
-    const { totals, acknowledgesTaken } = this.#partition;
+    const { totals, autoAcknowledge } = this.#partition;
     const { unacked, deadLetters } = this.#redelivery;
     this.#lastTaken = message;
     totals.msgsReceived += 1;
@@ -274,17 +274,17 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     if (entry !== undefined) {
       const batchIndex = ReceivedMessage.batchIndexOf(message);
       this.#acks.unseen?.onReceived(entry, batchIndex);
-      if (acknowledgesTaken) void this.#acks.acknowledgeCumulative(entry, batchIndex);
+      if (autoAcknowledge) void this.#acks.acknowledgeCumulative(entry, batchIndex);
       unacked?.add(entry, batchIndex);
     }
     if (deadLetters !== undefined) deadLetters.onTaken(message);
     this.#releasePermits(1);
-    if (this.#waitsForRoom) this.#resumeIfEmpty();
+    if (this.#isDecodingPaused) this.#resumeIfEmpty();
   }
 
   #resumeIfEmpty(): void {
     if (this.queue.length > 0) return;
-    this.#waitsForRoom = false;
+    this.#isDecodingPaused = false;
     const generation = this.#generation;
     // Deferred, so that the next messages cannot overtake the one being received.
     queueMicrotask(() => this.#resume(generation));
@@ -309,11 +309,11 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   #drop(): number {
     this.#generation += 1;
     this.#lastDecoded = undefined;
-    this.#waitsForRoom = false;
+    this.#isDecodingPaused = false;
     this.#decoder.decryption.forgetFailures();
     let permits = this.queue.clear();
     for (const { message, buffer, start, end } of this.#parked.drain()) {
-      permits += permitsOfBytes(message, buffer, start, end);
+      permits += permitsOfRawEntry(message, buffer, start, end);
     }
     return permits;
   }

@@ -72,7 +72,7 @@ export function permitsOf(metadata: MessageMetadata, ackSet: readonly Int64[] | 
 }
 
 /** Returns the permits an undecoded entry used, or 1 if its metadata is unreadable. */
-export function permitsOfBytes(message: CommandMessage, buffer: Uint8Array, start: number, end: number): number {
+export function permitsOfRawEntry(message: CommandMessage, buffer: Uint8Array, start: number, end: number): number {
   try {
     const part = readPayloadPart(buffer, start, end);
     const metadata = decodeMessageMetadata(buffer, part.metadataStart, part.metadataEnd);
