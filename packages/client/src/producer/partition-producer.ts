@@ -61,11 +61,11 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
   #topicEpoch: Int64 | undefined;
   #attachedTo: Connection | undefined;
   // A shared promise executor avoids a closure per send. This is safe because executors run synchronously.
-  #resolve: SendResolve = () => {};
-  #reject: SendReject = () => {};
+  #capturedResolve: SendResolve = () => {};
+  #capturedReject: SendReject = () => {};
   readonly #capture = (resolve: SendResolve, reject: SendReject): void => {
-    this.#resolve = resolve;
-    this.#reject = reject;
+    this.#capturedResolve = resolve;
+    this.#capturedReject = reject;
   };
 
   /** @param partitionIndex -1 for a non-partitioned topic */
@@ -160,8 +160,8 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
       return rejectOperation(error, options?.transaction);
     }
     const promise = new Promise<MessageId>(this.#capture);
-    outgoing.resolve = this.#resolve;
-    outgoing.reject = this.#reject;
+    outgoing.resolve = this.#capturedResolve;
+    outgoing.reject = this.#capturedReject;
     if (options === undefined) this.#pipeline.submit(outgoing);
     else this.#submitWith(options, promise, outgoing);
     return promise;
