@@ -25,11 +25,7 @@ const renamed: Readonly<Record<string, keyof BrokerConfig>> = {
 };
 
 /** Settings that are applied to Apache Pulsar only. */
-const apacheOnly: ReadonlySet<string> = new Set([
-  "metadataStoreSessionTimeoutMillis",
-  "delayedDeliveryTickTimeMillis",
-  "activeConsumerFailoverDelayTimeMillis",
-]);
+const apacheOnly: ReadonlySet<string> = new Set(["metadataStoreSessionTimeoutMillis", "delayedDeliveryTickTimeMillis"]);
 
 /** Translates Apache Pulsar's settings. The embedded broker rejects any that it does not know. */
 export function toEmbeddedConfig(settings: Settings): Partial<BrokerConfig> {

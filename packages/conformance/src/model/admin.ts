@@ -26,6 +26,18 @@ export async function isBacklogEmpty(admin: AdminClient, topic: string, ignoresH
   if (!ignoresHidden) return false;
   const { cursors } = await admin.topicInternalStats(topic);
   const { markDeletePosition } = (cursors as BySubscription<{ markDeletePosition: string }>)[SUBSCRIPTION];
-  const buffer = await admin.request("GET", `/admin/v3/transactions/transactionBufferStats/${name}`);
-  return markDeletePosition === (buffer as { maxReadPosition: string }).maxReadPosition;
+  return markDeletePosition === (await maxReadPosition(admin, topic));
+}
+
+/** Whether Apache Pulsar's cursor waits for a new entry although it could read one. */
+export async function isCursorStalled(admin: AdminClient, topic: string): Promise<boolean> {
+  const { cursors } = await admin.topicInternalStats(topic);
+  const cursor = (cursors as BySubscription<{ readPosition: string; waitingReadOp: boolean }>)[SUBSCRIPTION];
+  if (!cursor.waitingReadOp) return false;
+  return cursor.readPosition.localeCompare(await maxReadPosition(admin, topic), "en", { numeric: true }) <= 0;
+}
+
+async function maxReadPosition(admin: AdminClient, topic: string): Promise<string> {
+  const path = `/admin/v3/transactions/transactionBufferStats/${topic.replace("persistent://", "")}`;
+  return ((await admin.request("GET", path)) as { maxReadPosition: string }).maxReadPosition;
 }

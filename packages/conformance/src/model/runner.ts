@@ -6,9 +6,10 @@ import { MessageId, type Producer, PulsarClient, type Transaction } from "@pulse
 import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
 import { type FrameAction, type ProxiedFrame, pass } from "../fault-proxy/frame-hook.ts";
 import { interleaveSends } from "../fault-proxy/interleave-sends.ts";
+import { report } from "../run/environment.ts";
 import type { BehaviourBroker } from "../suite/behaviour-context.ts";
 import { reportTopic } from "../suite/topic-report.ts";
-import { isBacklogEmpty, namespaceOf } from "./admin.ts";
+import { isBacklogEmpty, isCursorStalled, namespaceOf } from "./admin.ts";
 import { Application, type ApplicationContext } from "./application.ts";
 import { consumerOptions, plainConsumerOptions, producerOptions } from "./client-options.ts";
 import { Model, type ModelTransaction } from "./model.ts";
@@ -47,6 +48,7 @@ class Runner implements ApplicationContext {
   readonly #events: string[] = [];
   readonly #deliveredEntries = new Set<string>();
   readonly #failure = new AbortController();
+  #hasStalled = false;
   #transaction: OpenTransaction | undefined;
   #cut: { readonly at: string; index: number } | undefined;
 
@@ -97,13 +99,13 @@ class Runner implements ApplicationContext {
       const outstanding = this.model.outstanding.map(({ n, send, state }) => `#${n} (${send}, ${state})`);
       const topics = await Promise.all(this.#topics.map((topic) => reportTopic(this.#admin, topic)));
       await this.client.close({ drain: false });
-      const report = [
+      const lines = [
         String(error),
         `Outstanding: ${outstanding.join(", ")}`,
         ...topics,
         ...this.#events.slice(0, 2000),
       ];
-      throw new Error(report.join("\n"), { cause: error });
+      throw new Error(lines.join("\n"), { cause: error });
     }
     // Frees the broker's memory in a long run.
     await Promise.allSettled(this.#topics.map((topic) => this.#admin.unloadTopic(topic)));
@@ -124,9 +126,22 @@ class Runner implements ApplicationContext {
     for (let progress = -1; progress !== this.#progress && !signal.aborted; ) {
       progress = this.#progress;
       await sleep(STUCK_AFTER_MS, undefined, { signal }).catch(() => {});
+      if (!signal.aborted && progress === this.#progress && (await this.#unloadStalledTopic())) progress = -1;
     }
     this.#failure.signal.throwIfAborted();
     ok(done.signal.aborted, `${name} made no progress for ${STUCK_AFTER_MS} ms`);
+  }
+
+  /** Recovers, once per program, from a stall inside Apache Pulsar 4.0.7. See docs/pulsar-known-issues.md. */
+  async #unloadStalledTopic(): Promise<boolean> {
+    if (this.program.broker !== "apache-pulsar" || this.#hasStalled) return false;
+    for (const [index, topic] of this.#topics.entries()) {
+      if (!(await isCursorStalled(this.#admin, topic).catch(() => false))) continue;
+      this.#hasStalled = true;
+      report(`unloading ${topic} because Apache Pulsar's cursor has stalled`);
+      await this.#perform({ op: "unload", index });
+    }
+    return this.#hasStalled;
   }
 
   async #setUp(): Promise<void> {

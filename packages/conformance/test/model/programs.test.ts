@@ -21,12 +21,7 @@ function* chooseSeeds(fixed: number): Generator<number> {
   for (const end = Date.now() + RANDOM_MS; Date.now() < end; ) yield randomInt(2 ** 31);
 }
 
-const config = {
-  maxMessageSize: MAX_MESSAGE_BYTES,
-  delayedDeliveryTickTimeMillis: DELAY_TICK_MS,
-  // Apache Pulsar 4.0.7 can stall when its delayed rewind meets a pending read. The embedded broker keeps its delay.
-  activeConsumerFailoverDelayTimeMillis: 0,
-};
+const config = { maxMessageSize: MAX_MESSAGE_BYTES, delayedDeliveryTickTimeMillis: DELAY_TICK_MS };
 
 onOwnBroker("generated programs", { config }, (behaviour, brokerName) => {
   behaviour(
