@@ -55,6 +55,15 @@ async function timed<T>(begin: () => Promise<T>): Promise<readonly [result: T, t
   return [result, performance.now() - begunAt];
 }
 
+/** A busy Apache Pulsar cannot create thousands of topics within one operation timeout. */
+async function inGroups<T>(topics: readonly string[], create: (topic: string) => Promise<T>): Promise<T[]> {
+  const created: T[] = [];
+  while (created.length < topics.length) {
+    created.push(...(await Promise.all(topics.slice(created.length, created.length + 250).map(create))));
+  }
+  return created;
+}
+
 /** Cuts the connections and waits until every producer and consumer is reconnecting. */
 async function cut(proxy: FaultProxy, all: readonly (Producer<Uint8Array> | Consumer<Uint8Array>)[]): Promise<void> {
   const noticed = Promise.all(all.map((one) => nextState(one, "reconnecting")));
@@ -74,8 +83,8 @@ onEachBroker("1,000 or more producers and consumers on one client", (behaviour) 
       const { proxy, client, attempts } = await setUp(context);
       const names = Array.from({ length: 500 }, () => newTopic());
       const [all, attachingMs] = await timed(async () => [
-        ...(await Promise.all(names.map((topic) => client.createProducer({ topic })))),
-        ...(await Promise.all(names.map((topic) => client.subscribe({ topic, subscription: "s" })))),
+        ...(await inGroups(names, (topic) => client.createProducer({ topic }))),
+        ...(await inGroups(names, (topic) => client.subscribe({ topic, subscription: "s" }))),
       ]);
       const closingServer = await startClosingServer(context);
       proxy.retarget(closingServer.serviceUrl);
@@ -99,9 +108,7 @@ onEachBroker("1,000 or more producers and consumers on one client", (behaviour) 
     async (context) => {
       const { proxy, client, attempts } = await setUp(context);
       const names = Array.from({ length: 2000 }, () => context.newTopic());
-      const create = (): Promise<Producer<Uint8Array>[]> =>
-        Promise.all(names.map((topic) => client.createProducer({ topic })));
-      const [producers, attachingMs] = await timed(create);
+      const [producers, attachingMs] = await timed(() => inGroups(names, (topic) => client.createProducer({ topic })));
       attempts.length = 0;
       const cutAt = performance.now();
       const [, reconnectMs] = await timed(async () => {
