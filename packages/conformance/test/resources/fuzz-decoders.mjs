@@ -8,8 +8,8 @@ import descriptors from "protobufjs/ext/descriptor.js";
 /** Imports a module that its package does not export. */
 export const internal = (name, path) => import(new URL(path, import.meta.resolve(`@pulsewire/${name}`)).href);
 
-const { createSchemaRegistry } = await internal("broker", "schema/create-schema-registry.js");
-const { createMemoryStorage } = await internal("broker", "storage/memory-storage.js");
+const { SchemaRegistry } = await internal("broker", "schema/schema-registry.js");
+const { MemoryStorage } = await internal("broker", "storage/memory-storage.js");
 const { splitBatch } = await internal("websocket", "crypto/split-batch.js");
 const { inflate } = await internal("websocket", "crypto/inflate.js");
 
@@ -41,7 +41,7 @@ export const consume = async (writer, data, reader = Schema.autoConsume) =>
 
 /** Registers versions of a schema with the embedded broker's registry. */
 export function register(...schemas) {
-  const registry = createSchemaRegistry({ storage: createMemoryStorage(), clock: Date });
+  const registry = new SchemaRegistry({ storage: new MemoryStorage(), clock: Date });
   for (const schema of schemas) registry.getOrAdd("persistent://public/default/t", schema, "FULL", true);
 }
 
