@@ -48,7 +48,7 @@ export class PendingRequests {
       const pending: Pending = { type, options, resolve, reject, timer: undefined, onAbort: undefined };
       this.#pending.set(id, pending);
       pending.timer = this.#clock.setTimeout(() => {
-        const message = `timed out after ${timeoutMs} ms waiting for a response to ${type}`;
+        const message = `timed out after ${Math.round(timeoutMs)} ms waiting for a response to ${type}`;
         this.#take(id)?.reject(new TimeoutError(message, options));
       }, timeoutMs);
       if (signal === undefined) return;
