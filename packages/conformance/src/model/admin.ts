@@ -24,12 +24,17 @@ export async function isBacklogEmpty(admin: PulsarAdmin, topic: string, ignoresH
   return cursors[SUBSCRIPTION]?.markDeletePosition === (await maxReadPosition(admin, topic));
 }
 
-/** Whether Apache Pulsar's cursor waits for a new entry although it could read one. */
+/** Whether Apache Pulsar's cursor waits for a new entry although it could read or replay one. */
 export async function isCursorStalled(admin: PulsarAdmin, topic: string): Promise<boolean> {
   const { cursors } = await admin.topics.getInternalStats(topic);
   const cursor = cursors[SUBSCRIPTION];
   if (cursor?.["waitingReadOp"] !== true) return false;
-  return cursor.readPosition.localeCompare(await maxReadPosition(admin, topic), "en", { numeric: true }) <= 0;
+  if (cursor.readPosition.localeCompare(await maxReadPosition(admin, topic), "en", { numeric: true }) <= 0) return true;
+  const subscription = (await admin.topics.getStats(topic)).subscriptions[SUBSCRIPTION];
+  if (subscription?.type !== "Key_Shared" || subscription["msgInReplay"] === 0) return false;
+  // A missing permit or acknowledgement would be the client's fault.
+  const { consumers } = subscription;
+  return consumers.length > 0 && consumers.every((c) => c.availablePermits > 0 && c.unackedMessages === 0);
 }
 
 async function maxReadPosition(admin: PulsarAdmin, topic: string): Promise<string> {
