@@ -1,3 +1,4 @@
+import { performance } from "node:perf_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Producer } from "@pulsewire/client";
 import type { Limit } from "./limit.ts";
@@ -43,18 +44,17 @@ export class Sender {
   #send(latenciesMs: Latencies | undefined): void {
     const startedMs = latenciesMs === undefined ? 0 : performance.now();
     this.#open++;
-    this.#producer.send({ value: this.#payload }).then(
-      () => {
-        this.#open--;
-        latenciesMs?.push(performance.now() - startedMs);
-        this.#onSettled();
-      },
-      (error: unknown) => {
-        this.#failure = error;
-        this.#onSettled();
-      },
-    );
+    this.#producer.send({ value: this.#payload }).then(() => {
+      this.#open--;
+      latenciesMs?.push(performance.now() - startedMs);
+      this.#onSettled();
+    }, this.#onFailed);
   }
+
+  readonly #onFailed = (error: unknown): void => {
+    this.#failure = error;
+    this.#onSettled();
+  };
 
   #onSettled(): void {
     this.#wake?.();
