@@ -3,6 +3,7 @@ import { Brokers, Clusters, Lookups } from "./cluster.ts";
 import { Namespaces } from "./namespaces.ts";
 import { type PulsarAdminOptions, type RequestOptions, resolveOptions } from "./options.ts";
 import { invalidArgument } from "./paths.ts";
+import { ScalableTopics } from "./scalable-topics.ts";
 import { Schemas } from "./schemas.ts";
 import { Tenants } from "./tenants.ts";
 import { Topics } from "./topics.ts";
@@ -19,6 +20,8 @@ export class PulsarAdmin {
   readonly namespaces: Namespaces;
   /** Manages topics, partitions and subscriptions. */
   readonly topics: Topics;
+  /** Manages `topic://` topics, their segments and their subscriptions. Needs Pulsar 5. */
+  readonly scalableTopics: ScalableTopics;
   /** Manages the schemas of topics. */
   readonly schemas: Schemas;
   /** Reports the brokers' health and version. */
@@ -36,6 +39,7 @@ export class PulsarAdmin {
     this.tenants = new Tenants(service);
     this.namespaces = new Namespaces(service);
     this.topics = new Topics(service);
+    this.scalableTopics = new ScalableTopics(service);
     this.schemas = new Schemas(service);
     this.brokers = new Brokers(service);
     this.clusters = new Clusters(service);

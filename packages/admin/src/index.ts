@@ -15,6 +15,15 @@ export type {
   Policies,
   RetentionPolicies,
 } from "./policies.ts";
+export type {
+  AutoScalePolicy,
+  ScalableSubscriptionStats,
+  ScalableSubscriptionType,
+  ScalableTopicMetadata,
+  ScalableTopicStats,
+  SegmentInfo,
+} from "./scalable-metadata.ts";
+export type { CreateScalableTopicOptions, MigrateOptions, ScalableTopics } from "./scalable-topics.ts";
 export type { GetSchemaOptions, SchemaInfoWithVersion, Schemas } from "./schemas.ts";
 export type {
   ConsumerStats,

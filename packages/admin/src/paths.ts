@@ -3,6 +3,8 @@ import { InvalidConfigurationError, InvalidTopicNameError } from "@pulsewire/cli
 import { NamespaceName, ProtocolError, TopicName } from "@pulsewire/protocol";
 import { invalidOption } from "@pulsewire/protocol/internal";
 
+const SCALABLE = /^topic:\/\//;
+
 /**
  * Returns a topic's escaped REST path, such as `/admin/v2/persistent/public/default/orders`. Accepts short names.
  *
@@ -40,7 +42,16 @@ export function namespaceSegments(namespace: string): string {
 }
 
 export function parseTopic(topic: string): TopicName {
-  return parseName("topic", topic, (text) => TopicName.parse(text));
+  return parseName("topic", topic, (text) => {
+    if (!SCALABLE.test(text)) return TopicName.parse(text);
+    const advice = "use admin.scalableTopics, which needs Pulsar 5";
+    throw new InvalidTopicNameError(`${JSON.stringify(text)} is a scalable topic; ${advice}`);
+  });
+}
+
+/** Also accepts `topic://` names, for routes that have no domain. */
+export function parseAnyTopic(topic: string): TopicName {
+  return parseName("topic", topic, (text) => TopicName.parse(text.replace(SCALABLE, "persistent://")));
 }
 
 /** URL parsers and proxies resolve "." and ".." even when they are percent-encoded. */

@@ -2,7 +2,7 @@ import type { CallOptions, Schema, SchemaInfo } from "@pulsewire/client";
 import { topicSchemaOfJson } from "@pulsewire/client/internal";
 import { unpackKeyValue } from "@pulsewire/protocol";
 import type { DeleteOptions } from "./options.ts";
-import { checkInteger, invalidArgument, namespaceSegments, parseTopic, segment } from "./paths.ts";
+import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";
 import type { Long } from "./policies.ts";
 import type { WebService } from "./web-service.ts";
 
@@ -69,7 +69,7 @@ export class Schemas {
 }
 
 function schemasPath(topic: string): string {
-  const { namespace, localName } = parseTopic(topic).partitionedTopic;
+  const { namespace, localName } = parseAnyTopic(topic).partitionedTopic;
   // Brokers decode the name twice on these routes.
   const name = encodeURIComponent(segment("topic", localName));
   return `/admin/v2/schemas/${namespaceSegments(namespace.toString())}/${name}`;

@@ -28,6 +28,8 @@ function describe(error: unknown): string {
   const needsDoctor = exitCodeOf(error) === EXIT.unreachable || codeOf(error) === "AUTHENTICATION";
   // The admin client's message starts with a route, which means nothing on a command line.
   const { reason, status } = error as { readonly reason?: string; readonly status?: number };
-  const message = reason ? `${reason} (HTTP ${status})` : messageOf(error);
+  // For an unexpected error, Apache Pulsar wraps the message in a Java stack trace.
+  const cause = /\nMessage: (.*)\n\nStacktrace:/.exec(reason ?? "")?.[1] ?? reason;
+  const message = cause ? `${cause} (HTTP ${status})` : messageOf(error);
   return `${escapeControls(message)}${needsDoctor ? '\nRun "pulsewire doctor" to check the connection.' : ""}`;
 }

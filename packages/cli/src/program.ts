@@ -5,6 +5,7 @@ import type { Context } from "./context.ts";
 import { escapeLines } from "./terminal/escape.ts";
 
 const POSITION = "earliest, latest, a time (2025-03-01T09:30Z), an age (15m) or a message id";
+const SCALABLE = "topic://public/default/orders";
 const SUBSCRIPTION_TYPE = oneOf("Exclusive", "Failover", "Shared", "Key_Shared");
 
 /** Takes the command's arguments in order, then its flags. */
@@ -115,7 +116,7 @@ function addMessageCommands(program: Command): void {
 }
 
 function addAdminCommands(program: Command): void {
-  const topics = group(program, "topics", "list, show, create and delete topics");
+  const topics = group(program, "topics", "list, show, create, delete and scale topics");
   const loadTopics = () => import("./commands/topics.ts");
   define(topics, "list [namespace]", "list the topics of a namespace (default: public/default)", {
     run: async () => (await loadTopics()).list,
@@ -127,12 +128,33 @@ function addAdminCommands(program: Command): void {
   });
   define(topics, "create <topic>", "create a topic", {
     run: async () => (await loadTopics()).create,
-    examples: ["topics create orders", "topics create public/staging/orders --partitions 4"],
-  }).option("--partitions <n>", "make it a partitioned topic", positiveInteger);
+    examples: [
+      "topics create orders",
+      "topics create public/staging/orders --partitions 4",
+      `topics create ${SCALABLE} --segments 2`,
+    ],
+  })
+    .option("--partitions <n>", "make it a partitioned topic", positiveInteger)
+    .option("--segments <n>", "the initial segments of a topic:// name (default: 1)", positiveInteger);
   define(topics, "delete <topic>", "delete a topic with its messages, subscriptions and schema", {
     run: async () => (await loadTopics()).remove,
     examples: ["topics delete orders", "topics delete orders --force --yes"],
   }).option("--force", "disconnect its producers and consumers");
+  const loadScalable = () => import("./commands/scalable-topics.ts");
+  define(topics, "split <topic>", "split a segment of a scalable topic in two", {
+    run: async () => (await loadScalable()).split,
+    examples: [`topics split ${SCALABLE} 0`],
+  }).argument("<segment>", 'an active segment, as listed by "topics show"', wholeNumber);
+  define(topics, "merge <topic>", "merge two segments of a scalable topic", {
+    run: async () => (await loadScalable()).merge,
+    examples: [`topics merge ${SCALABLE} 1 2`],
+  })
+    .argument("<first>", 'an active segment, as listed by "topics show"', wholeNumber)
+    .argument("<second>", "an active segment next to it", wholeNumber);
+  define(topics, "migrate <topic>", "turn a topic into a scalable topic, permanently", {
+    run: async () => (await loadScalable()).migrate,
+    examples: ["topics migrate orders"],
+  }).option("--force", "migrate even while clients use the old name");
 
   const subscriptions = group(program, "subscriptions", "manage subscriptions and their backlog");
   const loadSubscriptions = () => import("./commands/subscriptions.ts");
@@ -147,7 +169,13 @@ function addAdminCommands(program: Command): void {
   define(subscriptions, "create <topic> <subscription>", "create a subscription", {
     run: async () => (await loadSubscriptions()).create,
     examples: ["subscriptions create orders billing --from earliest"],
-  }).option("--from <end>", "earliest or latest (default)", oneOf("earliest", "latest"));
+  })
+    .option("--from <end>", "earliest or latest (default)", oneOf("earliest", "latest"))
+    .option(
+      "-t, --type <type>",
+      "the consumers' type, which only a scalable topic stores (default: Exclusive)",
+      SUBSCRIPTION_TYPE,
+    );
   define(subscriptions, "delete <topic> <subscription>", "delete a subscription with its backlog", {
     run: async () => (await loadSubscriptions()).remove,
     examples: ["subscriptions delete orders billing"],

@@ -1,11 +1,10 @@
-import type { SubscriptionStats } from "@pulsewire/admin";
 import { TopicName } from "@pulsewire/protocol";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { CommandError, EXIT } from "../errors.ts";
-import { fullName, parseId, partitionOf } from "../messages/receiving.ts";
+import { fullName, isScalable, parseId, partitionOf } from "../messages/receiving.ts";
 import { aligned, table } from "../terminal/text.ts";
-import { statsOf, subscriptionRow } from "./topics.ts";
+import { type AnySubscriptionStats, statsOf, subscriptionRow } from "./topics.ts";
 
 export async function list(context: Context, topic: string): Promise<void> {
   const { subscriptions } = await statsOf(context, topic);
@@ -45,12 +44,22 @@ export async function backlog(context: Context, topic: string, name: string | un
 }
 
 export async function create(
-  { admin, signal, terminal }: Context,
+  context: Context,
   topic: string,
   subscription: string,
-  { from = "latest" }: { readonly from?: "earliest" | "latest" },
+  { from = "latest", type }: { readonly from?: "earliest" | "latest"; readonly type?: string },
 ): Promise<void> {
-  await admin.topics.createSubscription(topic, subscription, from, { signal });
+  const { admin, signal, terminal } = context;
+  if (isScalable(topic)) {
+    // The broker accepts an existing name, and the next step would clear that subscription's backlog.
+    if (Object.hasOwn((await statsOf(context, topic)).subscriptions, subscription)) {
+      throw new CommandError(`${describe(topic, subscription)} already exists`);
+    }
+    await admin.scalableTopics.createSubscription(topic, subscription, type === "Shared" ? "QUEUE" : "STREAM", {
+      signal,
+    });
+    if (from === "latest") await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
+  } else await admin.topics.createSubscription(topic, subscription, from, { signal });
   await terminal.result({ topic: fullName(topic), subscription }, `Created ${describe(topic, subscription)}`);
 }
 
@@ -61,9 +70,14 @@ export async function remove(
   { force }: { readonly force?: boolean },
 ): Promise<void> {
   const { admin, signal, terminal } = context;
-  const { msgBacklog } = await subscriptionStats(context, topic, subscription);
+  const { msgBacklog, consumers } = await subscriptionStats(context, topic, subscription);
+  // The broker makes this check only for classic topics.
+  if (isScalable(topic) && consumers.length > 0 && !force) {
+    throw new CommandError(`${describe(topic, subscription)} has consumers; stop them or pass --force`);
+  }
   await context.confirm(`Delete ${describe(topic, subscription)} (backlog: ${msgBacklog})`);
-  await admin.topics.deleteSubscription(topic, subscription, { force, signal });
+  if (isScalable(topic)) await admin.scalableTopics.deleteSubscription(topic, subscription, { signal });
+  else await admin.topics.deleteSubscription(topic, subscription, { force, signal });
   await terminal.result(
     { topic: fullName(topic), subscription, deleted: true },
     `Deleted ${describe(topic, subscription)}`,
@@ -73,7 +87,9 @@ export async function remove(
 export async function clear(context: Context, topic: string, subscription: string): Promise<void> {
   const { msgBacklog } = await subscriptionStats(context, topic, subscription);
   await context.confirm(`Clear ${describe(topic, subscription)} (backlog: ${msgBacklog})`);
-  await context.admin.topics.skipAllMessages(topic, subscription, { signal: context.signal });
+  const { admin, signal } = context;
+  if (isScalable(topic)) await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
+  else await admin.topics.skipAllMessages(topic, subscription, { signal });
   await printBacklog(context, "Cleared", topic, subscription);
 }
 
@@ -81,6 +97,13 @@ export async function seek(context: Context, topic: string, subscription: string
   const { admin, signal } = context;
   const target = typeof to === "object" ? parseId(to.id) : to;
   await subscriptionStats(context, topic, subscription);
+  if (isScalable(topic)) {
+    if (typeof target === "object") throw new CommandError("a scalable topic cannot seek to a message id", EXIT.usage);
+    if (target === "latest") await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
+    else
+      await admin.scalableTopics.seekSubscription(topic, subscription, target === "earliest" ? 0 : target, { signal });
+    return await printBacklog(context, "Moved", topic, subscription);
+  }
   const { partitions: count } = await admin.topics.getPartitionedTopicMetadata(topic, { signal });
   const name = TopicName.parse(topic);
   const partitions = count === 0 ? [topic] : Array.from({ length: count }, (_, at) => name.partition(at).toString());
@@ -96,7 +119,7 @@ async function printBacklog(context: Context, verb: string, topic: string, subsc
   await context.terminal.result({ topic: fullName(topic), subscription, backlog }, text);
 }
 
-async function subscriptionStats(context: Context, topic: string, subscription: string): Promise<SubscriptionStats> {
+async function subscriptionStats(context: Context, topic: string, subscription: string): Promise<AnySubscriptionStats> {
   const { subscriptions } = await statsOf(context, topic);
   const stats = Object.hasOwn(subscriptions, subscription) ? subscriptions[subscription] : undefined;
   if (stats === undefined) throw new CommandError(`${describe(topic, subscription)} does not exist`, EXIT.notFound);

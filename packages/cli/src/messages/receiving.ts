@@ -36,8 +36,12 @@ export async function existingPartitions({ client, settings, signal }: Context, 
   return client.getPartitionsForTopic(topic, { signal });
 }
 
+export function isScalable(topic: string): boolean {
+  return topic.startsWith("topic://");
+}
+
 export function fullName(topic: string): string {
-  return TopicName.parse(topic).toString();
+  return isScalable(topic) ? topic : TopicName.parse(topic).toString();
 }
 
 export function parseId(text: string): MessageId {

@@ -11,11 +11,14 @@ export interface Topic {
 /** A valid tenant, cluster or namespace name. */
 const ENTITY = /^[-=:.\w]+$/;
 
+const NOT_SCALABLE = "a classic topic; scalable topics need Pulsar 5 and the binary client, @pulsewire/client";
+
 /** Reads the `topic` option and records a problem if it is invalid. */
 export function readTopic(options: OptionReader): Topic {
   const text = options.requiredText("topic");
   const topic = parseTopic(text);
-  if (topic === undefined && text !== "") options.reject("topic", "topic, tenant/namespace/topic or a full name");
+  if (text.startsWith("topic://")) options.reject("topic", NOT_SCALABLE);
+  else if (topic === undefined && text !== "") options.reject("topic", "topic, tenant/namespace/topic or a full name");
   return (
     topic ?? { name: "", endpoint: { domain: "persistent", tenant: "", namespace: "", topic: "" }, isPartition: false }
   );

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { parseTopic } from "../../src/options/topic.ts";
+import { resolveProducerOptions } from "../../src/producer/producer-options.ts";
 
 it.each([
   ["t", "persistent://public/default/t"],
@@ -20,4 +21,8 @@ it.each(["", "a/b", "a/b/c/d", "durable://a/b/c", "persistent://a/b", "persisten
 it("detects partition names", () => {
   expect(parseTopic("t-partition-3")?.isPartition).toBe(true);
   expect(parseTopic("t-partition-x")?.isPartition).toBe(false);
+});
+
+it("says that a scalable topic needs the binary client", () => {
+  expect(() => resolveProducerOptions({ topic: "topic://a/b/c" })).toThrow(/need Pulsar 5 and the binary client/);
 });
