@@ -1,9 +1,17 @@
+import { chooseVersion, isAtLeast } from "@pulsewire/apache-pulsar";
 import { configDefaults, defineConfig } from "vitest/config";
 import { server } from "../../vitest.config.ts";
 import { hasPeers } from "./src/run/environment.ts";
 
+// An external broker's version is unknown until the global setup asks for it.
+const mayBePulsar5 = isAtLeast(chooseVersion(), "5.0") || Boolean(process.env["PULSAR_SERVICE_URL"]);
+
 const common = {
-  exclude: hasPeers() ? configDefaults.exclude : [...configDefaults.exclude, "test/interop/**"],
+  exclude: [
+    ...configDefaults.exclude,
+    ...(hasPeers() ? [] : ["test/interop/**"]),
+    ...(mayBePulsar5 ? [] : ["test/scalable/**"]),
+  ],
   server,
   isolate: false,
   maxConcurrency: 12,
@@ -22,7 +30,7 @@ export default defineConfig({
         test: {
           ...common,
           name: "behaviours",
-          include: ["test/{behaviours,interop}/**/*.test.ts"],
+          include: ["test/{behaviours,interop,scalable}/**/*.test.ts"],
           maxWorkers: 4,
           sequence: { groupOrder: 1 },
         },

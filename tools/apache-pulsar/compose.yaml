@@ -1,9 +1,9 @@
-# Runs the same Apache Pulsar version from the official Docker image:
+# Runs Apache Pulsar from the official Docker image:
 #   docker compose up --wait
 # Broker settings match the launcher's. The image reads them from PULSAR_PREFIX_* variables.
 services:
   pulsar:
-    image: apachepulsar/pulsar:4.0.7
+    image: apachepulsar/pulsar:${PULSEWIRE_PULSAR_VERSION:-4.0.7}
     command: sh -c "bin/apply-config-from-env.py conf/standalone.conf && exec bin/pulsar standalone --no-functions-worker --no-stream-storage"
     ports:
       - "6650:6650"
@@ -28,6 +28,7 @@ services:
       PULSAR_PREFIX_brokerEntryMetadataInterceptors: "org.apache.pulsar.common.intercept.AppendBrokerTimestampMetadataInterceptor,org.apache.pulsar.common.intercept.AppendIndexMetadataInterceptor"
       PULSAR_PREFIX_nettyMaxFrameSizeBytes: "5253120"
       PULSAR_PREFIX_brokerShutdownTimeoutMs: "10000"
+      PULSAR_PREFIX_allowLoopback: "true"
       PULSAR_PREFIX_diskUsageThreshold: "0.99"
       PULSAR_PREFIX_diskUsageWarnThreshold: "0.99"
     healthcheck:

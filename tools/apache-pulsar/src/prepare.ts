@@ -1,6 +1,7 @@
 import { Deadline, type WaitOptions } from "./deadline.ts";
 import { classArchive } from "./distribution/class-archive.ts";
 import { type ProgressListener, resolveClassPath } from "./distribution/class-path.ts";
+import { chooseVersion, type VersionOption } from "./distribution/versions.ts";
 import { findJava, type Java } from "./requirements/find-java.ts";
 import { runTraining } from "./standalone/training-run.ts";
 
@@ -12,7 +13,7 @@ export interface Distribution {
 }
 
 /** Options for {@link prepare}, also accepted by the start functions. */
-export interface PrepareOptions extends WaitOptions {
+export interface PrepareOptions extends WaitOptions, VersionOption {
   /** Called with a progress line for each slow step. Default: writes to stderr. */
   readonly onProgress?: ProgressListener | undefined;
   /**
@@ -25,19 +26,24 @@ export interface PrepareOptions extends WaitOptions {
 const prepareTimeoutMs = 15 * 60_000;
 
 /**
- * Checks Java, resolves Apache Pulsar with Maven and creates the class archive. The last two are cached per machine.
- * `timeoutMs` defaults to 15 minutes. Throws `REQUIREMENT_MISSING` or `RESOLVE_FAILED`.
+ * Finds Java, resolves Apache Pulsar with Maven and creates the class archive. The last two are cached per machine.
+ * `timeoutMs` defaults to 15 minutes. Throws `INVALID_OPTION`, `REQUIREMENT_MISSING` or `RESOLVE_FAILED`.
  */
 export async function prepare(options: PrepareOptions = {}): Promise<Distribution> {
+  const version = chooseVersion(options.version);
   const deadline = new Deadline("Apache Pulsar setup", options, prepareTimeoutMs);
   const onProgress = options.onProgress ?? reportOnStandardError;
-  const java = await findJava(deadline);
-  const classPath = await resolveClassPath(deadline, onProgress);
+  const java = await findJava(version, deadline);
+  const classPath = await resolveClassPath(version, deadline, onProgress);
   if (options.useClassArchive === false) return { java, classPath, classArchive: undefined };
   const train = async (folder: string, jvmArgument: string, wait: WaitOptions): Promise<void> => {
     await runTraining({ java, classPath, classArchive: undefined }, folder, jvmArgument, wait);
   };
-  return { java, classPath, classArchive: await classArchive(java.build, classPath, deadline, onProgress, train) };
+  return {
+    java,
+    classPath,
+    classArchive: await classArchive(version, java.build, classPath, deadline, onProgress, train),
+  };
 }
 
 function reportOnStandardError(line: string): void {

@@ -31,6 +31,11 @@ export function findPrograms(): readonly FoundProgram[] {
   });
 }
 
+/** These programs run on Apache Pulsar 5 only. */
+export function needsPulsar5({ document }: FoundProgram): boolean {
+  return document === "docs/scalable-topics.md";
+}
+
 /** Other programs read the broker's URL from the environment. */
 export function startsItsOwnBroker({ source }: FoundProgram): boolean {
   return source.includes('"@pulsewire/broker');

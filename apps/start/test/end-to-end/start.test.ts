@@ -69,10 +69,11 @@ it.each(["pulsar://127.0.0.1:1", "nonsense"])("explains how to fix the service U
 });
 
 it("lists missing prerequisites for Apache Pulsar", async () => {
-  const env = { PULSAR_SERVICE_URL: "", JAVA_HOME: "/nowhere" };
+  // The launcher finds Java outside PATH, but not Maven, which an empty cache needs.
+  const env = { PULSAR_SERVICE_URL: "", PATH: "/nowhere", PULSEWIRE_CACHE: dataDir };
   const { code, output } = await Program.start(env, ["--pulsar"]).waitForExit();
   expect(output).toContain("Cannot start Apache Pulsar");
-  expect(output).toContain("Java 17 or newer is needed");
+  expect(output).toContain("Maven 3.6.3 or newer is needed");
   expect(output).toContain("set PULSAR_SERVICE_URL");
   expect(code).toBe(1);
 });

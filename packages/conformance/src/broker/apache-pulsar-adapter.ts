@@ -16,9 +16,9 @@ export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapt
 }
 
 function sharedBroker(state: SharedBrokerState): BrokerUnderTest {
-  if (state.kind === "missing") return missingBroker(name);
-  const { serviceUrl, adminUrl } = state;
-  return { name, serviceUrl, adminUrl, admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]) };
+  if (state.kind === "missing") return missingBroker(name, state.version);
+  const { version, serviceUrl, adminUrl } = state;
+  return { name, version, serviceUrl, adminUrl, admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]) };
 }
 
 function missing(state: SharedBrokerState, capability: Capability): string | undefined {

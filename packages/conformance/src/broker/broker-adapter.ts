@@ -8,6 +8,8 @@ export type Capability = "own-instance" | "cluster";
 
 export interface BrokerUnderTest {
   readonly name: BrokerName;
+  /** The Pulsar version, such as `5.0.1`. The embedded broker reports the version that it follows. */
+  readonly version: string;
   /** `pulsar://host:port`. */
   readonly serviceUrl: string;
   /** `http://host:port` of the admin REST API. */

@@ -20,9 +20,9 @@ export function createEmbeddedAdapter(state: SharedBrokerState): BrokerAdapter {
 }
 
 function sharedBroker(state: SharedBrokerState): BrokerUnderTest {
-  if (state.kind === "missing") return missingBroker(name);
-  const { serviceUrl, adminUrl } = state;
-  return { name, serviceUrl, adminUrl, admin: new PulsarAdmin({ serviceUrl: adminUrl }) };
+  if (state.kind === "missing") return missingBroker(name, state.version);
+  const { version, serviceUrl, adminUrl } = state;
+  return { name, version, serviceUrl, adminUrl, admin: new PulsarAdmin({ serviceUrl: adminUrl }) };
 }
 
 function handleOf(cluster: EmbeddedCluster): OwnCluster {

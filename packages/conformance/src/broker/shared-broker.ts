@@ -3,9 +3,8 @@ import type { BrokerName, BrokerUnderTest } from "./broker-adapter.ts";
 
 /** State of the shared broker, passed from the global setup to the test files. */
 export type SharedBrokerState =
-  | { readonly kind: "started"; readonly name: BrokerName; readonly serviceUrl: string; readonly adminUrl: string }
-  | { readonly kind: "external"; readonly name: BrokerName; readonly serviceUrl: string; readonly adminUrl: string }
-  | { readonly kind: "missing"; readonly name: BrokerName; readonly reason: string };
+  | ({ readonly kind: "started" | "external" } & Omit<BrokerUnderTest, "admin">)
+  | { readonly kind: "missing"; readonly name: BrokerName; readonly version: string; readonly reason: string };
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -14,6 +13,12 @@ declare module "vitest" {
 }
 
 /** Stands in for a broker whose tests are skipped. */
-export function missingBroker(name: BrokerName): BrokerUnderTest {
-  return { name, serviceUrl: "", adminUrl: "", admin: new PulsarAdmin({ serviceUrl: "http://missing.invalid" }) };
+export function missingBroker(name: BrokerName, version: string): BrokerUnderTest {
+  return {
+    name,
+    version,
+    serviceUrl: "",
+    adminUrl: "",
+    admin: new PulsarAdmin({ serviceUrl: "http://missing.invalid" }),
+  };
 }

@@ -1,4 +1,5 @@
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
+import type { Distribution } from "@pulsewire/apache-pulsar";
 import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.ts";
 
 /**
@@ -6,21 +7,31 @@ import { cachedBuild, interopFolder, type PeerCommand, run } from "./peer-build.
  *
  * @param sources the files that the build depends on
  * @param main the main class
+ * @param pulsar compiles and runs the sources with this Java and classpath, instead of a `pom.xml`
  */
-export async function buildJava(project: string, sources: readonly string[], main: string): Promise<PeerCommand> {
+export async function buildJava(
+  project: string,
+  sources: readonly string[],
+  main: string,
+  pulsar?: Distribution,
+): Promise<PeerCommand> {
   const home = process.env["JAVA_HOME"];
-  const java = home ? join(home, "bin", "java") : "java";
+  const java = pulsar?.java.file ?? (home ? join(home, "bin", "java") : "java");
   const files = sources.map((source) => `${project}/${source}`);
-  const folder = await cachedBuild(project, files, async (target) => {
+  const name = pulsar === undefined ? project : `${project}-java-${pulsar.java.version}`;
+  const folder = await cachedBuild(name, files, async (target) => {
+    if (pulsar !== undefined) {
+      const javac = ["-m", "jdk.compiler/com.sun.tools.javac.Main", "-proc:none", "-cp", pulsar.classPath];
+      await run(java, [...javac, "-d", join(target, "classes"), ...files], interopFolder);
+      return;
+    }
     const pom = join(interopFolder, project, "pom.xml");
     const goals = ["compile", "dependency:copy-dependencies"];
     await run("mvn", ["-q", "-B", "-f", pom, `-Dpeer.build=${target}`, ...goals], target);
   });
   // A cached build can outlive the Java installation.
   await run(java, ["-version"], folder);
-  const classPath = [join(folder, "classes"), join(folder, "dependency", "*")].join(
-    process.platform === "win32" ? ";" : ":",
-  );
+  const classPath = [join(folder, "classes"), pulsar?.classPath ?? join(folder, "dependency", "*")].join(delimiter);
   const memory = ["-Xmx512m", "-XX:MaxDirectMemorySize=512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
   return { command: java, args: [...memory, "-cp", classPath, main] };
 }

@@ -25,6 +25,6 @@ export function withPeer(
         groupFixture(start, (peer) => peer[Symbol.asyncDispose]()),
       );
     },
-    reason,
+    { skipReason: reason },
   );
 }

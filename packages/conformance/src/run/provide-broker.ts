@@ -1,4 +1,11 @@
-import { acquireShared, checkRequirements, isStrict, quickStart } from "@pulsewire/apache-pulsar";
+import {
+  acquireShared,
+  checkRequirements,
+  chooseVersion,
+  isStrict,
+  pulsarVersion,
+  quickStart,
+} from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
@@ -23,7 +30,10 @@ export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
 async function provideEmbedded(): Promise<ProvidedBroker> {
   const broker = await EmbeddedBroker.start();
   const { serviceUrl, webServiceUrl: adminUrl } = broker;
-  return { state: { kind: "started", name: "embedded", serviceUrl, adminUrl }, close: () => broker.close() };
+  return {
+    state: { kind: "started", name: "embedded", version: pulsarVersion, serviceUrl, adminUrl },
+    close: () => broker.close(),
+  };
 }
 
 async function provideApachePulsar(): Promise<ProvidedBroker> {
@@ -36,12 +46,17 @@ async function provideApachePulsar(): Promise<ProvidedBroker> {
       if (isStrict()) throw new Error(`cannot start Apache Pulsar: ${reason}`);
       report(`skipping the Apache Pulsar tests because it cannot be started: ${reason}`);
       report("set PULSAR_SERVICE_URL and PULSAR_ADMIN_URL to use an external broker");
-      return { state: { kind: "missing", name, reason }, close: async () => undefined };
+      return { state: { kind: "missing", name, version: chooseVersion(), reason }, close: async () => undefined };
     }
   }
-  report(isExternal ? `using the broker at ${process.env["PULSAR_SERVICE_URL"]}` : "starting Apache Pulsar");
+  report(
+    isExternal
+      ? `using the broker at ${process.env["PULSAR_SERVICE_URL"]}`
+      : `starting Apache Pulsar ${chooseVersion()}`,
+  );
   const pulsar = await acquireShared(quickStart);
   const { serviceUrl, adminUrl } = pulsar;
   const kind = pulsar.isExternal ? "external" : "started";
-  return { state: { kind, name, serviceUrl, adminUrl }, close: () => pulsar.close() };
+  const version = await pulsar.admin.brokers.getVersion();
+  return { state: { kind, name, version, serviceUrl, adminUrl }, close: () => pulsar.close() };
 }

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { PulsarAdmin } from "@pulsewire/admin";
+import { isAtLeast } from "@pulsewire/apache-pulsar";
 import { type ClientSettings, PulsarClient } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
@@ -17,6 +18,8 @@ export interface BehaviourBroker {
 /** Gives each test a unique topic and resources that are closed when it ends. Arrow methods can be destructured. */
 export class BehaviourContext<B extends BehaviourBroker> {
   readonly broker: B;
+  /** The broker's Pulsar version, such as `5.0.1`. */
+  readonly version: string;
   /** Aborts when the test times out. */
   readonly signal: AbortSignal;
   /** A unique topic, auto-created on first use. */
@@ -24,8 +27,9 @@ export class BehaviourContext<B extends BehaviourBroker> {
   readonly #topics: string[] = [];
   readonly #closing: (() => Promise<unknown>)[] = [];
 
-  constructor(broker: B, signal: AbortSignal) {
+  constructor(broker: B, version: string, signal: AbortSignal) {
     this.broker = broker;
+    this.version = version;
     this.signal = signal;
     this.topic = this.newTopic();
   }
@@ -33,6 +37,9 @@ export class BehaviourContext<B extends BehaviourBroker> {
   get admin(): PulsarAdmin {
     return this.broker.admin;
   }
+
+  /** Returns whether the broker has this Pulsar version, such as `4.2`, or a newer one. */
+  readonly since = (version: string): boolean => isAtLeast(this.version, version);
 
   /** Returns another unique topic name. */
   readonly newTopic = (namespace = "public/default"): string => {

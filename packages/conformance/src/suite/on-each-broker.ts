@@ -1,4 +1,4 @@
-import type { StartOptions } from "@pulsewire/apache-pulsar";
+import { isAtLeast, type StartOptions } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, inject, it, type TestContext } from "vitest";
 import type {
   BrokerAdapter,
@@ -26,17 +26,18 @@ export interface ClusterUnderTest extends BehaviourBroker {
   readonly cluster: OwnCluster;
 }
 
-/**
- * Declares tests that run on the shared instance of each kind of broker.
- *
- * @param skipReason if set, the tests are skipped even though the broker is available
- */
+export interface GroupOptions {
+  /** Runs the tests only on brokers with this Pulsar version, such as `5.0`, or a newer one. */
+  readonly minVersion?: string | undefined;
+}
+
+/** Declares tests that run on the shared instance of each kind of broker, unless there is a `skipReason`. */
 export function onEachBroker(
   title: string,
   declare: (behaviour: DeclareBehaviour<BrokerUnderTest>, broker: BrokerUnderTest) => void,
-  skipReason?: string,
+  { minVersion, skipReason }: GroupOptions & { readonly skipReason?: string | undefined } = {},
 ): void {
-  forEachAdapter((adapter, state) => {
+  forEachAdapter(title, minVersion, (adapter, state) => {
     const reason = state.kind === "missing" ? state.reason : skipReason;
     group(title, adapter, reason, () =>
       declare(
@@ -50,10 +51,10 @@ export function onEachBroker(
 /** Declares tests that run on a dedicated broker, which they can configure, stop and kill. */
 export function onOwnBroker(
   title: string,
-  options: OwnBrokerOptions,
+  { minVersion, ...options }: OwnBrokerOptions & GroupOptions,
   declare: (behaviour: DeclareBehaviour<OwnBroker>, brokerName: BrokerName) => void,
 ): void {
-  forEachAdapter((adapter) => {
+  forEachAdapter(title, minVersion, (adapter) => {
     group(title, adapter, adapter.missing("own-instance"), () => {
       const own = groupFixture(
         () => adapter.startOwn(options),
@@ -67,10 +68,10 @@ export function onOwnBroker(
 /** Declares tests that run on a dedicated cluster. */
 export function onOwnCluster(
   title: string,
-  options: StartOptions & { readonly brokers?: number },
+  { minVersion, ...options }: StartOptions & GroupOptions & { readonly brokers?: number },
   declare: (behaviour: DeclareBehaviour<ClusterUnderTest>) => void,
 ): void {
-  forEachAdapter((adapter) => {
+  forEachAdapter(title, minVersion, (adapter) => {
     group(title, adapter, adapter.missing("cluster"), () => {
       const own = groupFixture(
         () => adapter.startCluster(options),
@@ -92,8 +93,14 @@ function firstRunning(cluster: OwnCluster): ClusterBroker {
   return broker;
 }
 
-function forEachAdapter(declare: (adapter: BrokerAdapter, state: SharedBrokerState) => void): void {
-  for (const state of inject("brokers")) declare(createAdapter(state), state);
+function forEachAdapter(
+  title: string,
+  minVersion: string | undefined,
+  declare: (adapter: BrokerAdapter, state: SharedBrokerState) => void,
+): void {
+  const states = inject("brokers").filter(({ version }) => minVersion === undefined || isAtLeast(version, minVersion));
+  if (states.length === 0) it.skip(`${title} (skipped: needs Apache Pulsar ${minVersion} or newer)`, () => {});
+  for (const state of states) declare(createAdapter(state), state);
 }
 
 function group(title: string, adapter: BrokerAdapter, reason: string | undefined, declare: () => void): void {
@@ -124,7 +131,7 @@ function declarer<B extends BehaviourBroker>(
   return (name, body, timeoutMs = 60_000) => {
     const failure = knownFailure(adapter.name, title, name);
     const run = async ({ signal, onTestFinished }: TestContext): Promise<void> => {
-      const context = new BehaviourContext(broker(), signal);
+      const context = new BehaviourContext(broker(), adapter.shared.version, signal);
       // Unlike a `finally`, this also runs after a timeout, when the test body is still pending.
       onTestFinished(async ({ task }) => {
         if (failure === undefined) await context.explain(task.result?.errors?.[0]);

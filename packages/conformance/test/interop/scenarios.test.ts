@@ -16,7 +16,7 @@ for (const state of inject("scenarios")) {
       afterAll(() => run?.close());
       for (const name of names) behaviour(name, async () => await run?.passed(name), 300_000);
     },
-    reason,
+    { skipReason: reason },
   );
 }
 

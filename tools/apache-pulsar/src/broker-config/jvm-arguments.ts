@@ -32,6 +32,8 @@ export function jvmArguments(options: JvmArgumentOptions): readonly string[] {
   return [
     ...opened.flatMap((name) => ["--add-opens", `${name}=ALL-UNNAMED`]),
     "-Dio.netty.tryReflectionSetAccessible=true",
+    // From Java 24, Netty avoids sun.misc.Unsafe unless it is allowed explicitly.
+    "-Dsun.misc.unsafe.memory.access=allow",
     `-Xmx${options.heapMb}m`,
     `-XX:MaxDirectMemorySize=${options.directMemoryMb}m`,
     "-XX:+ExitOnOutOfMemoryError",

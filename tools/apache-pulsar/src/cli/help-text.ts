@@ -1,6 +1,6 @@
-import { pulsarVersion } from "../distribution/cache-folder.ts";
+import { pulsarVersion, releases } from "../distribution/versions.ts";
 
-export const helpText: string = `Runs Apache Pulsar ${pulsarVersion} locally from its Maven artifacts.
+export const helpText: string = `Runs Apache Pulsar locally from its Maven artifacts.
 
 Usage: pnpm pulsar <command> [options]
 
@@ -9,6 +9,9 @@ Commands
   check     check for supported versions of Java and Maven
   prepare   download and set up Pulsar ahead of the first start
   help      show this help
+
+Options
+  --version V      the Pulsar version: ${Object.keys(releases).join(", ")} (default ${pulsarVersion})
 
 Options for up
   --port N         binary protocol port, or 0 for a free one (default 6650; cluster broker i uses N + i)
@@ -21,6 +24,7 @@ Options for up
   --keep           keep the temporary directory on exit
 
 Environment
-  JAVA_HOME        Java installation, version 17 or newer (default: java on PATH)
-  PULSEWIRE_CACHE  classpath cache directory (default ~/.cache/pulsewire)
+  PULSEWIRE_PULSAR_VERSION  the default for --version
+  JAVA_HOME                 the Java to try first; Pulsar 4 needs 17 or newer, Pulsar 5 needs 21 or newer
+  PULSEWIRE_CACHE           classpath cache directory (default ~/.cache/pulsewire)
 `;

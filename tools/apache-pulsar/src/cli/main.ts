@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { chooseVersion } from "../distribution/versions.ts";
 import { isLauncherError } from "../errors.ts";
 import { prepare } from "../prepare.ts";
 import { printCheck } from "./check-command.ts";
@@ -20,9 +21,9 @@ export async function main(args: readonly string[]): Promise<number> {
       case "up":
         return await runUp(parseUpOptions(values));
       case "check":
-        return await printCheck();
+        return await printCheck(chooseVersion(values.version));
       case "prepare":
-        await prepare();
+        await prepare({ version: values.version });
         process.stdout.write("Apache Pulsar is ready to start.\n");
         return 0;
       default:

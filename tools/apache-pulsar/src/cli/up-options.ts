@@ -3,6 +3,7 @@ import type { StartOptions } from "../standalone/standalone-options.ts";
 
 export const upFlags = {
   help: { type: "boolean", short: "h" },
+  version: { type: "string" },
   port: { type: "string" },
   "http-port": { type: "string" },
   tls: { type: "boolean" },
@@ -14,6 +15,7 @@ export const upFlags = {
 } as const;
 
 export interface UpFlagValues {
+  readonly version?: string | undefined;
   readonly port?: string | undefined;
   readonly "http-port"?: string | undefined;
   readonly tls?: boolean | undefined;
@@ -39,6 +41,7 @@ export function parseUpOptions(values: UpFlagValues): UpOptions {
     httpPort: toInteger("--http-port", values["http-port"], 0, 65_535) ?? 8080,
     brokers: toInteger("--cluster", values.cluster, 1, 8),
     start: {
+      version: values.version,
       tls: values.tls ?? false,
       auth: values.token ?? false,
       dir: values.dir,

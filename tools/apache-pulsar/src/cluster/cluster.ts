@@ -46,6 +46,7 @@ const startTimeoutMs = 180_000;
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   brokerCount(options);
   const distribution = await prepare({
+    version: options.version,
     signal: options.signal,
     onProgress: options.onProgress,
     useClassArchive: options.useClassArchive,

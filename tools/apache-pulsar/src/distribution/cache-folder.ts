@@ -3,24 +3,23 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { packageFolder } from "../package-folder.ts";
+import { type PulsarVersion, releases } from "./versions.ts";
 
-export const pulsarVersion = "4.0.7";
-
-/** Returns the classpath cache directory: `$PULSEWIRE_CACHE` or `~/.cache/pulsewire`. */
+/** Returns the cache directory: `$PULSEWIRE_CACHE` or `~/.cache/pulsewire`. */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
   const given = env["PULSEWIRE_CACHE"];
   return given === undefined || given === "" ? join(homedir(), ".cache", "pulsewire") : given;
 }
 
-export function pomFile(): string {
-  return join(packageFolder(), "pom.xml");
+export function pomFile(version: PulsarVersion): string {
+  return join(packageFolder(), releases[version].pom);
 }
 
 /** Returns a cache directory keyed by the Pulsar version and the POM's hash. */
-export async function distributionFolder(env: NodeJS.ProcessEnv = process.env): Promise<string> {
+export async function distributionFolder(version: PulsarVersion): Promise<string> {
   const hash = createHash("sha256")
-    .update(await readFile(pomFile()))
+    .update(await readFile(pomFile(version)))
     .digest("hex")
     .slice(0, 12);
-  return join(cacheFolder(env), `apache-pulsar-${pulsarVersion}-${hash}`);
+  return join(cacheFolder(), `apache-pulsar-${version}-${hash}`);
 }

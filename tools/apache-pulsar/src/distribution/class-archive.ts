@@ -7,6 +7,7 @@ import { withLockFile } from "../files/lock-file.ts";
 import { guardFolder, unguardFolder } from "../process/watchdog.ts";
 import { distributionFolder } from "./cache-folder.ts";
 import type { ProgressListener } from "./class-path.ts";
+import type { PulsarVersion } from "./versions.ts";
 
 /** Starts and stops a standalone broker with an extra JVM argument. The JVM writes the archive on exit. */
 export type TrainingRun = (folder: string, jvmArgument: string, wait: WaitOptions) => Promise<void>;
@@ -16,6 +17,7 @@ export type TrainingRun = (folder: string, jvmArgument: string, wait: WaitOption
  * first call creates it in a training run of about 30 s. Returns undefined if that fails, and brokers start without it.
  */
 export async function classArchive(
+  version: PulsarVersion,
   javaBuild: string,
   classPath: string,
   deadline: Deadline,
@@ -23,7 +25,7 @@ export async function classArchive(
   train: TrainingRun,
 ): Promise<string | undefined> {
   const hash = createHash("sha256").update(`${javaBuild}\n${classPath}`).digest("hex").slice(0, 12);
-  const folder = await distributionFolder();
+  const folder = await distributionFolder(version);
   const file = join(folder, `classes-${hash}.jsa`);
   if (await exists(file)) return file;
   await mkdir(folder, { recursive: true });

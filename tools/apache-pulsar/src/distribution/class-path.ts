@@ -5,17 +5,18 @@ import { LauncherError } from "../errors.ts";
 import { withLockFile } from "../files/lock-file.ts";
 import { runCommand } from "../process/run-command.ts";
 import { findMaven } from "../requirements/find-maven.ts";
-import { distributionFolder, pomFile, pulsarVersion } from "./cache-folder.ts";
+import { distributionFolder, pomFile } from "./cache-folder.ts";
 import { DownloadProgress } from "./download-progress.ts";
+import type { PulsarVersion } from "./versions.ts";
 
 export type ProgressListener = (line: string) => void;
 
 const classPathGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 
 /** Returns the cached classpath, or undefined if it or any of its jars is missing. */
-export async function cachedClassPath(): Promise<string | undefined> {
+export async function cachedClassPath(version: PulsarVersion): Promise<string | undefined> {
   try {
-    const classPath = (await readFile(join(await distributionFolder(), "classpath"), "utf8")).trim();
+    const classPath = (await readFile(join(await distributionFolder(version), "classpath"), "utf8")).trim();
     if (classPath === "") return undefined;
     await Promise.all(classPath.split(delimiter).map((jar) => access(jar)));
     return classPath;
@@ -25,32 +26,46 @@ export async function cachedClassPath(): Promise<string | undefined> {
 }
 
 /** Returns the cached classpath, or resolves it with Maven, which downloads any missing jars. */
-export async function resolveClassPath(deadline: Deadline, onProgress: ProgressListener): Promise<string> {
-  const cached = await cachedClassPath();
+export async function resolveClassPath(
+  version: PulsarVersion,
+  deadline: Deadline,
+  onProgress: ProgressListener,
+): Promise<string> {
+  const cached = await cachedClassPath(version);
   if (cached !== undefined) return cached;
-  const folder = await distributionFolder();
+  const folder = await distributionFolder(version);
   await mkdir(folder, { recursive: true });
   const waiting = (): void => onProgress("waiting for another process to resolve Apache Pulsar");
   return await withLockFile(join(folder, "classpath.lock"), deadline, waiting, async () => {
-    return (await cachedClassPath()) ?? (await resolveWithMaven(folder, deadline, onProgress));
+    return (await cachedClassPath(version)) ?? (await resolveWithMaven(version, folder, deadline, onProgress));
   });
 }
 
-async function resolveWithMaven(folder: string, deadline: Deadline, onProgress: ProgressListener): Promise<string> {
+async function resolveWithMaven(
+  version: PulsarVersion,
+  folder: string,
+  deadline: Deadline,
+  onProgress: ProgressListener,
+): Promise<string> {
   const maven = await findMaven(deadline);
-  onProgress(
-    `resolving Apache Pulsar ${pulsarVersion} with Maven ${maven.version}; the first run downloads about 317 jars (235 MB)`,
-  );
+  onProgress(`resolving Apache Pulsar ${version} with Maven ${maven.version}; the first run downloads about 240 MB`);
   const output = join(folder, `classpath.${process.pid}`);
   const progress = new DownloadProgress(onProgress);
   try {
-    const args = ["-B", "-f", pomFile(), classPathGoal, `-Dmdep.outputFile=${output}`];
+    const args = [
+      "-B",
+      "-f",
+      pomFile(version),
+      classPathGoal,
+      `-Dpulsar.version=${version}`,
+      `-Dmdep.outputFile=${output}`,
+    ];
     const result = await runCommand(maven.file, args, deadline, (line) => progress.onLine(line));
     if (result.code !== 0) {
       const errors = result.output.split(/\r?\n/u).filter((line) => line.includes("ERROR"));
       throw new LauncherError(
         "RESOLVE_FAILED",
-        `Maven could not resolve Apache Pulsar ${pulsarVersion} (exit code ${String(result.code)}):\n${errors.slice(0, 12).join("\n")}`,
+        `Maven could not resolve Apache Pulsar ${version} (exit code ${String(result.code)}):\n${errors.slice(0, 12).join("\n")}`,
       );
     }
     const classPath = (await readFile(output, "utf8")).trim();

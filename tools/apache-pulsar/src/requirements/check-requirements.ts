@@ -1,5 +1,6 @@
 import { Deadline, type WaitOptions } from "../deadline.ts";
 import { cachedClassPath } from "../distribution/class-path.ts";
+import { chooseVersion, type VersionOption } from "../distribution/versions.ts";
 import { findJava } from "./find-java.ts";
 import { findMaven } from "./find-maven.ts";
 
@@ -22,12 +23,13 @@ export interface Requirements {
 }
 
 /** Reports missing prerequisites without throwing, downloading or starting a broker. `timeoutMs` defaults to 60,000. */
-export async function checkRequirements(options: WaitOptions = {}): Promise<Requirements> {
+export async function checkRequirements(options: WaitOptions & VersionOption = {}): Promise<Requirements> {
+  const version = chooseVersion(options.version);
   const deadline = new Deadline("the Java and Maven check", options, 60_000);
   const [java, maven, classPath] = await Promise.all([
-    settle(findJava(deadline)),
+    settle(findJava(version, deadline)),
     settle(findMaven(deadline)),
-    cachedClassPath(),
+    cachedClassPath(version),
   ]);
   const isResolved = classPath !== undefined;
   const problems = [java, ...(isResolved ? [] : [maven])].flatMap((item) =>

@@ -1,13 +1,17 @@
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Deadline } from "../deadline.ts";
+import { cacheFolder } from "../distribution/cache-folder.ts";
+import { type PulsarVersion, releases } from "../distribution/versions.ts";
 import { LauncherError } from "../errors.ts";
-import { type CommandResult, runCommand } from "../process/run-command.ts";
+import { runCommand } from "../process/run-command.ts";
 
-/** Required by Apache Pulsar 4.0. */
-const minimumJavaVersion = 17;
+const executable = join("bin", process.platform === "win32" ? "java.exe" : "java");
 
 export interface Java {
-  /** The executable under `JAVA_HOME` if set, otherwise `java` on PATH. */
+  /** The executable's path, or `java` for the one on PATH. */
   readonly file: string;
   /** E.g. `17.0.15`. */
   readonly version: string;
@@ -26,36 +30,56 @@ export function majorJavaVersion(version: string): number {
   return (first === 1 ? second : first) ?? 0;
 }
 
-/** Finds Java in `JAVA_HOME` or on PATH. Throws `REQUIREMENT_MISSING` if it is missing or too old. */
-export async function findJava(deadline: Deadline, env: NodeJS.ProcessEnv = process.env): Promise<Java> {
-  const home = env["JAVA_HOME"];
-  const fromHome = home !== undefined && home !== "";
-  const file = fromHome ? join(home, "bin", process.platform === "win32" ? "java.exe" : "java") : "java";
-  const where = fromHome ? `${file} (from JAVA_HOME)` : "java on PATH";
-  let result: CommandResult;
-  try {
-    result = await runCommand(file, ["-version"], deadline);
-  } catch (cause) {
+/**
+ * Returns the first Java that runs a Pulsar version: from `JAVA_HOME`, PATH or a subfolder of `folders`. Throws
+ * `REQUIREMENT_MISSING`, with what it found, if there is none.
+ */
+export async function findJava(
+  pulsar: PulsarVersion,
+  deadline: Deadline,
+  env: NodeJS.ProcessEnv = process.env,
+  folders: readonly string[] = jdkFolders(env),
+): Promise<Java> {
+  const minimum = releases[pulsar].java;
+  const rejected: string[] = [];
+  for await (const [file, label] of candidates(env, folders)) {
+    const result = await runCommand(file, ["-version"], deadline).catch(() => undefined);
     deadline.check();
-    throw new LauncherError(
-      "REQUIREMENT_MISSING",
-      `Java ${minimumJavaVersion} or newer is needed, but ${where} cannot be run. ` +
-        "Install a JDK or JRE, or set JAVA_HOME to one.",
-      { cause },
-    );
+    const build = result?.output.trim();
+    const version = result?.code === 0 ? parseJavaVersion(result.output) : undefined;
+    if (build === undefined) rejected.push(`${label} cannot be run`);
+    else if (version === undefined) rejected.push(`${label} did not report a version: ${build}`);
+    else if (majorJavaVersion(version) < minimum) rejected.push(`${label} is ${version}`);
+    else return { file, version, build };
   }
-  const version = parseJavaVersion(result.output);
-  if (result.code !== 0 || version === undefined) {
-    throw new LauncherError(
-      "REQUIREMENT_MISSING",
-      `Java ${minimumJavaVersion} or newer is needed, but ${where} did not report a version. Output: ${result.output.trim()}`,
-    );
+  throw new LauncherError(
+    "REQUIREMENT_MISSING",
+    `Java ${minimum} or newer is needed for Apache Pulsar ${pulsar}, but ${rejected.join("; ")}. Install one, or set JAVA_HOME.`,
+  );
+}
+
+/** Returns where Linux packages, macOS installers, SDKMAN, IntelliJ and `.ci/run` put JDKs. */
+function jdkFolders(env: NodeJS.ProcessEnv): readonly string[] {
+  return [
+    "/usr/lib/jvm",
+    "/Library/Java/JavaVirtualMachines",
+    join(homedir(), ".sdkman", "candidates", "java"),
+    join(homedir(), ".jdks"),
+    cacheFolder(env),
+  ];
+}
+
+async function* candidates(
+  env: NodeJS.ProcessEnv,
+  folders: readonly string[],
+): AsyncGenerator<readonly [file: string, label: string]> {
+  const home = env["JAVA_HOME"];
+  if (home) yield [join(home, executable), `${join(home, executable)} (from JAVA_HOME)`];
+  yield ["java", "java on PATH"];
+  for (const folder of folders) {
+    for (const name of (await readdir(folder).catch((): string[] => [])).sort()) {
+      const files = [join(folder, name, executable), join(folder, name, "Contents", "Home", executable)];
+      for (const file of files) if (existsSync(file)) yield [file, file];
+    }
   }
-  if (majorJavaVersion(version) < minimumJavaVersion) {
-    throw new LauncherError(
-      "REQUIREMENT_MISSING",
-      `Java ${minimumJavaVersion} or newer is needed, but ${where} is ${version}. Set JAVA_HOME to a newer one.`,
-    );
-  }
-  return { file, version, build: result.output.trim() };
 }

@@ -1,4 +1,5 @@
 import type { Deadline } from "../deadline.ts";
+import { isAtLeast } from "../distribution/versions.ts";
 import { LauncherError } from "../errors.ts";
 import { type CommandResult, runCommand } from "../process/run-command.ts";
 
@@ -14,16 +15,6 @@ export interface Maven {
 /** Extracts the version from `mvn -version` output, ignoring colour codes. */
 export function parseMavenVersion(output: string): string | undefined {
   return /Apache Maven (\d+(?:\.\d+)*)/u.exec(output)?.[1];
-}
-
-/** Compares two dot-separated version numbers. */
-export function isAtLeast(version: string, minimum: string): boolean {
-  const given = version.split(".").map(Number);
-  for (const [index, wanted] of minimum.split(".").map(Number).entries()) {
-    const part = given[index] ?? 0;
-    if (part !== wanted) return part > wanted;
-  }
-  return true;
 }
 
 /** Finds Maven on PATH. Throws `REQUIREMENT_MISSING` if it is missing or too old. */

@@ -37,6 +37,8 @@ export async function createStandaloneService(options: StandaloneServiceOptions)
     clusterName: "standalone",
     ...featureSettings,
     loadBalancerEnabled: false,
+    // Since 5.0, the bookie refuses 127.0.0.1 without this.
+    allowLoopback: true,
     // Keep the bookie writable on a nearly full disk.
     diskUsageThreshold: 0.99,
     diskUsageWarnThreshold: 0.99,

@@ -28,6 +28,7 @@ const startTimeoutMs = 120_000;
  */
 export async function startStandalone(options: StandaloneOptions = {}): Promise<Standalone> {
   const distribution = await prepare({
+    version: options.version,
     signal: options.signal,
     onProgress: options.onProgress,
     useClassArchive: options.useClassArchive,

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { distributionFolder, pulsarVersion } from "../../src/distribution/cache-folder.ts";
+import { distributionFolder } from "../../src/distribution/cache-folder.ts";
 import { cachedClassPath } from "../../src/distribution/class-path.ts";
 
 let cache: string;
@@ -17,23 +17,27 @@ afterEach(async () => {
 
 const cacheJars = async (...names: readonly string[]): Promise<string> => {
   const classPath = names.map((name) => join(cache, name)).join(delimiter);
-  await mkdir(await distributionFolder(), { recursive: true });
-  await writeFile(join(await distributionFolder(), "classpath"), classPath);
+  await mkdir(await distributionFolder("5.0.1"), { recursive: true });
+  await writeFile(join(await distributionFolder("5.0.1"), "classpath"), classPath);
   return classPath;
 };
 
 it("caches the classpath by version and POM hash under PULSEWIRE_CACHE", async () => {
-  expect(await distributionFolder()).toMatch(new RegExp(`^${cache}.apache-pulsar-${pulsarVersion}-[0-9a-f]{12}$`, "u"));
+  expect(await distributionFolder("5.0.1")).toMatch(new RegExp(`^${cache}.apache-pulsar-5.0.1-[0-9a-f]{12}$`, "u"));
 });
 
 it("returns the cached classpath only if all its jars exist", async () => {
   const classPath = await cacheJars("a.jar", "b.jar");
   await writeFile(join(cache, "a.jar"), "");
-  expect(await cachedClassPath()).toBeUndefined();
+  expect(await cachedClassPath("5.0.1")).toBeUndefined();
   await writeFile(join(cache, "b.jar"), "");
-  expect(await cachedClassPath()).toBe(classPath);
+  expect(await cachedClassPath("5.0.1")).toBe(classPath);
+});
+
+it("keeps versions that share a POM apart", async () => {
+  expect(await distributionFolder("4.0.7")).not.toBe(await distributionFolder("4.2.4"));
 });
 
 it("returns undefined for an empty cache", async () => {
-  expect(await cachedClassPath()).toBeUndefined();
+  expect(await cachedClassPath("5.0.1")).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import { access, readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { quickStart, type Standalone, startStandalone } from "../../src/index.ts";
+import { chooseVersion, quickStart, type Standalone, startStandalone } from "../../src/index.ts";
 import { peek, publish } from "./messages.ts";
 
 let pulsar: Standalone;
@@ -14,6 +14,7 @@ afterAll(async () => await pulsar?.close());
 
 it("is ready as soon as startup resolves", async () => {
   expect(pulsar.state).toBe("running");
+  expect(await pulsar.admin.brokers.getVersion()).toBe(chooseVersion());
   expect(await pulsar.admin.lookups.lookupTopic("any")).toBe(pulsar.serviceUrl);
   expect(await pulsar.admin.brokers.getActiveBrokers()).toHaveLength(1);
   expect(await readFile(pulsar.logFile, "utf8")).toContain("messaging service is ready");

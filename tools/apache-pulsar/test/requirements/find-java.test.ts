@@ -1,8 +1,9 @@
 import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Deadline } from "../../src/deadline.ts";
+import type { PulsarVersion } from "../../src/distribution/versions.ts";
 import { findJava, majorJavaVersion, parseJavaVersion } from "../../src/requirements/find-java.ts";
 
 describe("Java version", () => {
@@ -23,31 +24,53 @@ describe("Java version", () => {
 });
 
 describe.skipIf(process.platform === "win32")("findJava", () => {
-  let home: string;
+  let root: string;
   beforeEach(async () => {
-    home = await mkdtemp(join(tmpdir(), "java-home-"));
-    await mkdir(join(home, "bin"));
+    root = await mkdtemp(join(tmpdir(), "java-home-"));
+    vi.stubEnv("PATH", join(root, "path", "bin"));
   });
-  afterEach(async () => await rm(home, { recursive: true, force: true }));
+  afterEach(async () => {
+    vi.unstubAllEnvs();
+    await rm(root, { recursive: true, force: true });
+  });
 
-  const fakeJava = async (text: string): Promise<void> => {
-    const file = join(home, "bin", "java");
+  const fakeJava = async (home: string, text: string): Promise<string> => {
+    const file = join(root, home, "bin", "java");
+    await mkdir(dirname(file), { recursive: true });
     await writeFile(file, `#!/bin/sh\necho '${text}' >&2\n`);
     await chmod(file, 0o755);
+    return file;
   };
-  const find = async (): Promise<unknown> =>
-    await findJava(new Deadline("the test", {}, 10_000), { JAVA_HOME: home }).catch((error: unknown) => error);
+  const find = async (pulsar: PulsarVersion = "4.0.7"): Promise<unknown> => {
+    const deadline = new Deadline("the test", {}, 10_000);
+    const folders = [join(root, "absent"), join(root, "jdks")];
+    return await findJava(pulsar, deadline, { JAVA_HOME: join(root, "home") }, folders).catch(
+      (error: unknown) => error,
+    );
+  };
 
-  it("uses JAVA_HOME", async () => {
-    await fakeJava('openjdk version "17.0.1" 2021-10-19');
-    expect(await find()).toMatchObject({ file: join(home, "bin", "java"), version: "17.0.1" });
+  it("prefers JAVA_HOME", async () => {
+    const file = await fakeJava("home", 'openjdk version "17.0.1" 2021-10-19');
+    await fakeJava("path", 'openjdk version "21"');
+    expect(await find()).toMatchObject({ file, version: "17.0.1" });
+  });
+
+  it("uses PATH if JAVA_HOME is too old for the Pulsar version", async () => {
+    await fakeJava("home", 'openjdk version "17.0.1"');
+    await fakeJava("path", 'openjdk version "21"');
+    expect(await find("5.0.1")).toMatchObject({ file: "java", version: "21" });
+  });
+
+  it.each(["jdks/b", "jdks/b/Contents/Home"])("finds a suitable Java in %s", async (home) => {
+    await fakeJava("jdks/a", 'openjdk version "17.0.1"');
+    const file = await fakeJava(home, 'openjdk version "25.0.3"');
+    expect(await find("5.0.1")).toMatchObject({ file });
   });
 
   it("rejects an old Java and reports its version and path", async () => {
-    await fakeJava('java version "1.8.0_402"');
+    const file = await fakeJava("home", 'java version "1.8.0_402"');
     expect(await find()).toMatchObject({ code: "REQUIREMENT_MISSING" });
-    expect(String(await find())).toContain("1.8.0_402");
-    expect(String(await find())).toContain(home);
+    expect(String(await find())).toContain(`${file} (from JAVA_HOME) is 1.8.0_402`);
   });
 
   it("reports a JAVA_HOME without Java", async () => {
@@ -56,7 +79,7 @@ describe.skipIf(process.platform === "win32")("findJava", () => {
   });
 
   it("includes the output when the version can't be parsed", async () => {
-    await fakeJava("this is no Java");
+    await fakeJava("home", "this is no Java");
     expect(String(await find())).toContain("this is no Java");
   });
 });

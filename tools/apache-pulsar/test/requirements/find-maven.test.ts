@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { isAtLeast, parseMavenVersion } from "../../src/requirements/find-maven.ts";
+import { isAtLeast } from "../../src/distribution/versions.ts";
+import { parseMavenVersion } from "../../src/requirements/find-maven.ts";
 
 describe("Maven version", () => {
   it("is parsed despite colour codes", () => {

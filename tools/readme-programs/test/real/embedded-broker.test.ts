@@ -1,6 +1,6 @@
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { findPrograms, startsItsOwnBroker } from "../../src/find-programs.ts";
+import { findPrograms, needsPulsar5, startsItsOwnBroker } from "../../src/find-programs.ts";
 import { expectCleanExit } from "../../src/run-program.ts";
 
 const programs = findPrograms();
@@ -38,7 +38,7 @@ describe("on the embedded broker", () => {
     await broker.close();
   });
 
-  const others = programs.filter((program) => !startsItsOwnBroker(program));
+  const others = programs.filter((program) => !startsItsOwnBroker(program) && !needsPulsar5(program));
   it.each(others)("$document, line $line, exits successfully: $title", async (program) => {
     const { serviceUrl, webServiceUrl } = broker;
     await expectCleanExit(program, {

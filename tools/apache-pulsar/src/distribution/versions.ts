@@ -1,0 +1,43 @@
+import { LauncherError } from "../errors.ts";
+
+interface Release {
+  /** The Maven file that resolves its classpath. */
+  readonly pom: string;
+  /** The oldest Java that runs it. */
+  readonly java: number;
+}
+
+export type PulsarVersion = "4.0.7" | "4.2.4" | "5.0.1";
+
+export const releases: Readonly<Record<PulsarVersion, Release>> = {
+  "4.0.7": { pom: "pom.xml", java: 17 },
+  "4.2.4": { pom: "pom.xml", java: 17 },
+  "5.0.1": { pom: "pom-5.xml", java: 21 },
+};
+
+/** The default version. */
+export const pulsarVersion: PulsarVersion = "4.0.7";
+
+export interface VersionOption {
+  /** `4.0.7`, `4.2.4` or `5.0.1`. Default: `$PULSEWIRE_PULSAR_VERSION`, or else `4.0.7`. */
+  readonly version?: string | undefined;
+}
+
+/** Returns the given version, the one in the environment or the default. Throws `INVALID_OPTION` for an unknown one. */
+export function chooseVersion(given?: string, env: NodeJS.ProcessEnv = process.env): PulsarVersion {
+  const version = given ?? (env["PULSEWIRE_PULSAR_VERSION"] || pulsarVersion);
+  if (Object.hasOwn(releases, version)) return version as PulsarVersion;
+  const name = given === undefined ? "PULSEWIRE_PULSAR_VERSION" : "version";
+  const known = Object.keys(releases).join(", ");
+  throw new LauncherError("INVALID_OPTION", `${name} must be one of ${known}, was "${version}"`);
+}
+
+/** Compares two dot-separated version numbers. Ignores a suffix such as `-SNAPSHOT`. */
+export function isAtLeast(version: string, minimum: string): boolean {
+  const given = version.split(".").map((part) => Number.parseInt(part, 10));
+  for (const [index, wanted] of minimum.split(".").map(Number).entries()) {
+    const part = given[index] ?? 0;
+    if (part !== wanted) return part > wanted;
+  }
+  return true;
+}
