@@ -25,6 +25,14 @@ onEachBroker("pulsewire administration", (behaviour) => {
     expect(await context.admin.namespaces.getNamespaces("public")).not.toContain(namespace);
   });
 
+  behaviour("says that scalable topics need Pulsar 5, and only on older brokers", async (context) => {
+    const { code, stderr } = await runCli(context, ["topics", "show", "topic://public/default/missing"]);
+    const expected = context.since("5.0")
+      ? ([4, /Scalable topic not found/] as const)
+      : ([1, /need Apache Pulsar 5/] as const);
+    expect([code, stderr]).toEqual([expected[0], expect.stringMatching(expected[1])]);
+  });
+
   behaviour("moves, clears and deletes a subscription across partitions", async (context) => {
     const { admin, connect, topic } = context;
     await admin.topics.createPartitionedTopic(topic, 2);

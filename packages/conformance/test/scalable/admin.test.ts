@@ -1,0 +1,79 @@
+import { randomBytes } from "node:crypto";
+import { Schema } from "@pulsewire/client";
+import { expect } from "vitest";
+import { cliJson, runCli } from "../../src/cli/run-cli.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+
+const scalable = (topic: string): string => topic.replace("persistent:", "topic:");
+
+onEachBroker(
+  "managing scalable topics",
+  (behaviour) => {
+    behaviour("creates, splits, merges and deletes a topic", async ({ admin, newTopic }) => {
+      const { scalableTopics } = admin;
+      const topic = `${scalable(newTopic())}:a=b`;
+      await scalableTopics.createScalableTopic(topic, 2, { properties: { team: "shop" } });
+      await expect(scalableTopics.createScalableTopic(topic, 1)).rejects.toMatchObject({ code: "CONFLICT" });
+      expect(await scalableTopics.listScalableTopics("public/default")).toContain(topic);
+      await scalableTopics.splitSegment(topic, 0);
+      await scalableTopics.mergeSegments(topic, 3, 1);
+      expect(await scalableTopics.getMetadata(topic)).toMatchObject({
+        epoch: 2,
+        properties: { team: "shop" },
+        segments: {
+          0: { state: "SEALED", childIds: [2, 3] },
+          2: { state: "ACTIVE", hashRange: { start: 0, end: 0x3fff } },
+          4: { state: "ACTIVE", hashRange: { start: 0x4000, end: 0xffff }, parentIds: [3, 1] },
+        },
+      });
+      await admin.schemas.createSchema(topic, Schema.string);
+      expect(await admin.schemas.getSchemaInfo(topic)).toMatchObject({ type: "STRING" });
+      await scalableTopics.deleteScalableTopic(topic);
+      await expect(scalableTopics.getMetadata(topic)).rejects.toMatchObject({ code: "NOT_FOUND" });
+      await expect(scalableTopics.getStats(topic)).rejects.toMatchObject({ code: "NOT_FOUND" });
+    });
+
+    behaviour("sets and removes a scaling policy", async ({ admin: { scalableTopics }, topic }) => {
+      await scalableTopics.createScalableTopic(topic, 1);
+      await scalableTopics.setAutoScalePolicy(topic, { enabled: false, maxSegments: 4 });
+      expect(await scalableTopics.getAutoScalePolicy(topic)).toEqual({ enabled: false, maxSegments: 4 });
+      await scalableTopics.removeAutoScalePolicy(topic);
+      expect(await scalableTopics.getAutoScalePolicy(topic)).toBeUndefined();
+    });
+
+    behaviour("migrates a topic that has classic clients only with force", async ({ admin, connect, topic }) => {
+      await admin.topics.createPartitionedTopic(topic, 2);
+      await connect().subscribe({ topic, subscription: "s" });
+      await expect(admin.scalableTopics.migrateToScalable(topic)).rejects.toMatchObject({ code: "CONFLICT" });
+      await admin.scalableTopics.migrateToScalable(topic, { force: true });
+      expect((await admin.scalableTopics.getMetadata(topic)).segments).toMatchObject({
+        1: { state: "SEALED", legacyTopicName: `${topic}-partition-1` },
+        3: { state: "ACTIVE" },
+      });
+    });
+
+    behaviour("creates, splits, merges, migrates and deletes topics on the command line", async (context) => {
+      const namespace = `public/cli-${randomBytes(6).toString("hex")}`;
+      await context.admin.namespaces.createNamespace(namespace);
+      const classic = context.newTopic(namespace);
+      const topic = `topic://${namespace}/events`;
+      const topics = (...args: string[]) => cliJson(context, "topics", ...args);
+      await topics("create", topic, "--segments", "2");
+      expect(await topics("split", topic, "0")).toMatchObject([{ topic, epoch: 1 }]);
+      expect(await runCli(context, ["topics", "merge", topic, "2", "1"])).toMatchObject({
+        code: 1,
+        stderr: "pulsewire: Segments are not adjacent: [0000, 3fff] and [8000, ffff] (HTTP 500)\n",
+      });
+      await topics("merge", topic, "2", "3");
+      const { stdout } = await runCli(context, ["topics", "show", topic], { isTerminal: true });
+      expect(stdout).toMatch(/^4 +ACTIVE +0000-7fff +2,3$/m);
+      await topics("delete", topic, "--yes");
+
+      await context.admin.topics.createNonPartitionedTopic(classic);
+      expect((await runCli(context, ["topics", "migrate", classic])).code).toBe(2);
+      expect(await topics("migrate", classic, "--yes")).toMatchObject([{ topic: scalable(classic) }]);
+      expect(await topics("list", namespace)).toMatchObject([{ topic: classic }, { topic: scalable(classic) }]);
+    });
+  },
+  { minVersion: "5.0" },
+);
