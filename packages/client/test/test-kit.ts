@@ -6,7 +6,7 @@ import type {
   ConsumerHandler,
   ProducerHandler,
   RequestOptions,
-  TopicListHandler,
+  WatchHandler,
 } from "../src/connection/connection.ts";
 import type { ConnectionPoolOptions } from "../src/connection/connection-pool.ts";
 import type { Dialer } from "../src/connection/dialer.ts";
@@ -87,7 +87,7 @@ export class TestConnection implements Connection {
   isOpen = true;
   producer: ProducerHandler | undefined;
   consumer: ConsumerHandler | undefined;
-  watcher: TopicListHandler | undefined;
+  watcher: WatchHandler | undefined;
   readonly requests: { readonly type: RequestType; readonly body: unknown }[] = [];
   /** Sets the response to a request type, or a promise of it. The default is an empty success. */
   readonly answers = new Map<RequestType, (body: unknown, options: RequestOptions) => unknown>();
@@ -145,11 +145,11 @@ export class TestConnection implements Connection {
     this.consumer = undefined;
   }
 
-  attachTopicListWatcher(_id: number, handler: TopicListHandler): void {
+  attachWatcher(_id: number, handler: WatchHandler): void {
     this.watcher = handler;
   }
 
-  detachTopicListWatcher(): void {
+  detachWatcher(): void {
     this.watcher = undefined;
   }
 

@@ -19,7 +19,7 @@ export { formatServiceHost, formatServiceUrl, parseServiceUrl } from "./service-
 export type { ServiceHost, ServiceUrl, ServiceUrlScheme } from "./service-url/service-url.ts";
 export { boostHash } from "./hashing/boost-hash.ts";
 export { javaStringHash } from "./hashing/java-string-hash.ts";
-export { murmur3Hash32 } from "./hashing/murmur3.ts";
+export { murmur3Hash32, murmur3Unsigned } from "./hashing/murmur3.ts";
 export {
   STICKY_HASH_RANGE_SIZE,
   stickyKeyHashConsistent,
@@ -56,6 +56,8 @@ export {
   PartitionedMetadataLookupType,
   ProducerAccessMode,
   ProtocolVersion,
+  ScalableConsumerType,
+  SegmentState,
   ServerError,
   serverErrorName,
   SubType,
@@ -174,6 +176,13 @@ export type {
   CommandProducerSuccess,
   CommandReachedEndOfTopic,
   CommandRedeliverUnacknowledgedMessages,
+  CommandScalableTopicAssignmentUpdate,
+  CommandScalableTopicClose,
+  CommandScalableTopicLookup,
+  CommandScalableTopicSubscribe,
+  CommandScalableTopicSubscribeResponse,
+  CommandScalableTopicUnsubscribe,
+  CommandScalableTopicUpdate,
   CommandSeek,
   CommandSend,
   CommandSendError,
@@ -184,6 +193,12 @@ export type {
   CommandTcClientConnectResponse,
   CommandTopicMigrated,
   CommandUnsubscribe,
+  CommandWatchScalableTopics,
+  CommandWatchScalableTopicsClose,
+  CommandWatchScalableTopicsUpdate,
+  CommandWatchTcAssignments,
+  CommandWatchTcAssignmentsClose,
+  CommandWatchTcAssignmentsUpdate,
   CommandWatchTopicList,
   CommandWatchTopicListClose,
   CommandWatchTopicListSuccess,
@@ -201,7 +216,16 @@ export type {
   ReplicatedSubscriptionsSnapshotRequest,
   ReplicatedSubscriptionsSnapshotResponse,
   ReplicatedSubscriptionsUpdate,
+  ScalableAssignedSegment,
+  ScalableConsumerAssignment,
+  ScalableTopicDAG,
+  ScalableTopicsDiff,
+  ScalableTopicsSnapshot,
   Schema as WireSchema,
+  SegmentBrokerAddress,
+  SegmentInfoProto,
   SingleMessageMetadata,
   Subscription,
+  TcAssignment,
+  TcAssignmentsSnapshot,
 } from "./gen/pulsar-api.js";

@@ -61,7 +61,20 @@ const HANDLERS: { readonly [T in CommandType]?: Handler<T> } = {
   END_TXN: onEndTxn,
   END_TXN_ON_PARTITION: onEndTxnOnPartition,
   END_TXN_ON_SUBSCRIPTION: onEndTxnOnSubscription,
+  SCALABLE_TOPIC_LOOKUP: refuseScalable,
+  SCALABLE_TOPIC_SUBSCRIBE: refuseScalable,
+  SCALABLE_TOPIC_UNSUBSCRIBE: refuseScalable,
+  WATCH_SCALABLE_TOPICS: refuseScalable,
+  WATCH_TC_ASSIGNMENTS: refuseScalable,
+  // These have no error response, so they are ignored.
+  SCALABLE_TOPIC_CLOSE: refuseScalable,
+  WATCH_SCALABLE_TOPICS_CLOSE: refuseScalable,
+  WATCH_TC_ASSIGNMENTS_CLOSE: refuseScalable,
 };
+
+function refuseScalable(): void {
+  throw new ServerFailure(ServerError.NotAllowedError, "scalable topics require Apache Pulsar 5");
+}
 
 /** Routes a command to its handler and converts errors to responses. Never throws. */
 export function dispatch(session: Session, command: Command, payload: Buffer | undefined): void {

@@ -16,6 +16,8 @@ interface Ids {
   readonly txnidLeastBits?: Int64 | undefined;
   readonly txnidMostBits?: Int64 | undefined;
   readonly tcId?: Int64 | undefined;
+  readonly sessionId?: Int64 | undefined;
+  readonly watchId?: Int64 | undefined;
 }
 
 type ErrorResponseBuilder = (ids: Ids, failure: ServerFailure) => Command | undefined;
@@ -97,6 +99,20 @@ const tcClientConnectResponse: ErrorResponseBuilder = ({ requestId = NO_REQUEST_
   body: { requestId, error: serverError, message },
 });
 
+const layoutUpdate: ErrorResponseBuilder = ({ sessionId = 0 }, { serverError, message }) => ({
+  type: "SCALABLE_TOPIC_UPDATE",
+  body: { sessionId, error: serverError, message },
+});
+
+const scalableSubscribeResponse: ErrorResponseBuilder = ({ requestId = NO_REQUEST_ID }, { serverError, message }) => ({
+  type: "SCALABLE_TOPIC_SUBSCRIBE_RESPONSE",
+  body: { requestId, error: serverError, message },
+});
+
+function ofWatch(type: "WATCH_SCALABLE_TOPICS_UPDATE" | "WATCH_TC_ASSIGNMENTS_UPDATE"): ErrorResponseBuilder {
+  return ({ watchId = 0 }, { serverError, message }) => ({ type, body: { watchId, error: serverError, message } });
+}
+
 /** Error response builders, by request or response type. Unlisted commands have no error response. */
 const ERROR_RESPONSES: { readonly [T in CommandType]?: ErrorResponseBuilder } = {
   CONNECT: error,
@@ -146,6 +162,11 @@ const ERROR_RESPONSES: { readonly [T in CommandType]?: ErrorResponseBuilder } = 
   END_TXN_ON_PARTITION_RESPONSE: ofTransaction("END_TXN_ON_PARTITION_RESPONSE"),
   END_TXN_ON_SUBSCRIPTION: ofTransaction("END_TXN_ON_SUBSCRIPTION_RESPONSE"),
   END_TXN_ON_SUBSCRIPTION_RESPONSE: ofTransaction("END_TXN_ON_SUBSCRIPTION_RESPONSE"),
+  SCALABLE_TOPIC_LOOKUP: layoutUpdate,
+  SCALABLE_TOPIC_SUBSCRIBE: scalableSubscribeResponse,
+  SCALABLE_TOPIC_UNSUBSCRIBE: error,
+  WATCH_SCALABLE_TOPICS: ofWatch("WATCH_SCALABLE_TOPICS_UPDATE"),
+  WATCH_TC_ASSIGNMENTS: ofWatch("WATCH_TC_ASSIGNMENTS_UPDATE"),
 };
 
 /** Builds an error response from a request or its normal response. Returns undefined if the protocol has none. */

@@ -1,3 +1,4 @@
+import { ServerError } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import { handmadeFrames } from "./handmade-frames.ts";
 import { startFixture } from "./listener-fixture.ts";
@@ -46,6 +47,26 @@ describe("the handshake", () => {
     await client.closed;
     expect(client.received.map(({ type }) => type)).toEqual(["CONNECTED"]);
     expect(fake.closeReasons).toEqual([expect.stringContaining("malformed input")]);
+  });
+
+  it("refuses the commands of scalable topics and stays connected", async () => {
+    const { open } = await startFixture();
+    const client = await open();
+    client.send("CONNECT", { clientVersion: "test", protocolVersion: 21 });
+    const { featureFlags } = await client.expect("CONNECTED");
+    expect([featureFlags?.supportsScalableTopics, featureFlags?.supportsTcMetadataDiscovery]).not.toContain(true);
+    const refusal = { error: ServerError.NotAllowedError, message: "scalable topics require Apache Pulsar 5" };
+    const topic = "topic://public/default/t";
+    client.send("SCALABLE_TOPIC_CLOSE", { sessionId: 1 });
+    client.send("SCALABLE_TOPIC_LOOKUP", { sessionId: 2, topic });
+    expect(await client.expect("SCALABLE_TOPIC_UPDATE")).toMatchObject({ sessionId: 2, ...refusal });
+    const consumer = { subscription: "s", consumerName: "c", consumerId: 1, consumerType: 0 };
+    client.send("SCALABLE_TOPIC_SUBSCRIBE", { requestId: 3, topic, ...consumer });
+    expect(await client.expect("SCALABLE_TOPIC_SUBSCRIBE_RESPONSE")).toMatchObject({ requestId: 3, ...refusal });
+    client.send("WATCH_SCALABLE_TOPICS", { watchId: 4, namespace: "public/default" });
+    expect(await client.expect("WATCH_SCALABLE_TOPICS_UPDATE")).toMatchObject({ watchId: 4, ...refusal });
+    client.send("WATCH_TC_ASSIGNMENTS", { watchId: 5 });
+    expect(await client.expect("WATCH_TC_ASSIGNMENTS_UPDATE")).toMatchObject({ watchId: 5, ...refusal });
   });
 
   it("skips unknown fields", async () => {

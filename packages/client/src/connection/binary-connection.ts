@@ -29,7 +29,7 @@ import type {
   ConsumerHandler,
   ProducerHandler,
   RequestOptions,
-  TopicListHandler,
+  WatchHandler,
 } from "./connection.ts";
 import { ConnectionCredentials } from "./connection-credentials.ts";
 import type { Transport, TransportEvents } from "./dialer.ts";
@@ -65,7 +65,7 @@ export class BinaryConnection implements Connection {
   readonly #rejected: RejectedRequests;
   readonly #producers = new Map<Int64, ProducerHandler>();
   readonly #consumers = new Map<Int64, ConsumerHandler>();
-  readonly #watchers = new Map<Int64, TopicListHandler>();
+  readonly #watchers = new Map<Int64, WatchHandler>();
   readonly #credentials: ConnectionCredentials;
   readonly #abort: AbortController = new AbortController();
   readonly #opened: Deferred<void> = new Deferred<void>().ignoreRejection();
@@ -266,11 +266,11 @@ export class BinaryConnection implements Connection {
     this.#consumers.delete(consumerId);
   }
 
-  attachTopicListWatcher(watcherId: number, handler: TopicListHandler): void {
+  attachWatcher(watcherId: number, handler: WatchHandler): void {
     this.#watchers.set(watcherId, handler);
   }
 
-  detachTopicListWatcher(watcherId: number): void {
+  detachWatcher(watcherId: number): void {
     this.#watchers.delete(watcherId);
   }
 
@@ -359,7 +359,16 @@ export class BinaryConnection implements Connection {
         take(this.#consumers, command.body.consumerId)?.onClosedByBroker(assignedBroker(command.body));
         return;
       case "WATCH_TOPIC_UPDATE":
-        this.#watchers.get(command.body.watcherId)?.onTopicListUpdate(command.body);
+        this.#watchers.get(command.body.watcherId)?.onTopicListUpdate?.(command.body);
+        return;
+      case "SCALABLE_TOPIC_UPDATE":
+        this.#watchers.get(command.body.sessionId)?.onLayout?.(command.body);
+        return;
+      case "SCALABLE_TOPIC_ASSIGNMENT_UPDATE":
+        this.#watchers.get(command.body.consumerId)?.onAssignment?.(command.body.assignment);
+        return;
+      case "WATCH_TC_ASSIGNMENTS_UPDATE":
+        this.#watchers.get(command.body.watchId)?.onCoordinators?.(command.body);
         return;
       case "TOPIC_MIGRATED": {
         const { resourceType, resourceId, brokerServiceUrl, brokerServiceUrlTls } = command.body;
@@ -387,6 +396,7 @@ export class BinaryConnection implements Connection {
       case "ADD_PARTITION_TO_TXN_RESPONSE":
       case "ADD_SUBSCRIPTION_TO_TXN_RESPONSE":
       case "END_TXN_RESPONSE":
+      case "SCALABLE_TOPIC_SUBSCRIBE_RESPONSE":
         this.#onResponse(command.body.requestId, command.type, command.body);
         return;
       case "ERROR":
@@ -395,7 +405,8 @@ export class BinaryConnection implements Connection {
       case "AUTH_CHALLENGE":
         this.#credentials.refresh(command.body.challenge?.authData, this);
         return;
-      // Broker-to-broker responses, which no client request expects.
+      // Responses that no request of this client expects.
+      case "WATCH_SCALABLE_TOPICS_UPDATE":
       case "END_TXN_ON_PARTITION_RESPONSE":
       case "END_TXN_ON_SUBSCRIPTION_RESPONSE":
         return;
@@ -428,6 +439,14 @@ export class BinaryConnection implements Connection {
       case "TC_CLIENT_CONNECT_REQUEST":
       case "WATCH_TOPIC_LIST":
       case "WATCH_TOPIC_LIST_CLOSE":
+      case "SCALABLE_TOPIC_LOOKUP":
+      case "SCALABLE_TOPIC_CLOSE":
+      case "SCALABLE_TOPIC_SUBSCRIBE":
+      case "WATCH_SCALABLE_TOPICS":
+      case "WATCH_SCALABLE_TOPICS_CLOSE":
+      case "WATCH_TC_ASSIGNMENTS":
+      case "WATCH_TC_ASSIGNMENTS_CLOSE":
+      case "SCALABLE_TOPIC_UNSUBSCRIBE":
         this.#onViolation(`unexpected client command ${command.type}`);
         return;
     }

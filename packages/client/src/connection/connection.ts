@@ -1,11 +1,14 @@
 import type {
   CommandBodies,
   CommandMessage,
+  CommandScalableTopicUpdate,
   CommandSendError,
   CommandSendReceipt,
+  CommandWatchTcAssignmentsUpdate,
   CommandWatchTopicUpdate,
   FeatureFlags,
   Int64,
+  ScalableConsumerAssignment,
 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { ResolvedClientOptions } from "../core/client-options.ts";
@@ -74,10 +77,13 @@ export interface ConsumerHandler {
   onConnectionClosed(error: PulsarError): void;
 }
 
-/** Connection callbacks for a topic list watcher. See {@link ProducerHandler}. */
-export interface TopicListHandler {
+/** Connection callbacks for a watcher, which sets the one for its updates. See {@link ProducerHandler}. */
+export interface WatchHandler {
   /** WATCH_TOPIC_UPDATE (PIP-145). The first may arrive in the same chunk as the WATCH_TOPIC_LIST response. */
-  onTopicListUpdate(update: CommandWatchTopicUpdate): void;
+  onTopicListUpdate?(update: CommandWatchTopicUpdate): void;
+  onLayout?(update: CommandScalableTopicUpdate): void;
+  onAssignment?(assignment: ScalableConsumerAssignment): void;
+  onCoordinators?(update: CommandWatchTcAssignmentsUpdate): void;
   /** Called once. The handler is already detached. */
   onConnectionClosed(error: PulsarError): void;
 }
@@ -132,9 +138,9 @@ export interface Connection {
   /** Routes the consumer's frames to the handler. Call before sending SUBSCRIBE. */
   attachConsumer(consumerId: number, handler: ConsumerHandler): void;
   detachConsumer(consumerId: number): void;
-  /** Routes the watcher's updates to the handler. Call before sending WATCH_TOPIC_LIST. */
-  attachTopicListWatcher(watcherId: number, handler: TopicListHandler): void;
-  detachTopicListWatcher(watcherId: number): void;
+  /** Routes the watcher's updates to the handler. Call before starting the watch. */
+  attachWatcher(watcherId: number, handler: WatchHandler): void;
+  detachWatcher(watcherId: number): void;
 
   /** Closes the socket, rejects pending requests and notifies all handlers. Idempotent. */
   close(error?: PulsarError): void;

@@ -6,7 +6,7 @@ type Broker = Pick<Connection, "protocolVersion" | "features">;
 
 // A broker closes the connection on a command it does not know, which disconnects every producer and consumer on it.
 // The type requires an entry for every request.
-const REQUESTS: Readonly<Record<RequestType, number | "supportsTopicWatchers">> = {
+const REQUESTS: Readonly<Record<RequestType, number | "supportsTopicWatchers" | "supportsScalableTopics">> = {
   UNSUBSCRIBE: 0,
   CLOSE_PRODUCER: 0,
   CLOSE_CONSUMER: 0,
@@ -30,6 +30,8 @@ const REQUESTS: Readonly<Record<RequestType, number | "supportsTopicWatchers">> 
   // Brokers can turn watchers off, so the feature flag decides.
   WATCH_TOPIC_LIST: "supportsTopicWatchers",
   WATCH_TOPIC_LIST_CLOSE: "supportsTopicWatchers",
+  SCALABLE_TOPIC_SUBSCRIBE: "supportsScalableTopics",
+  SCALABLE_TOPIC_UNSUBSCRIBE: "supportsScalableTopics",
 };
 
 const REQUIREMENTS = { ...REQUESTS, PING: 1, Key_Shared: 14 };

@@ -203,14 +203,14 @@ describe("dispatch", () => {
   it("routes topic list updates to a watcher until it is detached", async () => {
     const { connection, broker } = await ConnectionFixture.open();
     const events: unknown[] = [];
-    connection.attachTopicListWatcher(3, {
+    connection.attachWatcher(3, {
       onTopicListUpdate: ({ newTopics, deletedTopics }) => events.push([newTopics, deletedTopics]),
       onConnectionClosed: ({ code }) => events.push(code),
     });
     const update = { newTopics: ["a"], deletedTopics: ["b"], topicsHash: "0" };
     broker.peer.send("WATCH_TOPIC_UPDATE", { watcherId: 3, ...update });
     broker.peer.send("WATCH_TOPIC_UPDATE", { watcherId: 4, ...update });
-    connection.detachTopicListWatcher(3);
+    connection.detachWatcher(3);
     broker.peer.send("WATCH_TOPIC_UPDATE", { watcherId: 3, ...update });
     expect(events).toEqual([[["a"], ["b"]]]);
   });
@@ -226,7 +226,7 @@ describe("dispatch", () => {
     });
     connection.attachProducer(2, producerHandler(events));
     connection.attachConsumer(1, consumerHandler(events));
-    connection.attachTopicListWatcher(1, {
+    connection.attachWatcher(1, {
       onTopicListUpdate: () => {},
       onConnectionClosed: ({ code }) => events.push(["connection closed", code]),
     });

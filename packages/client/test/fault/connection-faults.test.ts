@@ -44,6 +44,8 @@ const requests: { readonly [T in RequestType]: Omit<CommandBodies[T], "requestId
   ADD_PARTITION_TO_TXN: { txnidLeastBits: 1, txnidMostBits: 0, partitions: ["t"] },
   ADD_SUBSCRIPTION_TO_TXN: { txnidLeastBits: 1, txnidMostBits: 0, subscription: [{ topic: "t", subscription: "s" }] },
   END_TXN: { txnidLeastBits: 1, txnidMostBits: 0, txnAction: 0 },
+  SCALABLE_TOPIC_SUBSCRIBE: { topic: "t", subscription: "s", consumerName: "c", consumerId: 1, consumerType: 0 },
+  SCALABLE_TOPIC_UNSUBSCRIBE: { consumerId: 1 },
 };
 const types = Object.keys(requests) as RequestType[];
 

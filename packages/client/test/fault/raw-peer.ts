@@ -58,7 +58,7 @@ export function afterHandshake(socket: Socket, onCommand: (command: Command) => 
 export const CONNECTED: Uint8Array = encodeCommand("CONNECTED", {
   serverVersion: "raw",
   protocolVersion: 21,
-  featureFlags: { supportsTopicWatchers: true },
+  featureFlags: { supportsTopicWatchers: true, supportsScalableTopics: true },
 });
 
 /** A connection over a real socket, with configurable timeouts. */

@@ -60,6 +60,19 @@ export interface CommandBodies {
   WATCH_TOPIC_UPDATE: gen.CommandWatchTopicUpdate;
   WATCH_TOPIC_LIST_CLOSE: gen.CommandWatchTopicListClose;
   TOPIC_MIGRATED: gen.CommandTopicMigrated;
+  SCALABLE_TOPIC_LOOKUP: gen.CommandScalableTopicLookup;
+  SCALABLE_TOPIC_UPDATE: gen.CommandScalableTopicUpdate;
+  SCALABLE_TOPIC_CLOSE: gen.CommandScalableTopicClose;
+  SCALABLE_TOPIC_SUBSCRIBE: gen.CommandScalableTopicSubscribe;
+  SCALABLE_TOPIC_SUBSCRIBE_RESPONSE: gen.CommandScalableTopicSubscribeResponse;
+  SCALABLE_TOPIC_ASSIGNMENT_UPDATE: gen.CommandScalableTopicAssignmentUpdate;
+  WATCH_SCALABLE_TOPICS: gen.CommandWatchScalableTopics;
+  WATCH_SCALABLE_TOPICS_UPDATE: gen.CommandWatchScalableTopicsUpdate;
+  WATCH_SCALABLE_TOPICS_CLOSE: gen.CommandWatchScalableTopicsClose;
+  WATCH_TC_ASSIGNMENTS: gen.CommandWatchTcAssignments;
+  WATCH_TC_ASSIGNMENTS_UPDATE: gen.CommandWatchTcAssignmentsUpdate;
+  WATCH_TC_ASSIGNMENTS_CLOSE: gen.CommandWatchTcAssignmentsClose;
+  SCALABLE_TOPIC_UNSUBSCRIBE: gen.CommandScalableTopicUnsubscribe;
 }
 
 /** Name of a command type, e.g. `SEND_RECEIPT`. */
@@ -128,4 +141,17 @@ export const COMMANDS: { readonly [T in CommandType]: { readonly number: number;
   WATCH_TOPIC_UPDATE: { number: 66, field: "watchTopicUpdate" },
   WATCH_TOPIC_LIST_CLOSE: { number: 67, field: "watchTopicListClose" },
   TOPIC_MIGRATED: { number: 68, field: "topicMigrated" },
+  SCALABLE_TOPIC_LOOKUP: { number: 70, field: "scalableTopicLookup" },
+  SCALABLE_TOPIC_UPDATE: { number: 71, field: "scalableTopicUpdate" },
+  SCALABLE_TOPIC_CLOSE: { number: 72, field: "scalableTopicClose" },
+  SCALABLE_TOPIC_SUBSCRIBE: { number: 73, field: "scalableTopicSubscribe" },
+  SCALABLE_TOPIC_SUBSCRIBE_RESPONSE: { number: 74, field: "scalableTopicSubscribeResponse" },
+  SCALABLE_TOPIC_ASSIGNMENT_UPDATE: { number: 75, field: "scalableTopicAssignmentUpdate" },
+  WATCH_SCALABLE_TOPICS: { number: 76, field: "watchScalableTopics" },
+  WATCH_SCALABLE_TOPICS_UPDATE: { number: 77, field: "watchScalableTopicsUpdate" },
+  WATCH_SCALABLE_TOPICS_CLOSE: { number: 78, field: "watchScalableTopicsClose" },
+  WATCH_TC_ASSIGNMENTS: { number: 79, field: "watchTcAssignments" },
+  WATCH_TC_ASSIGNMENTS_UPDATE: { number: 80, field: "watchTcAssignmentsUpdate" },
+  WATCH_TC_ASSIGNMENTS_CLOSE: { number: 81, field: "watchTcAssignmentsClose" },
+  SCALABLE_TOPIC_UNSUBSCRIBE: { number: 82, field: "scalableTopicUnsubscribe" },
 };

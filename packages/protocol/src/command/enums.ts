@@ -30,6 +30,10 @@ export const ValidationError: gen.CommandAckValidationErrorValues = proto.Comman
 export const MigratedResourceType: gen.CommandTopicMigratedResourceTypeValues = proto.CommandTopicMigrated.ResourceType;
 /** Which topics of a namespace to list. */
 export const TopicsMode: gen.CommandGetTopicsOfNamespaceModeValues = proto.CommandGetTopicsOfNamespace.Mode;
+/** Whether a segment of a scalable topic accepts writes. */
+export const SegmentState: gen.SegmentStateValues = proto.SegmentState;
+/** The consumers that register with a scalable topic's controller. */
+export const ScalableConsumerType: gen.ScalableConsumerTypeValues = proto.ScalableConsumerType;
 
 /** Returns the name of a ServerError, e.g. `ServiceNotReady`, or `UnknownServerError(99)` for an unknown code. */
 export function serverErrorName(code: number): string {

@@ -9,6 +9,15 @@ const scratch = new Uint8Array(256);
  * derive from it. Strings are hashed as UTF-8.
  */
 export function murmur3Hash32(key: string | Uint8Array): number {
+  return signedHash(key) & 0x7fffffff;
+}
+
+/** Returns all 32 bits of the hash. On a scalable topic, the upper half picks the segment and the lower the bucket. */
+export function murmur3Unsigned(key: string | Uint8Array): number {
+  return signedHash(key) >>> 0;
+}
+
+function signedHash(key: string | Uint8Array): number {
   if (typeof key !== "string") return murmur3(key, key.length);
   const length = key.length;
   if (length > scratch.length) return murmur3OfEncoded(key);
@@ -45,7 +54,7 @@ function murmur3(bytes: Uint8Array, length: number): number {
   hash ^= length;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return (hash ^ (hash >>> 16)) & 0x7fffffff;
+  return hash ^ (hash >>> 16);
 }
 
 function mixWord(word: number): number {

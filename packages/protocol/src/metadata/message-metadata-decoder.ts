@@ -39,6 +39,10 @@ class DecodedMetadata implements Mutable<MessageMetadata> {
   totalChunkMsgSize: number | undefined = undefined;
   chunkId: number | undefined = undefined;
   nullPartitionKey: boolean | undefined = undefined;
+  compactedBatchIndexes: number[] | undefined = undefined;
+  schemaId: Uint8Array | undefined = undefined;
+  entryHashMin: number | undefined = undefined;
+  entryHashMax: number | undefined = undefined;
 }
 
 /**
@@ -156,6 +160,26 @@ function readOptional(metadata: DecodedMetadata, tag: number): void {
       return;
     case 0xf0:
       metadata.nullPartitionKey = reader.bool();
+      return;
+    case 0xf8:
+      metadata.compactedBatchIndexes ??= [];
+      metadata.compactedBatchIndexes.push(reader.int32());
+      return;
+    case 0xfa: {
+      // The same field, packed.
+      const outer = reader.enter();
+      while (reader.pos < reader.end) readOptional(metadata, 0xf8);
+      reader.leave(outer);
+      return;
+    }
+    case 0x102:
+      metadata.schemaId = reader.bytes();
+      return;
+    case 0x108:
+      metadata.entryHashMin = reader.uint32();
+      return;
+    case 0x110:
+      metadata.entryHashMax = reader.uint32();
       return;
     default:
       reader.skip(tag);

@@ -51,6 +51,12 @@ export function writeMessageMetadata(writer: ProtoWriter, metadata: MessageMetad
   if (metadata.totalChunkMsgSize !== undefined) writer.int32Field(0xe0, metadata.totalChunkMsgSize);
   if (metadata.chunkId !== undefined) writer.int32Field(0xe8, metadata.chunkId);
   if (metadata.nullPartitionKey !== undefined) writer.boolField(0xf0, metadata.nullPartitionKey);
+  if (metadata.compactedBatchIndexes !== undefined) {
+    for (const index of metadata.compactedBatchIndexes) writer.int32Field(0xf8, index);
+  }
+  if (metadata.schemaId !== undefined) writer.bytesField(0x102, metadata.schemaId);
+  if (metadata.entryHashMin !== undefined) writer.uint32Field(0x108, metadata.entryHashMin);
+  if (metadata.entryHashMax !== undefined) writer.uint32Field(0x110, metadata.entryHashMax);
 }
 
 function writeEncryptionKey(writer: ProtoWriter, key: EncryptionKeys): void {

@@ -87,3 +87,9 @@ it("keeps the cached producer name after its source buffer is overwritten", () =
   encoded.fill(0x78);
   expect(decodeMessageMetadata(copy).producerName).toBe("producer-1");
 });
+
+it("decodes packed compacted batch indexes", () => {
+  const encoded = encodeMessageMetadata({ producerName: "p", sequenceId: 1, publishTime: 2 });
+  const packed = Buffer.concat([encoded, Buffer.from("fa010301ac02", "hex")]);
+  expect(decodeMessageMetadata(packed).compactedBatchIndexes).toEqual([1, 300]);
+});

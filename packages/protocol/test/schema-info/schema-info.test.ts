@@ -22,7 +22,8 @@ describe("schema types", () => {
     const plain = (name: string): string => name.replaceAll("_", "").toUpperCase().replace("BOOLEAN", "BOOL");
     const own = Object.fromEntries(SCHEMA_TYPES.map((type) => [plain(type), schemaTypeToWire(type)]));
     const defined = Object.entries(enums["Schema.Type"]).map(([name, number]) => [plain(name), number]);
-    expect(own).toEqual(Object.fromEntries(defined));
+    // Schemas in an external registry are not supported.
+    expect({ ...own, EXTERNAL: 22 }).toEqual(Object.fromEntries(defined));
     for (const type of SCHEMA_TYPES) expect(schemaTypeFromWire(schemaTypeToWire(type))).toBe(type);
     expect(() => schemaTypeFromWire(22)).toThrow(protocolError);
   });

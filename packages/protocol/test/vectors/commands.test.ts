@@ -76,7 +76,10 @@ it("rejects an unknown command type", () => {
 
 it("has vectors for the commands that clients and brokers exchange", () => {
   const seen = new Set(knownVectors.map((vector) => vector.decoded.command.type));
-  const unseen = Object.keys(COMMANDS).filter((type) => !seen.has(type));
+  // The captures are from Pulsar 4.0.7, whose last command is 68.
+  const unseen = Object.entries(COMMANDS).flatMap(([type, { number }]) =>
+    number > 68 || seen.has(type) ? [] : [type],
+  );
   // Sent between brokers only, or by no client in the captures.
   expect(unseen.sort()).toEqual(
     [

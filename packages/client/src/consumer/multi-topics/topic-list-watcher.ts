@@ -1,5 +1,5 @@
 import type { CommandWatchTopicListSuccess, CommandWatchTopicUpdate } from "@pulsewire/protocol";
-import type { Connection, TopicListHandler } from "../../connection/connection.ts";
+import type { Connection, WatchHandler } from "../../connection/connection.ts";
 import type { ClientContext } from "../../core/client-context.ts";
 import type { PulsarError } from "../../errors.ts";
 import { Session } from "../../session/session.ts";
@@ -61,7 +61,7 @@ export class TopicListWatcher implements Attachment {
     this.#connection = connection;
     this.#response = undefined;
     this.#buffered = [];
-    connection.attachTopicListWatcher(this.#watcherId, this.#createHandler(connection));
+    connection.attachWatcher(this.#watcherId, this.#createHandler(connection));
     const topicsHash = knownHash();
     const body = { watcherId: this.#watcherId, namespace, topicsPattern, topicsHash };
     const success = await connection.request("WATCH_TOPIC_LIST", body, { timeoutMs, signal, topic: namespace });
@@ -69,7 +69,7 @@ export class TopicListWatcher implements Attachment {
   }
 
   async detach(connection: Connection): Promise<void> {
-    connection.detachTopicListWatcher(this.#watcherId);
+    connection.detachWatcher(this.#watcherId);
     if (!connection.isOpen) return;
     const { namespace: topic } = this.#options;
     await connection.request("WATCH_TOPIC_LIST_CLOSE", { watcherId: this.#watcherId }, { topic });
@@ -88,7 +88,7 @@ export class TopicListWatcher implements Attachment {
   }
 
   onDisconnected(): void {
-    this.#connection?.detachTopicListWatcher(this.#watcherId);
+    this.#connection?.detachWatcher(this.#watcherId);
     this.#connection = undefined;
   }
 
@@ -96,7 +96,7 @@ export class TopicListWatcher implements Attachment {
     this.#options.onFailed(error);
   }
 
-  #createHandler(connection: Connection): TopicListHandler {
+  #createHandler(connection: Connection): WatchHandler {
     return {
       onTopicListUpdate: (update) => {
         if (this.#connection !== connection) return;
