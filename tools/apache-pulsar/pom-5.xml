@@ -21,13 +21,13 @@
     <dependency>
       <groupId>org.apache.pulsar</groupId>
       <artifactId>pulsar-broker</artifactId>
-      <version>${pulsar.version}</version>
+      <version>5.0.1</version>
       <!-- Only Pulsar Functions need it, and one of its dependencies does not resolve. -->
       <exclusions>
         <exclusion><groupId>org.apache.distributedlog</groupId><artifactId>distributedlog-core</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-client-v5</artifactId><version>${pulsar.version}</version></dependency>
+    <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-client-v5</artifactId><version>5.0.1</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>2.26.1</version></dependency>
   </dependencies>
 </project>

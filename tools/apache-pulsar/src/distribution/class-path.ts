@@ -57,7 +57,7 @@ async function resolveWithMaven(
       "-f",
       pomFile(version),
       classPathGoal,
-      `-Dpulsar.version=${version}`,
+
       `-Dmdep.outputFile=${output}`,
     ];
     const result = await runCommand(maven.file, args, deadline, (line) => progress.onLine(line));

@@ -11,7 +11,7 @@ export type PulsarVersion = "4.0.7" | "4.2.4" | "5.0.1";
 
 export const releases: Readonly<Record<PulsarVersion, Release>> = {
   "4.0.7": { pom: "pom.xml", java: 17 },
-  "4.2.4": { pom: "pom.xml", java: 17 },
+  "4.2.4": { pom: "pom-4.2.xml", java: 17 },
   "5.0.1": { pom: "pom-5.xml", java: 21 },
 };
 

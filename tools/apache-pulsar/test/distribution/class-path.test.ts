@@ -34,10 +34,6 @@ it("returns the cached classpath only if all its jars exist", async () => {
   expect(await cachedClassPath("5.0.1")).toBe(classPath);
 });
 
-it("keeps versions that share a POM apart", async () => {
-  expect(await distributionFolder("4.0.7")).not.toBe(await distributionFolder("4.2.4"));
-});
-
 it("returns undefined for an empty cache", async () => {
   expect(await cachedClassPath("5.0.1")).toBeUndefined();
 });
