@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
+import { isAtLeast } from "@pulsewire/apache-pulsar";
 import type { RawClient } from "../raw/raw-client.ts";
 import { subscribe } from "../raw/raw-consumer.ts";
 import { createProducer } from "../raw/raw-producer.ts";
@@ -61,6 +62,19 @@ export class RouteTable {
       .replace(/"(ledgerId|timestamp)":\d+/g, '"$1":0');
     return { status: response.statusCode, body: stable };
   }
+}
+
+/** Applies a row's `since` lines, up to a broker's version. */
+export function rowFor(version: string, lines: string): string {
+  const [first = "", ...changes] = lines.split(/\r?\n +since /);
+  return changes.reduce((row, change) => {
+    const [, since = "", status, body = ""] = /^(\S+) -> (\d+) ?(.*)$/.exec(change) ?? [];
+    if (status === undefined) throw new Error(`invalid row: since ${change}`);
+    if (!isAtLeast(version, since)) return row;
+    const [, sent, earlier = ""] = /^(.*?) -> \d+ ?(.*)$/.exec(row) ?? [];
+    if (!body.startsWith("+")) return `${sent} -> ${status} ${body}`;
+    return `${sent} -> ${status} ${JSON.stringify(Object.assign({}, JSON.parse(earlier), JSON.parse(body.slice(1))))}`;
+  }, first);
 }
 
 /** Parses a JSON body and sorts its arrays of strings, which are sets in Pulsar. Returns other bodies unchanged. */

@@ -44,11 +44,11 @@ onEachBroker("admin REST: namespaces", (behaviour, { adminUrl }) => {
     expect(await status("GET", newNamespace())).toBe(404);
   });
 
-  behaviour("includes bundles in the policies", async () => {
+  behaviour("includes bundles in the policies", async ({ since }) => {
     const namespace = newNamespace();
     await status("PUT", namespace);
     expect((await ask("GET", namespace)).body).toMatchObject({
-      bundles: { boundaries: expect.arrayContaining(["0x00000000", "0xffffffff"]), numBundles: 4 },
+      bundles: { boundaries: expect.arrayContaining(["0x00000000", "0xffffffff"]), numBundles: since("5.0") ? 32 : 4 },
       replication_clusters: ["standalone"],
     });
   });

@@ -5,13 +5,13 @@ import { expect } from "vitest";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 import { rest } from "../../../src/suite/rest.ts";
-import { comparable, RouteTable } from "../../../src/suite/route-table.ts";
+import { comparable, RouteTable, rowFor } from "../../../src/suite/route-table.ts";
 
 const folder = new URL("routes/", import.meta.url);
 const tables = readdirSync(folder)
   .filter((name) => name.endsWith(".txt"))
   .flatMap((name) => readFileSync(new URL(name, folder), "utf8").split(/^# /m).slice(1))
-  .map((section) => section.trim().split(/\r?\n/));
+  .map((section) => section.trim().split(/\r?\n(?! )/));
 
 async function check(table: RouteTable, row: string): Promise<void> {
   const [, sent = "", status, body = ""] = /^(.*?) -> (\d+) ?(.*)$/.exec(row) ?? [];
@@ -21,12 +21,12 @@ async function check(table: RouteTable, row: string): Promise<void> {
   else if (body !== "*") expect(comparable(response.body), row).toEqual(comparable(body));
 }
 
-onEachBroker("admin REST: routes", (behaviour, { adminUrl }) => {
+onEachBroker("admin REST: routes", (behaviour, { adminUrl, version }) => {
   for (const [title = "", ...rows] of tables) {
     behaviour(title, async ({ connectRaw }) => {
       const table = new RouteTable(adminUrl, await connectRaw());
       await table.createNamespace();
-      for (const row of rows) {
+      for (const row of rows.map((lines) => rowFor(version, lines))) {
         if (!row.includes(" -> ")) await table.prepare(row);
         // Pulsar applies policies and expires messages after it has responded.
         else if (row.startsWith("GET")) await eventually(() => check(table, row));

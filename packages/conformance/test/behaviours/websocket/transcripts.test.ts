@@ -2,7 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { passCredentials } from "@pulsewire/gateway";
 import { afterAll, beforeAll, describe } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
-import { BROKER_ONLY, GATEWAY_ONLY, SKIPPED, UPSTREAM_DEFECTS } from "../../../src/websocket/known-differences.ts";
+import {
+  BROKER_ONLY,
+  GATEWAY_ONLY,
+  onVersion,
+  SKIPPED,
+  UPSTREAM_DEFECTS,
+} from "../../../src/websocket/known-differences.ts";
 import { replay } from "../../../src/websocket/replay.ts";
 import { type ServedGateway, serveGateway } from "../../../src/websocket/serve-gateway.ts";
 import type { Transcript } from "../../../src/websocket/transcript.ts";
@@ -20,7 +26,7 @@ onEachBroker("the broker's built-in WebSocket service", (behaviour, { name: brok
     for (const transcript of broker === "embedded" ? common : transcripts) {
       if (GATEWAY_ONLY.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
-        replay(transcript, { url: broker.adminUrl, adminUrl: broker.adminUrl }),
+        replay(onVersion(broker.version, "broker", transcript), { url: broker.adminUrl, adminUrl: broker.adminUrl }),
       );
     }
   });
@@ -39,7 +45,7 @@ onEachBroker("a gateway in front of the broker", (behaviour, { name: broker, ser
     for (const transcript of selected) {
       if (BROKER_ONLY.has(transcript.name)) continue;
       behaviour(transcript.name, ({ broker }) =>
-        replay(transcript, { url: served?.url ?? "", adminUrl: broker.adminUrl }),
+        replay(onVersion(broker.version, "gateway", transcript), { url: served?.url ?? "", adminUrl: broker.adminUrl }),
       );
     }
   });
