@@ -26,6 +26,6 @@ export class FakeServiceConnection extends FakeConsumerConnection {
 
   /** Delivers a WATCH_TOPIC_UPDATE. */
   sendUpdate(newTopics: readonly string[], deletedTopics: readonly string[] = []): void {
-    this.watcher?.onTopicListUpdate({ watcherId: 0, newTopics, deletedTopics, topicsHash: "" });
+    this.watcher?.onTopicListUpdate?.({ watcherId: 0, newTopics, deletedTopics, topicsHash: "" });
   }
 }
