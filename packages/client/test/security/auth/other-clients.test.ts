@@ -7,6 +7,7 @@ import { inspect } from "node:util";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { PulsarClient } from "../../../src/client.ts";
 import { createAuthentication } from "../../../src/security/auth/create-authentication.ts";
+import { readKeyFile } from "../../../src/security/auth/oauth2/client-credentials.ts";
 import { FakeBroker } from "../../connection/fake-broker.ts";
 import { CA, pemFile } from "../tls/tls-peer.ts";
 import { FakeIssuer } from "./oauth2/fake-issuer.ts";
@@ -57,6 +58,18 @@ it.each(
 )("reads a token from %s", async (_form, params) => {
   vi.stubEnv("TEST_TOKEN", JWT);
   expect(await dataOf("token", params)).toBe(JWT);
+});
+
+it("rejects a Latin-1 key file only if that changes the credentials", async () => {
+  const keys = '{"client_id":"orders","client_secret":"hunter2-é"}';
+  expect(await readKeyFile(file("utf8.json", keys))).toMatchObject({ clientSecret: "hunter2-é" });
+  for (const source of [file("latin1.json", keys, "latin1"), btoa(keys)]) {
+    await expect(readKeyFile(source)).rejects.toThrow(
+      /^privateKey[^{]*: the key file is not valid UTF-8; save it as UTF-8$/,
+    );
+  }
+  const described = file("described.json", KEYS.replace("{", '{"owner":"café",'), "latin1");
+  expect(await readKeyFile(described)).toMatchObject({ clientSecret: "hunter2 100%" });
 });
 
 it.each([

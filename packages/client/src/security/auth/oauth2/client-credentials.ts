@@ -24,6 +24,10 @@ export async function readKeyFile(source: string | URL): Promise<ClientCredentia
     const [clientId, clientSecret, issuerUrl] = [keys["client_id"], keys["client_secret"], keys["issuer_url"]].map(
       textOf,
     );
+    // Decoding replaces invalid bytes. Guessing their code page could send the issuer a wrong secret.
+    if ([clientId, clientSecret, issuerUrl].some((text) => text?.includes("\uFFFD"))) {
+      throw new TypeError("the key file is not valid UTF-8; save it as UTF-8");
+    }
     if (clientId !== undefined && clientSecret !== undefined) return { clientId, clientSecret, issuerUrl };
     throw new TypeError("the key file must have client_id and client_secret");
   } catch (error) {
