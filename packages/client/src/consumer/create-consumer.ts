@@ -1,3 +1,4 @@
+import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
@@ -55,8 +56,11 @@ async function createRetryingConsumer<T>(
 function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }: ClientContext): void {
   const { topic, subscription, deadLetterPolicy: policy } = options;
   if (policy === undefined || policy.maxRedeliverCount === UNLIMITED_REDELIVERIES) return;
-  if (policy.initialSubscriptionName !== undefined) return;
-  logger.warn(
+  // The topic may have retention, so this is too uncertain for a process warning.
+  if (policy.initialSubscriptionName !== undefined || logger === silentLogger) return;
+  warnOnce(
+    logger,
+    "PULSEWIRE_DEAD_LETTER_RETENTION",
     "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
     { topic, subscription },
   );

@@ -19,7 +19,7 @@ function createKeyReader(): MemoryCryptoKeyReader {
 }
 
 onEachBroker("a dead letter topic", (behaviour) => {
-  behaviour("causes a warning in both clients when it has no initial subscription", async (context) => {
+  behaviour("causes one warning per client when it has no initial subscription", async (context) => {
     const { topic } = context;
     const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
     const warnings = () => logger.warn.mock.calls.filter(([text]) => String(text).includes("initialSubscriptionName"));
@@ -27,11 +27,13 @@ onEachBroker("a dead letter topic", (behaviour) => {
       logger.warn.mockClear();
       const subscribe = client.subscribe.bind(client) as (options: object) => Promise<unknown>;
       const options = { topic, subscription: "s", subscriptionType: "Shared" };
-      await subscribe({ ...options, deadLetterPolicy: { maxRedeliverCount: 1 } });
-      expect(warnings()).toHaveLength(1);
       await subscribe(options);
       await subscribe({ ...options, deadLetterPolicy });
-      expect(warnings()).toHaveLength(1);
+      expect(warnings()).toHaveLength(0);
+      for (const each of [topic, context.newTopic()]) {
+        await subscribe({ ...options, topic: each, deadLetterPolicy: { maxRedeliverCount: 1 } });
+        expect(warnings()).toHaveLength(1);
+      }
     }
   });
 

@@ -1,4 +1,4 @@
-import { Deferred, type Listener, rejected, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, rejected, silentLogger, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, fromBase64, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import {
   CryptoError,
@@ -26,10 +26,17 @@ export async function openConsumer<T>(
   signal: AbortSignal | undefined,
 ): Promise<Consumer<T>> {
   const { deadLetterPolicy, deadLetterWarning, subscription, topic } = options;
-  if (deadLetterWarning !== undefined)
-    warnOnce(environment.options.logger, "PULSEWIRE_DEAD_LETTER_LOOP", deadLetterWarning);
-  if (deadLetterPolicy !== undefined && deadLetterPolicy.initialSubscriptionName === undefined) {
-    environment.options.logger.warn(
+  const { logger } = environment.options;
+  if (deadLetterWarning !== undefined) warnOnce(logger, "PULSEWIRE_DEAD_LETTER_LOOP", deadLetterWarning);
+  // The topic may have retention, so this is too uncertain for a process warning.
+  if (
+    deadLetterPolicy !== undefined &&
+    deadLetterPolicy.initialSubscriptionName === undefined &&
+    logger !== silentLogger
+  ) {
+    warnOnce(
+      logger,
+      "PULSEWIRE_DEAD_LETTER_RETENTION",
       "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
       { topic: topic?.name, subscription },
     );
