@@ -139,6 +139,15 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return this.#incoming;
   }
 
+  protected get unreadFrom(): StartPosition {
+    return this.#position.unreadFrom;
+  }
+
+  /** Aborts when the consumer closes or fails. */
+  protected get closeSignal(): AbortSignal {
+    return this.#partition.signal;
+  }
+
   tryReceive(): Message<T> | undefined {
     return this.#queue.tryTake();
   }

@@ -76,7 +76,8 @@ function toConsumerOptions<T>(
   context: ClientContext,
   reader: () => Reader<T>,
 ): ResolvedConsumerOptions<T> {
-  const { topics, isMultiTopic, title, start, readerName, subscriptionName, readerListener, ...shared } = options;
+  const { topics, isMultiTopic, title, start, readerName, subscriptionName, readerListener, keyHashRanges, ...shared } =
+    options;
   return resolveConsumerOptions<T>(
     {
       ...shared,

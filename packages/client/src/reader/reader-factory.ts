@@ -2,12 +2,14 @@ import { TopicName } from "@pulsewire/protocol";
 import type { PartitionFactory } from "../consumer/multi-topics/partition-factory.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
 import { type StartPosition, toStartPosition } from "../consumer/subscription/start-position.ts";
+import { KeyRangeConsumer } from "./key-range-consumer.ts";
 import type { ResolvedReaderOptions } from "./reader-options.ts";
 import { startIdOf } from "./reader-start.ts";
 
 /** Returns a factory for partition consumers that begin at the reader's start position. */
 export function readerFactory<T>({
   start,
+  keyHashRanges,
   startMessageIdInclusive: isInclusive,
 }: ResolvedReaderOptions<T>): PartitionFactory<T> {
   // A start timestamp is applied with a seek before any message is delivered.
@@ -20,7 +22,8 @@ export function readerFactory<T>({
       const position: StartPosition = isLater ? { kind: "earliest" } : positionOf(parts.options.topic);
       const rollbackSec = start.kind === "rollback" && !isLater ? start.durationSec : undefined;
       const place = { start: position, startMessageRollbackDurationSec: rollbackSec };
-      const consumer = new PartitionConsumer({ ...parts, ...place, autoAcknowledge: true });
+      const settings = { ...parts, ...place, autoAcknowledge: true };
+      const consumer = keyHashRanges ? new KeyRangeConsumer(settings, keyHashRanges) : new PartitionConsumer(settings);
       const hasLast = TopicName.parse(parts.options.topic).isPersistent;
       if (start.kind === "id" && isInclusive && position.kind === "latest" && hasLast) beginsWithLast.add(consumer);
       return consumer;

@@ -2,6 +2,7 @@ import type { Random, Resolved } from "@pulsewire/protocol/internal";
 import { type MessageLimits, readMessageLimits } from "../consumer/options/message-limits.ts";
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
+import { areHashRanges, type StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
@@ -61,6 +62,11 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly readerListener?: ReaderListener<T> | undefined;
   /** Whether to read the compacted topic, which has only the latest message per key. Default false. */
   readonly readCompacted?: boolean | undefined;
+  /**
+   * Reads only the messages whose key hash is in one of these ranges, which must not overlap. The broker filters whole
+   * batches by their first key, so producers need `batchingType: "KeyBased"` or no batching. Default: all messages.
+   */
+  readonly keyHashRanges?: readonly StickyHashRange[] | undefined;
   /** Shown in the broker's statistics for this reader. */
   readonly properties?: Readonly<Record<string, string>> | undefined;
   /** Supplies the private keys for encrypted messages. None by default. */
@@ -76,7 +82,7 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
 type Replaced = "startMessageId" | "startTimestamp" | "startMessageFromRollbackDurationMs" | "subscriptionRolePrefix";
 
 export interface ResolvedReaderOptions<T>
-  extends Resolved<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader"> {
+  extends Resolved<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader" | "keyHashRanges"> {
   /** Has one element if `topic` was set. */
   readonly topics: readonly string[];
   /** Whether `topics` was set. */
@@ -87,6 +93,7 @@ export interface ResolvedReaderOptions<T>
 }
 
 const SUBSCRIPTION_DIGITS = 10;
+const RANGES_RULE = "a non-empty array of { start, end } from 0 to 65535 that do not overlap";
 
 /**
  * Applies defaults.
@@ -112,6 +119,9 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     schema: readSchema(read),
     readerListener: read.value("readerListener", undefined, isListener<T>, "a function"),
     readCompacted: read.boolean("readCompacted", false),
+    keyHashRanges: read
+      .value("keyHashRanges", undefined, areHashRanges, RANGES_RULE)
+      ?.map(({ start, end }) => ({ start, end })),
     properties: read.properties("properties"),
     cryptoKeyReader: readCryptoKeyReader(read),
     cryptoFailureAction: readCryptoFailureAction(read),

@@ -1,8 +1,9 @@
-import { ServerError } from "@pulsewire/protocol";
+import { ServerError, stickyKeyHashSticky } from "@pulsewire/protocol";
 import type { Position } from "../../position/position.ts";
 import { ServerFailure } from "../../server-failure.ts";
 import type { Timer } from "../../util/clock.ts";
 import type { Consumer } from "../consumer/consumer.ts";
+import { hashStickyKey } from "../key-shared/sticky-key-hash.ts";
 import { pickActiveConsumer } from "./active-consumer.ts";
 import { checkConsumerLimit } from "./consumer-limit.ts";
 import { type DispatchHost, takeNext } from "./dispatch-source.ts";
@@ -152,6 +153,8 @@ export class SingleActiveDispatcher implements Dispatcher {
     const reader = topic.entryReader(active.readCompacted);
     const maxRead = topic.maxReadPosition;
     const now = core.clock.now();
+    // A reader's key hash ranges. As in Apache Pulsar, other entries are skipped but not acknowledged.
+    const ranges = (this.type === "Exclusive" && active.keySharedMeta?.hashRanges) || [];
     while (active.permits > 0) {
       if (!active.connection.isWritable) {
         this.#awaitWritable(active);
@@ -161,6 +164,10 @@ export class SingleActiveDispatcher implements Dispatcher {
       if (entry === undefined) {
         this.#host.checkEndOfTopic();
         return;
+      }
+      if (ranges.length > 0) {
+        const hash = hashStickyKey(entry.metadata, stickyKeyHashSticky);
+        if (!ranges.some(({ start, end }) => start <= hash && hash <= end)) continue;
       }
       const ackSet = ackSetToSend(this.#host, entry);
       active.send(entry, messagesLeft(entry, ackSet), ackSet?.toWords(), 0, now);

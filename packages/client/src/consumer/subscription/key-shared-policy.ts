@@ -31,11 +31,12 @@ export function isKeySharedPolicy(value: unknown): value is KeySharedPolicy {
   const { mode, ranges, allowOutOfOrderDelivery: outOfOrder } = value as Readonly<Record<string, unknown>>;
   if (outOfOrder !== undefined && typeof outOfOrder !== "boolean") return false;
   if (mode === "AutoSplit") return ranges === undefined;
-  return mode === "Sticky" && Array.isArray(ranges) && areDisjoint(ranges);
+  return mode === "Sticky" && areHashRanges(ranges);
 }
 
-function areDisjoint(ranges: readonly unknown[]): boolean {
-  if (ranges.length === 0 || !ranges.every(isRange)) return false;
+/** Whether a value is a non-empty array of ranges that do not overlap. */
+export function areHashRanges(ranges: unknown): ranges is readonly StickyHashRange[] {
+  if (!Array.isArray(ranges) || ranges.length === 0 || !ranges.every(isRange)) return false;
   const sorted = [...ranges].sort((a, b) => a.start - b.start);
   return sorted.every((range, index) => index === 0 || (sorted[index - 1]?.end ?? -1) < range.start);
 }

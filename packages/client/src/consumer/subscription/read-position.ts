@@ -38,6 +38,15 @@ export class ReadPosition<T> {
     };
   }
 
+  /** Where the unread messages begin. Valid after {@link hasMessageAvailable} has returned true. */
+  get unreadFrom(): StartPosition {
+    const { lastRead } = this.#receiverQueue;
+    if (lastRead !== undefined) return toStartPosition(lastRead, false);
+    const before = this.#topicEnd?.consumerMarkDeletePosition;
+    if (before === undefined || this.#start.kind === "id" || this.#start.kind === "earliest") return this.#start;
+    return toStartPosition(new MessageId(before.ledgerId, before.entryId), false);
+  }
+
   /** The entry id is -1 if the topic is empty. Rejects with NotSupportedError for a non-persistent topic. */
   async getLastMessageId(): Promise<MessageId> {
     const { isPersistent, source, errorContext } = this.#partition;
