@@ -1,15 +1,18 @@
-import type { Authentication, CallOptions, Logger, TlsOptions } from "@pulsewire/client";
+import type { Authentication, CallOptions, Logger, Socks5ProxyOptions, TlsOptions } from "@pulsewire/client";
 import {
   OptionReader,
+  type ProxyRoute,
+  proxyRouteOf,
   readCredentials,
   readLogger,
   readServiceUrl,
+  readSocks5Options,
   type ServiceTarget,
 } from "@pulsewire/client/internal";
 import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 
 /** Admin client options. They have the same names and meanings as the client's. */
-export interface PulsarAdminOptions {
+export interface PulsarAdminOptions extends Socks5ProxyOptions {
   /**
    * The web service URL: `http://host:8080`, or `https://` for TLS. Separate multiple hosts with commas. The default
    * ports are 8080 and 8443.
@@ -43,6 +46,7 @@ export interface ResolvedOptions {
   readonly target: ServiceTarget;
   readonly operationTimeoutMs: number;
   readonly logger: Logger;
+  readonly route: ProxyRoute | undefined;
 }
 
 const URL_FORMAT = "a web service URL such as http://localhost:8080";
@@ -54,6 +58,7 @@ export function resolveOptions(given: PulsarAdminOptions): ResolvedOptions {
   if (target.hosts.length > 0 && !target.scheme.startsWith("http")) options.reject("serviceUrl", URL_FORMAT);
   const operationTimeoutMs = options.integer("operationTimeoutMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
   const logger = readLogger(options);
+  const route = proxyRouteOf({ ...readSocks5Options(options), socks5ProxyScope: "HTTP_ONLY" }, "http");
   options.finish();
-  return { target, operationTimeoutMs, logger };
+  return { target, operationTimeoutMs, logger, route };
 }

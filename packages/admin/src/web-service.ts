@@ -28,10 +28,14 @@ export class WebService {
   #isClosed = false;
 
   constructor(options: ResolvedOptions) {
-    const { target, logger } = options;
+    const { target, logger, route } = options;
     this.#options = options;
     this.#hosts = new ServiceHosts(target.hosts, Math.random);
-    this.#requester = new HttpRequester({ authentication: target.authentication, tls: tlsContextOf(target, logger) });
+    this.#requester = new HttpRequester({
+      authentication: target.authentication,
+      tls: tlsContextOf(target, logger),
+      route,
+    });
   }
 
   get usesTls(): boolean {

@@ -3,7 +3,7 @@ import { PulsarAdmin } from "@pulsewire/admin";
 import { type Logger, PulsarClient } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { CommandError, EXIT, messageOf, Stopped } from "./errors.ts";
-import { type GlobalFlags, optionsFor, resolveSettings, type Settings } from "./settings.ts";
+import { clientOptionsFor, type GlobalFlags, optionsFor, resolveSettings, type Settings } from "./settings.ts";
 import { Terminal } from "./terminal/terminal.ts";
 
 /** How long a stopped command may wait for a slow broker or a full pipe. */
@@ -37,8 +37,8 @@ export class Context {
   }
 
   get client(): PulsarClient {
-    const { serviceUrl, listenerName } = this.settings;
-    this.#client ??= new PulsarClient({ ...optionsFor(serviceUrl, this.settings), listenerName, logger: this.#logger });
+    const { settings } = this;
+    this.#client ??= new PulsarClient({ ...clientOptionsFor(settings.serviceUrl, settings), logger: this.#logger });
     return this.#client;
   }
 

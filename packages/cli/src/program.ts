@@ -29,6 +29,8 @@ export function createProgram(version: string): Command {
     .option("--auth-params <params>", "the plugin's parameters, as in client.conf")
     .option("--tls-trust-certs <file>", "trusted certificate authorities, PEM")
     .option("--listener-name <name>", "the advertised listener to connect to")
+    .option("--proxy-url <url>", "an SNI proxy, such as pulsar+ssl://proxy:4443")
+    .option("--socks5-proxy <host:port>", "a SOCKS5 proxy (PULSAR_SOCKS5_PROXY)")
     .option("--timeout <duration>", "time limit for each request (default: 30s)", duration)
     .option("--json", "JSON lines (default in a pipe)")
     .option("--no-json", "text and tables (default on a terminal)")

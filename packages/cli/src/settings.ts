@@ -1,7 +1,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { PulsarAdminOptions } from "@pulsewire/admin";
-import { type Authentication, createAuthentication, type TlsOptions } from "@pulsewire/client";
+import {
+  type Authentication,
+  type ClientOptions,
+  createAuthentication,
+  type Socks5ProxyOptions,
+  type TlsOptions,
+} from "@pulsewire/client";
 import { formatServiceUrl, parseServiceUrl } from "@pulsewire/protocol";
 import { parse as parseProperties } from "dot-properties";
 import { CommandError, EXIT, messageOf } from "./errors.ts";
@@ -17,6 +23,8 @@ export interface GlobalFlags {
   readonly authParams?: string;
   readonly tlsTrustCerts?: string;
   readonly listenerName?: string;
+  readonly proxyUrl?: string;
+  readonly socks5Proxy?: string;
   readonly timeout?: number;
   readonly json?: boolean;
   readonly yes?: boolean;
@@ -29,6 +37,9 @@ export interface Settings {
   readonly authentication: Authentication | undefined;
   readonly tls: TlsOptions;
   readonly listenerName: string | undefined;
+  /** The SNI proxy. */
+  readonly proxyUrl: string | undefined;
+  readonly socks5: Socks5ProxyOptions;
   readonly timeoutMs: number;
 }
 
@@ -56,13 +67,37 @@ export function resolveSettings(flags: GlobalFlags, environment: Values): Settin
       hostnameVerification: booleanOf(conf, "tlsEnableHostnameVerification"),
     },
     listenerName: flags.listenerName ?? conf["listenerName"],
+    proxyUrl: flags.proxyUrl ?? conf["proxyServiceUrl"],
+    socks5: socks5Of(flags, env, conf),
     timeoutMs: flags.timeout ?? 30_000,
   };
 }
 
 /** Returns the options that the client and the admin client share, for one of the two URLs. */
-export function optionsFor(serviceUrl: string, { authentication, tls, timeoutMs }: Settings): PulsarAdminOptions {
-  return { serviceUrl, authentication, tls: usesTls(serviceUrl) ? tls : undefined, operationTimeoutMs: timeoutMs };
+export function optionsFor(serviceUrl: string, settings: Settings): PulsarAdminOptions {
+  const { authentication, tls, socks5, timeoutMs: operationTimeoutMs } = settings;
+  return { serviceUrl, authentication, tls: usesTls(serviceUrl) ? tls : undefined, operationTimeoutMs, ...socks5 };
+}
+
+export function clientOptionsFor(serviceUrl: string, settings: Settings): ClientOptions {
+  const { listenerName, proxyUrl, socks5 } = settings;
+  return {
+    ...optionsFor(serviceUrl, settings),
+    listenerName,
+    proxyServiceUrl: proxyUrl,
+    proxyProtocol: proxyUrl === undefined ? undefined : "SNI",
+    socks5ProxyScope: socks5.socks5ProxyAddress === undefined ? undefined : "BOTH",
+  };
+}
+
+function socks5Of(flags: GlobalFlags, env: Values, conf: Values): Socks5ProxyOptions {
+  const socks5ProxyAddress = flags.socks5Proxy ?? env["PULSAR_SOCKS5_PROXY"] ?? conf["socks5ProxyAddress"];
+  if (socks5ProxyAddress === undefined) return {};
+  return {
+    socks5ProxyAddress,
+    socks5ProxyUsername: env["PULSAR_SOCKS5_USERNAME"] ?? conf["socks5ProxyUsername"],
+    socks5ProxyPassword: env["PULSAR_SOCKS5_PASSWORD"] ?? conf["socks5ProxyPassword"],
+  };
 }
 
 function usesTls(url: string): boolean {
@@ -102,7 +137,11 @@ function readClientConf(file: string | undefined): Values {
     throw new CommandError(`cannot read the configuration file: ${messageOf(error)}`, EXIT.usage);
   }
   // Otherwise the wrong file would silently mean localhost.
-  if (!Object.keys(conf).some((name) => /^((broker|web)ServiceUrl|serviceUrl|authPlugin|tls[A-Z]\w+)$/.test(name))) {
+  if (
+    !Object.keys(conf).some((name) =>
+      /^((broker|web)ServiceUrl|serviceUrl|authPlugin|(tls|proxy|socks5)[A-Z]\w+)$/.test(name),
+    )
+  ) {
     throw new CommandError(`${file} has no client.conf setting, such as brokerServiceUrl=pulsar://host`, EXIT.usage);
   }
   if (booleanOf(conf, "useKeyStoreTls")) {

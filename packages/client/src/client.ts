@@ -163,7 +163,8 @@ export class PulsarClient {
     };
     this.#transactions = new Transactions(this.#context);
     if (statsIntervalMs > 0) this.#scheduleStatistics();
-    serviceUrlProvider?.start({ logger, tls: defaults.tls, update: (service) => this.#switchTo(service) });
+    const { proxy } = this.#options;
+    serviceUrlProvider?.start({ logger, tls: defaults.tls, proxy, update: (service) => this.#switchTo(service) });
   }
 
   /** `open` until {@link PulsarClient.close} is called. */

@@ -4,6 +4,7 @@ export { MessageId } from "@pulsewire/protocol";
 export type { BackoffOptions, Listener, LogFields, Logger } from "@pulsewire/protocol/internal";
 export type { ClientEvents, ConnectionEvent, StatisticsEvent } from "./client.ts";
 export { PulsarClient } from "./client.ts";
+export type { ProxyOptions, Socks5ProxyOptions } from "./connection/proxy-options.ts";
 export type { BrokerConsumerStats } from "./consumer/broker-consumer-stats.ts";
 // Consuming
 export type {

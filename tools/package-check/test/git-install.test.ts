@@ -44,10 +44,13 @@ describe("in an empty project", () => {
       "@foxglove/wasm-zstd",
       "commander",
       "dot-properties",
+      "ip-address",
       "jose",
       "long",
       "protobufjs",
       "pulsewire",
+      "smart-buffer",
+      "socks",
       "ws",
     ];
     expect(Object.keys(locked)).toEqual(["", ...names.map((name) => `node_modules/${name}`)]);

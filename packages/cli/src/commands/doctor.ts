@@ -2,12 +2,13 @@ import dns from "node:dns/promises";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
+import { parseSniProxy, parseSocks5Proxy } from "@pulsewire/client/internal";
 import { formatServiceHost, parseServiceUrl, type ServiceHost } from "@pulsewire/protocol";
 import { anySignal, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
-import { optionsFor } from "../settings.ts";
+import { clientOptionsFor } from "../settings.ts";
 
 /** Need not exist. A lookup does not create it. */
 const ANY_TOPIC = "persistent://public/default/pulsewire-doctor";
@@ -37,12 +38,17 @@ class Checks {
   async run(topic: string | undefined): Promise<void> {
     const { settings } = this.#context;
     const { hosts, scheme, usesTls } = parseServiceUrl(settings.serviceUrl);
+    // Rejects invalid proxy settings before any check could bypass the proxy.
+    void this.#context.client;
+    const sni = scheme === "pulsar+ssl" ? parseSniProxy(settings.proxyUrl) : undefined;
+    const proxy = parseSocks5Proxy(settings.socks5.socks5ProxyAddress) ?? sni;
+    if (proxy !== undefined && !(await this.#reach(proxy, true))) return;
     const reachable: string[] = [];
-    for (const host of hosts) if (await this.#reach(host)) reachable.push(formatServiceHost(host));
+    // Only the proxy can resolve and reach the hosts behind it.
+    for (const host of hosts) if (proxy || (await this.#reach(host, false))) reachable.push(formatServiceHost(host));
     if (reachable.length === 0) return;
     const client = new PulsarClient({
-      ...optionsFor(`${scheme}://${reachable.join(",")}`, settings),
-      listenerName: settings.listenerName,
+      ...clientOptionsFor(`${scheme}://${reachable.join(",")}`, settings),
       operationTimeoutMs: this.#timeoutMs,
       // The checks report what the client would warn about.
       logger: { ...silentLogger },
@@ -58,23 +64,24 @@ class Checks {
     }
   }
 
-  async #reach({ host, port }: ServiceHost): Promise<boolean> {
+  async #reach({ host, port }: ServiceHost, isProxy: boolean): Promise<boolean> {
     const signal = anySignal(this.#context.signal, AbortSignal.timeout(this.#timeoutMs));
     try {
       const addresses = await untilAborted(signal, () => dns.lookup(host, { all: true }));
       await this.#print("ok", "DNS", `${host} is ${addresses.map(({ address }) => address).join(", ")}`);
     } catch (error) {
-      const advice = "Correct the host in the service URL, or connect to the network or VPN that knows it.";
+      const advice = `Correct the host in the ${isProxy ? "proxy's address" : "service URL"}, or connect to the network or VPN that knows it.`;
       return this.#fail("DNS", `cannot resolve ${host} (${codeOf(error) ?? "timed out"})`, advice);
     }
-    const address = formatServiceHost({ host, port });
+    const address = `${isProxy ? "the proxy at " : ""}${formatServiceHost({ host, port })}`;
     const socket = connect({ host, port });
     try {
       await once(socket, "connect", { signal });
     } catch (error) {
       if (codeOf(error) === "ECONNREFUSED") {
-        const advice =
-          'Correct --service-url or PULSAR_SERVICE_URL, or start a development broker with "pulsewire broker".';
+        const advice = isProxy
+          ? "Correct the proxy's address, or start the proxy."
+          : 'Correct --service-url or PULSAR_SERVICE_URL, or start a development broker with "pulsewire broker".';
         return this.#fail("port", `nothing listens on ${address}`, advice);
       }
       const reason = signal.aborted ? "timed out" : codeOf(error);
@@ -91,6 +98,9 @@ class Checks {
 
   async #handshake({ service: { error } }: HealthReport, usesTls: boolean): Promise<boolean> {
     const { tls, authentication } = this.#context.settings;
+    if (error?.code === "AUTHENTICATION" && error.message.includes("socks5Proxy")) {
+      return this.#fail("proxy", error.message, "Set PULSAR_SOCKS5_USERNAME and PULSAR_SOCKS5_PASSWORD.", EXIT.denied);
+    }
     if (error?.code === "TLS" || error?.code === "CONNECT") {
       const [problem = "", hint] = error.message.split(/[;:] ((?:if |set tls|check |the port ).*)/s);
       const advice = hint === undefined ? DEFAULT_ADVICE[error.code] : adviceOf(hint);

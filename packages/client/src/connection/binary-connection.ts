@@ -504,7 +504,7 @@ export class BinaryConnection implements Connection {
 
   #target(): string {
     const socket = formatHostPort(this.#address.physical);
-    return this.remote === socket ? socket : `${this.remote} via ${socket}`;
+    return `${this.remote === socket ? socket : `${this.remote} via ${socket}`}${this.#options.via ?? ""}`;
   }
 
   #guard(callback: () => void): void {

@@ -51,7 +51,7 @@ function isTlsAlert(bytes: Uint8Array): boolean {
   return bytes[0] === 0x15 && (bytes[1] ?? 3) === 3;
 }
 
-function describeCause(cause: unknown): string {
+export function describeCause(cause: unknown): string {
   // For a host with several addresses, Node aggregates one error per address under an empty message.
   if (cause instanceof AggregateError) return cause.errors.map(describeCause).join(", ");
   const message = reasonOf(cause);

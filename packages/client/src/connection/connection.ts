@@ -20,6 +20,8 @@ import type { RequestType, ResponseBody } from "./request-types.ts";
 /** The client's options, plus what it takes to connect to one cluster. */
 export interface ConnectionOptions extends ResolvedClientOptions {
   readonly dialer: Dialer;
+  /** Names the dialer's proxies in error messages. */
+  readonly via?: string | undefined;
   readonly authentication: Authentication;
   readonly clock: Clock;
   /** Called once when a connection closes, even if it never opened. */

@@ -1,17 +1,18 @@
 import { connect as connectTcp, type OnReadOpts, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
+import { ConnectError } from "../errors.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
 import type { HostPort } from "./broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
+import { ADDRESS_TIMEOUT_MS, type ProxyRoute } from "./proxy-route.ts";
 
 const READ_BUFFER_BYTES = 256 * 1024;
-// Applies to every resolved address except the last. Node's default of 250 ms is too short for distant brokers.
-const ADDRESS_TIMEOUT_MS = 2000;
 
 /**
  * Creates a TCP dialer, or a TLS dialer if given a context. Each socket reuses one read buffer and sets TCP_NODELAY.
  */
-export function createSocketDialer(tls: TlsContext | undefined): Dialer {
+export function createSocketDialer(tls: TlsContext | undefined, route?: ProxyRoute): Dialer {
+  if (route !== undefined) return createProxyDialer(tls, route);
   return async (address, events, signal) => {
     signal.throwIfAborted();
     const target = targetOf(address, events);
@@ -24,10 +25,25 @@ export function createSocketDialer(tls: TlsContext | undefined): Dialer {
   };
 }
 
-/** Resolves once the socket is writable. */
+function createProxyDialer(tls: TlsContext | undefined, route: ProxyRoute): Dialer {
+  return async (address, events, signal) => {
+    // The options are checked for the first cluster, but a failover can select another.
+    if (route.isSni && tls === undefined) throw new ConnectError(`connecting${route.via} requires a URL with TLS`);
+    const options = await tls?.connectionOptions(address.host, signal);
+    const tunnel = await route.open(address, signal);
+    const socket = options === undefined ? tunnel : connectTls({ ...options, socket: tunnel });
+    // Node only supports a reusable read buffer on a new socket.
+    socket.on("data", (chunk: Buffer) => events.onData(chunk));
+    const opened = open(socket, options && "secureConnect", events, signal);
+    if (signal.aborted) socket.destroy();
+    return opened;
+  };
+}
+
+/** Resolves once the socket is writable. Without a `readyEvent`, it already is. */
 function open(
   socket: Socket,
-  readyEvent: "connect" | "secureConnect",
+  readyEvent: "connect" | "secureConnect" | undefined,
   events: TransportEvents,
   signal: AbortSignal,
 ): Promise<Transport> {
@@ -40,11 +56,13 @@ function open(
       reject(signal.reason as Error);
     };
     signal.addEventListener("abort", onAbort);
-    socket.once(readyEvent, () => {
+    const onReady = (): void => {
       isConnected = true;
       signal.removeEventListener("abort", onAbort);
       resolve(transportOf(socket));
-    });
+    };
+    if (readyEvent === undefined) onReady();
+    else socket.once(readyEvent, onReady);
     socket.on("drain", () => events.onDrain());
     socket.on("error", (error) => {
       failure = error;

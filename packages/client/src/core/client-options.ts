@@ -8,6 +8,7 @@ import {
   safeLogger,
   silentLogger,
 } from "@pulsewire/protocol/internal";
+import { type ProxyOptions, readProxyOptions } from "../connection/proxy-options.ts";
 import { SERVICE_URL_FORMAT, type ServiceTarget, toServiceTarget } from "../lookup/failover/service-target.ts";
 import type { ServiceUrlProvider } from "../lookup/failover/service-url-provider.ts";
 import { type Authentication, noAuthentication } from "../security/auth/authentication.ts";
@@ -35,7 +36,7 @@ export type ClientServiceOptions =
 export type ClientOptions = ClientSettings & ClientServiceOptions;
 
 /** Client options other than the service URL. */
-export interface ClientSettings {
+export interface ClientSettings extends ProxyOptions {
   /** Credentials. None by default. */
   readonly authentication?: Authentication | undefined;
   /** TLS settings for a `pulsar+ssl://` or `https://` URL. By default, trusts Node's CAs and verifies the host name. */
@@ -93,13 +94,17 @@ export interface ClientSettings {
 
 /** Client options with defaults applied. */
 export interface ResolvedClientOptions
-  extends Resolved<Omit<ClientSettings, "authentication" | "tls">, "description" | "listenerName"> {
+  extends Resolved<
+    Omit<ClientSettings, "authentication" | "tls" | keyof ProxyOptions>,
+    "description" | "listenerName"
+  > {
   /** The initial cluster and its credentials. */
   readonly target: ServiceTarget;
   /** Used for clusters that have no credentials of their own. */
   readonly defaults: Pick<ServiceTarget, "tls" | "authentication">;
   readonly serviceUrlProvider: ServiceUrlProvider | undefined;
   readonly backoff: BackoffOptions;
+  readonly proxy: ProxyOptions;
 }
 
 /** Applies defaults. @throws InvalidConfigurationError listing every invalid option */
@@ -140,11 +145,15 @@ export function resolveClientOptions(given: ClientOptions): ResolvedClientOption
     connectionMaxIdleMs: options.integer("connectionMaxIdleMs", { default: 60_000, min: 0, max: MAX_TIMER_MS }),
     description: options.value("description", undefined, isDescription, "a string of 1 to 64 characters"),
     listenerName: options.text("listenerName"),
+    proxy: readProxyOptions(options),
     logger: readLogger(options),
     backoff: readBackoff(options),
     statsIntervalMs: options.integer("statsIntervalMs", { default: 0, min: 0, max: MAX_TIMER_MS }),
     memoryLimitBytes: options.integer("memoryLimitBytes", { default: 64 * 1024 * 1024, min: 0 }),
   };
+  if (options.has("proxyServiceUrl") && target.hosts.length > 0 && !target.usesTls) {
+    options.reject("proxyServiceUrl", "omitted unless serviceUrl starts with pulsar+ssl:// or https://");
+  }
   options.finish();
   return Object.freeze(resolved);
 }

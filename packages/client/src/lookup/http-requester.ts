@@ -1,7 +1,10 @@
-import { Agent as HttpAgent } from "node:http";
+import { type ClientRequestArgs, Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
+import { type ConnectionOptions, connect as connectTls } from "node:tls";
+import { callbackify } from "node:util";
 import { toConnectFailure } from "../connection/connect-failure.ts";
-import { LookupError, type PulsarError } from "../errors.ts";
+import type { ProxyRoute } from "../connection/proxy-route.ts";
+import { LookupError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { Authentication, AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestHttpHeaders } from "../security/auth/request-credentials.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
@@ -16,15 +19,23 @@ const MAX_IDLE_MS = 4000;
 export class HttpRequester {
   readonly #authentication: Authentication;
   readonly #tls: TlsContext;
+  readonly #via: string;
   readonly #agents = {
     http: new HttpAgent({ keepAlive: true, timeout: MAX_IDLE_MS }),
     // A resumed TLS session would keep using the old certificate after a renewal.
     https: new HttpsAgent({ keepAlive: true, timeout: MAX_IDLE_MS, maxCachedSessions: 0 }),
   } as const;
 
-  constructor(options: { readonly authentication: Authentication; readonly tls: TlsContext }) {
+  constructor(options: {
+    readonly authentication: Authentication;
+    readonly tls: TlsContext;
+    readonly route?: ProxyRoute | undefined;
+  }) {
     this.#authentication = options.authentication;
     this.#tls = options.tls;
+    const { route } = options;
+    this.#via = route?.via ?? "";
+    if (route !== undefined) for (const agent of Object.values(this.#agents)) connectThrough(route, agent);
   }
 
   get(url: URL, signal: AbortSignal): Promise<HttpResponse> {
@@ -50,8 +61,9 @@ export class HttpRequester {
       if (response.status === 401) notifyRejected(this.#authentication, request);
       return response;
     } catch (cause) {
-      if (signal.aborted) throw signal.reason;
-      throw toError(url, cause);
+      if (!signal.aborted) throw toError(url, this.#via, cause);
+      const reason: unknown = signal.reason;
+      throw this.#via !== "" && reason instanceof TimeoutError ? new TimeoutError(reason.message + this.#via) : reason;
     }
   }
 
@@ -61,7 +73,19 @@ export class HttpRequester {
   }
 }
 
-function toError(url: URL, cause: unknown): PulsarError {
+function connectThrough(route: ProxyRoute, agent: HttpAgent): void {
+  const open = callbackify(async (options: ClientRequestArgs & { readonly connectSignal?: AbortSignal }) => {
+    const server = { host: options.host ?? "", port: Number(options.port) };
+    const socket = await route.open(server, options.connectSignal ?? new AbortController().signal);
+    return agent instanceof HttpsAgent ? connectTls({ ...(options as ConnectionOptions), socket }) : socket;
+  });
+  agent.createConnection = (options, done = () => {}) => {
+    open(options, done);
+    return undefined;
+  };
+}
+
+function toError(url: URL, via: string, cause: unknown): PulsarError {
   if (cause instanceof BodyTooLargeError) return new LookupError(cause.message);
-  return toConnectFailure(`request to ${url.origin} failed`, cause, url.protocol === "https:" ? "https" : "http");
+  return toConnectFailure(`request to ${url.origin}${via} failed`, cause, url.protocol === "https:" ? "https" : "http");
 }

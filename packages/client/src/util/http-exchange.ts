@@ -41,7 +41,9 @@ export async function exchange(request: HttpRequest): Promise<HttpResponse> {
   const { url, tls, agents, signal, onConnected } = request;
   const method = request.method ?? (request.body === undefined ? "GET" : "POST");
   // Web application firewalls commonly reject requests without a user agent.
-  const options = { method, headers: { "user-agent": CLIENT_VERSION, ...request.headers }, signal };
+  const headers = { "user-agent": CLIENT_VERSION, ...request.headers };
+  // Node does not pass `signal` on to the agent.
+  const options = { method, headers, signal, connectSignal: signal };
   const isSecure = url.protocol === "https:";
   const secured = isSecure ? await tls.connectionOptions(url.hostname.replace(/^\[|\]$/g, ""), signal) : {};
   return new Promise((resolve, reject) => {

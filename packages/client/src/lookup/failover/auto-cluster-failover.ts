@@ -65,7 +65,8 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
-    this.#probe = environment.probe ?? createSocketProbe(this.#clock);
+    const probe = environment.probe ?? createSocketProbe(this.#clock);
+    this.#probe = (serviceUrl, signal) => probe(serviceUrl, signal, this.#client?.proxy);
     this.#current = this.#primary;
     this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#poll(signal));
   }

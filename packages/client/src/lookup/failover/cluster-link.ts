@@ -3,6 +3,7 @@ import { type BrokerAddress, formatHostPort, isProxied } from "../../connection/
 import type { BrokerUrls, Connection } from "../../connection/connection.ts";
 import { ConnectionPool, type ConnectionPoolOptions } from "../../connection/connection-pool.ts";
 import type { Dialer } from "../../connection/dialer.ts";
+import { proxyRouteOf } from "../../connection/proxy-route.ts";
 import { createSocketDialer } from "../../connection/socket-dialer.ts";
 import type { PulsarError } from "../../errors.ts";
 import { type LookupDiagnostics, lookupEnd, lookupStart } from "../../monitoring/channels.ts";
@@ -43,9 +44,10 @@ export class ClusterLink implements TopicConnector {
   constructor(target: ServiceTarget, options: ClusterLinkOptions) {
     const { usesTls, authentication } = target;
     const tls = tlsContextOf(target, options.logger);
-    const dialer = options.dialer ?? createSocketDialer(usesTls ? tls : undefined);
+    const route = proxyRouteOf(options.proxy, "binary");
+    const dialer = options.dialer ?? createSocketDialer(usesTls ? tls : undefined, route);
     this.#usesTls = usesTls;
-    this.#pool = new ConnectionPool({ ...options, target, authentication, dialer });
+    this.#pool = new ConnectionPool({ ...options, target, authentication, dialer, via: route?.via });
     this.hosts = new ServiceHosts(target.hosts, options.random);
     const settings = { ...options, target, usesTls, hosts: this.hosts };
     const { clock, logger } = options;
@@ -58,7 +60,7 @@ export class ClusterLink implements TopicConnector {
     const serviceUrl = formatServiceUrl(target);
     const watch = <T>(attempt: Promise<T>): Promise<T> => this.#serviceWarning.watch(serviceUrl, attempt);
     if (target.scheme === "http" || target.scheme === "https") {
-      const requester = new HttpRequester({ authentication, tls });
+      const requester = new HttpRequester({ authentication, tls, route: proxyRouteOf(options.proxy, "http") });
       this.#requester = requester;
       this.lookup = new HttpLookup(settings, { get: (url, signal) => watch(requester.get(url, signal)) });
     } else

@@ -1,4 +1,5 @@
 import { anySignal, type Clock, MAX_TIMER_MS, parseJson, systemClock } from "@pulsewire/protocol/internal";
+import { proxyRouteOf } from "../../connection/proxy-route.ts";
 import { OptionReader } from "../../core/option-reader.ts";
 import { readTlsOptions, type TlsOptions } from "../../core/tls-options.ts";
 import { noAuthentication } from "../../security/auth/authentication.ts";
@@ -36,10 +37,11 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   readonly #clock: Clock;
   readonly #url: URL;
   readonly #tls: TlsOptions;
-  readonly #requester: HttpRequester;
+  readonly #headers: Readonly<Record<string, string>>;
   readonly #readAnswer: (answer: unknown) => ServiceInfo;
   readonly #check: PeriodicCheck;
   #client: ServiceUrlClient | undefined;
+  #requester: HttpRequester | undefined;
   #current: ServiceInfo;
   /** The response that selected the current cluster. */
   #lastResponse: string | undefined;
@@ -52,17 +54,13 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     this.#current = reader.required("defaultService", placeholder, isServiceInfo, form);
     const url = reader.required("urlProvider", "http://localhost", isHttpUrl, "an http:// or https:// URL");
     this.#url = new URL(url);
-    const headers = reader.properties("urlProviderHeaders");
+    this.#headers = reader.properties("urlProviderHeaders");
     this.#tls = readTlsOptions(reader.nested("urlProviderTls"));
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     const readDefault = (answer: unknown): ServiceInfo => readJavaAnswer(answer, this.#client?.tls);
     this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
-    this.#requester = new HttpRequester({
-      authentication: { ...noAuthentication, getHttpHeaders: () => headers },
-      tls: new TlsContext(this.#tls),
-    });
     this.#check = new PeriodicCheck(this.#clock, checkIntervalMs, (signal) => this.#poll(signal));
   }
 
@@ -78,7 +76,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
 
   async close(): Promise<void> {
     await this.#check.stop();
-    this.#requester.close();
+    this.#requester?.close();
   }
 
   async #poll(signal: AbortSignal): Promise<void> {
@@ -101,6 +99,11 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       () => abort.abort(new Error(`timed out after ${REQUEST_TIMEOUT_MS} ms waiting for the controller`)),
       REQUEST_TIMEOUT_MS,
     );
+    this.#requester ??= new HttpRequester({
+      authentication: { ...noAuthentication, getHttpHeaders: () => this.#headers },
+      tls: new TlsContext(this.#tls),
+      route: proxyRouteOf(this.#client?.proxy, "http"),
+    });
     try {
       const { status, body } = await this.#requester.get(this.#url, anySignal(signal, abort.signal));
       if (status !== 200) throw new Error(`HTTP ${status}`);

@@ -1,4 +1,5 @@
 import type { Logger } from "@pulsewire/protocol/internal";
+import type { ProxyOptions } from "../../connection/proxy-options.ts";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import type { ServiceInfo } from "./service-target.ts";
 
@@ -9,6 +10,8 @@ export interface ServiceUrlClient {
   readonly logger: Logger;
   /** The client's TLS options, for a provider that overrides only some of them. */
   readonly tls?: TlsOptions | undefined;
+  /** The client's proxy options, for a provider that opens its own connections. */
+  readonly proxy?: ProxyOptions | undefined;
 }
 
 /**
