@@ -1,5 +1,6 @@
+import { PulsarAdmin } from "@pulsewire/admin";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { Schema } from "@pulsewire/client";
+import { type Producer, PulsarClient, Schema } from "@pulsewire/client";
 import { lastValueFrom, NEVER } from "rxjs";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { PulsarRecord } from "../src/index.ts";
@@ -63,6 +64,43 @@ it("sends the first 32 requests of each burst alone, and the rest in batches of 
     const sizes = await Promise.all(Array.from({ length: 70 }, (_, n) => lastValueFrom(proxy.send(topic, n))));
     expect(sizes).toEqual([...Array(32).fill(0), ...Array(32).fill(16), ...Array(6).fill(6)]);
   }
+});
+
+it("spreads a burst of requests over all partitions, without flushing them", async (test) => {
+  const topic = pulsar.topic();
+  await using admin = new PulsarAdmin({ serviceUrl: pulsar.webServiceUrl });
+  await admin.topics.createPartitionedTopic(topic, 4);
+  await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
+  const server = { client: { serviceUrl: pulsar.serviceUrl } };
+  await listen(createServer(test, server, topic, (_, context) => context.getMessageId().partitionIndex));
+  const createProducer = vi.spyOn(client, "createProducer");
+  const proxy = createProxy(test, { client });
+  await lastValueFrom(proxy.send(topic, 0));
+  const flush = vi.spyOn((await createProducer.mock.results[0]?.value) as Producer, "flush");
+  const partitions = await Promise.all(Array.from({ length: 8 }, () => lastValueFrom(proxy.send<number>(topic, 0))));
+  expect.soft(partitions.sort((a, b) => a - b)).toEqual([0, 0, 1, 1, 2, 2, 3, 3]);
+  expect(flush).not.toHaveBeenCalled();
+});
+
+it.for([
+  ["a key", (n: number) => ({ key: `k${n}` })],
+  ["an ordering key", (n: number) => ({ orderingKey: Buffer.from(`k${n}`) })],
+] as const)("never batches a request that has %s, and keeps the order of requests", async ([, keyOf], test) => {
+  const client = { serviceUrl: pulsar.serviceUrl };
+  const topic = pulsar.topic();
+  const handled: unknown[] = [];
+  await listen(
+    createServer(test, { client }, topic, (n, context) => {
+      handled.push(n);
+      return context.getMessageId().batchSize;
+    }),
+  );
+  const proxy = createProxy(test, { client });
+  const numbers = Array.from({ length: 38 }, (_, n) => n);
+  const requests = numbers.map((n) => new PulsarRecord(n, n === 34 || n === 35 ? keyOf(n) : {}));
+  const sizes = await Promise.all(requests.map((request) => lastValueFrom(proxy.send(topic, request))));
+  expect(sizes.slice(32)).toEqual([2, 2, 0, 0, 2, 2]);
+  expect(handled).toEqual(numbers);
 });
 
 it("batches once a batching option is set, and flushes the batch on close", async (test) => {

@@ -61,7 +61,7 @@ export function withKey<T, S>(message: ProducerMessage<T>, schema: Schema<S>): P
 
 /** Switches partition on every message, or on an interval so that batches can fill up. */
 function roundRobin(options: ProducerSettings, clock: Clock, start: number): (numPartitions: number) => number {
-  if (!options.batchingEnabled) {
+  if (!options.batchingEnabled || options.batchingMaxPublishDelayMs === 0) {
     let next = start;
     return (numPartitions) => {
       const partition = next % numPartitions;
@@ -69,8 +69,7 @@ function roundRobin(options: ProducerSettings, clock: Clock, start: number): (nu
       return partition;
     };
   }
-  const intervalMs =
-    Math.max(1, options.batchingMaxPublishDelayMs) * options.batchingPartitionSwitchFrequencyByPublishDelay;
+  const intervalMs = options.batchingMaxPublishDelayMs * options.batchingPartitionSwitchFrequencyByPublishDelay;
   const startedAtMs = clock.monotonicNow();
   return (numPartitions) => (Math.floor((clock.monotonicNow() - startedAtMs) / intervalMs) + start) % numPartitions;
 }

@@ -112,7 +112,7 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly hashingScheme?: HashingScheme | undefined;
   /**
    * How long round-robin routing stays on a partition so that batches can fill, in multiples of
-   * `batchingMaxPublishDelayMs`. Default 10, at least 1.
+   * `batchingMaxPublishDelayMs`. With a delay of 0, it switches on every message. Default 10, at least 1.
    */
   readonly batchingPartitionSwitchFrequencyByPublishDelay?: number | undefined;
   /** Maximum number of pending messages across all partitions. Default 0: no additional limit. */

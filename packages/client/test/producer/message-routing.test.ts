@@ -69,6 +69,11 @@ it("routes by key in SinglePartition mode and ignores the ordering key", () => {
   expect(router({ value: "v", orderingKey: Buffer.from("b") }, topic)).toBe(1);
 });
 
+it("switches partitions on every message with a publish delay of 0", () => {
+  const router = routerOf({ batchingEnabled: true, batchingMaxPublishDelayMs: 0 }, 4);
+  expect([4, 4, 4].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([2, 3, 0]);
+});
+
 it("keeps a single partition when the topic grows", () => {
   const router = routerOf({ messageRoutingMode: "SinglePartition" }, 4);
   expect([4, 4, 8].map((numPartitions) => router({ value: "v" }, { numPartitions }))).toEqual([2, 2, 2]);

@@ -3,6 +3,7 @@ import type { PulsarConnection } from "../connection.ts";
 import { OptionReader } from "../option-reader.ts";
 import type { ProducerSettings } from "../producers.ts";
 import { isNonPersistent, topicOfPattern } from "../wire/topic-of-pattern.ts";
+import { defaultBatching } from "./default-batching.ts";
 
 /** Options for {@link PulsarClientProxy}. */
 export interface PulsarClientProxyOptions {
@@ -19,7 +20,8 @@ export interface PulsarClientProxyOptions {
   readonly requestTimeoutMs?: number | undefined;
   /**
    * Options for all producers. Unlike in the client, `blockIfQueueFull` defaults to true. Unless a batching option is
-   * set, a batch holds at most 16 messages of one event loop turn, and the first 32 pending requests travel alone.
+   * set, a batch holds at most 16 messages of one event loop turn, and a request travels alone if it has a key or is
+   * among the first 32 pending.
    */
   readonly producer?: ProducerSettings | undefined;
   /** Per-topic producer overrides, keyed by pattern. */
@@ -33,8 +35,6 @@ export interface PulsarClientProxyOptions {
 export interface ResolvedProxyOptions
   extends Resolved<Omit<PulsarClientProxyOptions, "producer" | "producers">, "replyTopic"> {
   readonly settingsOf: (topic: string) => ProducerSettings;
-  /** Whether the user has set a batching option for the topic. */
-  readonly hasBatchOption: (topic: string) => boolean;
   /** Whether the topic's producer encodes values with a schema. */
   readonly hasSchema: (topic: string) => boolean;
 }
@@ -55,43 +55,23 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions): Resolved
   read.finish();
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
-  const setsAllBatching = setsBatching(producer);
-  const hasBatchOption = (topic: string): boolean => setsAllBatching || setsBatching(byTopic.get(topic) ?? {});
   const settingsOf = (topic: string): ProducerSettings => withDefaults(topic, { ...producer, ...byTopic.get(topic) });
   const hasSchema = (topic: string): boolean =>
     producer.schema !== undefined || byTopic.get(topic)?.schema !== undefined;
-  return {
-    client,
-    namespace,
-    eagerConnect,
-    requestTimeoutMs,
-    maxProducers,
-    replyTopic,
-    settingsOf,
-    hasBatchOption,
-    hasSchema,
-  };
+  return { client, namespace, eagerConnect, requestTimeoutMs, maxProducers, replyTopic, settingsOf, hasSchema };
 }
 
 /** Apache Pulsar drops non-persistent entries once a connection has 1000 in flight. */
 const MAX_PENDING_NON_PERSISTENT = 250;
 
-/**
- * A batch goes to a single consumer, so a large one would keep one instance busy and the others idle. 16 is a handler's
- * default concurrency.
- */
-const DEFAULT_BATCHING = { batchingMaxMessages: 16, batchingMaxPublishDelayMs: 0 } as const;
-
-function setsBatching(settings: ProducerSettings): boolean {
-  return Object.entries(settings).some(([name, value]) => name.startsWith("batch") && value !== undefined);
-}
-
 function withDefaults(topic: string, settings: ProducerSettings): ProducerSettings {
-  const hasBatchOption = setsBatching(settings);
+  const hasBatchOption = Object.entries(settings).some(
+    ([name, value]) => name.startsWith("batch") && value !== undefined,
+  );
   const { batchingEnabled = true, blockIfQueueFull = true } = settings;
   const needsLimit = isNonPersistent(topic) && blockIfQueueFull && !(batchingEnabled && hasBatchOption);
   const { maxPendingMessages = needsLimit ? MAX_PENDING_NON_PERSISTENT : undefined } = settings;
-  return { ...settings, ...(hasBatchOption ? {} : DEFAULT_BATCHING), blockIfQueueFull, maxPendingMessages };
+  return { ...settings, ...(hasBatchOption ? {} : defaultBatching()), blockIfQueueFull, maxPendingMessages };
 }
 
 function areSettings(value: unknown): value is Readonly<Record<string, ProducerSettings>> {

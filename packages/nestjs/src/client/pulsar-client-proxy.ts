@@ -2,14 +2,7 @@ import { randomUUID } from "node:crypto";
 import { promisify } from "node:util";
 import { Logger } from "@nestjs/common";
 import { ClientProxy, type ReadPacket, type WritePacket } from "@nestjs/microservices";
-import {
-  type MessageId,
-  type ProducerMessage,
-  type PulsarClient,
-  PulsarError,
-  TimeoutError,
-  TopicNotFoundError,
-} from "@pulsewire/client";
+import { type MessageId, type PulsarClient, PulsarError, TimeoutError, TopicNotFoundError } from "@pulsewire/client";
 import { formatJson } from "@pulsewire/protocol/internal";
 import { connectable, defer, Observable, Subject } from "rxjs";
 import { openConnection } from "../connection.ts";
@@ -24,6 +17,7 @@ import {
   type ResolvedProxyOptions,
   resolveProxyOptions,
 } from "./client-proxy-options.ts";
+import { type MarkedMessage, UNBATCHED } from "./default-batching.ts";
 import { EventPublisher } from "./event-publisher.ts";
 import { toRecord } from "./pulsar-record.ts";
 import { type PendingRequest, ReplyConsumer } from "./reply-consumer.ts";
@@ -202,27 +196,19 @@ export class PulsarClientProxy extends ClientProxy {
     const { id, topic } = request;
     try {
       const message = this.#messageOf(packet, topic, replies.propertiesOf(request));
-      const travelsAlone = replies.countPending(topic) <= UNBATCHED_REQUESTS && !this.#options.hasBatchOption(topic);
+      // Key_Shared routes a whole batch by its first key.
+      const hasKey = message.key !== undefined || message.orderingKey !== undefined;
+      message[UNBATCHED] = hasKey || replies.countPending(topic) <= UNBATCHED_REQUESTS;
       await replies.open();
       if (!replies.isPending(id)) return;
-      await producers.use(topic, (producer) => {
-        if (!replies.isPending(id)) return undefined;
-        const sent = producer.send(message);
-        // The send reports any failure.
-        if (travelsAlone) producer.flush().catch(() => {});
-        return sent;
-      });
+      await producers.use(topic, (producer) => (replies.isPending(id) ? producer.send(message) : undefined));
       request.isStored = true;
     } catch (error) {
       replies.forget(id)?.callback({ err: explainRequestError(error, topic) });
     }
   }
 
-  #messageOf(
-    packet: ReadPacket,
-    topic: string,
-    own: Readonly<Record<string, string>> | undefined,
-  ): ProducerMessage<unknown> {
+  #messageOf(packet: ReadPacket, topic: string, own: Readonly<Record<string, string>> | undefined): MarkedMessage {
     const record = toRecord(packet.data);
     const { requestTimeoutMs: _, properties, ...options } = record.options;
     const isEncoded = options.schema !== undefined || this.#options.hasSchema(topic);

@@ -45,14 +45,12 @@ export class ReplyConsumer {
   }
 
   /** Subscribes once. If that fails, rejects and retries on the next call. */
-  async open(): Promise<void> {
-    this.#consumer ??= this.#subscribe();
-    try {
-      await this.#consumer;
-    } catch (error) {
+  open(): Promise<unknown> {
+    this.#consumer ??= this.#subscribe().catch((error: unknown) => {
       this.#consumer = undefined;
       throw error;
-    }
+    });
+    return this.#consumer;
   }
 
   /** Registers a callback for a request's replies or error, and starts its timeout. */
@@ -124,9 +122,9 @@ export class ReplyConsumer {
         subscription: "replies",
         subscriptionType: "Exclusive",
         subscriptionMode: "NonDurable",
-        messageListener: async (message, consumer) => {
+        messageListener: (message, consumer) => {
           this.#onReply(message);
-          await consumer.acknowledge(message);
+          void consumer.acknowledge(message);
         },
       },
       { signal: this.#closing.signal },
@@ -139,18 +137,19 @@ export class ReplyConsumer {
   }
 
   #onReply(message: Message<unknown>): void {
-    const { [PROPERTIES.id]: id = "", [PROPERTIES.sequence]: sequence, ...marks } = message.properties;
+    const { properties } = message;
+    const { [PROPERTIES.id]: id = "", [PROPERTIES.sequence]: sequence } = properties;
     const pending = this.#pending.get(id);
-    const controlTopic = marks[PROPERTIES.cancelTo];
+    const controlTopic = properties[PROPERTIES.cancelTo];
     if (controlTopic !== undefined && isNonPersistent(controlTopic)) this.#onControlTopic(controlTopic, id, pending);
     if (pending === undefined) return;
-    const isError = marks[PROPERTIES.error] !== undefined;
+    const isError = properties[PROPERTIES.error] !== undefined;
     // Drops duplicates. An error may skip ahead, because it can replace replies that failed to send.
     if (sequence !== String(pending.next) && !(isError && Number(sequence) > pending.next)) return;
     if (this.#answeredTopics.size > MAX_ANSWERED_TOPICS) this.#answeredTopics.clear();
     this.#answeredTopics.add(pending.topic);
     pending.next += 1;
-    const isLast = marks[PROPERTIES.end] !== undefined;
+    const isLast = properties[PROPERTIES.end] !== undefined;
     clearTimeout(pending.timer);
     if (isLast) this.forget(id);
     else pending.timer = this.#startTimer(id, pending.timeoutMs);

@@ -25,8 +25,9 @@ export interface DispatchServices {
   readonly controlTopic: ControlTopic;
   readonly deadlines: RequestDeadlines;
   readonly reports: ServerReports;
-  /** Runs a call between Nest's hooks. */
-  readonly withHooks: (context: PulsarContext, call: () => Promise<Outcome>) => Promise<Outcome>;
+  /** Nest's instrumentation hooks. `onStart` runs the call, and `onEnd` never throws. */
+  readonly onStart: (context: PulsarContext, call: () => Promise<void>) => void;
+  readonly onEnd: (context: PulsarContext) => void;
 }
 
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
@@ -104,13 +105,18 @@ export class MessageDispatch {
     handle: (context: PulsarContext, call: RunningCall) => Promise<Outcome>,
   ): Promise<Outcome> {
     const call = this.#calls.begin(this.#plan.options.handlerTimeoutMs);
-    const context = new PulsarContext(message, { ...delivery, call });
-    return this.#services.withHooks(context, async () => {
-      try {
-        return await handle(context, call);
-      } finally {
+    const { consumer, settlement, attempt, maxAttempts } = delivery;
+    const context = new PulsarContext(message, { consumer, settlement, attempt, maxAttempts, call });
+    return new Promise((resolve, reject) => {
+      this.#services.onStart(context, async () => {
+        try {
+          resolve(await handle(context, call));
+        } catch (error) {
+          reject(error as Error);
+        }
         this.#calls.end(call);
-      }
+        this.#services.onEnd(context);
+      });
     });
   }
 

@@ -163,7 +163,8 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       deadlines: this.#deadlines,
       maxPendingReplies: this.#options.maxPendingReplies,
       reports: this.#reports,
-      withHooks: (context, call) => this.#withHooks(context, call),
+      onStart: (context, call) => this.onProcessingStartHook(this.transportId ?? PULSAR_TRANSPORT, context, call),
+      onEnd: (context) => this.#onProcessingEnd(context),
     };
     const plans = planConsumers(this.#registrations, this.#handlerDefaults, this.#options.namespace);
     this.#consumers.push(...plans.map((plan) => new HandlerConsumer(plan, services)));
@@ -213,24 +214,12 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     else this._status$.next(states.every((state) => state === "ready") ? "connected" : "reconnecting");
   }
 
-  /** Wraps a handler call in Nest's instrumentation hooks. */
-  #withHooks<T>(context: PulsarContext, call: () => Promise<T>): Promise<T> {
-    const transport = this.transportId ?? PULSAR_TRANSPORT;
-    return new Promise((resolve, reject) => {
-      const run = async (): Promise<void> => {
-        try {
-          resolve(await call());
-        } catch (error) {
-          reject(error as Error);
-        }
-        try {
-          this.onProcessingEndHook?.(transport, context);
-        } catch (error) {
-          this.logger.error(`onProcessingEndHook threw: ${reasonOf(error)}`);
-        }
-      };
-      this.onProcessingStartHook(transport, context, run);
-    });
+  #onProcessingEnd(context: PulsarContext): void {
+    try {
+      this.onProcessingEndHook?.(this.transportId ?? PULSAR_TRANSPORT, context);
+    } catch (error) {
+      this.logger.error(`onProcessingEndHook threw: ${reasonOf(error)}`);
+    }
   }
 
   async #drain(): Promise<void> {

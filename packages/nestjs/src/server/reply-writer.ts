@@ -19,7 +19,9 @@ export class ReplyWriter {
   /** Set when a value could not be sent. The caller gets this error as the final reply. */
   #broken: { readonly error: unknown } | undefined;
   #sequence = 0;
-  #lastSend: Promise<unknown> = Promise.resolve();
+  /** The first send that failed. */
+  #failure: { readonly error: unknown } | undefined;
+  #onSettled: (() => void) | undefined;
   #timer: NodeJS.Immediate | undefined;
 
   /**
@@ -59,60 +61,62 @@ export class ReplyWriter {
   }
 
   /** Ends the stream. Resolves once all replies are stored, and rejects if one was not. */
-  async end(): Promise<void> {
+  end(): Promise<void> {
     if (this.#broken !== undefined) return this.fail(this.#broken.error);
     clearImmediate(this.#timer);
     const held = this.#held;
     this.#held = undefined;
-    this.#send(held ?? encodePayload(undefined), { [PROPERTIES.end]: "1" });
-    await this.#stored();
+    void this.#send(held ?? encodePayload(undefined), { [PROPERTIES.end]: "1" });
+    return this.#stored();
   }
 
   /** Ends the stream with an error. Settles like {@link end}. */
-  async fail(error: unknown): Promise<void> {
+  fail(error: unknown): Promise<void> {
     clearImmediate(this.#timer);
     this.flush();
-    this.#send(encodeError(error), LAST_ERROR);
-    await this.#stored();
+    void this.#send(encodeError(error), LAST_ERROR);
+    return this.#stored();
   }
 
   /** If a reply fails permanently (e.g. it is too large), sends an error so that the caller stops waiting. */
   async #stored(): Promise<void> {
-    try {
-      await this.#lastSend;
-    } catch (error) {
-      if (!PulsarError.isPulsarError(error) || error.retryable) throw error;
-      this.#lastSend = Promise.resolve();
-      this.#send(encodeError({ status: "error", message: `failed to send a reply: ${error.message}` }), LAST_ERROR);
-      await this.#lastSend;
+    while (this.#pending > 0 && this.#failure === undefined) {
+      await new Promise<void>((resolve) => {
+        this.#onSettled = resolve;
+      });
     }
+    if (this.#failure === undefined) return;
+    const { error } = this.#failure;
+    if (!PulsarError.isPulsarError(error) || error.retryable) throw error;
+    await this.#send(encodeError({ status: "error", message: `failed to send a reply: ${error.message}` }), LAST_ERROR);
   }
 
   /** Sends the held value as a non-final reply. */
   flush(): void {
     const held = this.#held;
     this.#held = undefined;
-    if (held !== undefined) this.#send(held, this.#streamProperties());
+    if (held !== undefined) void this.#send(held, this.#streamProperties());
   }
 
-  #send({ value, properties }: Payload, marks: Readonly<Record<string, string>>): void {
+  #send({ value, properties }: Payload, marks: Readonly<Record<string, string>>): Promise<unknown> {
     const { kind, id, sequence } = PROPERTIES;
-    const own = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++), ...marks };
-    const sent = this.#producer.send({ value, properties: { ...properties, ...own } });
+    const own = { [kind]: "rep", [id]: this.#id, [sequence]: String(this.#sequence++) };
+    const sent = this.#producer.send({ value, properties: Object.assign(own, properties, marks) });
     this.#pending += 1;
     sent.then(
       () => {
         this.#pending -= 1;
+        this.#onSettled?.();
       },
       (error: unknown) => {
         this.#pending -= 1;
         // The caller drops replies that follow a gap.
         this.#break(`failed to send a reply: ${reasonOf(error)}`);
+        this.#failure ??= { error };
+        this.#onSettled?.();
       },
     );
-    // Propagates the first failure. Results are discarded so that an endless stream does not leak memory.
-    this.#lastSend = Promise.all([this.#lastSend, sent]).then(() => {});
-    this.#lastSend.catch(() => {});
+    return sent;
   }
 }
 

@@ -126,9 +126,15 @@ export class ListenerLoop<T> {
       this.#done(then);
       return;
     }
-    Promise.resolve(outcome)
-      .catch((error: unknown) => this.#onError(message, error))
-      .finally(() => this.#done(then));
+    // `finally` would add three promises to every message.
+    const done = (): void => this.#done(then);
+    void Promise.resolve(outcome).then(done, (error: unknown) => {
+      try {
+        this.#onError(message, error);
+      } finally {
+        done();
+      }
+    });
   }
 
   #onError(message: Message<T>, error: unknown): void {

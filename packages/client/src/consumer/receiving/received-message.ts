@@ -230,6 +230,11 @@ function toBuffer(bytes: Uint8Array | undefined): Buffer | undefined {
 }
 
 function toRecord(properties: readonly KeyValue[]): Readonly<Record<string, string>> {
-  // Unlike assignment, this treats `__proto__` as an ordinary key.
-  return Object.fromEntries(properties.map(({ key, value }) => [key, value]));
+  const record: Record<string, string> = {};
+  for (const { key, value } of properties) {
+    // Assignment is much faster, but it cannot shadow an inherited name such as `__proto__`.
+    if (key in record) return Object.fromEntries(properties.map((each) => [each.key, each.value]));
+    record[key] = value;
+  }
+  return record;
 }
