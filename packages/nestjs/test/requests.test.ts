@@ -76,7 +76,7 @@ it("spreads a burst of requests over all partitions, without flushing them", asy
   const createProducer = vi.spyOn(client, "createProducer");
   const proxy = createProxy(test, { client });
   await lastValueFrom(proxy.send(topic, 0));
-  const flush = vi.spyOn((await createProducer.mock.results[0]?.value) as Producer, "flush");
+  const flush = vi.spyOn((await createProducer.mock.results[0]?.value) as Producer<unknown>, "flush");
   const partitions = await Promise.all(Array.from({ length: 8 }, () => lastValueFrom(proxy.send<number>(topic, 0))));
   expect.soft(partitions.sort((a, b) => a - b)).toEqual([0, 0, 1, 1, 2, 2, 3, 3]);
   expect(flush).not.toHaveBeenCalled();

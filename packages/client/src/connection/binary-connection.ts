@@ -33,6 +33,7 @@ import type {
 } from "./connection.ts";
 import { ConnectionCredentials } from "./connection-credentials.ts";
 import type { Transport, TransportEvents } from "./dialer.ts";
+import { EventQueue } from "./event-queue.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import { GROUPED_ACK_VERSION, isPlainAck, supports, ungroupAcks, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
@@ -45,6 +46,8 @@ type State =
   | { readonly kind: "handshaking"; readonly writes: WriteQueue }
   | { readonly kind: "open"; readonly writes: WriteQueue; readonly broker: CommandConnected }
   | { readonly kind: "closed"; readonly error: PulsarError };
+
+type CloseCommand = CommandBodies["CLOSE_PRODUCER" | "CLOSE_CONSUMER"];
 
 // Brokers write the type field first, so byte 1 is the type. SEND_RECEIPT has no bytes fields and needs no copy.
 const SEND_RECEIPT_NUMBER = 7;
@@ -61,6 +64,7 @@ export class BinaryConnection implements Connection {
   readonly #address: BrokerAddress;
   readonly #options: ConnectionOptions;
   readonly #decoder: FrameDecoder = new FrameDecoder({ reusesChunks: true });
+  readonly #events: EventQueue = new EventQueue();
   readonly #pending: PendingRequests;
   readonly #rejected: RejectedRequests;
   readonly #producers = new Map<Int64, ProducerHandler>();
@@ -141,7 +145,7 @@ export class BinaryConnection implements Connection {
       onDrain: () => {
         if ("writes" in this.#state) this.#state.writes.onDrain();
       },
-      onClose: (cause) => this.close(this.#closedByPeer(cause)),
+      onClose: (cause) => this.#events.run(() => this.close(this.#closedByPeer(cause))),
       onWaitingFor: (what) => {
         this.#waitingFor = what;
       },
@@ -215,7 +219,9 @@ export class BinaryConnection implements Connection {
     body: Omit<CommandBodies[T], "requestId">,
     options: RequestOptions = {},
   ): Promise<ResponseBody<T>> {
-    if (this.#state.kind !== "open") return Promise.reject(this.#closedError(options));
+    if (this.#state.kind !== "open") {
+      return new Promise((_, reject) => this.#events.run(() => reject(this.#closedError(options))));
+    }
     if (options.signal?.aborted) return Promise.reject(options.signal.reason as Error);
     const requestId = this.nextRequestId();
     const unsupported = whyUnsupported(this, type, body);
@@ -287,11 +293,17 @@ export class BinaryConnection implements Connection {
     this.#transport?.destroy();
     logger.debug("connection closed", { connection: this.id, remote: this.remote, error: error.message });
     this.#opened.reject(error);
-    this.#pending.failAll((options) => this.#closedError(options));
     const handlers = [...this.#producers.values(), ...this.#consumers.values(), ...this.#watchers.values()];
     for (const byId of [this.#producers, this.#consumers, this.#watchers]) byId.clear();
     const closedError = this.#closedError({});
-    for (const handler of handlers) this.#guard(() => handler.onConnectionClosed(closedError));
+    for (const handler of handlers) {
+      this.#events.run(() => {
+        this.#events.charge();
+        this.#guard(() => handler.onConnectionClosed(closedError));
+      });
+    }
+    // Requests fail after the handlers have run, or a retry would pick this connection again.
+    this.#events.run(() => this.#pending.failAll((options) => this.#closedError(options)));
     this.#guard(() => onClosed(this, error));
   }
 
@@ -317,8 +329,15 @@ export class BinaryConnection implements Connection {
     const command = decodeFrame(frame);
     // A broker that receives nothing from us still sends PINGs, so they would hide a half-open connection.
     if (command.type !== "PING") this.#isAwaitingPong = false;
-    this.#guard(() => this.#dispatch(command, frame));
+    if (this.#events.isBusy) this.#dispatchLater(command, { ...frame });
+    else this.#guard(() => this.#dispatch(command, frame));
   };
+
+  #dispatchLater(command: Command, frame: FrameView): void {
+    this.#events.run(() => {
+      if (this.#state.kind !== "closed") this.#guard(() => this.#dispatch(command, frame));
+    });
+  }
 
   /** Routes a command to its handler or pending request. Frames with an unknown id are ignored. */
   #dispatch(command: Command, frame: FrameView): void {
@@ -353,10 +372,10 @@ export class BinaryConnection implements Connection {
         this.#consumers.get(command.body.consumerId)?.onReachedEndOfTopic();
         return;
       case "CLOSE_PRODUCER":
-        take(this.#producers, command.body.producerId)?.onClosedByBroker(assignedBroker(command.body));
+        this.#onClosedByBroker(this.#producers, command.body.producerId, command.body);
         return;
       case "CLOSE_CONSUMER":
-        take(this.#consumers, command.body.consumerId)?.onClosedByBroker(assignedBroker(command.body));
+        this.#onClosedByBroker(this.#consumers, command.body.consumerId, command.body);
         return;
       case "WATCH_TOPIC_UPDATE":
         this.#watchers.get(command.body.watcherId)?.onTopicListUpdate?.(command.body);
@@ -453,8 +472,17 @@ export class BinaryConnection implements Connection {
   }
 
   #onResponse(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): void {
+    const pendingBefore = this.#pending.size;
     const error = this.#pending.settle(id, type, body);
+    // Unknown ids are free, so that a peer cannot keep the event queue busy while it grows.
+    if (this.#pending.size < pendingBefore && type !== "ACK_RESPONSE") this.#events.charge();
     if (error !== undefined) this.close(error);
+  }
+
+  #onClosedByBroker(handlers: Map<Int64, ProducerHandler | ConsumerHandler>, id: Int64, body: CloseCommand): void {
+    const handler = handlers.get(id);
+    if (handlers.delete(id)) this.#events.charge();
+    handler?.onClosedByBroker(assignedBroker(body));
   }
 
   #onViolation(reason: string, context?: PulsarErrorContext): void {
@@ -462,6 +490,7 @@ export class BinaryConnection implements Connection {
   }
 
   #onRejected(error: PulsarError, type: RequestType): void {
+    this.#events.charge();
     if (error.code === "SERVICE_NOT_READY" && (type === "LOOKUP" || type === "PARTITIONED_METADATA")) {
       // The address may be a load balancer, where only a new connection reaches another broker.
       this.close(new NotConnectedError(`${this.remote} is not ready: ${error.message}`, { cause: error }));
@@ -516,14 +545,7 @@ export class BinaryConnection implements Connection {
   }
 }
 
-/** Removes a handler and returns it. */
-function take<H>(handlers: Map<Int64, H>, id: Int64): H | undefined {
-  const handler = handlers.get(id);
-  handlers.delete(id);
-  return handler;
-}
-
-function assignedBroker(body: CommandBodies["CLOSE_PRODUCER" | "CLOSE_CONSUMER"]): BrokerUrls | undefined {
+function assignedBroker(body: CloseCommand): BrokerUrls | undefined {
   const { assignedBrokerServiceUrl: brokerServiceUrl, assignedBrokerServiceUrlTls: brokerServiceUrlTls } = body;
   return brokerServiceUrl || brokerServiceUrlTls ? { brokerServiceUrl, brokerServiceUrlTls } : undefined;
 }

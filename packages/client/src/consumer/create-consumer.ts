@@ -99,7 +99,7 @@ async function createTopicsConsumer<T>(
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Consumer<T>> {
-  const names = topics.map(parseTopic);
+  const names = await mapInSlices(topics, parseTopic);
   const autoCreate = options.forceTopicCreation;
   const found = await mapInSlices(
     names,

@@ -74,10 +74,14 @@ export class PartitionedProducer<T> implements Producer<T> {
 
   get state(): ProducerState {
     if (this.#lifecycle.kind !== "open") return this.#lifecycle.kind;
-    const running = this.#running();
-    if (running.length === 0 && this.#partitions.size > 0) return "failed";
-    // A lazy partition's first connect does not count as reconnecting.
-    return running.every(({ state }) => state === "ready" || state === "connecting") ? "ready" : "reconnecting";
+    // Returns early, because every partition's state change calls this.
+    let isRunning = this.#partitions.size === 0;
+    for (const { state } of this.#partitions.values()) {
+      if (state === "reconnecting" || state === "closing") return "reconnecting";
+      // A lazy partition's first connect does not count as reconnecting.
+      isRunning ||= state === "ready" || state === "connecting";
+    }
+    return isRunning ? "ready" : "failed";
   }
 
   get lastSequenceId(): bigint {
@@ -121,7 +125,7 @@ export class PartitionedProducer<T> implements Producer<T> {
   async flush(options?: SendOptions): Promise<void> {
     if (this.#lifecycle.kind !== "open") throw this.#closedError();
     // Sends to a failed partition have already settled. The flush rejects only if every partition has failed.
-    const running = this.#running();
+    const running = this.#producers.filter(({ state }) => state !== "failed" && state !== "closed");
     await Promise.all((running.length === 0 ? this.#producers : running).map((producer) => producer.flush(options)));
   }
 
@@ -164,10 +168,6 @@ export class PartitionedProducer<T> implements Producer<T> {
 
   get #isLazy(): boolean {
     return this.#options.lazyStartPartitionedProducers && this.#options.accessMode === "Shared";
-  }
-
-  #running(): PartitionProducer<T>[] {
-    return this.#producers.filter(({ state }) => state !== "failed" && state !== "closed");
   }
 
   /** Adds partitions up to `count`, all or none. Lazy ones connect on first use. */

@@ -3,6 +3,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { TxnIdBits } from "../transaction/transaction-id.ts";
 import { RingQueue } from "../util/ring-queue.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
+import { seal } from "./send-frame.ts";
 
 /** Such a batch is worth a system call even if it compresses well. The broker stores it while the next one fills. */
 const URGENT_BATCH_MESSAGES = 64;
@@ -16,7 +17,7 @@ export interface ChunkedMessage {
 }
 
 /**
- * A pending entry: a message, batch or chunk. Its immutable frame is resent after every reconnect until a receipt
+ * A pending entry: a message, batch or chunk. Its frame is resent unchanged after every reconnect until a receipt
  * arrives.
  */
 export interface SendOp {
@@ -119,6 +120,7 @@ export class PendingQueue {
       this.#isBehindTransaction =
         op.transaction === undefined && this.#ops.at(this.#written - 1)?.transaction !== undefined;
       if (this.#isBehindTransaction) return;
+      if (op.chunked !== undefined) seal(op.frame);
       this.#written += 1;
       op.writes += 1;
       this.#bytesWritten += op.frame.length;

@@ -4,6 +4,7 @@ import {
   type CompressionCodec,
   chunkUuid,
   compressionTypeToWire,
+  crc32c,
   encodeSendFrame,
   type Int64,
   type MessageMetadata,
@@ -229,11 +230,19 @@ export class SendFrameEncoder {
     const chunks = planChunks(totalChunkMsgSize, chunkBytes);
     const chunked: ChunkedMessage = { firstId: undefined, leading: [] };
     const last = chunks.length - 1;
-    const ops = chunks.map(({ chunkId, start, end }) => ({
-      ...singleOp(encode(chunkId, chunks.length, payload.subarray(start, end)), message, sequenceId, startedAtMs),
-      chunked,
-      ...(chunkId === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
-    }));
+    const ops = chunks.map(({ chunkId, start, end }) => {
+      const bytes = payload.subarray(start, end);
+      // Only the copy has to happen now. The pending queue seals each frame when it first writes it.
+      const frame =
+        this.#options.encryption === undefined
+          ? Buffer.concat([encode(chunkId, chunks.length, EMPTY), bytes])
+          : encode(chunkId, chunks.length, bytes);
+      return {
+        ...singleOp(frame, message, sequenceId, startedAtMs),
+        chunked,
+        ...(chunkId === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
+      };
+    });
     chunked.leading = ops.slice(0, last);
     return ops;
   }
@@ -322,6 +331,16 @@ function entryStart(frame: Uint8Array): number {
 /** Returns the size of the stored part of a SEND frame. */
 export function entrySize(frame: Uint8Array): number {
   return frame.length - entryStart(frame);
+}
+
+/** Updates the size and checksum of a frame whose payload was appended after encoding. Leaves other frames unchanged. */
+export function seal(frame: Uint8Array): void {
+  const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
+  if (view.getUint32(0) === frame.length - 4) return;
+  view.setUint32(0, frame.length - 4);
+  // The checksum follows a two-byte magic number, and covers the rest of the frame.
+  const checksumAt = entryStart(frame) + 2;
+  view.setUint32(checksumAt, crc32c(frame, checksumAt + 4, frame.length));
 }
 
 /** Whether the entry still matches its checksum. */

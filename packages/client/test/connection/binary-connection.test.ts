@@ -27,6 +27,55 @@ function consumerHandler(events: unknown[]): ConsumerHandler {
   };
 }
 
+describe("bursts", () => {
+  const ids = Array.from({ length: 250 }, (_, id) => id);
+
+  it("spread responses over several turns, ahead of later frames and the disconnect", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    const events: unknown[] = [];
+    connection.attachConsumer(1, consumerHandler(events));
+    const requests = ids.map((id) =>
+      connection.request("CLOSE_PRODUCER", { producerId: id }, { onSuccess: () => events.push(id) }),
+    );
+    const frame = encodeSendFrame(
+      { producerId: 0, sequenceId: 0 },
+      { producerName: "p", sequenceId: 0, publishTime: 1 },
+      Buffer.from("payload"),
+    );
+    const entry = frame.subarray(8 + frame.readUInt32BE(4));
+    const head = encodeCommand("MESSAGE", { consumerId: 1, messageId: { ledgerId: 1, entryId: 2 } });
+    const message = Buffer.concat([head, entry]);
+    message.writeUInt32BE(message.length - 4);
+    const chunk = Buffer.concat([...ids.map((requestId) => encodeCommand("SUCCESS", { requestId })), message]);
+    broker.peer.sendBytes(chunk);
+    // The socket reuses its read buffer.
+    chunk.fill(0);
+    broker.peer.close();
+    expect(events).toEqual(ids.slice(0, 100));
+    await Promise.all(requests);
+    expect(events).toEqual([...ids, ["message", 2, entry], ["connection closed", "NOT_CONNECTED"]]);
+  });
+
+  it("spread a disconnect over several turns, and fail requests after every handler has run", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    const events: unknown[] = [];
+    for (const id of ids) connection.attachProducer(id, producerHandler(events));
+    const handledAtFailure = (): Promise<unknown> =>
+      connection.request("LOOKUP", { topic: "t" }).catch(() => events.length);
+    const earlier = handledAtFailure();
+    broker.peer.close();
+    expect(events).toHaveLength(100);
+    expect(await Promise.all([earlier, handledAtFailure()])).toEqual([250, 250]);
+  });
+
+  it("do not include responses to unknown requests", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    for (const requestId of ids) broker.peer.send("SUCCESS", { requestId });
+    broker.peer.close();
+    expect(connection.isOpen).toBe(false);
+  });
+});
+
 describe("requests", () => {
   it("match out-of-order responses by id", async () => {
     const { connection, broker } = await ConnectionFixture.open();

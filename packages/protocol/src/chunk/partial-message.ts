@@ -2,8 +2,8 @@ import { ProtocolError } from "../errors.ts";
 import type { MessageId } from "../message-id/message-id.ts";
 import type { ChunkPart } from "./chunked-message-assembler.ts";
 
-/** The initial buffer is this multiple of the first chunk's size, capped at the total size. */
-const INITIAL_SIZE_FACTOR = 8;
+/** The buffer holds at most this multiple of the bytes received. */
+const GROWTH_FACTOR = 8;
 
 /** The chunks of a message received so far. The buffer grows with the data, so a false total cannot exhaust memory. */
 export class PartialMessage {
@@ -66,7 +66,7 @@ export class PartialMessage {
     if (isLast && filled !== this.#totalBytes) {
       return invalid(`chunks total ${filled} bytes, expected ${this.#totalBytes}`);
     }
-    this.#reserve(filled, part.payload.length);
+    this.#reserve(filled);
     this.#buffer.set(part.payload, this.#filled);
     this.#filled = filled;
     this.messageIds.push(part.messageId);
@@ -78,10 +78,12 @@ export class PartialMessage {
     return this.#buffer.subarray(0, this.#filled);
   }
 
-  #reserve(bytes: number, added: number): void {
+  /** Sizes are counted down from the total, so the longest copy is an eighth of the message. */
+  #reserve(bytes: number): void {
     if (bytes <= this.#buffer.length) return;
-    const wanted = Math.max(bytes, this.#filled === 0 ? added * INITIAL_SIZE_FACTOR : this.#buffer.length * 2);
-    const grown = Buffer.allocUnsafeSlow(Math.min(this.#totalBytes, wanted));
+    let size = this.#totalBytes;
+    while (size > bytes * GROWTH_FACTOR) size = Math.ceil(size / GROWTH_FACTOR);
+    const grown = Buffer.allocUnsafeSlow(size);
     grown.set(this.#buffer.subarray(0, this.#filled));
     this.#buffer = grown;
   }

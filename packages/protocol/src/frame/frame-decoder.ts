@@ -5,7 +5,7 @@ import { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./limits.t
 
 const EMPTY: Buffer = Buffer.alloc(0);
 /**
- * Initial buffer for a partial frame, or four times the bytes received if that is larger. The buffer grows as data
+ * Largest initial buffer for a partial frame, unless four times the bytes received is more. The buffer grows as data
  * arrives, so a peer cannot reserve memory just by declaring a large frame.
  */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
@@ -147,10 +147,13 @@ export class FrameDecoder {
     this.#partialBytes = rest;
   }
 
-  /** Allocates room for `bytes` of the frame at `pos` and copies its two size fields. */
+  /** Allocates room for up to `bytes` of the frame at `pos` and copies its two size fields. */
   #begin(source: Buffer, pos: number, chunkOffset: number, bytes: number): Buffer {
     const total = this.#checkedTotal(readUint32(source, pos), readUint32(source, pos + 4), chunkOffset);
-    const frame = Buffer.allocUnsafeSlow(Math.min(total, Math.max(INITIAL_BUFFER_BYTES, bytes)));
+    // Counted down from the total, so that growing copies at most a third of the frame.
+    let size = total;
+    while (size > Math.max(INITIAL_BUFFER_BYTES, bytes)) size = Math.ceil(size / 4);
+    const frame = Buffer.allocUnsafeSlow(size);
     source.copy(frame, 0, pos, pos + 8);
     this.#partial = frame;
     this.#partialBytes = 8;

@@ -222,6 +222,15 @@ describe("ChunkedMessageAssembler", () => {
     expect(assembler.pendingBytes).toBeLessThan(100);
   });
 
+  it("allocates the whole message once an eighth has arrived, which avoids long copies", () => {
+    const assembler = new ChunkedMessageAssembler();
+    const allocated = Array.from({ length: 10 }, (_, id) => {
+      assembler.add(part(id, id, { numChunks: 64, totalSizeBytes: 64, payload: Buffer.from("a") }), 0);
+      return assembler.pendingBytes;
+    });
+    expect(allocated).toEqual([8, 8, 8, 8, 8, 8, 8, 8, 64, 64]);
+  });
+
   it.each(["maxPendingMessages", "expireAfterMs", "maxTotalSizeBytes"])("rejects a negative %s", (option) => {
     expect(() => new ChunkedMessageAssembler({ [option]: -1 })).toThrow(option);
   });

@@ -52,6 +52,8 @@ export class TopicAttachments<T> {
   readonly #polls: Map<string, PartitionUpdates> = new Map();
   readonly #adding: Map<string, Promise<void>> = new Map();
   readonly #ended: AbortController = new AbortController();
+  /** Topics that share a signal also share its link to `#ended`, because an abort visits every link. */
+  readonly #links: WeakMap<AbortSignal, AbortSignal> = new WeakMap();
   #isPaused: boolean;
 
   constructor(options: TopicAttachmentsOptions<T>) {
@@ -381,7 +383,10 @@ export class TopicAttachments<T> {
   }
 
   #linkSignal(signal: AbortSignal | undefined): AbortSignal {
-    return signal === undefined ? this.#ended.signal : anySignal(this.#ended.signal, signal);
+    if (signal === undefined) return this.#ended.signal;
+    const link = this.#links.get(signal) ?? anySignal(this.#ended.signal, signal);
+    this.#links.set(signal, link);
+    return link;
   }
 }
 

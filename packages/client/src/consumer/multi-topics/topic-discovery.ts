@@ -4,6 +4,7 @@ import type { ClientContext } from "../../core/client-context.ts";
 import { PulsarError } from "../../errors.ts";
 import type { TopicsModeName } from "../../lookup/lookup-service.ts";
 import { retry } from "../../session/retry.ts";
+import { mapInSlices } from "../../util/map-in-slices.ts";
 import { TopicListWatcher } from "./topic-list-watcher.ts";
 import type { TopicUpdates } from "./topics-consumer.ts";
 import type { TopicsPattern } from "./topics-pattern.ts";
@@ -108,7 +109,9 @@ export class TopicDiscovery implements TopicUpdates {
     const hash = topicListHash(this.#names);
     const options = { mode, pattern: pattern.brokerPattern, hash, signal };
     const topics = await context.lookup.topicsOfNamespace(pattern.namespace, options);
-    return topics === undefined ? undefined : new Set(topics.filter((topic) => this.#matches(topic)));
+    if (topics === undefined) return undefined;
+    const matches = await mapInSlices(topics, (topic) => this.#matches(topic));
+    return new Set(topics.filter((_, index) => matches[index]));
   }
 
   #watch(): void {

@@ -127,12 +127,12 @@ export class ListenerLoop<T> {
       return;
     }
     // `finally` would add three promises to every message.
-    const done = (): void => this.#done(then);
-    void Promise.resolve(outcome).then(done, (error: unknown) => {
+    const release = (): void => this.#done(then);
+    void Promise.resolve(outcome).then(release, (error: unknown) => {
       try {
         this.#onError(message, error);
       } finally {
-        done();
+        release();
       }
     });
   }
