@@ -34,8 +34,9 @@ import type {
 import { ConnectionCredentials } from "./connection-credentials.ts";
 import type { Transport, TransportEvents } from "./dialer.ts";
 import { EventQueue } from "./event-queue.ts";
+import { downgradeFrame, downgradeRequest } from "./older-brokers.ts";
 import { PendingRequests } from "./pending-requests.ts";
-import { GROUPED_ACK_VERSION, isPlainAck, supports, ungroupAcks, whyUnsupported } from "./protocol-support.ts";
+import { isPlainAck, supports, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
 import type { RequestType, ResponseBody, ResponseType } from "./request-types.ts";
 import { fromServerError } from "./server-errors.ts";
@@ -233,7 +234,7 @@ export class BinaryConnection implements Connection {
         this.write(encodeCommand("ACK", body));
         return Promise.resolve({ consumerId: body.consumerId } as ResponseBody<T>);
       }
-      frame = encodeCommand(type, { ...body, requestId } as unknown as CommandBodies[T]);
+      frame = encodeCommand(type, { ...downgradeRequest(this, type, body), requestId } as unknown as CommandBodies[T]);
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -249,7 +250,7 @@ export class BinaryConnection implements Connection {
   write(frame: Uint8Array, isUrgent = false): boolean {
     const state = this.#state;
     if (state.kind !== "open") return true;
-    return state.writes.write(this.protocolVersion < GROUPED_ACK_VERSION ? ungroupAcks(frame) : frame, isUrgent);
+    return state.writes.write(downgradeFrame(this.protocolVersion, frame), isUrgent);
   }
 
   onceDrained(callback: () => void): void {

@@ -1,5 +1,12 @@
-import { type CommandAck, type CommandSubscribe, decodeCommand, encodeCommand, SubType } from "@pulsewire/protocol";
+import {
+  type CommandAck,
+  type CommandProducer,
+  type CommandSubscribe,
+  ProducerAccessMode,
+  SubType,
+} from "@pulsewire/protocol";
 import type { Connection } from "./connection.ts";
+import { hasFeatureFlags } from "./older-brokers.ts";
 import type { RequestType } from "./request-types.ts";
 
 type Broker = Pick<Connection, "protocolVersion" | "features">;
@@ -36,12 +43,6 @@ const REQUESTS: Readonly<Record<RequestType, number | "supportsTopicWatchers" | 
 
 const REQUIREMENTS = { ...REQUESTS, PING: 1, Key_Shared: 14 };
 
-/** The first protocol version that allows several message ids in one ACK. */
-export const GROUPED_ACK_VERSION = 12;
-
-// A frame starts with its total size and the size of its command.
-const COMMAND_START = 8;
-
 /** Whether the broker understands a command or feature. */
 export function supports(broker: Broker, feature: RequestType | "PING" | "Key_Shared"): boolean {
   const required = REQUIREMENTS[feature];
@@ -50,6 +51,15 @@ export function supports(broker: Broker, feature: RequestType | "PING" | "Key_Sh
 
 /** Explains why a request must not be sent to this broker. Returns undefined if it may be sent. */
 export function whyUnsupported(broker: Broker, type: RequestType, body: object): string | undefined {
+  if (type === "PRODUCER") {
+    // An older broker would ignore the mode and admit other producers.
+    const mode = (body as CommandProducer).producerAccessMode ?? ProducerAccessMode.Shared;
+    if (mode === ProducerAccessMode.ExclusiveWithFencing && !hasFeatureFlags(broker)) {
+      return 'accessMode "ExclusiveWithFencing" requires Pulsar 2.11 or newer';
+    }
+    if (mode !== ProducerAccessMode.Shared && broker.protocolVersion < 17)
+      return "accessMode requires Pulsar 2.8 or newer";
+  }
   const isKeyShared = type === "SUBSCRIBE" && (body as CommandSubscribe).subType === SubType.Key_Shared;
   const feature = isKeyShared ? "Key_Shared" : type;
   if (supports(broker, feature)) return undefined;
@@ -62,12 +72,4 @@ export function whyUnsupported(broker: Broker, type: RequestType, body: object):
 /** Whether a request is an ACK that is still useful without its receipt. A transaction needs it to detect conflicts. */
 export function isPlainAck(type: RequestType, body: object): body is CommandAck {
   return type === "ACK" && (body as CommandAck).txnidLeastBits === undefined;
-}
-
-/** Rewrites an ACK frame as one ACK per message id. Returns other frames unchanged. */
-export function ungroupAcks(frame: Uint8Array): Uint8Array {
-  const commandSize = new DataView(frame.buffer, frame.byteOffset).getUint32(4);
-  const { type, body } = decodeCommand(frame, COMMAND_START, COMMAND_START + commandSize);
-  if (type !== "ACK") return frame;
-  return Buffer.concat((body.messageId ?? []).map((id) => encodeCommand("ACK", { ...body, messageId: [id] })));
 }
