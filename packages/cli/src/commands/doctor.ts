@@ -39,7 +39,7 @@ class Checks {
     const { settings } = this.#context;
     const { hosts, scheme, usesTls } = parseServiceUrl(settings.serviceUrl);
     // Rejects invalid proxy settings before any check could bypass the proxy.
-    void this.#context.client;
+    if (settings.proxyUrl ?? settings.socks5.socks5ProxyAddress) void this.#context.client;
     const sni = scheme === "pulsar+ssl" ? parseSniProxy(settings.proxyUrl) : undefined;
     const proxy = parseSocks5Proxy(settings.socks5.socks5ProxyAddress) ?? sni;
     if (proxy !== undefined && !(await this.#reach(proxy, true))) return;
