@@ -39,6 +39,9 @@ import { type ReaderOptions, resolveReaderOptions } from "./reader/reader-option
 import { createTableView } from "./reader/table-view/create-table-view.ts";
 import type { TableView } from "./reader/table-view/table-view.ts";
 import { resolveTableViewOptions, type TableViewOptions } from "./reader/table-view/table-view-options.ts";
+import { fetchLayout } from "./scalable/layout-watch.ts";
+import { addMigrationHint } from "./scalable/migration-hint.ts";
+import { isScalable } from "./scalable/names.ts";
 import { withConflictingVersion } from "./schema/conflicting-version.ts";
 import type { Schema } from "./schema/schema.ts";
 import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
@@ -183,14 +186,9 @@ export class PulsarClient {
     options: ProducerOptions<T> & SchemaOption<T>,
     call: CallOptions = {},
   ): Promise<Producer<T>> {
-    return this.#create(call, async (context, signal) => {
-      const resolved = resolveProducerOptions(options);
-      const name = parseTopic(resolved.topic);
-      const withFullName = { ...resolved, topic: name.toString() };
-      // Without this lookup, the broker would treat a partitioned topic as a plain topic that no consumer reads.
-      const partitions = await countPartitions(withFullName.topic, this.#context, { signal });
-      return createProducer(withFullName, context, { partitions, partitionIndex: name.partitionIndex }, signal);
-    });
+    return this.#create(call, async (context, signal) =>
+      createProducer(resolveProducerOptions(options), context, signal),
+    );
   }
 
   /**
@@ -238,7 +236,7 @@ export class PulsarClient {
    */
   async newTransaction(options: TransactionOptions = {}, call: CallOptions = {}): Promise<Transaction> {
     this.#requireOpen();
-    return withCallerStack(call.signal, () => this.#transactions.open(options, this.#signal(call)));
+    return withCallerStack(call.signal, () => this.#transactions.open(options, this.#signal(call), this.#closables));
   }
 
   /**
@@ -272,11 +270,15 @@ export class PulsarClient {
 
   /**
    * Returns the full names of a topic's partitions, or of the topic itself if it is not partitioned. Creates a missing
-   * topic if the broker allows auto-creation.
+   * topic if the broker allows auto-creation. For a scalable topic, returns its current segments, parents first.
    */
   async getPartitionsForTopic(topic: string, call: CallOptions = {}): Promise<string[]> {
     this.#requireOpen();
     const signal = this.#signal(call);
+    if (typeof topic === "string" && isScalable(topic)) {
+      const { segments } = await fetchLayout(topic, this.#context, { signal, autoCreate: true });
+      return segments.map((segment) => segment.topic);
+    }
     const name = parseTopic(topic);
     const count = await withCallerStack(call.signal, () => countPartitions(name.toString(), this.#context, { signal }));
     if (count === 0) return [name.toString()];
@@ -360,6 +362,7 @@ export class PulsarClient {
       this.#requireOpen();
       return closable;
     } catch (error) {
+      await addMigrationHint(error, this.#context, this.#closing.signal);
       throw await withConflictingVersion(error, this.#context.lookup);
     } finally {
       this.#creating.delete(creating);

@@ -161,6 +161,7 @@ export type {
   UnreadableTableMessage,
 } from "./reader/table-view/table-view.ts";
 export type { TableViewOptions } from "./reader/table-view/table-view-options.ts";
+export type { Checkpoint } from "./scalable/checkpoint.ts";
 export type { GenericRecord } from "./schema/auto/generic-record.ts";
 export type { AvroDefinition, AvroJsonValue, AvroTypeDefinition, AvroValue } from "./schema/avro/avro-definition.ts";
 export type { LoadableSchema } from "./schema/avro/avro-schema.ts";

@@ -2,6 +2,8 @@ import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
+import { isScalable } from "../scalable/names.ts";
+import { ScalableConsumer } from "../scalable/scalable-consumer.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 import type { Consumer } from "./consumer.ts";
@@ -25,8 +27,9 @@ export async function createConsumer<T>(
   await loadSchema(options);
   switch (selection.kind) {
     case "topic":
-      return options.retryEnable
-        ? createRetryingConsumer(options, [selection.topic], context, signal)
+      if (options.retryEnable) return createRetryingConsumer(options, [selection.topic], context, signal);
+      return isScalable(selection.topic)
+        ? createTopicsConsumer(options, [selection.topic], context, signal)
         : createTopicConsumer(options, context, signal);
     case "topics":
       return options.retryEnable
@@ -46,7 +49,7 @@ async function createRetryingConsumer<T>(
 ): Promise<Consumer<T>> {
   const { subscription, deadLetterPolicy: policy } = options;
   requireQueue(options);
-  const [first] = topics.map(parseTopic);
+  const [first] = topics;
   if (first === undefined || policy === undefined) return createTopicsConsumer(options, topics, context, signal);
   const deadLetterPolicy = { ...policy, ...(await resolveRetryTopics(first, subscription, policy, context, signal)) };
   const withRetryTopic = [...topics, deadLetterPolicy.retryLetterTopic];
@@ -99,6 +102,11 @@ async function createTopicsConsumer<T>(
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Consumer<T>> {
+  if (topics.some(isScalable)) {
+    const scalable = new ScalableConsumer(options, context);
+    await scalable.subscribe(topics, signal);
+    return scalable;
+  }
   const names = await mapInSlices(topics, parseTopic);
   const autoCreate = options.forceTopicCreation;
   const found = await mapInSlices(

@@ -148,6 +148,24 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     return this.#partition.signal;
   }
 
+  /** See {@link ReadPosition.checkpoint}. */
+  protected get readPosition(): StartPosition | undefined {
+    return this.#position.checkpoint;
+  }
+
+  /** Call for a sealed segment of a scalable topic, where half a chunked message would hold back the segment's children. */
+  onSealed(): void {
+    this.#receiverQueue.chunks.onSealed();
+  }
+
+  protected isQueued(id: MessageId): boolean {
+    let isFound = false;
+    this.#queue.forEach(({ messageId }) => {
+      isFound ||= messageId.equals(id);
+    });
+    return isFound;
+  }
+
   tryReceive(): Message<T> | undefined {
     return this.#queue.tryTake();
   }

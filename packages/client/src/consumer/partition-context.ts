@@ -25,6 +25,8 @@ export interface PartitionConsumerOptions<T> {
   readonly startMessageRollbackDurationSec?: number | undefined;
   /** Acknowledges each message cumulatively on delivery. Default false. */
   readonly autoAcknowledge?: boolean | undefined;
+  /** Acknowledges the messages before `start` even on a non-durable subscription, so that its backlog can reach 0. */
+  readonly acknowledgesSkipped?: boolean | undefined;
   /** Called when a message is queued because no receive is pending. */
   readonly onAvailable?: (() => void) | undefined;
   /** The user-facing parent consumer, if any. */
@@ -46,6 +48,8 @@ export class PartitionContext<T> {
   /** Non-persistent messages all share one id, so they are never acknowledged, redelivered or filtered by position. */
   readonly isPersistent: boolean;
   readonly isDurable: boolean;
+  /** Whether messages that are skipped, such as those before a seek target, are acknowledged. */
+  readonly acknowledgesSkipped: boolean;
   /** Whether each message is cumulatively acknowledged on delivery, as for a reader. */
   readonly autoAcknowledge: boolean;
   /** The current connection. Unlike the session's, it stays set while closing. */
@@ -74,6 +78,7 @@ export class PartitionContext<T> {
     this.errorContext = { topic, subscription: options.subscription, consumerName };
     this.isPersistent = !topic.startsWith("non-persistent://");
     this.isDurable = options.subscriptionMode === "Durable";
+    this.acknowledgesSkipped = this.isDurable || settings.acknowledgesSkipped === true;
     this.autoAcknowledge = settings.autoAcknowledge === true;
     // Each pending request adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.signal);

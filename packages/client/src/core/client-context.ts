@@ -39,6 +39,8 @@ export interface Closable {
   /** Set for consumers. */
   readonly subscription?: string | undefined;
   readonly state: SessionStateName;
+  /** Whether it publishes to or consumes segments. Not part of the public interfaces. */
+  readonly needsScalableTransactions?: boolean | undefined;
   /** @param options.drain whether to flush pending data first; default true */
   close(options?: CallOptions & { readonly drain?: boolean }): Promise<void>;
   /** Returns the current interval's statistics and the totals. */

@@ -9,6 +9,7 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
+import { classicNameOf } from "../scalable/names.ts";
 import type { Limiter } from "../util/limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import type { TopicSchema } from "./lookup-service.ts";
@@ -61,7 +62,7 @@ export abstract class BaseLookup {
 
   schema(topic: string, version?: Uint8Array): Promise<TopicSchema | undefined> {
     if (version === undefined) return this.#findSchema(topic, version);
-    const key = `${TopicName.parse(topic).partitionedTopic.toString()} ${Buffer.from(version).toString("hex")}`;
+    const key = `${TopicName.parse(classicNameOf(topic)).partitionedTopic.toString()} ${Buffer.from(version).toString("hex")}`;
     const known = this.#schemas.get(key);
     if (known !== undefined) return known;
     const pending = this.#findSchema(topic, version);

@@ -12,6 +12,7 @@ import {
   TooManyRequestsError,
   TopicNotFoundError,
 } from "../errors.ts";
+import { classicNameOf, restPathOf } from "../scalable/names.ts";
 import type { HttpResponse } from "../util/http-exchange.ts";
 import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.ts";
 import { selectBrokerUrl } from "./broker-url.ts";
@@ -36,10 +37,7 @@ export class HttpLookup extends BaseLookup implements LookupService {
     return this.run(topic, options.signal, async (call) => {
       const { usesTls, listenerName } = this.options;
       const query = listenerName === undefined ? {} : { listenerName };
-      const found = recordOf(
-        await this.#request(call, `lookup/v2/topic/${TopicName.parse(topic).restPath}`, query),
-        call,
-      );
+      const found = recordOf(await this.#request(call, `lookup/v2/topic/${restPathOf(topic)}`, query), call);
       const { brokerUrl, brokerUrlTls, brokerUrlSsl } = found;
       const urls = { brokerServiceUrl: textOf(brokerUrl), brokerServiceUrlTls: textOf(brokerUrlTls ?? brokerUrlSsl) };
       const address = selectBrokerUrl(urls, usesTls, topic);
@@ -72,7 +70,7 @@ export class HttpLookup extends BaseLookup implements LookupService {
   }
 
   protected override requestSchema(topic: string, version: Uint8Array | undefined): Promise<TopicSchema | undefined> {
-    const { namespace, localName } = TopicName.parse(topic).partitionedTopic;
+    const { namespace, localName } = TopicName.parse(classicNameOf(topic)).partitionedTopic;
     const number = version === undefined ? "" : `/${schemaVersionFromBytes(version)}`;
     // Brokers decode the name twice on this route.
     const name = encodeURIComponent(encodeURIComponent(localName));

@@ -3,6 +3,8 @@ import type { ClientContext, Closable } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
+import { fetchLayout } from "../scalable/layout-watch.ts";
+import { isScalable } from "../scalable/names.ts";
 import type { AttachmentHealth, CheckHealthOptions, HealthCheck, HealthReport, TopicHealth } from "./health-report.ts";
 
 // The topic need not exist, and a lookup does not create it.
@@ -26,7 +28,7 @@ export async function checkHealth(
   signal: AbortSignal,
 ): Promise<HealthReport> {
   const { timeoutMs, topics, allowMissingTopics } = readOptions(given);
-  const names = topics?.map((topic) => parseTopic(topic));
+  const names = topics?.map((topic) => (isScalable(topic) ? topic : parseTopic(topic)));
   const deadline = new AbortController();
   const timer = context.clock.setTimeout(
     () => deadline.abort(new TimeoutError(`timed out after ${timeoutMs} ms waiting for the health check`)),
@@ -79,16 +81,21 @@ function checkService({ lookup, clock }: ClientContext, signal: AbortSignal): Pr
   return measure(clock, signal, () => lookup.lookup(ANY_TOPIC, { signal }).catch(ignoreTopicError));
 }
 
+/** @param name a string for a scalable topic */
 async function checkPartitions(
-  name: ReturnType<typeof parseTopic>,
+  name: ReturnType<typeof parseTopic> | string,
   allowMissing: boolean,
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<readonly TopicHealth[]> {
   let partitions: readonly string[] = [];
   const found = await measure(context.clock, signal, async () => {
-    const topic = await findPartitions(name, context, { signal, autoCreate: false });
-    partitions = topic.partitions.map((partition) => partition.topic);
+    const request = { signal, autoCreate: false };
+    const parts =
+      typeof name === "string"
+        ? (await fetchLayout(name, context, request)).active
+        : (await findPartitions(name, context, request)).partitions;
+    partitions = parts.map(({ topic }) => topic);
   });
   if (allowMissing && found.error?.code === "TOPIC_NOT_FOUND") partitions = [name.toString()];
   else if (!found.isHealthy) return [{ ...found, topic: name.toString(), broker: undefined }];

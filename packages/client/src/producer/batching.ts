@@ -95,6 +95,7 @@ export class Batcher {
     const key = this.#keyOf?.(message);
     const batch = this.#openBatch(key) ?? this.#start(key, message, sequenceId);
     batch.writer.add(message, message.payload);
+    if (message.entryHashes !== undefined) widenHashes(batch.first.entryHashes, message.entryHashes);
     batch.lastSequenceId = sequenceId;
     batch.memoryBytes += message.sizeBytes;
     batch.resolves.push(message.resolve);
@@ -145,6 +146,12 @@ export class Batcher {
     this.#transaction = message.transaction;
     return batch;
   }
+}
+
+function widenHashes(range: OutgoingMessage["entryHashes"], by: NonNullable<OutgoingMessage["entryHashes"]>): void {
+  if (range === undefined) return;
+  range.entryHashMin = Math.min(range.entryHashMin, by.entryHashMin);
+  range.entryHashMax = Math.max(range.entryHashMax, by.entryHashMax);
 }
 
 /** Smaller buffers are not worth pooling, and larger ones are rarely reused. */

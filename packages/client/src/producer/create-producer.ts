@@ -1,6 +1,10 @@
 import { type CompressionCodec, compressionRegistry } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
+import { countPartitions, parseTopic } from "../lookup/topic-partitions.ts";
+import { LayoutWatch } from "../scalable/layout-watch.ts";
+import { isScalable } from "../scalable/names.ts";
+import { ScalableProducer } from "../scalable/scalable-producer.ts";
 import { withProducerSchema } from "../schema/prepare-schema.ts";
 import { withEncryption } from "../security/crypto/producer-encryption.ts";
 import { InterceptedProducer, type MeasuredProducer } from "./intercepted-producer.ts";
@@ -31,22 +35,52 @@ export async function createPartitionProducer<T>(
 /**
  * Creates and connects the user-facing producer, including interceptors. If one partition fails, closes the others and
  * rejects with its error.
- *
- * @param partitions 0 for a non-partitioned topic
- * @param partitionIndex -1 unless the topic is itself a partition
  */
 export async function createProducer<T>(
   given: ResolvedProducerOptions<T>,
   context: ClientContext,
-  { partitions, partitionIndex }: { readonly partitions: number; readonly partitionIndex: number },
   signal?: AbortSignal,
 ): Promise<Producer<T>> {
-  const options = await withProducerSchema(given, context, signal);
-  const { interceptors } = options;
-  const create = (own: ClientContext): Promise<MeasuredProducer<T>> =>
+  if (isScalable(given.topic)) return createScalableProducer(given, context, signal);
+  const name = parseTopic(given.topic);
+  const topic = name.toString();
+  // Without this lookup, the broker would treat a partitioned topic as a plain topic that no consumer reads.
+  const partitions = await countPartitions(topic, context, { signal });
+  const options = await withProducerSchema({ ...given, topic }, context, signal);
+  return withInterceptors(options, context, (own) =>
     partitions === 0
-      ? createPartitionProducer(options, own, partitionIndex, signal)
-      : createPartitionedProducer(options, own, partitions, signal);
+      ? createPartitionProducer(options, own, name.partitionIndex, signal)
+      : createPartitionedProducer(options, own, partitions, signal),
+  );
+}
+
+async function createScalableProducer<T>(
+  given: ResolvedProducerOptions<T>,
+  client: ClientContext,
+  signal: AbortSignal | undefined,
+): Promise<Producer<T>> {
+  const watch = await LayoutWatch.open(given.topic, client, { signal, autoCreate: true });
+  try {
+    const withSchema = await withProducerSchema<ResolvedProducerOptions<T>, T>(given, client, signal);
+    const codec = await loadCodec(given);
+    return await withInterceptors<T>(withSchema, client, (own) =>
+      withEncryption(withSchema, own, signal, async (options, context) => {
+        const producer = new ScalableProducer(options, context, codec, watch);
+        await producer.open(signal);
+        return producer;
+      }),
+    );
+  } catch (error) {
+    await watch.close();
+    throw error;
+  }
+}
+
+async function withInterceptors<T>(
+  { interceptors }: ResolvedProducerOptions<T>,
+  context: ClientContext,
+  create: (context: ClientContext) => Promise<MeasuredProducer<T>>,
+): Promise<Producer<T>> {
   if (interceptors.length === 0) return create(context);
   let intercepted: Producer<T> | undefined;
   // The client tracks the wrapper, not the inner producer.

@@ -8,6 +8,7 @@ import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 
 /** A producer that collects statistics per interval. */
 export interface MeasuredProducer<T> extends Producer<T> {
+  readonly needsScalableTransactions?: boolean | undefined;
   restartStatistics(): void;
 }
 
@@ -38,6 +39,10 @@ export class InterceptedProducer<T> implements Producer<T> {
 
   get lastSequenceId(): bigint {
     return this.#producer.lastSequenceId;
+  }
+
+  get needsScalableTransactions(): boolean | undefined {
+    return this.#producer.needsScalableTransactions;
   }
 
   statistics(): ProducerStatistics {

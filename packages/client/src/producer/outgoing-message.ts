@@ -62,6 +62,8 @@ export class OutgoingMessage {
   declare transaction?: TxnIdBits;
   /** The entry that this message is a copy of, used for encryption. */
   declare original?: OriginalEntry;
+  /** The range of bucket hashes, on a scalable topic. The first message of a batch holds that of the whole batch. */
+  declare entryHashes?: { entryHashMin: number; entryHashMax: number };
 
   constructor(payload: Uint8Array) {
     this.payload = payload;

@@ -11,7 +11,6 @@ import { Deferred, type Listener, TypedEmitter, untilAborted } from "@pulsewire/
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError } from "../errors.ts";
-import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { registerSchema } from "../schema/register-schema.ts";
@@ -20,14 +19,8 @@ import { redirectTo } from "../session/redirect.ts";
 import { Session } from "../session/session.ts";
 import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
-import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
-import {
-  createOutgoingMessage,
-  type OutgoingMessage,
-  type SendReject,
-  type SendResolve,
-  type ValueEncoder,
-} from "./outgoing-message.ts";
+import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
+import { isSendObserved, observeSend, prepareMessage } from "./prepare-send.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerMessage, SendOptions } from "./producer-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
@@ -128,21 +121,17 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
   }
 
   send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
-    const isObserved = sendStart.hasSubscribers || sendEnd.hasSubscribers;
-    // Skip diagnostics for a non-object message: a subscriber that threw on it would crash the process.
-    if (isObserved && typeof message === "object" && message !== null) return this.#observedSend(message, options);
-    return this.#send(message, options);
+    return isSendObserved(message) ? this.#observedSend(message, options) : this.#send(message, options);
   }
 
   #observedSend<V>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
-    const diagnostics: SendDiagnostics = { topic: this.topic, producerName: this.name, message };
-    sendStart.publish(diagnostics);
-    const sent = this.#send(diagnostics.message as ProducerMessage<V>, options);
-    sent.then(
-      (messageId) => sendEnd.publish(Object.assign(diagnostics, { messageId })),
-      (error: unknown) => sendEnd.publish(Object.assign(diagnostics, { error })),
-    );
-    return sent;
+    return observeSend(this, message, (observed) => this.#send(observed, options));
+  }
+
+  /** Sends a message that is already encoded. `message.resolve` and `message.reject` must settle `sent`. */
+  submit(message: OutgoingMessage, sent: Promise<MessageId>, transaction: SendOptions["transaction"]): void {
+    if (this.#lifecycle.kind === "open") this.#submitWith({ transaction }, sent, message);
+    else message.reject(this.#endError());
   }
 
   #send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
@@ -150,13 +139,7 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
     let outgoing: OutgoingMessage;
     try {
       options?.signal?.throwIfAborted();
-      // The signature of `send` guarantees that a message without its own schema matches the producer's.
-      const schema = this.#options.schema as ValueEncoder<unknown>;
-      outgoing = createOutgoingMessage(message, schema, this.#context);
-      const original = this.#options.encryption?.original;
-      if (original !== undefined) outgoing.original = original;
-      const batcher = this.#options.batcher as MessageBatcher<unknown> | undefined;
-      if (batcher !== undefined) outgoing.batchName = batchNameOf(batcher, message);
+      outgoing = prepareMessage(message, this.#options, this.#context);
     } catch (error) {
       return rejectOperation(error, options?.transaction);
     }

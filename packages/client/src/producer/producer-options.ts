@@ -1,6 +1,7 @@
 import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/protocol";
 import { MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../core/option-reader.ts";
+import { checkScalableProducer } from "../scalable/options.ts";
 import { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readProducerEncryption } from "../security/crypto/crypto-options.ts";
@@ -232,6 +233,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
   if (resolved.batcher !== undefined && reader.has("batchingType")) {
     reader.problem("batchingType", resolved.batchingType, "omitted when batcher is set");
   }
+  checkScalableProducer(reader, resolved);
   reader.finish();
   return Object.freeze(resolved);
 }

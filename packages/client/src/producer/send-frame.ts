@@ -154,7 +154,7 @@ export class SendFrameEncoder {
     publishTime: number,
   ): Uint8Array {
     const { payload, transaction } = message;
-    const plain = this.#plainMetadata(message, payload.length, sequenceId, publishTime);
+    const plain = { ...this.#plainMetadata(message, payload.length, sequenceId, publishTime), ...message.entryHashes };
     const send = { producerId: this.producerId, sequenceId, numMessages: encryption.numMessagesInBatch };
     const frame = encodeSendFrame({ ...send, ...transaction }, { ...plain, ...encryption, ...transaction }, payload);
     this.#checkSize(entrySize(frame));
@@ -271,11 +271,12 @@ export class SendFrameEncoder {
 
   /** Sets the transaction id in both places: brokers route by the command and filter by the metadata. */
   #encode(
-    { transaction, original }: OutgoingMessage,
+    { transaction, original, entryHashes }: OutgoingMessage,
     send: CommandSend,
-    metadata: MessageMetadata,
+    given: MessageMetadata,
     payload: Uint8Array | BatchPayload,
   ): Uint8Array {
+    const metadata = entryHashes === undefined ? given : { ...given, ...entryHashes };
     return transaction === undefined
       ? this.#encodeFrame(send, metadata, payload, original)
       : this.#encodeFrame({ ...send, ...transaction }, { ...metadata, ...transaction }, payload, original);

@@ -28,7 +28,9 @@ export class TransactionalSends {
   /** `resolve` and `reject` must be set. @throws InvalidTransactionStatusError if the transaction has ended */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
     const pipeline = this.#pipeline;
-    if (work.stateError !== undefined) throw work.stateError;
+    // A commit waits for a message that was accepted earlier and is moving to another segment of a scalable topic.
+    const isAwaited = message.transaction !== undefined && work.isPending;
+    if (work.stateError !== undefined && !isAwaited) throw work.stateError;
     message.transaction = work.bits;
     work.track(sent);
     work.join(this, () => ({

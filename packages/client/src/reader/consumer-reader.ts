@@ -2,8 +2,10 @@ import type { MessageId } from "@pulsewire/protocol";
 import type { Listener } from "@pulsewire/protocol/internal";
 import type { Consumer, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
 import type { CallOptions } from "../core/call-options.ts";
+import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+import type { Checkpoint } from "../scalable/checkpoint.ts";
 import type { Reader, ReaderEvents, ReaderState } from "./reader.ts";
 
 export interface ReadingConsumer<T> extends Consumer<T> {
@@ -73,6 +75,11 @@ export class ConsumerReader<T> implements Reader<T> {
 
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
     return this.#consumer.getLastMessageIds(call);
+  }
+
+  checkpoint(): Checkpoint {
+    const message = "checkpoint() needs a topic:// name: on a classic topic, store message ids instead";
+    throw new NotSupportedError(message, { topic: this.topic });
   }
 
   close(call?: CallOptions): Promise<void> {

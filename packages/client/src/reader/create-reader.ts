@@ -2,6 +2,8 @@ import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { findPartitions, parseTopic, type TopicPartitions } from "../lookup/topic-partitions.ts";
+import { isScalable } from "../scalable/names.ts";
+import { ScalableReader } from "../scalable/scalable-reader.ts";
 import { loadSchema } from "../schema/prepare-schema.ts";
 import { ConsumerReader } from "./consumer-reader.ts";
 import type { Reader } from "./reader.ts";
@@ -15,6 +17,8 @@ export async function createReader<T>(
   context: ClientContext,
   signal: AbortSignal,
 ): Promise<Reader<T>> {
+  const scalable = options.topics.find(isScalable);
+  if (scalable !== undefined) return readScalable(options, scalable, context, signal);
   const names = options.topics.map(parseTopic);
   await loadSchema(options);
   const found = await Promise.all(names.map((name) => findPartitions(name, context, { signal })));
@@ -67,6 +71,21 @@ async function readMany<T>(
   );
   const reader: ConsumerReader<T> = new ConsumerReader(consumer);
   await consumer.open(() => consumer.attachments.addFirst(topics, signal));
+  return reader;
+}
+
+async function readScalable<T>(
+  options: ResolvedReaderOptions<T>,
+  topic: string,
+  context: ClientContext,
+  signal: AbortSignal,
+): Promise<Reader<T>> {
+  validateMultiTopicStart(options.start);
+  await loadSchema(options);
+  // Resolved under another name, because some reader options are invalid for a consumer of a scalable topic.
+  const consumerOptions = { ...toConsumerOptions(options, options.title, context, () => reader), topic };
+  const reader: ScalableReader<T> = new ScalableReader(options, consumerOptions, context);
+  await reader.open(signal);
   return reader;
 }
 

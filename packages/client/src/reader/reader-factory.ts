@@ -32,11 +32,13 @@ export function readerFactory<T>({
       await consumer.open(signal);
       if (start.kind === "time" && !isLater) {
         await consumer.seek({ timestamp: start.publishTime }, { signal });
-      } else if (beginsWithLast.has(consumer)) {
-        // To the broker, "latest" means after the last message, so seek to that message's id.
-        const last = await consumer.getLastMessageId({ signal });
-        if (last.entryId >= 0n) await consumer.seek(last, { signal });
-      }
+      } else if (beginsWithLast.has(consumer)) await seekToLast(consumer, signal);
     },
   };
+}
+
+/** To the broker, "latest" means after the last message, so an inclusive start must seek to that message's id. */
+export async function seekToLast<T>(consumer: PartitionConsumer<T>, signal: AbortSignal | undefined): Promise<void> {
+  const last = await consumer.getLastMessageId({ signal });
+  if (last.entryId >= 0n) await consumer.seek(last, { signal });
 }

@@ -4,6 +4,8 @@ import { randomName, readSchema } from "../consumer/options/resolve-consumer-opt
 import { readTopics } from "../consumer/options/topic-selection.ts";
 import { areHashRanges, type StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
 import { OptionReader } from "../core/option-reader.ts";
+import type { Checkpoint } from "../scalable/checkpoint.ts";
+import { checkScalableReader } from "../scalable/options.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readCryptoFailureAction, readCryptoKeyReader } from "../security/crypto/crypto-options.ts";
@@ -33,7 +35,7 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   /**
    * Where to start: after the given message, at the first message (`earliest`) or after the last (`latest`). With
    * multiple partitions or topics, use `earliest`, `latest` or a function, which receives each one's full name. Set
-   * exactly one of `startMessageId`, `startTimestamp` and `startMessageFromRollbackDurationMs`.
+   * exactly one of `startMessageId`, `startTimestamp`, `startMessageFromRollbackDurationMs` and `startCheckpoint`.
    */
   readonly startMessageId?: ReaderStartId | ReaderStartFunction | undefined;
   /** Whether to include the start message. For `latest`, that is each partition's last message. Default false. */
@@ -42,6 +44,8 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly startTimestamp?: number | undefined;
   /** Starts this many milliseconds in the past, rounded up to whole seconds. */
   readonly startMessageFromRollbackDurationMs?: number | undefined;
+  /** Continues after a value returned by `reader.checkpoint()`. Scalable topics only. */
+  readonly startCheckpoint?: Checkpoint | undefined;
   /** The name shown in broker statistics. Defaults to five random letters. */
   readonly readerName?: string | undefined;
   /** The reader's subscription name. Defaults to `reader-` plus ten random hex digits. */
@@ -79,7 +83,12 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
 }
 
 /** Options that are resolved into `start` and `subscriptionName`. */
-type Replaced = "startMessageId" | "startTimestamp" | "startMessageFromRollbackDurationMs" | "subscriptionRolePrefix";
+type Replaced =
+  | "startMessageId"
+  | "startTimestamp"
+  | "startMessageFromRollbackDurationMs"
+  | "startCheckpoint"
+  | "subscriptionRolePrefix";
 
 export interface ResolvedReaderOptions<T>
   extends Resolved<Omit<ReaderSettings<T>, Replaced>, "readerListener" | "cryptoKeyReader" | "keyHashRanges"> {
@@ -129,6 +138,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
   };
   const topic = isMultiTopic ? read.text("topic") : undefined;
   if (topic !== undefined) read.problem("topic", topic, "omitted when topics is set");
+  checkScalableReader(read, resolved);
   read.finish();
   return Object.freeze(resolved);
 }

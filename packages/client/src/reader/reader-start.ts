@@ -1,6 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import type { OptionReader } from "../core/option-reader.ts";
 import { InvalidConfigurationError } from "../errors.ts";
+import { type Checkpoint, isCheckpoint } from "../scalable/checkpoint.ts";
 
 /** A reader's start position. */
 export type ReaderStartId = MessageId | "earliest" | "latest";
@@ -11,20 +12,23 @@ export type ReaderStartFunction = (topic: string) => ReaderStartId;
 export type ReaderStart =
   | { readonly kind: "id"; readonly of: ReaderStartId | ReaderStartFunction }
   | { readonly kind: "time"; readonly publishTime: number }
-  | { readonly kind: "rollback"; readonly durationSec: number };
+  | { readonly kind: "rollback"; readonly durationSec: number }
+  | { readonly kind: "checkpoint"; readonly checkpoint: Checkpoint };
 
 const ID_RULE = 'a message id, "earliest", "latest", or a function that returns one';
 const MULTI_TOPIC_RULE = '"earliest", "latest" or a function when reading multiple partitions or topics';
 const ROLLBACK = "startMessageFromRollbackDurationMs";
 
-/** Reads the three mutually exclusive start options. */
+/** Reads the mutually exclusive start options. */
 export function readReaderStart(read: OptionReader): ReaderStart {
   const id = read.value("startMessageId", undefined, isStart, ID_RULE);
   const publishTime = read.integer("startTimestamp", { default: 0, min: 0 });
   const rollbackMs = read.integer(ROLLBACK, { default: 1, min: 1 });
-  const [first, ...others] = (["startTimestamp", ROLLBACK, "startMessageId"] as const).filter((name) => read.has(name));
-  for (const name of others)
-    read.problem(name, name === ROLLBACK ? rollbackMs : id, `omitted when ${String(first)} is set`);
+  const checkpoint = read.value("startCheckpoint", undefined, isCheckpoint, "a value returned by reader.checkpoint()");
+  const names = ["startCheckpoint", "startTimestamp", ROLLBACK, "startMessageId"] as const;
+  const [first, ...others] = names.filter((name) => read.has(name));
+  for (const name of others) read.reject(name, `omitted when ${String(first)} is set`);
+  if (checkpoint !== undefined) return { kind: "checkpoint", checkpoint };
   if (first === "startTimestamp") return { kind: "time", publishTime };
   if (first === ROLLBACK) return { kind: "rollback", durationSec: Math.ceil(rollbackMs / 1000) };
   if (first === undefined) read.problem("startMessageId", undefined, ID_RULE);

@@ -4,6 +4,7 @@ import type { ConsumerEvents, ConsumerState, ReceiveOptions, SeekFunction, SeekT
 import type { CallOptions } from "../core/call-options.ts";
 import type { Message } from "../message.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+import type { Checkpoint } from "../scalable/checkpoint.ts";
 
 /** The connection state of a reader. */
 export type ReaderState = ConsumerState;
@@ -64,6 +65,14 @@ export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
 
   /** Returns the last message id of each partition or non-partitioned topic. Each id includes its topic. */
   getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]>;
+
+  /**
+   * Returns the position in a scalable topic after the last message that was read, for `startCheckpoint`. Every reader
+   * from `createReader()` has it. It is optional so that existing test doubles still compile.
+   *
+   * @throws NotSupportedError unless the reader was created for a `topic://` name
+   */
+  checkpoint?(): Checkpoint;
 
   /** Closes the reader. Pending reads reject with AlreadyClosedError. Idempotent. */
   close(call?: CallOptions): Promise<void>;

@@ -1,7 +1,7 @@
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { PulsarError } from "../errors.ts";
 
-export type SessionKind = "producer" | "consumer" | "topic list watcher";
+export type SessionKind = "producer" | "consumer" | "topic list watcher" | "scalable topic watch";
 
 /** Public states of a producer, consumer or reader. */
 export type SessionStateName = "connecting" | "ready" | "reconnecting" | "closing" | "closed" | "failed";

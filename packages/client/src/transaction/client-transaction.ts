@@ -1,12 +1,12 @@
 import { type Clock, type Logger, reasonOf, type Timer, waitFor } from "@pulsewire/protocol/internal";
 import {
   InvalidTransactionStatusError,
-  PulsarError,
-  type PulsarErrorCode,
+  type PulsarError,
   TransactionHasOperationFailedError,
   TransactionNotFoundError,
 } from "../errors.ts";
 import { withCallerStack } from "../util/caller-stack.ts";
+import { hasCode } from "../util/has-code.ts";
 import { sleep } from "../util/sleep.ts";
 import { Operations } from "./operations.ts";
 import type { Transaction, TransactionState } from "./transaction.ts";
@@ -312,8 +312,4 @@ brandTransactions(ClientTransaction.prototype);
 /** Whether the coordinator has ended the transaction, or is about to. */
 function isGone(error: unknown): boolean {
   return hasCode(error, "TRANSACTION_NOT_FOUND") || hasCode(error, "TRANSACTION_INVALID_STATUS");
-}
-
-function hasCode(error: unknown, code: PulsarErrorCode): boolean {
-  return PulsarError.isPulsarError(error) && error.code === code;
 }

@@ -6,6 +6,8 @@ import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../errors.ts";
+import { countScalableCoordinators } from "../scalable/coordinator-count.ts";
+import { isSegment } from "../scalable/names.ts";
 import { retry } from "../session/retry.ts";
 import type { TxnIdBits } from "./transaction-id.ts";
 
@@ -24,6 +26,8 @@ const COORDINATORS_TOPIC = "persistent://pulsar/system/transaction_coordinator_a
  */
 export class TransactionCoordinators {
   readonly #context: ClientContext;
+  /** Added to every request. */
+  readonly #flag: { readonly scalable: true } | undefined;
   /** By coordinator id. */
   readonly #connections = new Map<number, Connection>();
   readonly #connecting = new Map<number, Promise<Connection>>();
@@ -32,8 +36,10 @@ export class TransactionCoordinators {
   #count: number | undefined;
   #next: number | undefined;
 
-  constructor(context: ClientContext) {
+  /** @param isScalable whether to address the coordinators for scalable topics */
+  constructor(context: ClientContext, isScalable = false) {
     this.#context = context;
+    this.#flag = isScalable ? { scalable: true } : undefined;
     // Each in-flight request adds a listener, so Node's leak warning would be a false alarm.
     setMaxListeners(0, this.#closing.signal);
   }
@@ -61,11 +67,13 @@ export class TransactionCoordinators {
 
   /** Registers a topic or partition that the transaction publishes to. */
   async addTopic(txn: TxnIdBits, topic: string): Promise<void> {
+    this.#requireSameKind(topic);
     await this.#request(txn, "ADD_PARTITION_TO_TXN", { ...txn, partitions: [topic] });
   }
 
   /** Registers a subscription that the transaction acknowledges on. */
   async addSubscription(txn: TxnIdBits, topic: string, subscription: string): Promise<void> {
+    this.#requireSameKind(topic);
     await this.#request(txn, "ADD_SUBSCRIPTION_TO_TXN", { ...txn, subscription: [{ topic, subscription }] });
   }
 
@@ -81,6 +89,15 @@ export class TransactionCoordinators {
   /** Rejects all pending and future requests. */
   close(error: PulsarError = new AlreadyClosedError("the client is closed")): void {
     this.#closing.abort(error);
+  }
+
+  /** The broker does not check this, and the topic would never learn how the transaction ended. */
+  #requireSameKind(topic: string): void {
+    const needsScalable = isSegment(topic);
+    if (needsScalable === (this.#flag !== undefined)) return;
+    const kind = needsScalable ? "a segment of a scalable topic" : "a classic topic";
+    const message = `${topic} is ${kind}, so its transaction must be opened with scalable: ${needsScalable}`;
+    throw new NotAllowedError(message, { topic });
   }
 
   #request<T extends CoordinatorRequest>(
@@ -134,7 +151,10 @@ export class TransactionCoordinators {
       cause = error;
     }
     if (count === 0) throw transactionsDisabledError(cause);
-    return count;
+    if (this.#flag === undefined) return count;
+    // They are reached like the classic ones, which works through proxies and listeners, but their number may differ.
+    const connection = await this.#context.connector.connect(coordinatorTopic(0), { signal });
+    return countScalableCoordinators(connection, this.#context, signal);
   }
 
   /** Sends one request. The caller retries transient errors. */
@@ -148,7 +168,7 @@ export class TransactionCoordinators {
     const { clock } = this.#context;
     const connection = await waitFor(this.#connected(tcId), { signal, clock, onTimeout: () => signal.reason });
     try {
-      return await connection.request(type, body, { timeoutMs, signal });
+      return await connection.request(type, { ...body, ...this.#flag }, { timeoutMs, signal });
     } catch (error) {
       if (PulsarError.isPulsarError(error) && error.retryable && this.#connections.get(tcId) === connection) {
         this.#connections.delete(tcId);
@@ -167,11 +187,10 @@ export class TransactionCoordinators {
 
   async #connect(tcId: number): Promise<Connection> {
     const { signal } = this.#closing;
-    const topic = TopicName.parse(COORDINATORS_TOPIC).partition(tcId).toString();
-    const connection = await this.#context.connector.connect(topic, { signal });
+    const connection = await this.#context.connector.connect(coordinatorTopic(tcId), { signal });
     if (supports(connection, "TC_CLIENT_CONNECT_REQUEST")) {
       try {
-        await connection.request("TC_CLIENT_CONNECT_REQUEST", { tcId }, { signal });
+        await connection.request("TC_CLIENT_CONNECT_REQUEST", { tcId, ...this.#flag }, { signal });
       } catch (cause) {
         if (PulsarError.isPulsarError(cause) && cause.code === "NOT_ALLOWED") throw transactionsDisabledError(cause);
         throw cause;
@@ -180,6 +199,10 @@ export class TransactionCoordinators {
     this.#connections.set(tcId, connection);
     return connection;
   }
+}
+
+function coordinatorTopic(tcId: number): string {
+  return TopicName.parse(COORDINATORS_TOPIC).partition(tcId).toString();
 }
 
 function transactionsDisabledError(cause?: PulsarError): NotAllowedError {

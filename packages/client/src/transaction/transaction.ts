@@ -13,6 +13,11 @@ export interface TransactionOptions {
    * Default 60,000, minimum 1.
    */
   readonly timeoutMs?: number | undefined;
+  /**
+   * Whether the transaction is for scalable topics. Apache Pulsar has separate coordinators for them, so a transaction
+   * cannot span both kinds of topic. Default: true if the client has producers or consumers, and all use scalable topics.
+   */
+  readonly scalable?: boolean | undefined;
 }
 
 /**

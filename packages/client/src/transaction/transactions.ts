@@ -1,5 +1,5 @@
 import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
-import type { ClientContext } from "../core/client-context.ts";
+import type { ClientContext, Closable } from "../core/client-context.ts";
 import { OptionReader } from "../core/option-reader.ts";
 import { TransactionNotFoundError } from "../errors.ts";
 import { ClientTransaction } from "./client-transaction.ts";
@@ -9,25 +9,26 @@ import { TransactionCoordinators } from "./transaction-coordinators.ts";
 /** Manages a client's transactions. Coordinators are not contacted until the first one opens. */
 export class Transactions {
   readonly #context: ClientContext;
-  #coordinators: TransactionCoordinators;
+  #coordinators: Readonly<Record<"classic" | "scalable", TransactionCoordinators>>;
   /** Transactions that have not ended yet. */
   readonly #running: Set<ClientTransaction> = new Set();
 
   constructor(context: ClientContext) {
     this.#context = context;
-    this.#coordinators = new TransactionCoordinators(context);
+    this.#coordinators = createCoordinators(context);
   }
 
   /** @throws InvalidConfigurationError, or NotAllowedError if the broker has transactions disabled */
-  async open(given: TransactionOptions, signal: AbortSignal): Promise<Transaction> {
+  async open(given: TransactionOptions, signal: AbortSignal, resources: Iterable<Closable> = []): Promise<Transaction> {
     const options = new OptionReader("transaction options", given);
     const timeoutMs = options.integer("timeoutMs", { default: 60_000, min: 1, max: MAX_TIMER_MS });
+    const kind = options.boolean("scalable", areAllScalable(resources)) ? "scalable" : "classic";
     options.finish();
     const startedAtMs = this.#context.clock.monotonicNow();
-    const coordinators = this.#coordinators;
+    const coordinators = this.#coordinators[kind];
     const [opened] = await Promise.allSettled([coordinators.open(timeoutMs, signal)]);
     // The client switched clusters during the request.
-    if (coordinators !== this.#coordinators) return this.open(given, signal);
+    if (coordinators !== this.#coordinators[kind]) return this.open(given, signal, resources);
     if (opened.status === "rejected") throw opened.reason;
     const transaction = new ClientTransaction({
       ...this.#context,
@@ -51,8 +52,8 @@ export class Transactions {
     const error = new TransactionNotFoundError(
       "the client switched to another cluster after the transaction was opened",
     );
-    this.#coordinators.close(error);
-    this.#coordinators = new TransactionCoordinators(this.#context);
+    for (const coordinators of Object.values(this.#coordinators)) coordinators.close(error);
+    this.#coordinators = createCoordinators(this.#context);
     for (const transaction of this.#running) transaction.abandon(error);
   }
 
@@ -64,8 +65,22 @@ export class Transactions {
 
   /** Drops all transactions immediately and leaves the coordinators to time them out. */
   drop(): void {
-    this.#coordinators.close();
+    for (const coordinators of Object.values(this.#coordinators)) coordinators.close();
     for (const transaction of this.#running) transaction.release();
     this.#running.clear();
   }
+}
+
+function createCoordinators(context: ClientContext): Record<"classic" | "scalable", TransactionCoordinators> {
+  return { classic: new TransactionCoordinators(context), scalable: new TransactionCoordinators(context, true) };
+}
+
+/** Ignores readers and table views, which take no part in transactions. */
+function areAllScalable(resources: Iterable<Closable>): boolean {
+  let isAny = false;
+  for (const resource of resources) {
+    if (resource.needsScalableTransactions === true) isAny = true;
+    else if (resource.subscription !== undefined || "send" in resource) return false;
+  }
+  return isAny;
 }

@@ -16,7 +16,8 @@ function create(
 ): Promise<Producer<string>> {
   const options = { topic: TOPIC, schema: Schema.string, batchingEnabled: false, autoUpdatePartitions: false };
   const resolved = resolveProducerOptions({ ...options, interceptors });
-  return createProducer(resolved, { ...broker.context, ...context }, { partitions, partitionIndex: -1 });
+  const lookup = { ...broker.context.lookup, partitions: () => Promise.resolve(partitions) };
+  return createProducer(resolved, { ...broker.context, lookup, ...context });
 }
 
 describe("producer interceptors", () => {

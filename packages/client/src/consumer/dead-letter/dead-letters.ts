@@ -3,6 +3,7 @@ import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import { InvalidMessageError, PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
+import { isSegment, withoutSegment } from "../../scalable/names.ts";
 import type { Schema } from "../../schema/schema.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
 import type { NegativeAcks } from "../acknowledgement/negative-acks.ts";
@@ -124,7 +125,9 @@ export class DeadLetters<T> {
     const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
     const times = reconsumeTimesOf(message) + 1;
-    const origin = { topic: TopicName.parse(message.topic).partitionedTopic.toString(), subscription };
+    const { topic } = message;
+    const whole = isSegment(topic) ? withoutSegment(topic) : TopicName.parse(topic).partitionedTopic.toString();
+    const origin = { topic: whole, subscription };
     const extraProperties = {
       ...properties,
       [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(times),
@@ -141,7 +144,10 @@ export class DeadLetters<T> {
   async sendNow(message: Message<T>, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
-    const copy = { ...copyMessage(message, { topic: message.topic, subscription }, properties), schema };
+    const copy = {
+      ...copyMessage(message, { topic: withoutSegment(message.topic), subscription }, properties),
+      schema,
+    };
     await this.#deadLetters.send(copy, message);
   }
 

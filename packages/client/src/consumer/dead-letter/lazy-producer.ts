@@ -1,5 +1,4 @@
 import type { ClientContext } from "../../core/client-context.ts";
-import { findPartitions, parseTopic } from "../../lookup/topic-partitions.ts";
 import { createProducer } from "../../producer/create-producer.ts";
 import type { Producer } from "../../producer/producer.ts";
 import type { ProducerMessage } from "../../producer/producer-message.ts";
@@ -58,11 +57,8 @@ export class LazyProducer {
   async #create(): Promise<Producer<Uint8Array>> {
     const { options, context, signal, encryption } = this.#settings;
     const resolved = resolveProducerOptions(options);
-    const name = parseTopic(resolved.topic);
-    const { count } = await findPartitions(name, context, { signal });
-    const place = { partitions: count, partitionIndex: name.partitionIndex };
     // The consumer owns this producer. It is not registered with the client.
     const own = encryption === undefined ? resolved : { ...resolved, encryption };
-    return createProducer({ ...own, topic: name.toString() }, { ...context, onClosed: () => {} }, place, signal);
+    return createProducer(own, { ...context, onClosed: () => {} }, signal);
   }
 }

@@ -1,12 +1,12 @@
-import type { TopicName } from "@pulsewire/protocol";
 import type { ClientContext } from "../../core/client-context.ts";
 import { TopicNotFoundError } from "../../errors.ts";
-import { countPartitions } from "../../lookup/topic-partitions.ts";
+import { countPartitions, parseTopic } from "../../lookup/topic-partitions.ts";
+import { isScalable } from "../../scalable/names.ts";
 import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
 
 /** Chooses the topics of a consumer with `retryEnable`: the configured name, else an existing legacy topic, else the default. */
 export async function resolveRetryTopics(
-  topic: TopicName,
+  given: string,
   subscription: string,
   policy: DeadLetterPolicy,
   context: ClientContext,
@@ -14,6 +14,7 @@ export async function resolveRetryTopics(
 ): Promise<{ readonly retryLetterTopic: string; readonly deadLetterTopic: string }> {
   const findLegacy = async (suffix: "RETRY" | "DLQ"): Promise<string | undefined> => {
     if (policy.useLegacyTopics !== true) return undefined;
+    const topic = parseTopic(given);
     const legacy = `${topic.domain}://${topic.namespace.toString()}/${subscription}-${suffix}`;
     try {
       const partitions = await countPartitions(legacy, context, { signal, autoCreate: false });
@@ -24,7 +25,7 @@ export async function resolveRetryTopics(
       throw error;
     }
   };
-  const name = topic.partitionedTopic.toString();
+  const name = isScalable(given) ? given : parseTopic(given).partitionedTopic.toString();
   return {
     retryLetterTopic: policy.retryLetterTopic ?? (await findLegacy("RETRY")) ?? retryLetterTopicOf(name, subscription),
     deadLetterTopic: policy.deadLetterTopic ?? (await findLegacy("DLQ")) ?? deadLetterTopicOf(name, subscription),

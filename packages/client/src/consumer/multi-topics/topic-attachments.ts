@@ -2,7 +2,13 @@ import { setMaxListeners } from "node:events";
 import type { TopicName } from "@pulsewire/protocol";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../../core/client-context.ts";
-import { AlreadyClosedError, NotAllowedError, PulsarError, UnknownServerError } from "../../errors.ts";
+import {
+  AlreadyClosedError,
+  NotAllowedError,
+  NotSupportedError,
+  PulsarError,
+  UnknownServerError,
+} from "../../errors.ts";
 import { PartitionUpdates } from "../../lookup/partition-updates.ts";
 import {
   findPartitions,
@@ -12,6 +18,7 @@ import {
   type TopicPartitions,
 } from "../../lookup/topic-partitions.ts";
 import type { Message } from "../../message.ts";
+import { isScalable } from "../../scalable/names.ts";
 import { mapInSlices } from "../../util/map-in-slices.ts";
 import { openAll } from "../../util/open-all.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
@@ -73,6 +80,10 @@ export class TopicAttachments<T> {
   }
 
   addTopic(topic: string, signal: AbortSignal | undefined): Promise<void> {
+    if (typeof topic === "string" && isScalable(topic)) {
+      const message = "addTopic() is not supported for a scalable topic: list it in topics when you subscribe";
+      return Promise.reject(new NotSupportedError(message, { topic }));
+    }
     let name: TopicName;
     try {
       name = parseTopic(topic);
@@ -110,6 +121,24 @@ export class TopicAttachments<T> {
       }
     });
     return failure;
+  }
+
+  /** Registers a scalable topic, which is ready even while it has no segments. */
+  registerSegmented(topic: string): void {
+    this.#options.set.register(topic, "ready");
+  }
+
+  /** Subscribes to a segment of a scalable topic. */
+  async addSegment(addition: TopicPartitions, signal: AbortSignal, factory: PartitionFactory<T>): Promise<void> {
+    await this.#attach([addition], this.#linkSignal(signal), false, factory);
+  }
+
+  /** Stops delivering from a segment. The caller closes its consumer. */
+  removeSegment(consumer: PartitionConsumer<T>): void {
+    const topic = this.#options.set.remove(consumer);
+    if (topic === undefined) return;
+    this.registerSegmented(topic);
+    this.#options.onChange(undefined);
   }
 
   /** Full topic names, including failed topics. */
@@ -235,15 +264,20 @@ export class TopicAttachments<T> {
    * @param signal also closes the consumers that this call has already opened
    * @param isLater whether the partitions were created after the consumer subscribed
    */
-  async #attach(additions: readonly TopicPartitions[], signal: AbortSignal, isLater: boolean): Promise<string[]> {
-    const { factory, set } = this.#options;
+  async #attach(
+    additions: readonly TopicPartitions[],
+    signal: AbortSignal,
+    isLater: boolean,
+    factory = this.#options.factory,
+  ): Promise<string[]> {
+    const { set } = this.#options;
     this.#requireNew(additions);
     const added = await mapInSlices(
       additions.flatMap((addition) => addition.partitions.map((partition) => ({ addition, partition }))),
       ({ addition, partition }) => ({
         topic: addition.topic,
         partition,
-        consumer: this.#create(addition, partition, isLater),
+        consumer: this.#create(addition, partition, isLater, factory),
       }),
     );
     await openAll(
@@ -280,8 +314,13 @@ export class TopicAttachments<T> {
     }
   }
 
-  #create(addition: TopicPartitions, partition: TopicPartition, isLater: boolean): PartitionConsumer<T> {
-    const { options, context, factory, owner, queue, emit, onChange } = this.#options;
+  #create(
+    addition: TopicPartitions,
+    partition: TopicPartition,
+    isLater: boolean,
+    factory: PartitionFactory<T>,
+  ): PartitionConsumer<T> {
+    const { options, context, owner, queue, emit, onChange } = this.#options;
     const consumer: PartitionConsumer<T> = factory.create(
       {
         options: toPartitionOptions(options, addition, partition, this.#isPaused),
@@ -348,7 +387,7 @@ export class TopicAttachments<T> {
   }
 
   #onFailed(topic: string, consumer: PartitionConsumer<T>, error: PulsarError | undefined): void {
-    const { set, emit, onChange, onLastFailed } = this.#options;
+    const { set } = this.#options;
     if (set.get(consumer.topic) !== consumer) return;
     const reason = error ?? new AlreadyClosedError("the partition consumer failed", { topic: consumer.topic });
     if (this.#isPattern) {
@@ -357,6 +396,12 @@ export class TopicAttachments<T> {
       return;
     }
     // Fail the whole topic rather than silently skip one partition.
+    this.failTopic(topic, reason);
+  }
+
+  /** Closes a topic's consumers and reports it as failed. */
+  failTopic(topic: string, reason: PulsarError): void {
+    const { set, emit, onChange, onLastFailed } = this.#options;
     const others = set.partitionsOf(topic);
     for (const partition of others) set.remove(partition);
     set.register(topic, "failed");

@@ -1,5 +1,6 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
 import { reasonOf } from "@pulsewire/protocol/internal";
+import { isScalable } from "../../scalable/names.ts";
 import { isPortablePattern } from "./portable-pattern.ts";
 
 /** The flags that affect matching. The rest only affect searching. */
@@ -32,6 +33,7 @@ export function parseTopicsPattern(pattern: RegExp | string): TopicsPattern {
   const flags = typeof pattern === "string" ? "" : pattern.flags;
   if (!FLAGS.test(flags)) throw new InvalidPatternError("a regular expression with no flags other than i, s, u and v");
   const source = withoutAnchors(typeof pattern === "string" ? pattern : pattern.source.replaceAll("\\/", "/"));
+  if (isScalable(source)) throw new InvalidPatternError("a pattern of classic topics (list scalable topics in topics)");
   const domain = DOMAIN.exec(source)?.[1] as TopicsPattern["domain"];
   const rest = source.replace(DOMAIN, "");
   const parts = rest.split("/");

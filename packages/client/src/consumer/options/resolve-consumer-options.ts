@@ -1,5 +1,6 @@
 import type { Random, Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
+import { checkScalableConsumer } from "../../scalable/options.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
@@ -23,6 +24,8 @@ interface Computed {
   readonly dataKeys: DataKeys | undefined;
   readonly negativeAckRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
   readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
+  /** Set on a segment of a scalable topic that several consumers share. */
+  readonly entryBucketDispatch?: boolean | undefined;
 }
 
 /** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */
@@ -94,6 +97,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     ...readMessageLimits(read),
   };
   checkCombinations(read, resolved);
+  checkScalableConsumer(read, resolved);
   read.finish();
   return Object.freeze(resolved);
 }

@@ -47,6 +47,8 @@ interface Incomplete {
 /** Bounds each map of past messages. */
 const MAX_REMEMBERED = 10_000;
 
+const SEALED_EXPIRY_MS = 1000;
+
 /**
  * Assembles the chunked messages of one consumer, and decides what happens to chunks that form no message. They are
  * acknowledged only on evidence that the message cannot be completed. Elapsed time is no evidence: the rest may be held
@@ -75,6 +77,7 @@ export class ChunkCollector {
   /** A chunk that was evicted on an ordered subscription and is not yet scheduled for redelivery. */
   #evicted: MessageId | undefined;
   #timer: Timer | undefined;
+  #expireMs: number;
 
   constructor(
     partition: PartitionContext<unknown>,
@@ -83,6 +86,7 @@ export class ChunkCollector {
     lastDecoded: () => MessageIdData | undefined,
   ) {
     this.#partition = partition;
+    this.#expireMs = partition.options.expireTimeOfIncompleteChunkedMessageMs;
     this.#discard = discard;
     this.#negativeAcks = negativeAcks;
     this.#lastDecoded = lastDecoded;
@@ -144,6 +148,15 @@ export class ChunkCollector {
   /** Stops assembling a message, for example because one chunk cannot be decrypted. It stays on the subscription. */
   skip(uuid: string): void {
     this.#release({ uuid, reason: "gap", messageIds: this.#assembler.remove(uuid) });
+  }
+
+  /** Call when no more chunks can be published. Incomplete messages then expire as soon as everything is read. */
+  onSealed(): void {
+    if (this.#expireMs === SEALED_EXPIRY_MS) return;
+    this.#expireMs = SEALED_EXPIRY_MS;
+    this.#partition.clock.clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#arm();
   }
 
   /** Returns the entries of a delivered message, given its last chunk. */
@@ -362,13 +375,13 @@ export class ChunkCollector {
 
   #arm(): void {
     const { clock } = this.#partition;
-    const { expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#partition.options;
+    const expireMs = this.#expireMs;
     if (expireMs > 0 && this.#incomplete.size > 0) this.#timer ??= clock.setTimeout(() => this.#onTimer(), expireMs);
   }
 
   #onTimer(): void {
     const { clock } = this.#partition;
-    const { expireTimeOfIncompleteChunkedMessageMs: expireMs } = this.#partition.options;
+    const expireMs = this.#expireMs;
     this.#timer = undefined;
     const overdue = [...this.#incomplete].filter(([, message]) => message.isOverdue);
     if (overdue.length > 0) void this.#expire(overdue);

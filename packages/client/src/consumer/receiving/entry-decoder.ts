@@ -153,7 +153,7 @@ export class EntryDecoder<T> {
     permits: number,
     collected?: CollectedMessage,
   ): void {
-    const { source, isDurable } = this.#partition;
+    const { source, acknowledgesSkipped } = this.#partition;
     const { maxDecompressedSizeBytes: maxSize } = this.#partition.options;
     const { metadata } = entry;
     const chunks = collected?.positions;
@@ -162,7 +162,7 @@ export class EntryDecoder<T> {
     if (firstIndex === Number.POSITIVE_INFINITY) {
       for (const position of chunks?.all ?? [{ ledger: ledgerId, entry: entryId }]) {
         // A durable subscription would keep skipped messages forever.
-        if (isDurable) void this.#discard("beforeSeekTarget", position);
+        if (acknowledgesSkipped) void this.#discard("beforeSeekTarget", position);
         else this.#acks.unseen?.release(position.ledger, position.entry);
       }
       this.#sink.onDecoded(NOTHING, permits);
@@ -196,7 +196,7 @@ export class EntryDecoder<T> {
   }
 
   #readBatch(entry: ReceivedEntry<T>, firstIndex: number): ReceivedMessage<T>[] {
-    const { isDurable } = this.#partition;
+    const { acknowledgesSkipped } = this.#partition;
     const { batchSize, ackSet } = entry;
     const wanted = ackSet === undefined ? undefined : AckSet.fromWords(ackSet, batchSize);
     const open = this.#acks.openBatch(entry.ledger, entry.entry);
@@ -208,7 +208,7 @@ export class EntryDecoder<T> {
       if (open !== undefined && !open.set.isUnacknowledged(index)) continue;
       if (single.compactedOut === true || index < firstIndex) {
         const reason = single.compactedOut === true ? "compactedOut" : "beforeSeekTarget";
-        if (isDurable) void this.#discard(reason, { batch: entry, index });
+        if (acknowledgesSkipped) void this.#discard(reason, { batch: entry, index });
         continue;
       }
       messages.push(new ReceivedMessage(entry, index, single, reader.payloadStart, reader.payloadEnd));

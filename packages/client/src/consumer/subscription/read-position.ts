@@ -47,6 +47,12 @@ export class ReadPosition<T> {
     return toStartPosition(new MessageId(before.ledgerId, before.entryId), false);
   }
 
+  /** Where another reader can continue without missing a message. Only valid until the consumer starts closing. */
+  get checkpoint(): StartPosition | undefined {
+    const position = this.#partition.connection === undefined ? undefined : this.#receiverQueue.resumePosition;
+    return position === undefined ? this.#subscribeFrom : this.#withUnreadChunks(position);
+  }
+
   /** The entry id is -1 if the topic is empty. Rejects with NotSupportedError for a non-persistent topic. */
   async getLastMessageId(): Promise<MessageId> {
     const { isPersistent, source, errorContext } = this.#partition;
@@ -98,14 +104,19 @@ export class ReadPosition<T> {
     }
     this.#setStart(position);
     this.#receiverQueue.filterFrom(position);
-    if (position.kind !== "id") return;
-    // The first chunks of unread messages may precede the position.
-    let oldest = position.id.firstChunkMessageId ?? position.id;
+    this.#subscribeFrom = this.#withUnreadChunks(position);
+  }
+
+  /** The first chunks of unread messages may precede a position. */
+  #withUnreadChunks(position: StartPosition): StartPosition {
+    if (position.kind !== "id") return position;
+    let earliest = position;
     for (const first of [this.#receiverQueue.chunks.oldestFirstChunk, this.#receiverQueue.oldestFirstChunk]) {
-      if (first?.isBefore(oldest) !== true) continue;
-      oldest = first;
-      this.#subscribeFrom = { kind: "id", id: oldest, isInclusive: true };
+      const { id } = earliest;
+      if (first?.isBefore(id.firstChunkMessageId ?? id) === true)
+        earliest = { kind: "id", id: first, isInclusive: true };
     }
+    return earliest;
   }
 
   #setStart(position: StartPosition): void {

@@ -52,7 +52,7 @@ export function toSubscribe<T>(
     replicateSubscriptionState: options.replicateSubscriptionState,
     forceTopicCreation: options.forceTopicCreation,
     startMessageRollbackDurationSec,
-    keySharedMeta: toKeySharedMeta(options.keySharedPolicy),
+    keySharedMeta: toKeySharedMeta(options.keySharedPolicy, options.entryBucketDispatch),
     subscriptionProperties: toKeyValues(options.subscriptionProperties),
     // Shared and Key_Shared have no epoch. Omitting it here also omits it from their messages.
     consumerEpoch: isOrdered(options.subscriptionType) ? state.consumerEpoch : undefined,
@@ -69,13 +69,21 @@ function toKeyValues(properties: Readonly<Record<string, string>>): readonly Key
   return entries.length === 0 ? undefined : entries.map(([key, value]) => ({ key, value }));
 }
 
-function toKeySharedMeta(policy: KeySharedPolicy | undefined): KeySharedMeta | undefined {
+function toKeySharedMeta(
+  policy: KeySharedPolicy | undefined,
+  entryBucketDispatch?: boolean,
+): KeySharedMeta | undefined {
   if (policy === undefined) return undefined;
   const { allowOutOfOrderDelivery } = policy;
   switch (policy.mode) {
     case "AutoSplit":
       return { keySharedMode: KeySharedMode.AUTO_SPLIT, allowOutOfOrderDelivery };
     case "Sticky":
-      return { keySharedMode: KeySharedMode.STICKY, hashRanges: policy.ranges, allowOutOfOrderDelivery };
+      return {
+        keySharedMode: KeySharedMode.STICKY,
+        hashRanges: policy.ranges,
+        allowOutOfOrderDelivery,
+        entryBucketDispatch,
+      };
   }
 }

@@ -2,6 +2,7 @@ import type { Listener, Random } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { InvalidConfigurationError, type OptionProblem } from "../../errors.ts";
 import { parseTopic } from "../../lookup/topic-partitions.ts";
+import { isScalable } from "../../scalable/names.ts";
 import { type ResolvedReaderOptions, resolveReaderOptions, type TopicReaderOptions } from "../reader-options.ts";
 import type { UnreadableTableMessage } from "./table-view.ts";
 
@@ -12,6 +13,7 @@ const FIXED_OPTIONS = {
   startMessageIdInclusive: undefined,
   startTimestamp: undefined,
   startMessageFromRollbackDurationMs: undefined,
+  startCheckpoint: undefined,
   readCompacted: undefined,
   readerListener: undefined,
 } as const;
@@ -43,6 +45,10 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
   for (const name of Object.keys(FIXED_OPTIONS)) {
     if (given[name] !== undefined)
       own.problem(name, given[name], "omitted because a table view always reads the whole topic");
+  }
+  // Each segment is compacted separately, so a deleted key could reappear from an older one.
+  if (typeof given.topic === "string" && isScalable(given.topic)) {
+    own.problem("topic", given.topic, "a classic topic, because table views do not support scalable topics");
   }
   const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...FIXED_OPTIONS }, random));
   if (reader === undefined || problems.length > 0) throw new InvalidConfigurationError("table view options", problems);

@@ -1,0 +1,43 @@
+import type { MessageId } from "@pulsewire/protocol";
+import type { ClientContext } from "../core/client-context.ts";
+import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
+import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
+import { createOutgoingMessage, type OutgoingMessage, type ValueEncoder } from "./outgoing-message.ts";
+import type { ProducerMessage } from "./producer-message.ts";
+import type { ResolvedProducerOptions } from "./producer-options.ts";
+
+/** False for a non-object message: a subscriber that threw on it would crash the process. */
+export function isSendObserved(message: unknown): boolean {
+  return (sendStart.hasSubscribers || sendEnd.hasSubscribers) && typeof message === "object" && message !== null;
+}
+
+/** Publishes a send on the diagnostics channels, whose subscribers may replace the message. */
+export function observeSend<V>(
+  { topic, name }: { readonly topic: string; readonly name: string },
+  message: ProducerMessage<V>,
+  send: (message: ProducerMessage<V>) => Promise<MessageId>,
+): Promise<MessageId> {
+  const diagnostics: SendDiagnostics = { topic, producerName: name, message };
+  sendStart.publish(diagnostics);
+  const sent = send(diagnostics.message as ProducerMessage<V>);
+  sent.then(
+    (messageId) => sendEnd.publish(Object.assign(diagnostics, { messageId })),
+    (error: unknown) => sendEnd.publish(Object.assign(diagnostics, { error })),
+  );
+  return sent;
+}
+
+/** Validates and encodes a message with a producer's options. Throws like {@link createOutgoingMessage}. */
+export function prepareMessage<T, V>(
+  message: ProducerMessage<V>,
+  options: ResolvedProducerOptions<T>,
+  context: ClientContext,
+): OutgoingMessage {
+  // The signature of `send` guarantees that a message without its own schema matches the producer's.
+  const outgoing = createOutgoingMessage(message, options.schema as ValueEncoder<unknown>, context);
+  const original = options.encryption?.original;
+  if (original !== undefined) outgoing.original = original;
+  const batcher = options.batcher as MessageBatcher<unknown> | undefined;
+  if (batcher !== undefined) outgoing.batchName = batchNameOf(batcher, message);
+  return outgoing;
+}

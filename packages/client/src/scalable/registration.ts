@@ -1,0 +1,77 @@
+import {
+  type ScalableAssignedSegment,
+  type ScalableConsumerAssignment,
+  ScalableConsumerType,
+} from "@pulsewire/protocol";
+import type { Connection } from "../connection/connection.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import type { LayoutWatch } from "./layout-watch.ts";
+import { Watch, type WatchRequest } from "./watch.ts";
+
+/** Registers a consumer with a topic's controller and tracks the segments assigned to it. */
+export class Registration extends Watch {
+  segments: readonly ScalableAssignedSegment[] = [];
+  readonly #layouts: LayoutWatch;
+  readonly #member: { readonly subscription: string; readonly consumerName: string };
+  #epoch = -1;
+  #asksController = true;
+  #staysRegistered = false;
+
+  constructor(layouts: LayoutWatch, context: ClientContext, subscription: string, consumerName: string) {
+    super(layouts.topic, context);
+    this.#layouts = layouts;
+    this.#member = { subscription, consumerName };
+  }
+
+  /** Closes without notifying the controller, which drops the consumer a minute after its connection has closed. */
+  abandon(): Promise<void> {
+    this.#staysRegistered = true;
+    return this.close();
+  }
+
+  /**
+   * Alternates between the broker that a lookup returns and the controller's own address. Only the controller accepts
+   * the request, but its address ignores `listenerName` and may be unreachable.
+   */
+  protected async connect(signal: AbortSignal): Promise<Connection> {
+    this.#asksController = !this.#asksController;
+    if (this.#asksController) await this.#layouts.refresh();
+    const hint = this.#asksController ? this.#layouts.controller : undefined;
+    return this.context.connector.connect(this.topic, { signal, hint });
+  }
+
+  protected async request(connection: Connection, options: WatchRequest, isRefresh: boolean): Promise<void> {
+    const { id, topic } = this;
+    if (!isRefresh) this.#epoch = -1;
+    // An update can arrive together with the response, whose promise settles later.
+    let isSuperseded = false;
+    connection.attachWatcher(id, {
+      onAssignment: (assignment) => {
+        isSuperseded = true;
+        this.#apply(assignment);
+      },
+      onConnectionClosed: (error) => this.session.connectionLost(connection, error),
+    });
+    const onSuccess = (): void => {
+      isSuperseded = false;
+    };
+    const { assignment } = await connection.request(
+      "SCALABLE_TOPIC_SUBSCRIBE",
+      { ...this.#member, topic, consumerId: id, consumerType: ScalableConsumerType.STREAM },
+      { ...this.#member, topic, timeoutMs: options.timeoutMs, signal: options.signal, onSuccess },
+    );
+    if (!isSuperseded && assignment !== undefined) this.#apply(assignment);
+  }
+
+  protected async cancel(connection: Connection): Promise<void> {
+    if (this.#staysRegistered) return;
+    await connection.request("SCALABLE_TOPIC_UNSUBSCRIBE", { consumerId: this.id }, { topic: this.topic });
+  }
+
+  #apply({ layoutEpoch, segments = [] }: ScalableConsumerAssignment): void {
+    if (layoutEpoch < this.#epoch) return;
+    this.#epoch = Number(layoutEpoch);
+    this.segments = segments;
+    this.onChange();
+  }
+}

@@ -1,0 +1,496 @@
+import type { CompressionCodec, Int64, MessageId } from "@pulsewire/protocol";
+import { Deferred, type Listener, type Timer, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import type { ClientContext } from "../core/client-context.ts";
+import {
+  AlreadyClosedError,
+  InvalidMessageError,
+  NotConnectedError,
+  type PulsarError,
+  TimeoutError,
+} from "../errors.ts";
+import { type ProducerStatistics, ProducerStatisticsRecorder } from "../monitoring/statistics/producer-statistics.ts";
+import { FlowControl } from "../producer/flow-control.ts";
+import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage } from "../producer/outgoing-message.ts";
+import { PartitionProducer } from "../producer/partition-producer.ts";
+import { isSendObserved, observeSend, prepareMessage } from "../producer/prepare-send.ts";
+import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "../producer/producer.ts";
+import type { ProducerMessage, SendOptions } from "../producer/producer-message.ts";
+import type { ResolvedProducerOptions } from "../producer/producer-options.ts";
+import { setKeyNames } from "../security/crypto/producer-encryption.ts";
+import type { Transaction } from "../transaction/transaction.ts";
+import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
+import { hasCode } from "../util/has-code.ts";
+import { Limiter } from "../util/limiter.ts";
+import { FOLLOWS_MIGRATION, type Layout, type Segment } from "./layout.ts";
+import type { LayoutWatch } from "./layout-watch.ts";
+import { SegmentRouter } from "./segment-router.ts";
+
+/** A message, from `send()` until it settles. */
+interface Send {
+  readonly message: OutgoingMessage;
+  readonly result: Deferred<MessageId>;
+  readonly transaction: Transaction | undefined;
+  /** The application's values. A segment's producer overwrites those on the message. */
+  readonly sequenceId: Int64 | undefined;
+  readonly batchName: string;
+  /** Waiting for capacity, waiting for the next layout, or with a segment's producer. */
+  stage: "blocked" | "held" | "submitted";
+  /** The segment that it was last routed to. */
+  segment?: string;
+  /** Whether that segment's producer has been connected since, so that the message may have been written. */
+  mayBeStored?: boolean;
+}
+
+/** How long to wait for the layout that replaces a sealed segment before asking for it and trying again. */
+const LAYOUT_WAIT_MS = 1000;
+const TIMEOUT_CHECK_MS = 100;
+
+/**
+ * Publishes to a scalable topic through one {@link PartitionProducer} per active segment.
+ *
+ * When a segment is sealed, new messages are held until every message on that segment is stored or rejected. The
+ * rejected and the held ones are then routed again in `send()` order, so no message overtakes another of its key. That
+ * needs a copy of each pending message, so flow control is here instead of in the segments' producers.
+ */
+export class ScalableProducer<T> implements Producer<T> {
+  readonly topic: string;
+  readonly #options: ResolvedProducerOptions<T>;
+  readonly #context: ClientContext;
+  readonly #codec: CompressionCodec | undefined;
+  readonly #watch: LayoutWatch;
+  readonly #router: SegmentRouter<T>;
+  readonly #flowControl: FlowControl;
+  readonly #emitter: TypedEmitter<ProducerEvents>;
+  readonly #recorder: ProducerStatisticsRecorder;
+  /** `acksReceived` only counts the producers that have been removed. */
+  readonly #totals = { msgsSent: 0, bytesSent: 0, sendFailed: 0, acksReceived: 0 };
+  /** By segment name. */
+  readonly #producers: Map<string, PartitionProducer<T>> = new Map();
+  /** The segments of the current layout that have turned out to be sealed. */
+  readonly #sealed: Set<string | undefined> = new Set();
+  /** In `send()` order. */
+  readonly #sends: Map<OutgoingMessage, Send> = new Map();
+  /** The layout that messages are routed by. It trails the watch's during a switch. */
+  #layout: Layout;
+  /** Set while messages are held. Resolving it ends the wait for a new layout. */
+  #switching: Deferred<void> | undefined;
+  #timeoutTimer: Timer | undefined;
+  #name: string | undefined;
+  #lastSequenceId = -1n;
+  #state: ProducerState = "connecting";
+  #failure: PulsarError | undefined;
+  #closing: Promise<void> | undefined;
+  #isStopped = false;
+
+  /** @param watch closed with the producer */
+  constructor(
+    options: ResolvedProducerOptions<T>,
+    context: ClientContext,
+    codec: CompressionCodec | undefined,
+    watch: LayoutWatch,
+  ) {
+    this.topic = options.topic;
+    this.#options = options;
+    this.#context = context;
+    this.#codec = codec;
+    this.#watch = watch;
+    this.#layout = watch.layout;
+    this.#name = options.name;
+    this.#router = new SegmentRouter(options, context, watch.layout);
+    this.#emitter = new TypedEmitter(context.logger);
+    const limits = [options.maxPendingMessages, options.maxPendingMessagesAcrossPartitions].filter((max) => max > 0);
+    const flowControl = new FlowControl(
+      context.memoryLimiter,
+      limits.length === 0 ? 0 : Math.min(...limits),
+      (message) => this.#dispatch(this.#sends.get(message)),
+      () => {},
+    );
+    this.#flowControl = flowControl;
+    this.#recorder = new ProducerStatisticsRecorder(
+      context.clock,
+      () => ({ ...this.#totals, acksReceived: this.#all.reduce(addReceipts, this.#totals.acksReceived) }),
+      () => ({
+        pendingQueueSize: flowControl.pendingMessages,
+        pendingQueueBytes: flowControl.pendingBytes,
+        waitingMessages: flowControl.waitingMessages,
+      }),
+    );
+  }
+
+  /** Connects to the active segments. Call once, before any other method. Releases everything if it rejects. */
+  async open(signal?: AbortSignal): Promise<void> {
+    const opened = this.#layout.active.map((segment) =>
+      this.#start(segment).opened.catch((error: unknown) => (this.#isGone(error) ? undefined : Promise.reject(error))),
+    );
+    try {
+      await untilAborted(signal, () => Promise.all(opened));
+      if (this.#failure !== undefined) throw this.#failure;
+    } catch (error) {
+      await this.#stop(error);
+      throw error;
+    }
+    this.#state = "ready";
+    this.#watch.onChange = () => this.#switch();
+    this.#watch.onFailure = (error) => this.#fail(error);
+    if (this.#layout !== this.#watch.layout) this.#switch();
+  }
+
+  get name(): string {
+    return this.#name ?? "";
+  }
+
+  get state(): ProducerState {
+    return this.#state;
+  }
+
+  get lastSequenceId(): bigint {
+    return this.#all.reduce(higherSequenceId, this.#lastSequenceId);
+  }
+
+  get needsScalableTransactions(): boolean {
+    return !this.#watch.layout.isClassic;
+  }
+
+  statistics(): ProducerStatistics {
+    const partitions = new Map(this.#all.map((producer) => [producer.topic, producer.statistics()]));
+    return { ...this.#recorder.snapshot(), partitions };
+  }
+
+  /** Starts the next statistics interval. */
+  restartStatistics(): void {
+    this.#recorder.restart();
+    for (const producer of this.#all) producer.restartStatistics();
+  }
+
+  send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
+    if (isSendObserved(message)) return observeSend(this, message, (observed) => this.#send(observed, options));
+    return this.#send(message, options);
+  }
+
+  async flush(options?: SendOptions): Promise<void> {
+    if (!this.#isOpen) throw this.#endError();
+    await untilAborted(options?.signal, () => this.#settled());
+  }
+
+  async setEncryptionKeys(keyNames: readonly string[]): Promise<void> {
+    await setKeyNames(this.#options.encryption, keyNames, this.topic);
+    for (const producer of this.#all) producer.onEncryptionChanged();
+  }
+
+  close({ drain = true, signal }: CloseProducerOptions = {}): Promise<void> {
+    if (this.#failure !== undefined) return untilAborted(signal, () => this.#stop(this.#failure));
+    this.#closing ??= this.#close();
+    const closing = this.#closing;
+    const stop = (): void => void this.#stop(this.#endError());
+    if (!drain || signal?.aborted) stop();
+    signal?.addEventListener("abort", stop);
+    void closing.then(() => signal?.removeEventListener("abort", stop));
+    return untilAborted(signal, () => closing);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  on<K extends keyof ProducerEvents>(name: K, listener: Listener<ProducerEvents[K]>): () => void {
+    return this.#emitter.on(name, listener);
+  }
+
+  // Sending
+
+  #send<V>(given: ProducerMessage<V>, options: SendOptions = {}): Promise<MessageId> {
+    const { signal, transaction } = options;
+    const result = new Deferred<MessageId>();
+    let message: OutgoingMessage;
+    try {
+      if (!this.#isOpen) throw this.#endError();
+      signal?.throwIfAborted();
+      message = prepareMessage(given, this.#options, this.#context);
+      if (message.replicateTo !== undefined && given.disableReplication !== true) {
+        throw new InvalidMessageError("replicationClusters must be omitted on a scalable topic", this.#errorContext);
+      }
+      if (transaction !== undefined) {
+        const work = workOf(transaction, "send options");
+        if (work.stateError !== undefined) throw work.stateError;
+        message.transaction = work.bits;
+        work.track(result.promise);
+      }
+    } catch (error) {
+      return rejectOperation(error, transaction);
+    }
+    // Copied, because the caller may reuse its buffer before the message is routed again.
+    message.payload = Buffer.copyBytesFrom(message.payload);
+    message.startedAtMs = this.#context.clock.monotonicNow();
+    const { sequenceId, batchName } = message;
+    const send: Send = { message, result, transaction, sequenceId, batchName, stage: "blocked" };
+    message.resolve = (id) => this.#resolve(send, id);
+    message.reject = (error) => this.#onRejected(send, error);
+    this.#sends.set(message, send);
+    if (signal !== undefined) this.#rejectOnAbort(send, signal);
+    if (this.#flowControl.tryAcquire(message.sizeBytes)) this.#dispatch(send);
+    else if (this.#options.blockIfQueueFull) {
+      this.#flowControl.wait(message);
+      this.#armTimeout();
+    } else this.#reject(send, this.#flowControl.fullError(this.#errorContext));
+    return result.promise;
+  }
+
+  #dispatch(send: Send | undefined): void {
+    if (send === undefined) return;
+    send.stage = this.#switching === undefined ? "submitted" : "held";
+    if (send.stage === "held") return;
+    const { message } = send;
+    const segment = this.#router.route(message, send.batchName, this.#layout);
+    message.sequenceId = send.sequenceId;
+    const producer = this.#producerOf(segment);
+    send.segment = segment.topic;
+    send.mayBeStored = producer.state === "ready";
+    producer.submit(message, send.result.promise, send.transaction);
+  }
+
+  #onRejected(send: Send, error: unknown): void {
+    if (this.#isStopped || !this.#isGone(error)) {
+      this.#reject(send, error);
+      return;
+    }
+    if (send.transaction !== undefined && send.mayBeStored === true) {
+      // The broker disconnects the producers of a sealed segment without waiting for their receipts.
+      const text =
+        "the segment was sealed before the receipt, so a resend could put the message in its transaction twice";
+      this.#reject(send, new NotConnectedError(text, { ...this.#errorContext, cause: error }));
+      return;
+    }
+    send.stage = "held";
+    if (this.#switching === undefined) this.#switch();
+  }
+
+  #resolve(send: Send, id: MessageId): void {
+    if (!this.#remove(send)) return;
+    this.#totals.msgsSent += 1;
+    this.#totals.bytesSent += send.message.sizeBytes - MESSAGE_OVERHEAD_BYTES;
+    this.#recorder.latency.record(this.#context.clock.monotonicNow() - send.message.startedAtMs, 1);
+    send.result.resolve(id);
+  }
+
+  #reject(send: Send, error: unknown): void {
+    if (!this.#remove(send)) return;
+    if (send.stage !== "blocked") this.#totals.sendFailed += 1;
+    send.result.reject(error);
+  }
+
+  /** Returns false if the send has already settled. */
+  #remove({ message, stage }: Send): boolean {
+    if (!this.#sends.delete(message)) return false;
+    if (stage === "blocked") this.#flowControl.withdraw(message);
+    // Deferred, because an unblocked message must not enter a producer that is still settling others.
+    else queueMicrotask(() => this.#flowControl.release(1, message.sizeBytes));
+    return true;
+  }
+
+  /** A message that a segment's producer has accepted keeps its capacity, because it may still be published. */
+  #rejectOnAbort(send: Send, signal: AbortSignal): void {
+    const onAbort = (): void => {
+      if (send.stage === "submitted") send.result.reject(signal.reason);
+      else this.#reject(send, signal.reason);
+    };
+    const forget = (): void => signal.removeEventListener("abort", onAbort);
+    signal.addEventListener("abort", onAbort);
+    send.result.promise.then(forget, forget);
+  }
+
+  /** Applies the send timeout to the messages that no segment's producer has. */
+  #armTimeout(): void {
+    const { sendTimeoutMs } = this.#options;
+    const { clock } = this.#context;
+    const isWaiting = this.#switching !== undefined || this.#flowControl.waitingMessages > 0;
+    if (this.#timeoutTimer !== undefined || sendTimeoutMs === 0 || !isWaiting || this.#isStopped) return;
+    this.#timeoutTimer = clock.setTimeout(() => {
+      this.#timeoutTimer = undefined;
+      for (const send of this.#sends.values()) {
+        if (clock.monotonicNow() - send.message.startedAtMs < sendTimeoutMs) break;
+        if (send.stage === "submitted") continue;
+        const awaited = send.stage === "held" ? "a segment that accepts messages" : "room in the producer queue";
+        const text = `timed out after ${sendTimeoutMs} ms waiting for ${awaited}`;
+        this.#reject(send, new TimeoutError(text, this.#errorContext));
+      }
+      this.#armTimeout();
+    }, TIMEOUT_CHECK_MS);
+  }
+
+  /** Sends the open batches and resolves once all current sends have settled. */
+  async #settled(): Promise<void> {
+    for (const producer of this.#all) producer.flush().catch(() => {});
+    await Promise.allSettled(Array.from(this.#sends.values(), ({ result }) => result.promise));
+  }
+
+  // Segments
+
+  /** Starts holding messages, or tells the switch in progress that the layout has changed. */
+  #switch(): void {
+    if (this.#switching !== undefined) {
+      this.#switching.resolve();
+      return;
+    }
+    this.#switching = new Deferred();
+    this.#armTimeout();
+    void this.#finishSwitch(this.#switching);
+  }
+
+  async #finishSwitch(changed: Deferred<void>): Promise<void> {
+    const { clock } = this.#context;
+    // The broker seals a segment before it publishes the layout.
+    if (this.#layout !== this.#watch.layout) changed.resolve();
+    const onTimeout = (): void => {
+      this.#watch.refresh().catch(() => {});
+      changed.resolve();
+    };
+    const timer = clock.setTimeout(onTimeout, LAYOUT_WAIT_MS, true);
+    await changed.promise;
+    clock.clearTimeout(timer);
+    while (this.#layout !== this.#watch.layout) {
+      const { layout } = this.#watch;
+      const isActive = (producer: PartitionProducer<T>): boolean =>
+        layout.active.some(({ topic }) => topic === producer.topic);
+      const sealed = this.#all.filter((producer) => !isActive(producer));
+      await Promise.allSettled(sealed.map((producer) => producer.flush()));
+      for (const producer of sealed) this.#retire(producer);
+      this.#layout = layout;
+      this.#sealed.clear();
+    }
+    this.#switching = undefined;
+    if (this.#isStopped) return;
+    // Connected now, so that an exclusive producer keeps the topic and the initial subscription exists.
+    for (const segment of this.#layout.active) this.#producerOf(segment);
+    for (const send of this.#sends.values()) if (send.stage === "held") this.#dispatch(send);
+  }
+
+  #producerOf(segment: Segment): PartitionProducer<T> {
+    const producer = this.#producers.get(segment.topic);
+    return producer === undefined || producer.state === "closed" ? this.#start(segment).producer : producer;
+  }
+
+  /** Starts connecting to a segment. Its producer holds messages until then, and rejects them if that fails. */
+  #start(segment: Segment): { readonly producer: PartitionProducer<T>; readonly opened: Promise<void> } {
+    const given = this.#options;
+    const options: ResolvedProducerOptions<T> = {
+      ...given,
+      ...(segment.isLegacy
+        ? { properties: { ...given.properties, ...FOLLOWS_MIGRATION } }
+        : // Any batcher makes the producer group by the `batchName` that the router sets.
+          { batcher: () => "" }),
+      topic: segment.topic,
+      maxPendingMessages: 0,
+      // Fencing again on a later segment would take the topic back from a producer that has fenced this one.
+      accessMode: given.accessMode === "Shared" || this.#state === "connecting" ? given.accessMode : "Exclusive",
+    };
+    const context = { ...this.#context, memoryLimiter: new Limiter(0), onClosed: () => {} };
+    const producer = new PartitionProducer(options, context, segment.id, this.#codec);
+    this.#producers.set(segment.topic, producer);
+    producer.on("stateChange", ({ state, error }) => {
+      if (state === "ready") {
+        this.#name ??= producer.name;
+        for (const send of this.#sends.values()) if (send.segment === segment.topic) send.mayBeStored = true;
+      }
+      if (state === "failed") this.#retire(producer);
+      if (state === "failed" && error !== undefined && !this.#isGone(error)) this.#fail(error);
+      else this.#updateState(error);
+    });
+    const opened = producer.open();
+    opened.catch((error: unknown) => {
+      this.#retire(producer);
+      if (!this.#isGone(error) && hasCode(error, "PRODUCER_FENCED")) this.#fail(error);
+    });
+    return { producer, opened };
+  }
+
+  /** Whether an error means that its segment is sealed, deleted or not created yet. */
+  #isGone(error: unknown): boolean {
+    if (hasCode(error, "TOPIC_TERMINATED")) this.#sealed.add(error.topic);
+    // A sealed segment keeps the exclusive access of a producer that it has refused, and then fences the next attempt.
+    const isSealed = ({ topic }: PulsarError): boolean =>
+      this.#sealed.has(topic) || !this.#watch.layout.active.some((segment) => segment.topic === topic);
+    if (hasCode(error, "PRODUCER_FENCED")) return isSealed(error);
+    return hasCode(error, "TOPIC_TERMINATED") || hasCode(error, "TOPIC_NOT_FOUND");
+  }
+
+  #retire(producer: PartitionProducer<T>): void {
+    if (this.#producers.get(producer.topic) !== producer) return;
+    this.#producers.delete(producer.topic);
+    this.#totals.acksReceived = addReceipts(this.#totals.acksReceived, producer);
+    this.#lastSequenceId = higherSequenceId(this.#lastSequenceId, producer);
+    void producer.close({ drain: false });
+  }
+
+  // Lifecycle
+
+  #updateState(error: PulsarError | undefined): void {
+    if (this.#state !== "ready" && this.#state !== "reconnecting") return;
+    this.#setState(this.#all.some(({ state }) => state === "reconnecting") ? "reconnecting" : "ready", error);
+  }
+
+  #setState(state: ProducerState, error?: PulsarError): void {
+    if (state === this.#state) return;
+    this.#state = state;
+    this.#emitter.emit("stateChange", error === undefined || state === "ready" ? { state } : { state, error });
+  }
+
+  /** Never rejects. */
+  async #close(): Promise<void> {
+    const { clock, operationTimeoutMs } = this.#context;
+    // Deferred, so that a listener that closes the producer finds `#closing` set.
+    this.#state = "closing";
+    await Promise.resolve();
+    this.#emitter.emit("stateChange", { state: "closing" });
+    const stop = (): Promise<void> => this.#stop(this.#endError());
+    const timer =
+      this.#options.sendTimeoutMs === 0 ? clock.setTimeout(() => void stop(), operationTimeoutMs) : undefined;
+    await this.#settled();
+    clock.clearTimeout(timer);
+    await stop();
+    this.#setState("closed");
+    this.#context.onClosed(this);
+  }
+
+  #fail(error: PulsarError): void {
+    const wasOpen = this.#isOpen;
+    if (this.#closing === undefined) this.#failure ??= error;
+    void this.#stop(error);
+    if (!wasOpen) return;
+    this.#setState("failed", error);
+    this.#context.onClosed(this);
+  }
+
+  /** Rejects all unsettled sends and disconnects. Idempotent, and never rejects. */
+  async #stop(error: unknown): Promise<void> {
+    this.#isStopped = true;
+    this.#context.clock.clearTimeout(this.#timeoutTimer);
+    this.#switching?.resolve();
+    this.#flowControl.takeAll();
+    for (const send of this.#sends.values()) this.#reject(send, error);
+    await Promise.all([this.#watch.close(), ...this.#all.map((producer) => producer.close({ drain: false }))]);
+  }
+
+  get #all(): PartitionProducer<T>[] {
+    return [...this.#producers.values()];
+  }
+
+  get #isOpen(): boolean {
+    return this.#state === "ready" || this.#state === "reconnecting";
+  }
+
+  get #errorContext(): { readonly topic: string; readonly producerName: string } {
+    return { topic: this.topic, producerName: this.name };
+  }
+
+  #endError(): PulsarError {
+    return this.#failure ?? new AlreadyClosedError("the producer is closed", this.#errorContext);
+  }
+}
+
+function addReceipts(total: number, producer: Pick<Producer<unknown>, "statistics">): number {
+  return total + producer.statistics().totalAcksReceived;
+}
+
+function higherSequenceId(id: bigint, { lastSequenceId }: Pick<Producer<unknown>, "lastSequenceId">): bigint {
+  return lastSequenceId > id ? lastSequenceId : id;
+}

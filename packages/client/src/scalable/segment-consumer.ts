@@ -1,0 +1,285 @@
+import { MessageId } from "@pulsewire/protocol";
+import { type Clock, Deferred, type Listener, type Timer } from "@pulsewire/protocol/internal";
+import type {
+  Acknowledgeable,
+  AcknowledgeOptions,
+  ConsumerEvents,
+  NegativeAcknowledgeOptions,
+  ReconsumeLaterOptions,
+} from "../consumer/consumer.ts";
+import { PartitionConsumer } from "../consumer/partition-consumer.ts";
+import type { PartitionConsumerOptions } from "../consumer/partition-context.ts";
+import { ignoreRejection, settleAll } from "../consumer/promises.ts";
+import type { StartPosition } from "../consumer/subscription/start-position.ts";
+import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
+import { toList } from "../consumer/to-list.ts";
+import type { CallOptions } from "../core/call-options.ts";
+import type { Message } from "../message.ts";
+import type { Transaction } from "../transaction/transaction.ts";
+import { workOf } from "../transaction/transaction-work.ts";
+
+/** A message that the application has received and not acknowledged. */
+interface Delivery {
+  readonly id: MessageId;
+  readonly serial: number;
+}
+
+/** Returns the consumers of all attached segments of a topic. */
+export type SegmentGroup<T> = () => SegmentConsumer<T>[];
+
+/** Twice the broker's limit on a shared segment. On an unshared one, a later message's acknowledgement covers the rest. */
+const MAX_DELIVERIES = 100_000;
+const DRAIN_CHECK_MS = 1000;
+const FIRST_ABORT_CHECK_MS = 50;
+const LAST_ABORT_CHECK_MS = 3200;
+
+/** Orders deliveries across segments. It outlives their consumers, because the application may acknowledge late. */
+const serials: WeakMap<MessageId, number> = new WeakMap();
+let nextSerial = 0;
+
+/**
+ * Consumes one segment. It can hold its messages back, and it tracks those that the application has received, for
+ * cumulative acknowledgements across segments and for handing the segment to another consumer.
+ */
+export class SegmentConsumer<T> extends PartitionConsumer<T> {
+  readonly segmentId: number;
+  /** Undefined if deliveries need no tracking. */
+  readonly #group: SegmentGroup<T> | undefined;
+  readonly #clock: Clock;
+  readonly #onAvailable: (() => void) | undefined;
+  readonly #onDrained: () => void;
+  /** Whether it is the segment's only active consumer, so that the broker accepts cumulative acknowledgements. */
+  readonly #isSoleConsumer: boolean;
+  /** By {@link keyOf}, in delivery order. */
+  readonly #deliveries: Map<string, Delivery> = new Map();
+  /** The earliest message that each open transaction has acknowledged. */
+  readonly #transactions: Map<Transaction, MessageId> = new Map();
+  /** Messages of aborted transactions that the broker has not redelivered yet. */
+  readonly #aborted: Map<MessageId, Timer> = new Map();
+  #lastDelivered: MessageId | undefined;
+  #hasStarted = false;
+  #hasNoBacklog = false;
+  #drainTimer: Timer | undefined;
+  #released: Deferred<void> | undefined;
+  /** Taken before closing drops the queued messages. */
+  #closedAt: { readonly position: StartPosition | undefined } | undefined;
+
+  /** @param onDrained called when {@link isDrained} becomes true */
+  constructor(settings: PartitionConsumerOptions<T>, group: SegmentGroup<T> | undefined, onDrained: () => void) {
+    super({ ...settings, acknowledgesSkipped: true });
+    this.segmentId = settings.partitionIndex;
+    this.#group = group;
+    this.#clock = settings.context.clock;
+    this.#onAvailable = settings.onAvailable;
+    this.#isSoleConsumer = isOrdered(settings.options.subscriptionType);
+    this.#onDrained = onDrained;
+    super.on("endOfTopic", onDrained);
+    // Everything is redelivered after a reconnect, and the ids may belong to another cluster by then.
+    this.on("stateChange", () => this.#forgetAll());
+  }
+
+  /** Acknowledges everything that the application received from these segments, up to the message with this id. */
+  static acknowledgeUpTo<T>(
+    consumers: readonly SegmentConsumer<T>[],
+    id: MessageId,
+    options?: AcknowledgeOptions,
+  ): Promise<void> {
+    const serial = serials.get(id) ?? -1;
+    return ignoreRejection(settleAll(consumers.map((consumer) => consumer.#acknowledgeOwn(serial, options))));
+  }
+
+  /** Whether the segment is sealed and all its messages are acknowledged. */
+  get isDrained(): boolean {
+    return super.hasReachedEndOfTopic || this.#hasNoBacklog;
+  }
+
+  /** Where another reader can continue without missing a message. */
+  get checkpoint(): StartPosition | undefined {
+    return this.#closedAt === undefined ? this.readPosition : this.#closedAt.position;
+  }
+
+  /** The end of a segment is not the end of its topic. */
+  override get hasReachedEndOfTopic(): boolean {
+    return false;
+  }
+
+  override on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
+    return name === "endOfTopic" ? () => {} : super.on(name, listener);
+  }
+
+  override get queuedMessages(): number {
+    return this.#isHeld ? 0 : super.queuedMessages;
+  }
+
+  /** Starts delivering. Until then, messages are only prefetched. */
+  startDelivery(): void {
+    this.#hasStarted = true;
+    this.#onAvailable?.();
+  }
+
+  /** Polls the backlog of a sealed segment until it is drained, because the broker may not report that after a seek. */
+  awaitDrained(): void {
+    if (this.isDrained || this.#closedAt !== undefined) return;
+    const check = async (): Promise<void> => {
+      const [stats] = await this.getBrokerConsumerStats().catch(() => []);
+      this.#drainTimer = undefined;
+      this.#hasNoBacklog = stats?.msgBacklog === 0;
+      if (this.#hasNoBacklog) this.#onDrained();
+      else this.awaitDrained();
+    };
+    this.#drainTimer ??= this.#clock.setTimeout(() => void check(), DRAIN_CHECK_MS);
+  }
+
+  /** Stops delivering, and resolves once the application has finished with the messages that it has received. */
+  release(): Promise<void> {
+    this.#released ??= new Deferred();
+    this.#checkReleased();
+    return this.#released.promise;
+  }
+
+  override tryReceive(): Message<T> | undefined {
+    const message = this.#isHeld ? undefined : super.tryReceive();
+    if (message !== undefined && this.#group !== undefined) this.#track(message.messageId);
+    return message;
+  }
+
+  override acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
+    const acknowledged = super.acknowledge(messages, options);
+    this.#forget(messages, options?.transaction);
+    return acknowledged;
+  }
+
+  override negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
+    super.negativeAcknowledge(messages, options);
+    this.#forget(messages, undefined);
+  }
+
+  override redeliverUnacknowledgedMessages(): void {
+    super.redeliverUnacknowledgedMessages();
+    this.#forgetAll();
+  }
+
+  /** Acknowledges a message and all that the application received before it, from any segment. */
+  override acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
+    if (this.#group === undefined) return super.acknowledgeCumulative(message, options);
+    const given = idOf(message);
+    const tracked = this.#deliveries.get(keyOf(given))?.id;
+    // A stored copy of an id stands for the message's latest delivery.
+    const id = serials.has(given) ? given : (tracked ?? given);
+    const acknowledged = SegmentConsumer.acknowledgeUpTo(this.#group(), id, options);
+    if (id === tracked) return acknowledged;
+    // The message may be from a time when the segment was shared, so this consumer need not have seen all before it.
+    const earlier = Array.from(this.#deliveries.values(), (own) => own.id).filter((own) => own.isBefore(id));
+    return ignoreRejection(settleAll([acknowledged, this.acknowledge([...earlier, message], options)]));
+  }
+
+  override reconsumeLaterCumulative(
+    message: Message<T>,
+    delayMs: number,
+    options?: ReconsumeLaterOptions,
+  ): Promise<void> {
+    const group = this.#group;
+    if (group === undefined) return super.reconsumeLaterCumulative(message, delayMs, options);
+    const published = this.reconsumeLater(message, delayMs, options);
+    return ignoreRejection(published.then(() => SegmentConsumer.acknowledgeUpTo(group(), message.messageId)));
+  }
+
+  override close(call?: CallOptions): Promise<void> {
+    this.#closedAt ??= { position: this.readPosition };
+    for (const timer of [this.#drainTimer, ...this.#aborted.values()]) this.#clock.clearTimeout(timer);
+    return super.close(call);
+  }
+
+  get #isHeld(): boolean {
+    return !this.#hasStarted || this.#released !== undefined || this.#aborted.size > 0;
+  }
+
+  #track(id: MessageId): void {
+    const deliveries = this.#deliveries;
+    if (this.#isSoleConsumer && this.#lastDelivered?.isBefore(id) === false) {
+      // The segment was rewound, so the later messages will be redelivered too.
+      for (const [key, delivery] of deliveries) if (delivery.id.isAfter(id)) deliveries.delete(key);
+    }
+    this.#lastDelivered = id;
+    const key = keyOf(id);
+    deliveries.delete(key);
+    deliveries.set(key, { id, serial: nextSerial });
+    serials.set(id, nextSerial++);
+    if (deliveries.size > MAX_DELIVERIES) deliveries.delete(deliveries.keys().next().value ?? key);
+  }
+
+  #acknowledgeOwn(serial: number, options: AcknowledgeOptions | undefined): Promise<void> {
+    const ids: MessageId[] = [];
+    for (const delivery of this.#deliveries.values()) {
+      if (delivery.serial > serial) break;
+      ids.push(delivery.id);
+    }
+    const last = ids.at(-1);
+    if (last === undefined) return Promise.resolve();
+    if (!this.#isSoleConsumer) return this.acknowledge(ids, options);
+    const acknowledged = super.acknowledgeCumulative(last, options);
+    this.#forget(ids, options?.transaction);
+    return acknowledged;
+  }
+
+  #forget(messages: Acknowledgeable<T>, transaction: Transaction | undefined): void {
+    if (this.#group === undefined) return;
+    for (const id of toList(messages).map(idOf)) {
+      this.#deliveries.delete(keyOf(id));
+      if (transaction?.state === "OPEN") this.#holdInTransaction(id, transaction);
+    }
+    this.#checkReleased();
+  }
+
+  #forgetAll(): void {
+    this.#deliveries.clear();
+    this.#checkReleased();
+  }
+
+  /** Delays a release until the transaction ends. After an abort, the next consumer would get the message too late. */
+  #holdInTransaction(id: MessageId, transaction: Transaction): void {
+    if (this.#transactions.get(transaction)?.isBefore(id) !== true) this.#transactions.set(transaction, id);
+    const onEnded = (isAborted: boolean): void => {
+      const earliest = this.#transactions.get(transaction) ?? id;
+      this.#transactions.delete(transaction);
+      if (isAborted && this.#isSoleConsumer) this.#awaitAborted(earliest, FIRST_ABORT_CHECK_MS);
+      this.#checkReleased();
+    };
+    const participant = { onCommitted: () => onEnded(false), onAborted: () => onEnded(true) };
+    workOf(transaction, "acknowledge options").join(this, () => participant);
+  }
+
+  /**
+   * A segment learns of an abort some time after the coordinator has confirmed it, and a redelivery before that skips
+   * the transaction's messages. So the request is repeated until they arrive, and nothing is delivered meanwhile.
+   */
+  #awaitAborted(id: MessageId, delayMs: number): void {
+    if (this.#closedAt !== undefined) return;
+    const check = (): void => {
+      const hasArrived = this.isQueued(id);
+      if (!hasArrived) super.redeliverUnacknowledgedMessages();
+      if (!hasArrived && delayMs < LAST_ABORT_CHECK_MS) {
+        this.#awaitAborted(id, 2 * delayMs);
+        return;
+      }
+      this.#aborted.delete(id);
+      this.#checkReleased();
+      this.#onAvailable?.();
+    };
+    this.#clock.clearTimeout(this.#aborted.get(id));
+    this.#aborted.set(id, this.#clock.setTimeout(check, delayMs));
+  }
+
+  #checkReleased(): void {
+    if (this.#deliveries.size + this.#transactions.size + this.#aborted.size === 0) this.#released?.resolve();
+  }
+}
+
+export function idOf<T>(message: Message<T> | MessageId): MessageId {
+  return MessageId.isMessageId(message) ? message : message.messageId;
+}
+
+/** A batch of one may be named with or without an index. */
+function keyOf({ ledger, entry, batchIndex }: MessageId): string {
+  return `${ledger}:${entry}:${Math.max(0, batchIndex)}`;
+}

@@ -1,0 +1,130 @@
+import { Deferred, type Timer, waitFor } from "@pulsewire/protocol/internal";
+import type { Connection, WatchHandler } from "../connection/connection.ts";
+import type { ClientContext } from "../core/client-context.ts";
+import { NotConnectedError, PulsarError, TimeoutError } from "../errors.ts";
+import { Session } from "../session/session.ts";
+import type { Attachment } from "../session/session-types.ts";
+
+/** Half the time for which a controller keeps a consumer that it takes to be disconnected. */
+const REFRESH_MS = 30_000;
+
+export interface WatchRequest {
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * Keeps a request open on a broker that responds with a snapshot and then pushes each change. The request is repeated
+ * after a reconnect, and periodically because brokers do not push every change.
+ */
+export abstract class Watch implements Attachment {
+  readonly topic: string;
+  /** Called after each change. */
+  onChange: () => void = () => {};
+  /** Called if the watch fails permanently after it has opened. */
+  onFailure: (error: PulsarError) => void = () => {};
+  protected readonly context: ClientContext;
+  protected readonly id: number;
+  protected readonly session: Session;
+  #connection: Connection | undefined;
+  #refreshing: Promise<void> = Promise.resolve();
+  #timer: Timer | undefined;
+
+  constructor(topic: string, context: ClientContext) {
+    this.topic = topic;
+    this.context = context;
+    this.id = context.nextConsumerId();
+    const connector = { connect: (_: string, { signal }: { readonly signal: AbortSignal }) => this.connect(signal) };
+    this.session = new Session({ ...context, connector, kind: "scalable topic watch", topic, attachment: this });
+  }
+
+  protected abstract connect(signal: AbortSignal): Promise<Connection>;
+
+  /** Sends the request and applies the response. @param isRefresh false for the first request after connecting */
+  protected abstract request(connection: Connection, options: WatchRequest, isRefresh: boolean): Promise<void>;
+
+  /** Ends the watch on the broker. */
+  protected abstract cancel(connection: Connection): Promise<void> | void;
+
+  /** Resolves once the first snapshot has arrived. Rejects like Session.open. */
+  open(signal?: AbortSignal): Promise<void> {
+    return this.session.open(signal);
+  }
+
+  /** Fetches a snapshot that is newer than this call. After a failure the watch reconnects. */
+  refresh(): Promise<void> {
+    const timeoutMs = this.context.operationTimeoutMs;
+    const refreshed = this.#refreshing.then(async () => {
+      const connection = await this.session.whenReady({ timeoutMs });
+      try {
+        await this.request(connection, { timeoutMs }, true);
+      } catch (error) {
+        if (PulsarError.isPulsarError(error)) this.session.connectionLost(connection, error);
+        throw error;
+      }
+    });
+    this.#refreshing = refreshed.catch(() => {});
+    return refreshed;
+  }
+
+  /** Never rejects. */
+  close(): Promise<void> {
+    return this.session.close();
+  }
+
+  attach(connection: Connection, attempt: WatchRequest): Promise<void> {
+    this.#connection = connection;
+    return this.request(connection, attempt, false);
+  }
+
+  async detach(connection: Connection): Promise<void> {
+    connection.detachWatcher(this.id);
+    if (connection.isOpen) await this.cancel(connection);
+  }
+
+  onReady(): void {
+    this.#timer = this.context.clock.setTimeout(() => {
+      this.onReady();
+      this.refresh().catch(() => {});
+    }, REFRESH_MS);
+  }
+
+  onStateChange(): void {
+    this.context.clock.clearTimeout(this.#timer);
+  }
+
+  onDisconnected(): void {
+    this.#connection?.detachWatcher(this.id);
+  }
+
+  onFailed(error: PulsarError): void {
+    this.onFailure(error);
+  }
+}
+
+/**
+ * Starts a watch whose first update is the response, and resolves with the result that the handler reports.
+ *
+ * @param createHandler settles `response`. The caller must detach the handler.
+ */
+export function startWatch<R>(
+  connection: Connection,
+  { id, frame, topic }: { readonly id: number; readonly frame: Uint8Array; readonly topic?: string },
+  { timeoutMs, signal, clock }: WatchRequest & Pick<ClientContext, "clock">,
+  createHandler: (response: Deferred<R>) => Partial<WatchHandler>,
+): Promise<R> {
+  if (!connection.isOpen) return Promise.reject(new NotConnectedError("the connection is closed", { topic }));
+  const response = new Deferred<R>();
+  const handler = createHandler(response);
+  connection.attachWatcher(id, {
+    ...handler,
+    onConnectionClosed: (error) => {
+      response.reject(error);
+      handler.onConnectionClosed?.(error);
+    },
+  });
+  connection.write(frame);
+  const onTimeout = (): TimeoutError =>
+    new TimeoutError(`timed out after ${Math.round(timeoutMs)} ms waiting for the broker's response`, { topic });
+  return waitFor(response.promise, { timeoutMs, signal, clock, onTimeout });
+}
