@@ -197,7 +197,8 @@ class Runner implements ApplicationContext {
       case "replaceConsumer":
         return await this.#replaceConsumer(step.index);
       case "unload":
-        this.model.fault("disconnect");
+        // Apache Pulsar can lose a cursor update that is being written, as it does in a restart.
+        this.model.fault(this.program.broker === "apache-pulsar" ? "restart" : "disconnect");
         return await this.#admin.topics.unload(at(this.#topics, step.index));
       case "cut":
         this.#cut = { ...step };
