@@ -16,8 +16,8 @@ export interface MiddlewareParts {
 
 export function createMiddleware({ client, availability, producers }: MiddlewareParts): RequestHandler {
   const publish: RequestPulsar["publish"] = async (topic, value, message, options) =>
-    producers.publisher.publish(fullTopicName(topic), toPayload(value), message, options);
-  const producer: RequestPulsar["producer"] = async (topic) => producers.shared.get(fullTopicName(topic));
+    producers.publisher.publish(fullTopicName(topic, true), toPayload(value), message, options);
+  const producer: RequestPulsar["producer"] = async (topic) => producers.shared.get(fullTopicName(topic, true));
   return (request, response, next) => {
     const reader: RequestPulsar["reader"] = (options) => openReader(options, response, { client, availability });
     request.pulsar = { client, publish, producer, reader };

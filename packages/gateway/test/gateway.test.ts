@@ -193,3 +193,11 @@ it("answers plain requests with 405 on an endpoint and 404 elsewhere", async () 
   expect((await fetch(`http://127.0.0.1:${port}${PATHS.producer}`)).status).toBe(405);
   expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(404);
 });
+
+it.each(["topics=topic://a/b/c", "topics=t&maxRedeliverCount=1&deadLetterTopic=topic://a/b/c"])(
+  "rejects a scalable topic in %s",
+  async (query) => {
+    const { connect } = await serveGateway();
+    await expect(connect(`/ws/v3/consumer/s?${query}`)).rejects.toMatchObject({ status: 400 });
+  },
+);

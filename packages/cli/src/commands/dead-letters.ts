@@ -7,7 +7,7 @@ import { CommandError, codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts"
 import { backlogOf } from "../messages/backlog.ts";
 import { type Codec, WRITER_CODECS } from "../messages/codec.ts";
 import { keyOf, Printer, timeOf } from "../messages/printer.ts";
-import { existingPartitions, fullName } from "../messages/receiving.ts";
+import { existingPartitions, fullName, isScalable } from "../messages/receiving.ts";
 import { counted, type Row } from "../terminal/text.ts";
 import { statsOf } from "./topics.ts";
 
@@ -101,6 +101,13 @@ export async function replay(context: Context, topic: string, flags: Flags): Pro
 
 /** Returns undefined if the topic has no durable subscription. */
 async function chooseSubscription(context: Context, topic: string, flags: Flags): Promise<string | undefined> {
+  // Brokers do not report where the backlog of a segment ends.
+  if (isScalable(topic)) {
+    throw new CommandError(
+      `${topic} is a scalable topic; use "read" or "consume", and pipe into "produce"`,
+      EXIT.usage,
+    );
+  }
   const { subscriptions } = await statsOf(context, topic);
   const names = Object.keys(subscriptions).filter((name) => subscriptions[name]?.isDurable);
   const choices = names.map((name) => `"${name}"`).join(", ") || "none";
@@ -172,6 +179,7 @@ function filterOf({ origin, reason, key, property = {}, id }: Flags): (message: 
 }
 
 function isFrom(origin: string | null, topic: string): boolean {
+  if (isScalable(topic)) return origin === topic;
   try {
     const name = TopicName.parse(origin ?? "");
     return name.toString() === topic || name.partitionedTopic.toString() === topic;

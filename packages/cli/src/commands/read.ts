@@ -1,9 +1,17 @@
 import type { Message, Reader } from "@pulsewire/client";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
+import { CommandError, EXIT } from "../errors.ts";
 import { type Codec, WRITER_CODECS } from "../messages/codec.ts";
 import { Printer } from "../messages/printer.ts";
-import { compareEntries, existingPartitions, parseId, partitionOf, receiveGroup } from "../messages/receiving.ts";
+import {
+  compareEntries,
+  existingPartitions,
+  isScalable,
+  parseId,
+  partitionOf,
+  receiveGroup,
+} from "../messages/receiving.ts";
 
 interface Flags {
   readonly from?: Position;
@@ -16,6 +24,9 @@ export async function read(context: Context, topic: string, flags: Flags): Promi
   const { from = "earliest", count = Number.POSITIVE_INFINITY } = flags;
   const { client, terminal, signal } = context;
   const start = typeof from === "object" ? parseId(from.id) : from;
+  if (typeof start === "object" && isScalable(topic)) {
+    throw new CommandError("a scalable topic cannot be read from a message id", EXIT.usage);
+  }
   const only = typeof start === "object" ? partitionOf(start, await existingPartitions(context, topic)) : undefined;
   const open = (name: string): Promise<Reader<Codec>> =>
     client.createReader(
@@ -51,15 +62,22 @@ export async function read(context: Context, topic: string, flags: Flags): Promi
   if (printer.count === 0) terminal.hint("No messages. Add --follow to wait for new ones.");
 }
 
-/** Stops at the partition's current end, so that reading a busy topic finishes. */
+/** Stops at the current end of each partition or segment, so that reading a busy topic finishes. */
 async function* storedMessages({ signal, settings }: Context, reader: Reader<Codec>): AsyncGenerator<Message<Codec>[]> {
   if (!(await reader.hasMessageAvailable({ signal }))) return;
-  const end = await reader.getLastMessageId({ signal });
+  const ends = new Map((await reader.getLastMessageIds({ signal })).map((id) => [id.topic, id]));
+  const unfinished = new Set([...ends.values()].filter(({ entryId }) => entryId >= 0n).map(({ topic }) => topic));
+  const isStored = ({ topic, messageId }: Message<Codec>): boolean => {
+    const end = ends.get(topic);
+    const order = end === undefined ? 1 : compareEntries(messageId, end);
+    if (order >= 0) unfinished.delete(topic);
+    return order <= 0;
+  };
   const next = () => reader.readNext({ signal, timeoutMs: settings.timeoutMs });
   do {
     const messages = await receiveGroup(reader, next, Number.POSITIVE_INFINITY);
-    const stored = messages.filter(({ messageId }) => compareEntries(messageId, end) <= 0);
+    const stored = messages.filter(isStored);
     yield stored;
-    if (stored.length < messages.length) return;
+    if (stored.length < messages.length && unfinished.size === 0) return;
   } while (await reader.hasMessageAvailable({ signal }));
 }

@@ -33,7 +33,7 @@ export async function existingPartitions({ client, settings, signal }: Context, 
   if (error?.code === "TOPIC_NOT_FOUND")
     throw new CommandError(`topic ${fullName(topic)} does not exist`, EXIT.notFound);
   if (error !== undefined && (!error.retryable || error.code === "TIMEOUT")) throw error;
-  return client.getPartitionsForTopic(topic, { signal });
+  return isScalable(topic) ? [topic] : client.getPartitionsForTopic(topic, { signal });
 }
 
 export function isScalable(topic: string): boolean {

@@ -1,33 +1,8 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { createPulsar, type ExpressPulsar } from "@pulsewire/express";
-import express, { type Express } from "express";
+import express from "express";
 import { expect, vi } from "vitest";
 import { readEvents } from "../../src/express/event-stream.ts";
-import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { post, serve } from "../../src/express/serve.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-
-/** Serves an Express app until the test ends. */
-async function serve(
-  context: BehaviourContext<BehaviourBroker>,
-  build: (app: Express, pulsar: ExpressPulsar) => void,
-): Promise<string> {
-  const pulsar = createPulsar({
-    serviceUrl: context.broker.serviceUrl,
-    connectTimeoutMs: 30_000,
-    attachTimeoutMs: 30_000,
-  });
-  const app = express();
-  build(app, pulsar);
-  const server = createServer(app).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  context.onEnd(pulsar.gracefulShutdown(server, { signals: [] }));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-}
-
-const post = (url: string, body: unknown): Promise<Response> =>
-  fetch(url, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
 
 onEachBroker("Express", (behaviour) => {
   behaviour("publishes requests and resumes event streams after a disconnect", async (context) => {

@@ -5,6 +5,7 @@ import { configuredTopic, fullTopicName } from "./topic-name.ts";
 
 export interface TopicRules {
   readonly allowTopics?: readonly string[] | undefined;
+  readonly allowScalableTopics?: boolean | undefined;
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
 }
 
@@ -30,7 +31,7 @@ export function topicChooser({ topic, ...rules }: TopicOptions): (request: Reque
     return () => name;
   }
   // Rejects an array supplied by the request in place of a single name.
-  const one = typeof topic === "string" ? topic : async (request: Request) => fullTopicName(await topic(request));
+  const one = typeof topic === "string" ? topic : async (request: Request) => [await topic(request)];
   const choose = topicsChooser({ ...rules, topic: one });
   return async (request) => {
     const [name = ""] = await choose(request);
@@ -42,12 +43,14 @@ export function topicChooser({ topic, ...rules }: TopicOptions): (request: Reque
 export function topicsChooser({
   topic,
   allowTopics,
+  allowScalableTopics = allowTopics !== undefined,
   authorize,
 }: TopicsOptions): (request: Request) => Promise<readonly string[]> {
   const allowed = allowTopics && new Set(allowTopics.map((name) => configuredTopic("allowTopics", name)));
   const fixed = typeof topic === "function" ? undefined : listed(topic, (name) => configuredTopic("topic", name));
+  const toName = (name: unknown): string => fullTopicName(name, allowScalableTopics);
   return async (request) => {
-    const names = fixed ?? listed(typeof topic === "function" ? await topic(request) : topic, fullTopicName);
+    const names = fixed ?? listed(typeof topic === "function" ? await topic(request) : topic, toName);
     if (fixed === undefined && names.some((name) => allowed?.has(name) === false)) {
       throw new HttpProblem(403, "FORBIDDEN", "Access to this topic is denied.");
     }

@@ -12,14 +12,16 @@ const PARTITION = /-partition-\d+$/;
  * check. Brokers accept `..`, whitespace and control characters, and `a/b/c/d` or a partition name can refer to a
  * forbidden topic.
  *
+ * @param allowsScalable whether to accept `topic://`, which is another alias until the topic is migrated
  * @throws HttpProblem 400
  */
-export function fullTopicName(text: unknown): string {
+export function fullTopicName(text: unknown, allowsScalable = false): string {
   if (typeof text !== "string" || text.length === 0 || text.length > MAX_NAME_LENGTH) throw invalid();
   const schemeEnd = text.indexOf("://");
   const domain = schemeEnd < 0 ? "persistent" : text.slice(0, schemeEnd);
   const parts = (schemeEnd < 0 ? text : text.slice(schemeEnd + 3)).split("/");
-  if (domain !== "persistent" && domain !== "non-persistent") throw invalid();
+  if (domain !== "persistent" && domain !== "non-persistent" && !(allowsScalable && domain === "topic"))
+    throw invalid();
   if (parts.length !== 3 && (parts.length !== 1 || schemeEnd >= 0)) throw invalid();
   const [tenant, namespace, name] = parts.length === 3 ? parts : ["public", "default", ...parts];
   if (!isScope(tenant) || !isScope(namespace) || !isName(name)) throw invalid();
@@ -29,7 +31,7 @@ export function fullTopicName(text: unknown): string {
 /** Normalizes a topic name from an option. @throws InvalidConfigurationError */
 export function configuredTopic(option: string, name: unknown): string {
   try {
-    return fullTopicName(name);
+    return fullTopicName(name, true);
   } catch {
     const expected = "a topic name without whitespace or a partition suffix";
     throw new InvalidConfigurationError("route options", [{ option, given: JSON.stringify(name), expected }]);
@@ -48,7 +50,11 @@ export function topicOf(partition: string): string {
 
 /** @param topic a full name */
 export function isPersistent(topic: string): boolean {
-  return topic.startsWith("persistent:");
+  return !topic.startsWith("non-persistent:");
+}
+
+export function isScalable(topic: string): boolean {
+  return topic.startsWith("topic:");
 }
 
 function isScope(part: string | undefined): boolean {

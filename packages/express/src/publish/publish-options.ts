@@ -30,6 +30,11 @@ export interface PublishOptions {
   /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
   readonly allowTopics?: readonly string[] | undefined;
   /**
+   * Whether a `topic` function may return a `topic://` name. That name also reaches the `persistent://` topic of the same
+   * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
+   */
+  readonly allowScalableTopics?: boolean | undefined;
+  /**
    * Authorizes a request. Return `true` to allow it, `false` for a 403, or `{ status, reason }`.
    *
    * @param topic the full name of the target topic
@@ -106,6 +111,7 @@ export function checkPublishOptions(options: PublishOptions): void {
   checkOptions("publish options", options, {
     topic: required(either(STRING, FUNCTION)),
     allowTopics: STRINGS,
+    allowScalableTopics: oneOf(true, false),
     authorize: FUNCTION,
     verify: FUNCTION,
     body: either(oneOf("json", "raw"), FUNCTION),

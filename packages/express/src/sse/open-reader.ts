@@ -1,5 +1,6 @@
 import type { MessageId, PulsarClient, Reader } from "@pulsewire/client";
-import { isPersistent } from "../broker/topic-name.ts";
+import { isPersistent, isScalable } from "../broker/topic-name.ts";
+import { HttpProblem } from "../http/http-problem.ts";
 import { upgradeEventId } from "./legacy-event-id.ts";
 import { PartitionKeys } from "./partition-keys.ts";
 import { Positions } from "./positions.ts";
@@ -31,21 +32,28 @@ export interface OpenReaderOptions {
  */
 export async function openReader(start: StreamStart, options: OpenReaderOptions): Promise<OpenedReader> {
   const { client, topics, receiverQueueSize, receiverQueueSizeBytes, signal } = options;
+  const scalable = topics.find(isScalable);
+  if (scalable !== undefined && topics.length > 1) {
+    throw new HttpProblem(501, "NOT_SUPPORTED", "A stream of a scalable topic cannot include other topics.");
+  }
   const positions = await findStart(start, options);
   const reader = await client.createReader(
     {
       ...selection(topics),
       receiverQueueSize,
       receiverQueueSizeBytes,
-      startMessageId: (partition) => positions.startOf(partition),
-      startMessageIdInclusive: true,
+      ...(scalable === undefined
+        ? { startMessageId: (partition: string) => positions.startOf(partition), startMessageIdInclusive: true }
+        : { startCheckpoint: positions.toCheckpoint(scalable) }),
     },
     { signal },
   );
   try {
     // With an id from another cluster, the stream would skip every message until the topic's ids caught up.
     if (start.kind === "resume" && topics.every(isPersistent)) {
-      const passed = (await reader.getLastMessageIds({ signal })).filter((last) => positions.isBeyond(last));
+      const lastIds = await reader.getLastMessageIds({ signal });
+      if (scalable !== undefined) positions.keepOnly(lastIds);
+      const passed = lastIds.filter((last) => positions.isBeyond(last));
       if (passed.length > 0) {
         if (start.from === "earliest") positions.goToEarliest(passed.map(({ topic = "" }) => topic));
         else positions.goAfter(passed);
@@ -53,7 +61,8 @@ export async function openReader(start: StreamStart, options: OpenReaderOptions)
         return await openReader({ ...start, id: positions.toString() }, options);
       }
     }
-    if (positions.hasTimes) await reader.seek((partition) => positions.timeOf(partition), { signal });
+    if (scalable === undefined && positions.hasTimes)
+      await reader.seek((partition) => positions.timeOf(partition), { signal });
     signal.throwIfAborted();
   } catch (error) {
     await reader.close();

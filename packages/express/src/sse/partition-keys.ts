@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
 import { partitionOf, topicOf } from "../broker/topic-name.ts";
 
+const SEGMENT = /^segment(:.*)\/[\da-f-]+-(\d+)$/;
+
 /**
  * Names partitions in event ids by topic hash and index, e.g. `0f3a91c2d4~2`, so that a route can gain or lose topics.
- * A non-partitioned topic counts as one partition.
+ * A non-partitioned topic counts as one partition, and a segment as the partition with its id.
  */
 export class PartitionKeys {
   readonly #hashes: ReadonlyMap<string, string>;
@@ -13,9 +15,13 @@ export class PartitionKeys {
     this.#hashes = new Map(topics.map((topic) => [topic, hashOf(topic)]));
   }
 
-  /** Returns the key for the full name of a partition or non-partitioned topic. */
-  of(partition: string, index: number = partitionOf(partition)): string {
-    return `${this.#hashes.get(topicOf(partition))}~${index}`;
+  /** Returns the key for the full name of a partition, segment or non-partitioned topic. */
+  of(name: string, index?: number): string {
+    const partition = name.replace(SEGMENT, "topic$1-partition-$2");
+    const topic = topicOf(partition);
+    // The oldest segments of a migrated topic are its former partitions.
+    const hash = this.#hashes.get(topic) ?? this.#hashes.get(topic.replace("persistent:", "topic:"));
+    return `${hash}~${index ?? partitionOf(partition)}`;
   }
 
   /** Returns the stream's topic with this hash, if any. Legacy ids of single-topic streams have no hash. */

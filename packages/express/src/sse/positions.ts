@@ -1,4 +1,4 @@
-import { type Message, MessageId } from "@pulsewire/client";
+import { type Checkpoint, type Message, MessageId } from "@pulsewire/client";
 import { isPersistent } from "../broker/topic-name.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import type { PartitionKeys } from "./partition-keys.ts";
@@ -90,15 +90,30 @@ export class Positions {
   /** Returns the inclusive start id for a partition. See {@link advance}. */
   startOf(partition: string): MessageId | "earliest" {
     const position = this.#positions.get(this.#keys.of(partition)) ?? EARLIEST;
-    if (position.kind !== "after") return "earliest";
-    const { ledger: ledgerId, entry: entryId, batchIndex } = position;
-    return MessageId.of({ ledgerId, entryId, batchIndex });
+    return position.kind === "after" ? idOf(position) : "earliest";
   }
 
   /** Returns the timestamp to seek to, if any. */
   timeOf(partition: string): { readonly timestamp: number } | undefined {
     const position = this.#positions.get(this.#keys.of(partition));
     return position?.kind === "time" ? { timestamp: position.publishTime } : undefined;
+  }
+
+  /** Returns the positions of a stream of one scalable topic. */
+  toCheckpoint(topic: string): Checkpoint {
+    const segments: Record<string, string> = {};
+    for (const [key, position] of this.#positions) {
+      const id = key.slice(key.indexOf("~") + 1);
+      if (position.kind === "time") segments[id] = `time ${position.publishTime}`;
+      if (position.kind === "after") segments[id] = `after ${idOf(position).toString()}`;
+    }
+    return { topic, segments };
+  }
+
+  /** Forgets the segments that the broker has deleted, so that event ids do not grow forever. */
+  keepOnly(lastIds: readonly MessageId[]): void {
+    const kept = new Set(lastIds.map(({ topic = "" }) => this.#keys.of(topic)));
+    for (const key of this.#positions.keys()) if (!kept.has(key)) this.#positions.delete(key);
   }
 
   /** Moves past a message. Returns false if the stream was already past it. */
@@ -134,6 +149,10 @@ export class Positions {
 
 function sortedMap(positions: readonly (readonly [string, Position])[]): Map<string, Position> {
   return new Map(positions.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+function idOf({ ledger: ledgerId, entry: entryId, batchIndex }: Extract<Position, { kind: "after" }>): MessageId {
+  return MessageId.of({ ledgerId, entryId, batchIndex });
 }
 
 function positionAfter({ ledgerId, entryId, batchIndex }: MessageId): Position {

@@ -1,7 +1,16 @@
 import type { Message } from "@pulsewire/client";
 import type { Request } from "express";
 import type { Decision } from "../http/authorization.ts";
-import { checkOptions, either, FUNCTION, integerFrom, required, STRING, STRINGS } from "../options/check-options.ts";
+import {
+  checkOptions,
+  either,
+  FUNCTION,
+  integerFrom,
+  oneOf,
+  required,
+  STRING,
+  STRINGS,
+} from "../options/check-options.ts";
 import type { SharedHistory } from "./shared-feed.ts";
 
 /** Options for a server-sent events route. Only `topic` is required. */
@@ -16,6 +25,11 @@ export interface SseOptions {
     | ((request: Request) => string | readonly string[] | Promise<string | readonly string[]>);
   /** Allowed topics, as short (`orders`) or full names. Other topics get a 403. Default all. */
   readonly allowTopics?: readonly string[] | undefined;
+  /**
+   * Whether a `topic` function may return a `topic://` name. That name also reaches the `persistent://` topic of the same
+   * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
+   */
+  readonly allowScalableTopics?: boolean | undefined;
   /** Authorizes a stream. Return `true` to allow it, `false` for a 403, or `{ status, reason }`. */
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
   /**
@@ -59,6 +73,7 @@ export function isStart(from: string): boolean {
 const RULES = {
   topic: required(either(either(STRING, STRINGS), FUNCTION)),
   allowTopics: STRINGS,
+  allowScalableTopics: oneOf(true, false),
   authorize: FUNCTION,
   from: START,
   filter: FUNCTION,

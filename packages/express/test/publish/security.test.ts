@@ -22,6 +22,7 @@ it("authorizes the canonical topic name and rejects ambiguous names", async () =
     expect((await post(`${url}/${same}`, {})).status, same).toBe(403);
   }
   const tricks = [
+    "topic:%2F%2Fpublic%2Fdefault%2Fsecret",
     "secret%20",
     "%20secret",
     "%2573ecret",

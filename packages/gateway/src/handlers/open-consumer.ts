@@ -46,6 +46,7 @@ export async function openMultiTopicConsumer(
   }
   const selection = parseTopicSelection(query);
   if (selection === undefined) throw new ProtocolError("INVALID_WEBSOCKET_URL", "topic names must not be empty");
+  if (selection.kind === "topics") for (const topic of selection.topics) requireClassic(topic);
   const selected = selection.kind === "topics" ? { topics: selection.topics } : { topicsPattern: selection.pattern };
   const consumer = await client.subscribe(
     { ...settings, maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES, ...selected },
@@ -74,7 +75,14 @@ function toSettings(given: ConsumerParameters, { subscription }: WithSubscriptio
 
 function toDeadLetterPolicy(given: ConsumerParameters): DeadLetterPolicy | undefined {
   const { maxRedeliverCount, deadLetterTopic, initialSubscriptionName } = given;
+  if (deadLetterTopic !== undefined) requireClassic(deadLetterTopic);
   return maxRedeliverCount === undefined ? undefined : { maxRedeliverCount, deadLetterTopic, initialSubscriptionName };
+}
+
+/** A `topic://` name also reaches the classic topic of that name, which `authorize` may have meant to deny. */
+function requireClassic(topic: string): void {
+  if (!/^(?:topic|segment):\/\//.test(topic)) return;
+  throw new RefusedError({ status: 400, reason: "scalable topics need Pulsar 5 and the binary protocol" });
 }
 
 function toDelivery(given: ConsumerParameters): {

@@ -1,0 +1,27 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { createPulsar, type ExpressPulsar } from "@pulsewire/express";
+import express, { type Express } from "express";
+import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-context.ts";
+
+/** Serves an Express app until the test ends. */
+export async function serve(
+  context: BehaviourContext<BehaviourBroker>,
+  build: (app: Express, pulsar: ExpressPulsar) => void,
+): Promise<string> {
+  const pulsar = createPulsar({
+    serviceUrl: context.broker.serviceUrl,
+    connectTimeoutMs: 30_000,
+    attachTimeoutMs: 30_000,
+  });
+  const app = express();
+  build(app, pulsar);
+  const server = createServer(app).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  context.onEnd(pulsar.gracefulShutdown(server, { signals: [] }));
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+export const post = (url: string, body: unknown): Promise<Response> =>
+  fetch(url, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
