@@ -1,14 +1,16 @@
-import type { PulsarAdmin } from "@pulsewire/admin";
+import { type PulsarAdmin, PulsarAdminError } from "@pulsewire/admin";
 import { SUBSCRIPTION } from "./client-options.ts";
 
 export const namespaceOf = (deduplication: boolean): string =>
   `public/model-${deduplication ? "deduplicated" : "plain"}`;
 
-/** Call once per broker, before the first program. */
+/** Call before the first program. */
 export async function createNamespaces(admin: PulsarAdmin): Promise<void> {
   for (const deduplication of [false, true]) {
     const namespace = namespaceOf(deduplication);
-    await admin.namespaces.createNamespace(namespace);
+    await admin.namespaces.createNamespace(namespace).catch((error: unknown) => {
+      if (!(error instanceof PulsarAdminError && error.code === "CONFLICT")) throw error;
+    });
     await admin.namespaces.setDeduplicationStatus(namespace, deduplication);
     // A seek needs the acknowledged messages.
     await admin.namespaces.setRetention(namespace, { retentionTimeInMinutes: -1, retentionSizeInMB: -1 });
@@ -17,6 +19,9 @@ export async function createNamespaces(admin: PulsarAdmin): Promise<void> {
 
 /** Whether everything is acknowledged, optionally except for entries that the transaction buffer still hides. */
 export async function isBacklogEmpty(admin: PulsarAdmin, topic: string, ignoresHidden: boolean): Promise<boolean> {
+  if (topic.startsWith("topic:")) {
+    return (await admin.scalableTopics.getStats(topic)).subscriptions[SUBSCRIPTION]?.msgBacklog === 0;
+  }
   const { subscriptions } = await admin.topics.getStats(topic, { getPreciseBacklog: true });
   if (subscriptions[SUBSCRIPTION]?.msgBacklog === 0) return true;
   if (!ignoresHidden) return false;

@@ -1,7 +1,7 @@
 import { type ConsumerOptions, MemoryCryptoKeyReader, type ProducerOptions } from "@pulsewire/client";
 import { createRsaKeyPair } from "../suite/key-pairs.ts";
 import { formats } from "./payload.ts";
-import { BATCH_BYTES, CHUNK_BYTES, type ProducerSpec, type Program } from "./program.ts";
+import { BATCH_BYTES, CHUNK_BYTES, isScalable, type ProducerSpec, type Program } from "./program.ts";
 
 export const SUBSCRIPTION = "s";
 
@@ -40,7 +40,7 @@ export function consumerOptions(program: Program, topic: string): ConsumerOption
     batchIndexAckEnabled: spec.batchIndexAck,
     batchReceivePolicy: { maxNumMessages: 3, timeoutMs: 30 },
     negativeAckRedeliveryDelayMs: 100,
-    startMessageIdInclusive: true,
+    startMessageIdInclusive: !isScalable(program),
     maxPendingChunkedMessages: spec.maxPendingChunked,
     expireTimeOfIncompleteChunkedMessageMs: spec.chunkExpiryMs,
     ...(spec.onFailure === "ackTimeout" && { ackTimeoutMs: 1000, ackTimeoutTickMs: 100 }),

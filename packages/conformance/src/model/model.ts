@@ -2,12 +2,21 @@ import { ok } from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { type Message, type MessageId, PulsarError } from "@pulsewire/client";
 import { createValue } from "./payload.ts";
-import { isShared, MAX_MESSAGE_BYTES, type MessageSpec, type ProducerSpec, type Program } from "./program.ts";
+import {
+  isScalable,
+  isShared,
+  MAX_MESSAGE_BYTES,
+  type MessageSpec,
+  type ProducerSpec,
+  type Program,
+} from "./program.ts";
 
 /** An upper bound on a message's metadata, including its encrypted data key. */
 const METADATA_BYTES = 1024;
 /** Apache Pulsar delivers a delayed message up to one tick of its timer early. */
 export const DELAY_TICK_MS = 100;
+/** Programs for scalable topics run on the shared broker, whose tick is this many times longer. */
+const SHARED_TICK_FACTOR = 10;
 
 export interface ModelTransaction {
   state: "open" | "committing" | "aborted";
@@ -35,15 +44,18 @@ export interface Tracked {
 export class Model {
   readonly messages: Tracked[] = [];
   readonly #program: Program;
+  readonly #delayFactor: number;
   /** Redeliveries requested since the backlog was last zero. Undefined requests everything. */
   #requests: (MessageId | undefined)[] = [];
   /** Requests for a message that may already be acknowledged. Their delay can end after the backlog has reached zero. */
   readonly #lateRequests: MessageId[] = [];
   #hadFault = false;
+  #hadLayoutChange = false;
   #hasReleasedChunks = false;
 
   constructor(program: Program) {
     this.#program = program;
+    this.#delayFactor = isScalable(program) ? SHARED_TICK_FACTOR : 1;
   }
 
   /** Messages that the application has yet to process, or to find in the dead letter topic. */
@@ -61,7 +73,7 @@ export class Model {
   sending(spec: MessageSpec, producer: ProducerSpec, transaction: ModelTransaction | undefined): Tracked {
     const n = this.messages.length;
     const value = createValue(this.#program, n, spec);
-    const deliverAt = spec.delayMs > 0 ? Date.now() + spec.delayMs : undefined;
+    const deliverAt = spec.delayMs > 0 ? Date.now() + spec.delayMs * this.#delayFactor : undefined;
     const m: Tracked = { n, spec, producer, value, deliverAt, transaction, send: "pending", state: "due" };
     this.messages.push(m);
     return m;
@@ -77,7 +89,8 @@ export class Model {
     const shrinks = spec.isCompressible && producer.compression !== "NONE";
     const mustFit = producer.chunking !== "off" || shrinks || spec.bytes + METADATA_BYTES < MAX_MESSAGE_BYTES;
     const isTooBig = !mustFit && PulsarError.isPulsarError(error) && error.code === "MESSAGE_TOO_BIG";
-    const isAbandoned = transaction !== undefined && (transaction.state === "aborted" || this.#hadFault);
+    const isAbandoned =
+      transaction !== undefined && (transaction.state === "aborted" || this.#hadFault || this.#hadLayoutChange);
     ok(isTooBig || isAbandoned, `sending #${m.n} failed: ${String(error)}`);
     ok(m.id === undefined, `#${m.n} was delivered although send() rejected`);
     m.send = "rejected";
@@ -106,12 +119,17 @@ export class Model {
       consumer.type === "Key_Shared" &&
       m.state !== "due" &&
       message.redeliveryCount === 0;
+    // A migration reattaches a Failover consumer as Exclusive. Soon after subscribing, the broker then rewinds again.
+    m.mayBeRedelivered ||= this.#program.segments === 0 && consumer.type === "Failover" && this.#hadLayoutChange;
     ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
       ok(later === undefined, `#${m.n} arrived after #${later?.n}`);
       const earlyMs = (m.deliverAt ?? 0) - Date.now();
-      ok(!isShared(this.#program) || earlyMs <= 2 * DELAY_TICK_MS, `#${m.n} arrived ${earlyMs} ms early`);
+      ok(
+        !this.#isAlwaysShared || earlyMs <= 2 * DELAY_TICK_MS * this.#delayFactor,
+        `#${m.n} arrived ${earlyMs} ms early`,
+      );
       m.state = "received";
     } else ok(mayRepeat(m), `#${m.n} was redelivered without a reason`);
     m.mayBeRedelivered ||= this.#isRequested(id);
@@ -162,10 +180,17 @@ export class Model {
   /** Receipts and acknowledgements in flight may be lost. A restart may also lose recent cursor updates. */
   fault(kind: "disconnect" | "restart"): void {
     this.#hadFault = true;
+    // Each segment deduplicates on its own, so it cannot recognize a message that its parent has stored.
+    const deduplicates = this.#program.deduplication && !this.#hadLayoutChange;
     for (const m of this.messages) {
-      m.mayBeStoredTwice ||= m.send === "pending" && !this.#program.deduplication && m.transaction === undefined;
+      m.mayBeStoredTwice ||= m.send === "pending" && !deduplicates && m.transaction === undefined;
       m.mayBeRedelivered ||= m.state !== "settled" || kind === "restart";
     }
+  }
+
+  /** A split, merge or migration begins. It can fail a transaction, but is no reason for a duplicate or a change of order. */
+  layoutChanging(): void {
+    this.#hadLayoutChange = true;
   }
 
   /** A producer or consumer attaches. The last fault also affects what was sent before the client noticed it. */
@@ -206,27 +231,38 @@ export class Model {
     return m;
   }
 
+  /** On a scalable topic, a Key_Shared consumer has a segment to itself unless there are too few. */
+  get #isAlwaysShared(): boolean {
+    return isScalable(this.#program) ? this.#program.consumer.type === "Shared" : isShared(this.#program);
+  }
+
   /** Shared subscriptions redeliver the whole entry, the others the whole partition. */
-  #isRequested(id: MessageId): boolean {
+  #isRequested(id: MessageId, isPerEntry: boolean = this.#isAlwaysShared): boolean {
     return this.#requests.some(
-      (other) =>
-        other === undefined || (other.topic === id.topic && (!isShared(this.#program) || isSameEntry(id, other))),
+      (other) => other === undefined || (other.topic === id.topic && (!isPerEntry || isSameEntry(id, other))),
     );
   }
 
   #mustPrecede(a: Tracked, b: Tracked): boolean {
-    if (a.n >= b.n || a.producer !== b.producer || a.id?.topic !== b.id?.topic) return false;
+    const program = this.#program;
+    const { type, count } = program.consumer;
+    const hasSameKey = a.spec.key === b.spec.key;
+    // A key stays in order across segments, but nothing else is ordered.
+    const isComparable = isScalable(program) ? hasSameKey && a.spec.key !== null : a.id?.topic === b.id?.topic;
+    if (a.n >= b.n || a.producer !== b.producer || !isComparable) return false;
+    // Two stream consumers can share a segment, whatever their type.
+    const mayShare = isShared(program) || (isScalable(program) && count > 1);
     // A transaction's first messages wait for the coordinator, and others may overtake them.
     if (a.transaction !== undefined && a.transaction !== b.transaction) return false;
-    if (isShared(this.#program) && a.id !== undefined && this.#isRequested(a.id)) return false;
+    if (mayShare && a.id !== undefined && this.#isRequested(a.id, true)) return false;
     if (this.#hasReleasedChunks && a.id?.firstChunkMessageId !== undefined) return false;
-    const hasSameKey = a.spec.key === b.spec.key;
-    if (!isShared(this.#program)) return hasSameKey || a.producer.batching !== "KeyBased";
+    if (!mayShare) return hasSameKey || a.producer.batching !== "KeyBased";
     // Apache Pulsar can reorder a key when one of several consumers leaves during a read.
-    if (this.#program.broker === "apache-pulsar" && this.#program.consumer.count > 1 && this.#hadFault) return false;
-    // Key_Shared routes a default batch by its first key, and does not wait for delayed messages.
-    const isRoutedByKey = hasSameKey && a.spec.key !== null && a.producer.batching !== "Default";
-    return this.#program.consumer.type === "Key_Shared" && isRoutedByKey && a.deliverAt === undefined;
+    if (program.broker === "apache-pulsar" && count > 1 && this.#hadFault) return false;
+    // Key_Shared routes a default batch by its first key, except in a segment. It does not wait for delayed messages.
+    const isRoutedByKey =
+      hasSameKey && a.spec.key !== null && (a.producer.batching !== "Default" || !!program.segments);
+    return type !== "Shared" && isRoutedByKey && a.deliverAt === undefined;
   }
 }
 

@@ -8,8 +8,13 @@ export const CHUNK_BYTES = 4096;
 const CHUNK_EXPIRY_MS = 300;
 
 type Generated<A> = A extends fc.Arbitrary<infer T> ? T : never;
-export type Program = Generated<typeof anyProgram> & { readonly broker: BrokerName };
-export type Step = Generated<typeof step>;
+export type Program = Omit<Generated<typeof anyProgram>, "steps"> & {
+  readonly steps: readonly Step[];
+  readonly broker: BrokerName;
+  /** Set for a scalable topic: its initial segments. With 0, it starts as a classic topic that a step may migrate. */
+  readonly segments?: number;
+};
+export type Step = Generated<typeof step> | Generated<typeof layoutStep>;
 export type MessageSpec = Generated<typeof message>;
 export type ProducerSpec = Generated<typeof producer>;
 
@@ -75,6 +80,9 @@ const step = fc.oneof(
   weighted(1, fc.record({ op: pick("restart"), sends })),
 );
 
+/** The messages are sent while the layout changes. */
+const layoutStep = fc.record({ op: pick("split", "split", "merge", "merge", "migrate"), index, sends });
+
 const anyProgram = fc.record({
   steps: fc.array(step, { minLength: 1, maxLength: 16, size: "max" }),
   producers: fc.array(producer, { minLength: 1, maxLength: 3 }),
@@ -90,14 +98,27 @@ export function isShared({ consumer: { type } }: Program): boolean {
   return type === "Shared" || type === "Key_Shared";
 }
 
+export function isScalable(program: Program): boolean {
+  return program.segments !== undefined;
+}
+
+function withoutTransactions(steps: readonly Step[]): Step[] {
+  return steps.map((one) => (one.op === "sendInTransaction" ? { ...one, op: "send" } : one));
+}
+
 /** Replaces settings that the API rejects, or with which the application itself would discard messages. */
 function makeValid(program: Program): Program {
   const valid = { ...program.consumer };
   if (valid.type === "Exclusive") valid.count = 1;
   if (valid.ack === "cumulative" && isShared(program)) valid.ack = "message";
   if (valid.ack === "cumulative" && valid.onFailure !== "retry") valid.onFailure = "none";
-  if (valid.queueSize === 0 && (program.partitions > 0 || valid.onFailure === "retry")) valid.queueSize = 1;
-  return { ...program, consumer: valid };
+  if (valid.queueSize === 0 && (program.partitions > 0 || valid.onFailure === "retry" || isScalable(program)))
+    valid.queueSize = 1;
+  if (program.segments !== 0) return { ...program, consumer: valid };
+  // A transaction is either classic or scalable, so none can span a migration.
+  if (valid.ack === "transaction") valid.ack = "message";
+  if (valid.onFailure === "abort") valid.onFailure = "nack";
+  return { ...program, steps: withoutTransactions(program.steps), consumer: valid };
 }
 
 /** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/pulsar-known-issues.md. */
@@ -124,7 +145,7 @@ function avoidPulsarFaults(program: Program): Program {
   // of that read, but it never sees transaction markers or aborted messages.
   const rewinds = !["none", "retry"].includes(safe.onFailure) || (hasChunks && safe.maxPendingChunked === 1);
   if (mayDeadlock || (!isShared(program) && rewinds)) {
-    steps = steps.map((one) => (one.op === "sendInTransaction" ? { ...one, op: "send" } : one));
+    steps = withoutTransactions(steps);
   }
   // After a cut, the abort can overtake the transaction's acknowledgement, which then stays pending forever.
   if (acksInTransactions) omit("cut");
@@ -143,4 +164,15 @@ function avoidPulsarFaults(program: Program): Program {
 
 export function programs(broker: BrokerName): fc.Arbitrary<Program> {
   return anyProgram.map((program) => avoidPulsarFaults(makeValid({ ...program, broker })));
+}
+
+/** Inserts changes of the layout into a program. It runs on a shared broker, so nothing is unloaded or restarted. */
+export function scalablePrograms(): fc.Arbitrary<Program> {
+  const changes = fc.array(fc.tuple(fc.nat(16), layoutStep), { minLength: 1, maxLength: 3, size: "max" });
+  return fc.tuple(anyProgram, pick(1, 1, 2, 0), changes).map(([program, segments, inserted]) => {
+    const steps: Step[] = program.steps.filter(({ op }) => !["seek", "unload", "restart"].includes(op));
+    for (const [at, change] of inserted) steps.splice(at % (steps.length + 1), 0, change);
+    const partitions = segments === 0 ? program.partitions : 0;
+    return avoidPulsarFaults(makeValid({ ...program, steps, segments, partitions, broker: "apache-pulsar" }));
+  });
 }

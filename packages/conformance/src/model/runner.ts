@@ -12,8 +12,9 @@ import { reportTopic } from "../suite/topic-report.ts";
 import { isBacklogEmpty, isCursorStalled, namespaceOf } from "./admin.ts";
 import { Application, type ApplicationContext } from "./application.ts";
 import { consumerOptions, plainConsumerOptions, producerOptions } from "./client-options.ts";
+import { changeLayout, createScalableTopic, type LayoutStep } from "./layout.ts";
 import { Model, type ModelTransaction } from "./model.ts";
-import type { Program, Step } from "./program.ts";
+import { isScalable, type Program, type Step } from "./program.ts";
 import type { RestartBarrier } from "./restart-barrier.ts";
 
 /** A step counts as stuck when no message advances for this long. */
@@ -21,13 +22,14 @@ const STUCK_AFTER_MS = 60_000;
 /** Outlasts any wait for a restart. */
 const NO_TIMEOUT_MS = 3_600_000;
 
+export type BrokerUrls = Pick<OwnBroker, "serviceUrl" | "adminUrl">;
 type Sends = Extract<Step, { op: "send" }>["sends"];
 type OpenTransaction = ModelTransaction & { readonly real: Transaction };
 
 const at = <T>(items: readonly T[], index: number): T => items[index % items.length] as T;
 
 /** Runs a program on new topics. Rejects with the broken guarantee, the broker's state and a log of events. */
-export async function runProgram(program: Program, broker: OwnBroker, barrier: RestartBarrier): Promise<void> {
+export async function runProgram(program: Program, broker: BrokerUrls, barrier?: RestartBarrier): Promise<void> {
   await using proxy = await startFaultProxy({ target: broker.serviceUrl });
   // Apache Pulsar can take 30 seconds to load a topic that was just unloaded. The runner detects stuck steps itself.
   await using admin = new PulsarAdmin({ serviceUrl: broker.adminUrl, operationTimeoutMs: 2 * STUCK_AFTER_MS });
@@ -40,10 +42,10 @@ class Runner implements ApplicationContext {
   readonly client: PulsarClient;
   readonly #admin: PulsarAdmin;
   readonly #proxy: FaultProxy;
-  readonly #barrier: RestartBarrier;
+  readonly #barrier: RestartBarrier | undefined;
   readonly #topic: string;
   /** The partitions, and the retry or dead letter topic. */
-  readonly #topics: string[];
+  #topics: string[];
   readonly #producers: Producer<unknown>[] = [];
   readonly #applications: Application[] = [];
   readonly #sends: Promise<void>[] = [];
@@ -54,7 +56,7 @@ class Runner implements ApplicationContext {
   #transaction: OpenTransaction | undefined;
   #cut: { readonly at: string; index: number } | undefined;
 
-  constructor(program: Program, admin: PulsarAdmin, proxy: FaultProxy, barrier: RestartBarrier) {
+  constructor(program: Program, admin: PulsarAdmin, proxy: FaultProxy, barrier: RestartBarrier | undefined) {
     this.program = program;
     this.model = new Model(program);
     this.client = new PulsarClient({
@@ -66,10 +68,11 @@ class Runner implements ApplicationContext {
     this.#admin = admin;
     this.#proxy = proxy;
     this.#barrier = barrier;
-    const topic = `persistent://${namespaceOf(program.deduplication)}/${randomUUID().slice(-12)}`;
+    const topic = `${isScalable(program) ? "topic" : "persistent"}://${namespaceOf(program.deduplication)}/${randomUUID().slice(-12)}`;
     this.#topic = topic;
     this.#topics = Array.from({ length: program.partitions }, (_, index) => `${topic}-partition-${index}`);
     if (program.partitions === 0) this.#topics.push(topic);
+    if (program.segments === 0) this.#topics = this.#topics.map((name) => name.replace("topic:", "persistent:"));
     if (program.consumer.onFailure === "retry") this.#topics.push(`${topic}-retry`);
     if (program.consumer.onFailure === "deadLetter") this.#topics.push(`${topic}-dead`);
     proxy.onFrame((frame) => this.#onFrame(frame));
@@ -110,7 +113,10 @@ class Runner implements ApplicationContext {
       throw new Error(lines.join("\n"), { cause: error });
     }
     // Frees the broker's memory in a long run.
-    await Promise.allSettled(this.#topics.map((topic) => this.#admin.topics.unload(topic)));
+    const { topics, scalableTopics } = this.#admin;
+    const free = (topic: string) =>
+      topic.startsWith("topic:") ? scalableTopics.deleteScalableTopic(topic, { force: true }) : topics.unload(topic);
+    await Promise.allSettled(this.#topics.map(free));
   }
 
   get #progress(): number {
@@ -148,7 +154,8 @@ class Runner implements ApplicationContext {
 
   async #setUp(): Promise<void> {
     const { program, client } = this;
-    if (program.partitions > 0) await this.#admin.topics.createPartitionedTopic(this.#topic, program.partitions);
+    if (isScalable(program)) await createScalableTopic(this.#admin, this.#topic, program);
+    else if (program.partitions > 0) await this.#admin.topics.createPartitionedTopic(this.#topic, program.partitions);
     for (const spec of program.producers) {
       this.#producers.push(await client.createProducer(producerOptions(program, this.#topic, spec)));
     }
@@ -205,12 +212,30 @@ class Runner implements ApplicationContext {
         if (step.at !== "now") return;
         this.model.fault("disconnect");
         return this.#proxy.cutAll();
+      case "split":
+      case "merge":
+      case "migrate":
+        return await this.#changeLayout(step);
       case "restart":
-        return await this.#barrier.restart(() => {
+        return await this.#barrier?.restart(() => {
           this.#send(step.sends);
           this.model.fault("restart");
         });
     }
+  }
+
+  async #changeLayout(step: LayoutStep): Promise<void> {
+    this.model.layoutChanging();
+    const changed = changeLayout(this.#admin, this.#topic, step).then((event) => this.log(event));
+    // A change takes about 100 ms, and the messages should meet each of its stages.
+    const sending = async (): Promise<void> => {
+      for (const one of step.sends) {
+        this.#send([one, one]);
+        await sleep(120 / step.sends.length);
+      }
+    };
+    await Promise.all([changed, sending()]);
+    if (!this.#topics.includes(this.#topic)) this.#topics.push(this.#topic);
   }
 
   /** Does not wait for receipts, so the following steps meet messages in flight. */
@@ -250,7 +275,7 @@ class Runner implements ApplicationContext {
       await sleep(Math.min(10 * round, 300), undefined, { signal: this.#failure.signal });
       if (this.model.outstanding.length === 0) {
         if (await this.#isBacklogEmpty()) return this.model.drained();
-      } else if (round % 10 === 0 && (await this.#isBacklogEmpty())) {
+      } else if (round % 10 === 0 && !isScalable(this.program) && (await this.#isBacklogEmpty())) {
         // Reporting a loss without waiting for the timeout keeps shrinking fast.
         const lost = this.model.outstanding.find(({ id }) => id === undefined);
         ok(lost === undefined, `#${lost?.n} is lost: it never arrived and the backlog is zero`);

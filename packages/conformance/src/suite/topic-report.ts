@@ -26,6 +26,8 @@ const cursorFields = [
   "subscriptionHavePendingReplayRead",
   "individuallyDeletedMessages",
 ] as const;
+const segmentFields = ["msgBacklog", "unackedMessages", "consumerCount", "blocked", "drainingBuckets"] as const;
+const memberFields = ["consumerName", "connected", "segmentIds", "availablePermits", "unackedMessages"] as const;
 
 /**
  * Describes a topic's cursors and consumer permits, which show whether the broker or the client withheld a missing
@@ -33,6 +35,7 @@ const cursorFields = [
  */
 export async function reportTopic(admin: PulsarAdmin, topic: string): Promise<string> {
   try {
+    if (topic.startsWith("topic://")) return await reportScalable(admin, topic);
     const { partitions } = await admin.topics.getPartitionedTopicMetadata(topic);
     const names =
       partitions === 0 ? [topic] : Array.from({ length: partitions }, (_, index) => `${topic}-partition-${index}`);
@@ -53,6 +56,16 @@ async function reportOne(admin: PulsarAdmin, topic: string): Promise<string> {
   });
   const head = `${topic}: ${pick(stats, ["msgInCounter", "ongoingTxnCount"])}, ${pick(internal, ["lastConfirmedEntry", "state"])}`;
   return [head, ...subscriptions].join("\n");
+}
+
+async function reportScalable(admin: PulsarAdmin, topic: string): Promise<string> {
+  const { subscriptions } = await admin.scalableTopics.getStats(topic);
+  const lines = Object.entries(subscriptions).flatMap(([name, { segments, consumers }]) => [
+    `  subscription ${name}`,
+    ...Object.entries(segments).map(([id, segment]) => `    segment ${id}: ${pick(segment, segmentFields)}`),
+    ...consumers.map((consumer) => `    consumer: ${pick(consumer, memberFields)}`),
+  ]);
+  return [topic, ...lines].join("\n");
 }
 
 function pick(record: Json, fields: readonly string[]): string {

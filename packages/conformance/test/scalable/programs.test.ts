@@ -1,0 +1,19 @@
+import { createNamespaces } from "../../src/model/admin.ts";
+import { checkPrograms, TIMEOUT_MS } from "../../src/model/check-programs.ts";
+import { scalablePrograms } from "../../src/model/program.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+
+onEachBroker(
+  "generated programs on scalable topics",
+  (behaviour) => {
+    behaviour(
+      "deliver what the model expects across splits, merges and migrations",
+      async ({ broker }) => {
+        await createNamespaces(broker.admin);
+        await checkPrograms({ name: "scalable topics", programs: scalablePrograms(), fixedSeeds: 24, broker });
+      },
+      TIMEOUT_MS,
+    );
+  },
+  { minVersion: "5.0" },
+);
