@@ -232,8 +232,8 @@ export async function outcome(promise: Promise<unknown>): Promise<unknown> {
 }
 
 /** Creates the client error for a broker error code. */
-export function brokerError(error: keyof typeof ServerError): PulsarError {
-  return fromServerError(ServerError[error], `test ${error}`);
+export function brokerError(error: keyof typeof ServerError, topic?: string): PulsarError {
+  return fromServerError(ServerError[error], `test ${error}`, { topic });
 }
 
 /** Returns an element, or throws if it is missing. */

@@ -13,6 +13,8 @@ import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError } from "../errors.ts";
 import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
+import { MANAGED } from "../scalable/layout.ts";
+import { addMigrationHint } from "../scalable/migration-hint.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import { setKeyNames } from "../security/crypto/producer-encryption.ts";
 import { redirectTo } from "../session/redirect.ts";
@@ -322,7 +324,13 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
         },
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
       ),
-    );
+    ).catch(async (error: unknown) => {
+      // The client adds the hint to a first attempt's error, and a scalable producer follows the migration.
+      const mayBeMigrated = !attempt.isFirst && connection.features.supportsScalableTopics === true;
+      if (mayBeMigrated && properties[MANAGED] === undefined)
+        await addMigrationHint(error, this.#context, attempt.signal);
+      throw error;
+    });
     isAttached = true;
     if (!attempt.signal.aborted) this.#onAttached(success);
   }

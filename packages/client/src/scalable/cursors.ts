@@ -38,6 +38,17 @@ export async function createCursors<T>(
   for (const segment of sealed.toReversed()) if (!subscribed.has(segment)) await create(segment);
 }
 
+/** Creates a durable subscription at the start of segments that are newer than it. */
+export function createLaterCursors<T>(
+  segments: readonly Segment[],
+  options: ResolvedConsumerOptions<T>,
+  context: ClientContext,
+  signal: AbortSignal,
+): Promise<void> {
+  const fromStart = { ...options, subscriptionInitialPosition: "Earliest" } as const;
+  return settleAll(segments.map((segment) => attachBriefly(segment, fromStart, context, signal)));
+}
+
 /** Subscribes without requesting messages, then closes the consumer. */
 function attachBriefly<T>(
   segment: Segment,

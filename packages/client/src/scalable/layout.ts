@@ -18,7 +18,8 @@ export interface Segment {
 }
 
 /** Brokers reject the migration of a topic whose clients lack this property, because they would not follow it. */
-export const FOLLOWS_MIGRATION: Readonly<Record<string, string>> = { "__pulsar.v5.managed": "true" };
+export const MANAGED = "__pulsar.v5.managed";
+export const FOLLOWS_MIGRATION: Readonly<Record<string, string>> = { [MANAGED]: "true" };
 
 /** An immutable snapshot of a scalable topic's segments. */
 export class Layout {

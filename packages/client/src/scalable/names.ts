@@ -1,8 +1,8 @@
 import { TopicName } from "@pulsewire/protocol";
 import { InvalidTopicNameError } from "../errors.ts";
+import { splitPartition } from "../lookup/partition-name.ts";
 
 const SCALABLE_NAME = /^topic:\/\/[^/]+\/[^/]+\/[^/]+$/;
-const SEGMENT_NAME = /^segment(:\/\/.*)\/[^/]+$/s;
 
 export function isScalable(topic: string): boolean {
   return topic.startsWith("topic://");
@@ -14,7 +14,7 @@ export function isSegment(topic: string): boolean {
 
 /** Returns the scalable topic that a segment belongs to. Returns any other name unchanged. */
 export function withoutSegment(topic: string): string {
-  return topic.replace(SEGMENT_NAME, "topic$1");
+  return isSegment(topic) ? splitPartition(topic).topic : topic;
 }
 
 /** Returns the `persistent://` name that a scalable topic or segment shares its schema with. Other names are unchanged. */

@@ -75,6 +75,9 @@ export class ScalableProducer<T> implements Producer<T> {
   /** Set while messages are held. Resolving it ends the wait for a new layout. */
   #switching: Deferred<void> | undefined;
   #timeoutTimer: Timer | undefined;
+  /** Pending flushes. They also apply to messages that are still blocked or held. */
+  #flushes = 0;
+  #isFlushDue = false;
   #name: string | undefined;
   #lastSequenceId = -1n;
   #state: ProducerState = "connecting";
@@ -214,6 +217,7 @@ export class ScalableProducer<T> implements Producer<T> {
         if (work.stateError !== undefined) throw work.stateError;
         message.transaction = work.bits;
         work.track(result.promise);
+        work.join(this, () => ({ flush: () => void this.#settled() }));
       }
     } catch (error) {
       return rejectOperation(error, transaction);
@@ -246,6 +250,7 @@ export class ScalableProducer<T> implements Producer<T> {
     send.segment = segment.topic;
     send.mayBeStored = producer.state === "ready";
     producer.submit(message, send.result.promise, send.transaction);
+    if (this.#flushes > 0) this.#sendBatches();
   }
 
   #onRejected(send: Send, error: unknown): void {
@@ -319,8 +324,20 @@ export class ScalableProducer<T> implements Producer<T> {
 
   /** Sends the open batches and resolves once all current sends have settled. */
   async #settled(): Promise<void> {
-    for (const producer of this.#all) producer.flush().catch(() => {});
+    this.#flushes += 1;
+    this.#sendBatches();
     await Promise.allSettled(Array.from(this.#sends.values(), ({ result }) => result.promise));
+    this.#flushes -= 1;
+  }
+
+  /** Deferred, so that messages that are released together still share batches. */
+  #sendBatches(): void {
+    if (this.#isFlushDue) return;
+    this.#isFlushDue = true;
+    queueMicrotask(() => {
+      this.#isFlushDue = false;
+      for (const producer of this.#all) producer.flush().catch(() => {});
+    });
   }
 
   // Segments
@@ -437,8 +454,8 @@ export class ScalableProducer<T> implements Producer<T> {
   /** Never rejects. */
   async #close(): Promise<void> {
     const { clock, operationTimeoutMs } = this.#context;
-    // Deferred, so that a listener that closes the producer finds `#closing` set.
     this.#state = "closing";
+    // Deferred, so that a listener that closes the producer finds `#closing` set.
     await Promise.resolve();
     this.#emitter.emit("stateChange", { state: "closing" });
     const stop = (): Promise<void> => this.#stop(this.#endError());

@@ -6,10 +6,11 @@ import type { PartitionConsumerOptions } from "../consumer/partition-context.ts"
 import type { StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
+import { retry } from "../session/retry.ts";
 import { isFinal } from "../session/retry-policy.ts";
 import { hasCode } from "../util/has-code.ts";
 import { sleep } from "../util/sleep.ts";
-import { createCursors } from "./cursors.ts";
+import { createCursors, createLaterCursors } from "./cursors.ts";
 import { FOLLOWS_MIGRATION } from "./layout.ts";
 import type { LayoutWatch } from "./layout-watch.ts";
 import { isSegment } from "./names.ts";
@@ -79,6 +80,8 @@ export class SegmentSet<T> {
   readonly #initial: Set<string> = new Set();
   readonly #ended: AbortController = new AbortController();
   #registration: Registration | undefined;
+  /** Segments up to this id have a cursor. */
+  #lastPreparedId = -1;
   #isOpen = false;
   #closing: Promise<void> | undefined;
 
@@ -99,6 +102,7 @@ export class SegmentSet<T> {
     attachments.registerSegmented(this.topic);
     if (this.#usesController) {
       await createCursors(layout, options, context, signal);
+      this.#lastPreparedId = layout.segments.at(-1)?.id ?? -1;
       if (this.#isQueue) this.#registerQueue();
       else await this.#register(options.consumerName).open(signal);
     } else for (const { topic } of layout.segments) this.#initial.add(topic);
@@ -190,18 +194,30 @@ export class SegmentSet<T> {
       // Another consumer may have ended the shared registration while no segment was sealed.
       if (this.#registration === undefined) this.#registerQueue();
       else this.#registration.refresh().catch(() => {});
-    } else if (this.#usesController && this.#registration === undefined) {
-      this.#track(this.#followMigration(this.#register(this.#settings.options.consumerName)));
-    }
+    } else if (this.#usesController) this.#track(this.#prepareAssignments());
     this.#reconcile();
   }
 
-  /** A migration creates no cursors, and a segment without one does not retain its messages. */
-  async #followMigration(registration: Registration): Promise<void> {
+  /**
+   * A segment without a cursor does not retain its messages until it is assigned. The controller creates none in a
+   * migration, or in a split that began before this consumer registered.
+   */
+  async #prepareAssignments(): Promise<void> {
     const { options, context } = this.#settings;
     const { signal } = this.#ended;
-    await createCursors(this.#watch.layout, { ...options, subscriptionInitialPosition: "Earliest" }, context, signal);
-    await registration.open(signal);
+    const { active } = this.#watch.layout;
+    const added = active.filter(({ id }) => id > this.#lastPreparedId);
+    this.#lastPreparedId = Math.max(...active.map(({ id }) => id));
+    const prepared = createLaterCursors(added, options, context, signal).catch((error: unknown) => {
+      if (!signal.aborted)
+        context.logger.warn("failed to create a cursor", { topic: this.topic, error: reasonOf(error) });
+    });
+    // The topic has just been migrated. Like a reconnect, this outlasts an outage.
+    if (this.#registration === undefined) {
+      const register = (): Promise<void> => this.#register(options.consumerName).open(signal);
+      await retry(register, { ...context, timeoutMs: Number.POSITIVE_INFINITY, signal });
+    }
+    await prepared;
   }
 
   // Segments
@@ -329,6 +345,7 @@ export class SegmentSet<T> {
     const { attachments, start, options } = this.#settings;
     const isLater = !this.#initial.has(target.topic);
     const group = options.subscriptionType === "Shared" || start !== undefined ? undefined : () => this.consumers();
+    // Set by `create`, which runs before `open`.
     let consumer!: SegmentConsumer<T>;
     const partition = { topic: target.topic, partitionIndex: target.id };
     await attachments.addSegment(

@@ -1,8 +1,9 @@
 import { type Consumer, type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { describe, expect } from "vitest";
+import { createProducer } from "../../src/raw/raw-producer.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
-import { receive, receiveRest, subscribe } from "../../src/suite/receiving.ts";
+import { read, receive, receiveRest, subscribe } from "../../src/suite/receiving.ts";
 import { byKey, createScalable, numbersOf, range, sendDuring, sendNumbers } from "../../src/suite/scalable-traffic.ts";
 
 /** Subscribes with a listener that records and acknowledges every message. */
@@ -139,6 +140,79 @@ onEachBroker(
         expect(sorted(rest)).toEqual(range(0, 64).filter((n) => !done.includes(n)));
       });
 
+      behaviour("moves on from a sealed segment that ends in half a chunked message", async (test) => {
+        const topic = await createScalable(test.admin, test.topic);
+        const client = test.connect();
+        const consumer = await subscribe(client, topic, { expireTimeOfIncompleteChunkedMessageMs: 0 });
+        const reader = await client.createReader({ topic, startMessageId: "earliest" });
+        const [segment = ""] = await client.getPartitionsForTopic(topic);
+        const metadata = { uuid: "cut", chunkId: 0, numChunksFromMsg: 2, totalChunkMsgSize: 2 };
+        await (await createProducer(await test.connectRaw(), segment)).send("a", { metadata });
+        await test.admin.scalableTopics.splitSegment(topic, 0);
+        const producer = await client.createProducer({
+          topic,
+          chunkingEnabled: true,
+          chunkMaxMessageSizeBytes: 1,
+          batchingEnabled: false,
+        });
+        await sendNumbers(producer, 100, 101);
+        expect(numbersOf([...(await read(reader, 1)), ...(await receive(consumer, 1, 45_000))])).toEqual([100, 100]);
+      });
+
+      behaviour(
+        "redelivers what is unacknowledged at a handover, and accepts the late acknowledgement",
+        async (test) => {
+          const topic = await createScalable(test.admin, test.topic, 2);
+          const options = { subscriptionType: "Failover" };
+          const slow = await subscribe(test.connect({ operationTimeoutMs: 8000 }), topic, {
+            ...options,
+            consumerName: "a",
+          });
+          await sendNumbers(await test.connect().createProducer({ topic }), 0, 32);
+          const held = await receive(slow, 32);
+          const moved = held.filter(({ messageId }) => messageId.partitionIndex === 1);
+          const next = await subscribe(test.connect(), topic, { ...options, consumerName: "b" });
+          expect(numbersOf(await receive(next, moved.length))).toEqual(numbersOf(moved));
+          await slow.acknowledge(held);
+          expect(slow.statistics().totalMsgsReceived).toBe(32);
+          await next.close();
+          expect(numbersOf(await receive(slow, moved.length))).toEqual(numbersOf(moved));
+        },
+      );
+
+      behaviour("redelivers after a negative acknowledgement before it reads the children", async (test) => {
+        const topic = await createScalable(test.admin, test.topic);
+        const client = test.connect();
+        const consumer = await subscribe(client, topic);
+        const producer = await client.createProducer({ topic });
+        await sendNumbers(producer, 0, 1);
+        await test.admin.scalableTopics.splitSegment(topic, 0);
+        await sendNumbers(producer, 16, 17);
+        consumer.negativeAcknowledge(await receive(consumer, 1), { delayMs: 2500 });
+        const again = await receive(consumer, 1);
+        await consumer.acknowledge(again);
+        expect(numbersOf([...again, ...(await receive(consumer, 1))])).toEqual([0, 16]);
+      });
+
+      behaviour("consumes scalable and classic topics together", async ({ admin, connect, newTopic }) => {
+        const topics = [await createScalable(admin, newTopic()), newTopic(), await createScalable(admin, newTopic())];
+        const client = connect();
+        const consumer = await client.subscribe({ topics, subscription: "s", subscriptionType: "Shared" });
+        for (const [index, topic] of topics.entries())
+          await sendNumbers(await client.createProducer({ topic }), index, index + 1);
+        const messages = await receive(consumer, 3);
+        await consumer.acknowledge(messages.map(({ messageId }) => messageId));
+        expect(sorted(numbersOf(messages))).toEqual([0, 1, 2]);
+        expect(Object.fromEntries(consumer.topics)).toEqual(
+          Object.fromEntries(topics.map((topic) => [topic, "ready"])),
+        );
+        const [scalable = ""] = topics;
+        await expect(consumer.addTopic(`${scalable}2`)).rejects.toThrow(/addTopic\(\) is not supported/);
+        await expect(consumer.removeTopic(scalable)).rejects.toThrow(/removeTopic\(\) is not supported/);
+        const classicName = scalable.replace("topic:", "persistent:");
+        await expect(subscribe(client, classicName)).rejects.toThrow(`use the name ${scalable}`);
+      });
+
       behaviour("retries and dead-letters with a schema", async ({ connect, topic: name }) => {
         const topic = name.replace("persistent:", "topic:");
         const client = connect();
@@ -167,32 +241,37 @@ onEachBroker(
         });
       });
 
-      behaviour("commits and aborts transactions, also across a split", async ({ admin, connect, newTopic }) => {
-        const [input, output] = [await createScalable(admin, newTopic()), await createScalable(admin, newTopic())];
-        const client = connect();
-        const source = await subscribe(client, input);
-        const results = await subscribe(client, output, { subscriptionType: "Shared" });
-        const producer = await client.createProducer({ topic: output });
-        await sendNumbers(await client.createProducer({ topic: input }), 0, 1);
-        const aborted = await client.newTransaction();
-        await producer.send({ value: Buffer.from("-1") }, { transaction: aborted });
-        await source.acknowledge(await receive(source, 1), { transaction: aborted });
-        await aborted.abort();
-        await client.transaction(async (transaction) => {
-          await source.acknowledge(await receive(source, 1), { transaction });
-          await producer.send({ value: Buffer.from("0") }, { transaction });
-          await admin.scalableTopics.splitSegment(output, 0);
-          await producer.send({ value: Buffer.from("1") }, { transaction });
-        });
-        expect(sorted(numbersOf(await receive(results, 2)))).toEqual([0, 1]);
-        expect([await receiveRest(results), await receiveRest(source)]).toEqual([[], []]);
+      for (const subscriptionType of ["Exclusive", "Shared"]) {
+        behaviour(
+          `commits and aborts transactions on ${subscriptionType}, also across a split`,
+          async ({ admin, connect, newTopic }) => {
+            const [input, output] = [await createScalable(admin, newTopic()), await createScalable(admin, newTopic())];
+            const client = connect();
+            const source = await subscribe(client, input, { subscriptionType });
+            const results = await subscribe(client, output, { subscriptionType: "Shared" });
+            const producer = await client.createProducer({ topic: output });
+            await sendNumbers(await client.createProducer({ topic: input }), 0, 1);
+            const aborted = await client.newTransaction();
+            await producer.send({ value: Buffer.from("-1") }, { transaction: aborted });
+            await source.acknowledge(await receive(source, 1), { transaction: aborted });
+            await aborted.abort();
+            await client.transaction(async (transaction) => {
+              await source.acknowledge(await receive(source, 1), { transaction });
+              await producer.send({ value: Buffer.from("0") }, { transaction });
+              await admin.scalableTopics.splitSegment(output, 0);
+              await producer.send({ value: Buffer.from("1") }, { transaction });
+            });
+            expect(sorted(numbersOf(await receive(results, 2)))).toEqual([0, 1]);
+            expect([await receiveRest(results), await receiveRest(source)]).toEqual([[], []]);
 
-        const classic = await client.createProducer({ topic: newTopic() });
-        const send = (to: typeof producer, scalable: boolean): Promise<unknown> =>
-          client.transaction((transaction) => to.send({ value: null }, { transaction }), { scalable });
-        await expect(send(classic, true)).rejects.toThrow(/scalable: false/);
-        await expect(send(producer, false)).rejects.toThrow(/scalable: true/);
-      });
+            const classic = await client.createProducer({ topic: newTopic() });
+            const send = (to: typeof producer, scalable: boolean): Promise<unknown> =>
+              client.transaction((transaction) => to.send({ value: null }, { transaction }), { scalable });
+            await expect(send(classic, true)).rejects.toThrow(/scalable: false/);
+            await expect(send(producer, false)).rejects.toThrow(/scalable: true/);
+          },
+        );
+      }
 
       behaviour("follows a migration, after which the classic name points to the new one", async (test) => {
         const { admin, connect } = test;

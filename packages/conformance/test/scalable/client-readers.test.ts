@@ -32,6 +32,16 @@ onEachBroker(
         expect(await reader.hasMessageAvailable()).toBe(false);
       });
 
+      behaviour("points a connected classic producer to the new name after a forced migration", async (test) => {
+        const producer = await test.connect().createProducer({ topic: test.topic });
+        const failed = new Promise((resolve) =>
+          producer.on("stateChange", (change) => change.state === "failed" && resolve(change.error)),
+        );
+        await test.admin.scalableTopics.migrateToScalable(test.topic, { force: true });
+        const message = expect.stringContaining(`use the name ${test.topic.replace("persistent:", "topic:")}`);
+        expect(await failed).toMatchObject({ code: "TOPIC_TERMINATED", message });
+      });
+
       behaviour("pins latest and a start time in a checkpoint", async ({ admin, connect, topic: name }) => {
         const topic = await createScalable(admin, name, 2);
         await admin.scalableTopics.createSubscription(topic, "keep", "QUEUE");

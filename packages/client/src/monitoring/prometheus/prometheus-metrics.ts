@@ -1,5 +1,6 @@
 import type { PulsarClient, StatisticsEvent } from "../../client.ts";
 import { splitPartition } from "../../lookup/partition-name.ts";
+import { isScalable } from "../../scalable/names.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import { CONTENT_TYPE, expose, type Metric, type MetricLabels, type MetricSource, merge } from "./exposition.ts";
@@ -90,6 +91,8 @@ export class PrometheusMetrics {
 }
 
 function partsOf<S extends ProducerStatistics | ConsumerStatistics>(topic: string, statistics: S): Map<string, S> {
+  // Segments come and go between scrapes, and only their topic's totals include those that have gone.
+  if (isScalable(topic)) return new Map([[topic, statistics]]);
   const partitions = statistics.partitions as ReadonlyMap<string, S>;
   // A multi-topic consumer may have no topics, and its placeholder name must not become a label.
   return partitions.size === 0 && topic.includes("://") ? new Map([[topic, statistics]]) : new Map(partitions);
