@@ -30,6 +30,7 @@ export type SegmentGroup<T> = () => SegmentConsumer<T>[];
 /** Twice the broker's limit on a shared segment. On an unshared one, a later message's acknowledgement covers the rest. */
 const MAX_DELIVERIES = 100_000;
 const DRAIN_CHECK_MS = 1000;
+const FIRST_IDLE_LIMIT = 4;
 const FIRST_ABORT_CHECK_MS = 50;
 const LAST_ABORT_CHECK_MS = 3200;
 
@@ -60,7 +61,13 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   #hasStarted = false;
   #hasNoBacklog = false;
   #drainTimer: Timer | undefined;
+  /** Drain checks in a row that found a backlog although this consumer had nothing to do. */
+  #idleChecks = 0;
+  #idleLimit = FIRST_IDLE_LIMIT;
+  /** Whether a negative acknowledgement is going to rewind the segment. */
+  #isRewindDue = false;
   #released: Deferred<void> | undefined;
+  #abortsApplied: Deferred<void> | undefined;
   /** Taken before closing drops the queued messages. */
   #closedAt: { readonly position: StartPosition | undefined } | undefined;
 
@@ -124,8 +131,9 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
       const [stats] = await this.getBrokerConsumerStats().catch(() => []);
       this.#drainTimer = undefined;
       this.#hasNoBacklog = stats?.msgBacklog === 0;
-      if (this.#hasNoBacklog) this.#onDrained();
-      else this.awaitDrained();
+      if (this.#hasNoBacklog) return this.#onDrained();
+      this.#recoverSkipped();
+      this.awaitDrained();
     };
     this.#drainTimer ??= this.#clock.setTimeout(() => void check(), DRAIN_CHECK_MS);
   }
@@ -151,6 +159,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
 
   override negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
     super.negativeAcknowledge(messages, options);
+    this.#isRewindDue = true;
     this.#forget(messages, undefined);
   }
 
@@ -186,8 +195,11 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
 
   override close(call?: CallOptions): Promise<void> {
     this.#closedAt ??= { position: this.readPosition };
-    for (const timer of [this.#drainTimer, ...this.#aborted.values()]) this.#clock.clearTimeout(timer);
-    return super.close(call);
+    this.#clock.clearTimeout(this.#drainTimer);
+    if (this.#aborted.size === 0) return super.close(call);
+    // The next consumer would skip the messages of an abort that the segment has not applied yet.
+    this.#abortsApplied ??= new Deferred();
+    return this.#abortsApplied.promise.then(() => super.close(call));
   }
 
   get #isHeld(): boolean {
@@ -198,9 +210,11 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     const deliveries = this.#deliveries;
     if (this.#isSoleConsumer && this.#lastDelivered?.isBefore(id) === false) {
       // The segment was rewound, so the later messages will be redelivered too.
+      this.#isRewindDue = false;
       for (const [key, delivery] of deliveries) if (delivery.id.isAfter(id)) deliveries.delete(key);
     }
     this.#lastDelivered = id;
+    this.#idleChecks = 0;
     const key = keyOf(id);
     deliveries.delete(key);
     deliveries.set(key, { id, serial: nextSerial });
@@ -242,7 +256,8 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     const onEnded = (isAborted: boolean): void => {
       const earliest = this.#transactions.get(transaction) ?? id;
       this.#transactions.delete(transaction);
-      if (isAborted && this.#isSoleConsumer) this.#awaitAborted(earliest, FIRST_ABORT_CHECK_MS);
+      const isOpen = this.#closedAt === undefined;
+      if (isAborted && isOpen && this.#isSoleConsumer) this.#awaitAborted(earliest, FIRST_ABORT_CHECK_MS);
       this.#checkReleased();
     };
     const participant = { onCommitted: () => onEnded(false), onAborted: () => onEnded(true) };
@@ -254,15 +269,15 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
    * the transaction's messages. So the request is repeated until they arrive, and nothing is delivered meanwhile.
    */
   #awaitAborted(id: MessageId, delayMs: number): void {
-    if (this.#closedAt !== undefined) return;
     const check = (): void => {
-      const hasArrived = this.isQueued(id);
-      if (!hasArrived) super.redeliverUnacknowledgedMessages();
-      if (!hasArrived && delayMs < LAST_ABORT_CHECK_MS) {
+      const isOver = this.isQueued(id) || (this.#closedAt !== undefined && this.state !== "ready");
+      if (!isOver) super.redeliverUnacknowledgedMessages();
+      if (!isOver && delayMs < LAST_ABORT_CHECK_MS) {
         this.#awaitAborted(id, 2 * delayMs);
         return;
       }
       this.#aborted.delete(id);
+      if (this.#aborted.size === 0) this.#abortsApplied?.resolve();
       this.#checkReleased();
       this.#onAvailable?.();
     };
@@ -270,8 +285,27 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     this.#aborted.set(id, this.#clock.setTimeout(check, delayMs));
   }
 
+  /**
+   * The broker skips messages that a transaction holds, and does not return to them if it aborts. On a sealed segment,
+   * they would hold back the children forever.
+   */
+  #recoverSkipped(): void {
+    const canRecover = this.#isSoleConsumer && this.#group !== undefined && this.#closedAt === undefined;
+    const isBusy = this.#isHeld || this.#isRewindDue || !this.#isFinished || super.queuedMessages > 0;
+    this.#idleChecks = canRecover && !isBusy && this.state === "ready" ? this.#idleChecks + 1 : 0;
+    if (this.#idleChecks < this.#idleLimit) return;
+    // A large message may still be on its way, so each attempt waits longer.
+    this.#idleLimit *= 2;
+    super.redeliverUnacknowledgedMessages();
+  }
+
+  /** Whether the application has finished with the messages that it has received. */
+  get #isFinished(): boolean {
+    return this.#deliveries.size + this.#transactions.size + this.#aborted.size === 0;
+  }
+
   #checkReleased(): void {
-    if (this.#deliveries.size + this.#transactions.size + this.#aborted.size === 0) this.#released?.resolve();
+    if (this.#isFinished) this.#released?.resolve();
   }
 }
 

@@ -255,9 +255,9 @@ export class SegmentSet<T> {
     const { layout } = this.#watch;
     const consumerOf = ({ topic }: SegmentName): SegmentConsumer<T> | undefined => this.#slots.get(topic)?.consumer;
     const ordersSegments = !this.#isQueue && !this.isAssigned;
-    for (const segment of layout.segments.filter(({ isSealed }) => isSealed)) {
-      if (!this.#isQueue) consumerOf(segment)?.onSealed();
-      if (ordersSegments) consumerOf(segment)?.awaitDrained();
+    for (const segment of layout.segments.filter(({ isSealed }) => isSealed && !this.#isQueue)) {
+      consumerOf(segment)?.onSealed();
+      consumerOf(segment)?.awaitDrained();
     }
     const waiting = ordersSegments ? [...layout.descendantsOf((each) => consumerOf(each)?.isDrained !== true)] : [];
     const held = new Set(waiting.map(consumerOf));

@@ -7,12 +7,13 @@ import { SCALABLE as topic } from "./layouts.ts";
 const dialer = (): Promise<never> => Promise.reject(new Error("unexpected connection"));
 const client = new PulsarClient({ serviceUrl: "pulsar://broker" }, { dialer });
 const naming = (option: string) => ({ code: "INVALID_CONFIGURATION", problems: [{ option }] });
-const EVERYWHERE = [
+type Case = [option: string, value: unknown];
+const EVERYWHERE: Case[] = [
   ["autoUpdatePartitions", false],
   ["autoUpdatePartitionsIntervalMs", 5],
-] as const;
+];
 
-it.each([
+it.each<Case>([
   ...EVERYWHERE,
   ["messageRouter", () => 0],
   ["lazyStartPartitionedProducers", true],
@@ -22,7 +23,7 @@ it.each([
   await expect(client.createProducer({ topic, [option]: value })).rejects.toMatchObject(naming(option));
 });
 
-it.each([
+it.each<Case>([
   ...EVERYWHERE,
   ["readCompacted", true],
   ["replicateSubscriptionState", true],
@@ -44,7 +45,7 @@ it.each([
   await expect(client.subscribe({ subscription: "s", ...options })).rejects.toMatchObject(naming(option));
 });
 
-it.each([
+it.each<Case>([
   ...EVERYWHERE,
   ["readCompacted", true],
   ["keyHashRanges", [{ start: 0, end: 1 }]],

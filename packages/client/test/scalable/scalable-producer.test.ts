@@ -38,7 +38,7 @@ async function setUp(options: Partial<ProducerOptions<string>> = {}, initial = F
         broker.connections.filter(({ producerRequests }) => producerRequests[0]?.topic.endsWith(`-${id}`)),
         -1,
       ),
-    async push(next: ScalableTopicDAG) {
+    push: async (next: ScalableTopicDAG) => {
       dag = next;
       nth(broker.connections, 0).watcher?.onLayout?.({ sessionId: 1, dag });
       await broker.clock.advance(0);

@@ -273,6 +273,25 @@ onEachBroker(
         );
       }
 
+      behaviour("recovers a message of a sealed segment that an earlier consumer's transaction held", async (test) => {
+        const topic = await createScalable(test.admin, test.topic);
+        const client = test.connect();
+        const first = await subscribe(client, topic);
+        const producer = await client.createProducer({ topic, batchingEnabled: false });
+        await sendNumbers(producer, 0, 2);
+        const transaction = await client.newTransaction();
+        await first.acknowledge(await receive(first, 1), { transaction });
+        await first.close();
+        const seen: number[] = [];
+        await collect(client, topic, seen, { subscription: first.subscription });
+        await untilSeen(seen, 1);
+        await test.admin.scalableTopics.splitSegment(topic, 0);
+        await transaction.abort();
+        await sendNumbers(producer, 2, 3);
+        await untilSeen(seen, 3);
+        expect(seen).toEqual([1, 0, 2]);
+      });
+
       behaviour("follows a migration, after which the classic name points to the new one", async (test) => {
         const { admin, connect } = test;
         const topic = test.topic.replace("persistent:", "topic:");
