@@ -124,7 +124,9 @@ export class ReplyConsumer {
         subscriptionMode: "NonDurable",
         messageListener: (message, consumer) => {
           this.#onReply(message);
-          void consumer.acknowledge(message);
+          // The promise lets callers send their next requests between replies. Otherwise a batch of replies would leave no
+          // request pending, and the next ones would travel alone.
+          return consumer.acknowledge(message);
         },
       },
       { signal: this.#closing.signal },
