@@ -15,6 +15,8 @@
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>1.66.0</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>12.1.13</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-bom</artifactId><version>12.1.13</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.6</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.18</version></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
@@ -22,11 +24,12 @@
       <groupId>org.apache.pulsar</groupId>
       <artifactId>pulsar-broker</artifactId>
       <version>5.0.1</version>
-      <!-- Only Pulsar Functions need it, and one of its dependencies does not resolve. -->
+      <!-- Leaves out this library's test archive, which does not resolve. The library itself follows. -->
       <exclusions>
         <exclusion><groupId>org.apache.distributedlog</groupId><artifactId>distributedlog-core</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>org.apache.distributedlog</groupId><artifactId>distributedlog-core</artifactId><version>4.18.2</version></dependency>
     <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-client-v5</artifactId><version>5.0.1</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>2.26.1</version></dependency>
   </dependencies>
