@@ -130,6 +130,7 @@ export class TopicDiscovery implements TopicUpdates {
           watcher,
           topics.filter((topic) => this.#matches(topic)),
         ),
+      onAttached: () => void this.#addMissed(watcher),
       onUpdate: (created, deleted) => {
         const gone = new Set(deleted);
         const kept = [...this.#names].filter((topic) => !gone.has(topic));
@@ -139,6 +140,15 @@ export class TopicDiscovery implements TopicUpdates {
     });
     this.#watcher = watcher;
     watcher.start();
+  }
+
+  /** The broker lists the topics before it registers a watcher, and never reports one that is created in between. */
+  async #addMissed(watcher: TopicListWatcher): Promise<void> {
+    const known = this.#names;
+    // After a failure, the next poll finds them.
+    const names = await this.#list(this.#abort.signal).catch(() => undefined);
+    const missed = [...(names ?? [])].filter((name) => !known.has(name));
+    if (missed.length > 0) this.#onChange(watcher, [...this.#names, ...missed]);
   }
 
   #onChange(watcher: TopicListWatcher, names: readonly string[]): void {

@@ -16,6 +16,8 @@ export interface TopicListWatcherOptions {
   readonly knownHash: () => string;
   /** Receives all matching topics if they differ from the known ones. */
   readonly onList: (topics: readonly string[]) => void;
+  /** Called after each attach, once the broker's response has been applied. */
+  readonly onAttached: () => void;
   /** Receives incremental changes. */
   readonly onUpdate: (created: readonly string[], deleted: readonly string[]) => void;
   /** Called on permanent failure, e.g. NotSupportedError without broker support or NotAllowedError for the pattern. */
@@ -85,6 +87,7 @@ export class TopicListWatcher implements Attachment {
     this.#response = undefined;
     this.#buffered = [];
     for (const update of buffered) this.#onUpdate(update);
+    this.#options.onAttached();
   }
 
   onDisconnected(): void {

@@ -103,6 +103,21 @@ describe("pattern consumer", () => {
     expect(fixture.attached).toEqual(["t-c", "t-d"]);
   });
 
+  it("finds a topic that is created between the broker's listing and its registration of the watcher", async () => {
+    const fixture = new PatternFixture(["t-a"]);
+    fixture.prepareService = (service) => {
+      const answer = service.answers.get("WATCH_TOPIC_LIST");
+      service.answers.set("WATCH_TOPIC_LIST", (body, options) => {
+        const list = answer?.(body, options);
+        fixture.topics = ["t-a", "t-b"].map(full);
+        return list;
+      });
+    };
+    await fixture.pattern();
+    await reactions();
+    expect(fixture.attached).toEqual(["t-a", "t-b"]);
+  });
+
   it("restores the watcher after a reconnect and catches up", async () => {
     const fixture = new PatternFixture(["t-a"]);
     const consumer = await fixture.pattern();
@@ -154,8 +169,9 @@ describe("pattern consumer", () => {
       fixture.onListed = () => {};
       fixture.change(["t-a", "t-b"]);
     };
+    const before = fixture.listings.length;
     await fixture.clock.advance(PERIOD_MS);
-    expect(fixture.listings).toHaveLength(3);
+    expect(fixture.listings).toHaveLength(before + 2);
     expect(fixture.attached).toEqual(["t-a", "t-b"]);
     expect(fixture.of("t-b").log).not.toContain("CLOSE_CONSUMER");
     await consumer.close();
