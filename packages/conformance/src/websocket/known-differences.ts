@@ -1,19 +1,3 @@
-import { isAtLeast } from "@pulsewire/apache-pulsar";
-import type { Transcript } from "./transcript.ts";
-
-/** Adapts a transcript of Apache Pulsar 4.0.7 to a newer broker, or to a gateway in front of one. */
-export function onVersion(version: string, service: "broker" | "gateway", transcript: Transcript): Transcript {
-  // 4.2 removed V1 paths and V1 topic names.
-  if (transcript.name === "v1-path" && isAtLeast(version, "4.2")) {
-    const upgrade = service === "broker" ? 404 : 500;
-    return {
-      ...transcript,
-      steps: transcript.steps.flatMap((step) => ("connect" in step ? { ...step, upgrade } : [])),
-    };
-  }
-  return transcript;
-}
-
 /** Transcripts that record a defect of Apache Pulsar 4.0.7, mapped to what our gateway does instead. */
 export const UPSTREAM_DEFECTS: ReadonlyMap<string, string> = new Map([
   ["consumer-batched", "redelivers only the unacknowledged messages of a batch"],

@@ -82,6 +82,7 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
   /**
    * Deletes the subscription and its backlog, then closes the consumer. Rejects with NotConnectedError while
    * disconnected, or NotAllowedError if the service closes the session, as it does when there are other consumers.
+   * Apache Pulsar 4.2 and newer don't report that refusal: the call resolves, and the subscription stays.
    * Rejects with TimeoutError after `operationTimeoutMs`, in which case the subscription may still be deleted.
    */
   unsubscribe(): Promise<void>;

@@ -1,4 +1,4 @@
-import { SubType } from "@pulsewire/protocol";
+import { ServerError, SubType } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import { type RawConsumer, subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
@@ -82,12 +82,13 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     expect(await remaining(consumer)).toHaveLength(2);
   });
 
-  behaviour("accepts nonexistent ids without an error", async ({ connectRaw, topic }) => {
+  behaviour("accepts nonexistent ids without an error, before 5.0", async ({ connectRaw, topic, since }) => {
     const client = await connectRaw();
     const consumer = await subscribe(client, topic);
     const { type, body } = await consumer.ack([{ ledgerId: 999_999, entryId: 7 }]);
     expect(type).toBe("ACK_RESPONSE");
-    expect(body).not.toHaveProperty("error", expect.anything());
+    if (since("5.0")) expect(body).toMatchObject({ error: ServerError.UnknownError, message: expect.stringContaining("Invalid mark deleted position") });
+    else expect(body).not.toHaveProperty("error", expect.anything());
   });
 
   behaviour("does not respond to an unknown consumer", async ({ connectRaw }) => {

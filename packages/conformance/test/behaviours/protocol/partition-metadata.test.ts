@@ -1,5 +1,6 @@
 import { type CommandPartitionedTopicMetadata, serverErrorName } from "@pulsewire/protocol";
 import { expect } from "vitest";
+import { errorName } from "../../../src/raw/error-name.ts";
 import type { RawClient } from "../../../src/raw/raw-client.ts";
 import { subscribe } from "../../../src/raw/raw-consumer.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
@@ -58,9 +59,15 @@ onEachBroker("protocol: partition metadata", (behaviour) => {
     expect(await partitions(await connectRaw(), "carrier-pigeon://a/b/c")).toBe("InvalidTopicName");
   });
 
-  behaviour("allows a partitioned topic's base name to be used directly", async ({ connectRaw, topic, admin }) => {
+  behaviour("allows a partitioned topic's base name to be used directly, before 4.2", async (context) => {
+    const { connectRaw, topic, admin, since } = context;
     await admin.topics.createPartitionedTopic(topic, 2);
     const client = await connectRaw();
+    if (since("4.2")) {
+      await expect(subscribe(client, topic)).rejects.toThrow("Found partitioned metadata for non-partitioned topic");
+      expect(await errorName(client.request("PRODUCER", { topic, producerId: 9 }))).toBe("NotAllowedError");
+      return;
+    }
     const consumer = await subscribe(client, topic);
     consumer.flow(1);
     const producer = await createProducer(client, topic);

@@ -12,6 +12,8 @@ function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string):
     authMethodName: "token",
     authData: Buffer.from(broker.token(role)),
     originalPrincipal,
+    // Since 5.0, the broker authenticates the proxy's client too.
+    ...(originalPrincipal && { originalAuthMethod: "token", originalAuthData: broker.token(originalPrincipal) }),
   };
 }
 

@@ -202,7 +202,9 @@ onEachBroker("a WebSocket consumer", (behaviour) => {
     const client = connectWebSocket(context);
     const settings = { topic, subscription, subscriptionType: "Shared" } as const;
     const [consumer, other] = [await client.subscribe(settings), await client.subscribe(settings)];
-    await expect(consumer.unsubscribe()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
+    // Since 4.2, Pulsar's WebSocket service does not report the refusal.
+    if (context.since("4.2")) await consumer.unsubscribe();
+    else await expect(consumer.unsubscribe()).rejects.toMatchObject({ code: "NOT_ALLOWED" });
     expect(await admin.topics.getSubscriptions(topic)).toEqual([subscription]);
     await consumer.close();
     // The broker briefly keeps listing the closed consumer.

@@ -47,13 +47,14 @@ onOwnBroker("the WebSocket API with tokens", { auth: true, authorization: true }
     expect(await upgradeStatus(broker, `${paths.producer}?token=${token}`, "Bearer x")).toBe(401);
   });
 
-  behaviour("authenticates before validating the request", async ({ broker }) => {
+  behaviour("authenticates before validating the request", async ({ broker, since }) => {
     const expired = `Bearer ${broker.token("admin", { expiresInMs: -60_000 })}`;
     for (const authorization of [undefined, "Bearer x", expired]) {
       expect(await upgradeStatus(broker, paths.reader, authorization)).toBe(401);
       expect(await upgradeStatus(broker, `${paths.producer}?compressionType=bad`, authorization)).toBe(401);
     }
-    expect(await upgradeStatus(broker, "/ws/v2/producer/persistent/public/default")).toBe(401);
+    // Since 4.2, Pulsar parses the topic first.
+    expect(await upgradeStatus(broker, "/ws/v2/producer/persistent/public/default")).toBe(since("4.2") ? 500 : 401);
   });
 
   behaviour("validates a consumer's parameters before authorization and a producer's after", async ({ broker }) => {

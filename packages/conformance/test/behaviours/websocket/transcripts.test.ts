@@ -2,16 +2,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { passCredentials } from "@pulsewire/gateway";
 import { afterAll, beforeAll, describe } from "vitest";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
-import {
-  BROKER_ONLY,
-  GATEWAY_ONLY,
-  onVersion,
-  SKIPPED,
-  UPSTREAM_DEFECTS,
-} from "../../../src/websocket/known-differences.ts";
+import { BROKER_ONLY, GATEWAY_ONLY, SKIPPED, UPSTREAM_DEFECTS } from "../../../src/websocket/known-differences.ts";
 import { replay } from "../../../src/websocket/replay.ts";
 import { type ServedGateway, serveGateway } from "../../../src/websocket/serve-gateway.ts";
 import type { Transcript } from "../../../src/websocket/transcript.ts";
+import { onVersion } from "../../../src/websocket/version-changes.ts";
 
 const folder = new URL("../../../../protocol/test/vectors/data/websocket/", import.meta.url);
 const transcripts = readdirSync(folder)
