@@ -34,7 +34,7 @@ export const quickSteps = [
 ];
 
 /** `conformance` includes `behaviours`. @type {readonly TestStep[]} */
-export const allSteps = [
+const defaultVersionSteps = [
   ...commonSteps,
   { name: "packages", title: "package manifests and the API reference", task: "check:package" },
   { name: "outside", title: "installs from git and tarballs, bundlers and browsers", folder: "tools/package-check" },
@@ -53,4 +53,47 @@ export const allSteps = [
     folder: "packages/conformance",
     args: conformance,
   },
+];
+
+const newerVersions = ["4.2.4", "5.0.1"];
+
+/** Touches each client and integration. `test/scalable` runs on Pulsar 5 only. */
+const selection = [
+  "test/behaviours/admin-client.test.ts",
+  "test/behaviours/express.test.ts",
+  "test/behaviours/nestjs/requests.test.ts",
+  "test/behaviours/produce-consume.test.ts",
+  "test/behaviours/protocol/handshake.test.ts",
+  "test/behaviours/websocket-client/consumer.test.ts",
+  "test/scalable/",
+];
+
+/** @type {(version: string) => Readonly<Record<string, string>>} */
+const versionEnv = (version) => ({ PULSEWIRE_PULSAR_VERSION: version, PULSEWIRE_BROKERS: "apache-pulsar" });
+
+/** Everything on the default Pulsar version, and a selection on the others. @type {readonly TestStep[]} */
+export const allSteps = [
+  ...defaultVersionSteps,
+  ...newerVersions.map((version) => ({
+    name: `pulsar-${version}`,
+    title: `a selection of the behaviour suite on Apache Pulsar ${version}`,
+    folder: "packages/conformance",
+    args: [...conformance, ...selection],
+    env: versionEnv(version),
+  })),
+];
+
+/** Repeats every step that uses Apache Pulsar for each version. @type {readonly TestStep[]} */
+export const allVersionSteps = [
+  ...defaultVersionSteps,
+  ...newerVersions.flatMap((version) =>
+    defaultVersionSteps
+      .filter(({ name }) => ["launcher", "docs", "apps", "conformance"].includes(name))
+      .map((step) => ({
+        ...step,
+        name: `${step.name}-${version}`,
+        title: `${step.name} on Apache Pulsar ${version}`,
+        env: versionEnv(version),
+      })),
+  ),
 ];

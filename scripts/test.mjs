@@ -1,7 +1,8 @@
 // `npm test`. The last line of its output is the count.
-//   --all        adds the steps that take long or need more than Node and npm
-//   --only a,b   runs the build and these steps of test-steps.mjs
-//   --strict     fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
+//   --all            adds the steps that take long or need more than Node and npm
+//   --all-versions   like --all, but runs everything on every version of Apache Pulsar
+//   --only a,b       runs the build and these steps of test-steps.mjs
+//   --strict         fails instead of skipping when a tool is missing; same as PULSEWIRE_STRICT=1
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
@@ -9,7 +10,7 @@ import { CommandError } from "./command-error.mjs";
 import { repository } from "./pnpm.mjs";
 import { formatSeconds, log, withProgress } from "./progress.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
-import { allSteps, quickSteps } from "./test-steps.mjs";
+import { allSteps, allVersionSteps, quickSteps } from "./test-steps.mjs";
 import { prepareWorkspace, throwIfInterrupted, turbo } from "./workspace.mjs";
 
 /** @import { TestStep } from "./test-steps.mjs" */
@@ -45,11 +46,17 @@ report();
 /** @returns {readonly TestStep[]} */
 function chooseSteps() {
   const { values } = parseArgs({
-    options: { all: { type: "boolean" }, only: { type: "string" }, strict: { type: "boolean" } },
+    options: {
+      all: { type: "boolean" },
+      "all-versions": { type: "boolean" },
+      only: { type: "string" },
+      strict: { type: "boolean" },
+    },
   });
   if (values.strict) process.env.PULSEWIRE_STRICT = "1";
+  if (values.only === undefined && values["all-versions"]) return allVersionSteps;
   if (values.only === undefined) return values.all ? allSteps : quickSteps;
-  const known = new Map([...quickSteps, ...allSteps].map((step) => [step.name, step]));
+  const known = new Map([...quickSteps, ...allSteps, ...allVersionSteps].map((step) => [step.name, step]));
   return [...new Set(["build", ...values.only.split(",")])].map((name) => {
     const step = known.get(name);
     if (step === undefined)

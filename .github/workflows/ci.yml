@@ -28,9 +28,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "21"
           cache: maven
-          cache-dependency-path: "**/pom.xml"
+          cache-dependency-path: "**/pom*.xml"
       - uses: actions/setup-go@v5
         with:
           go-version: stable
@@ -40,5 +40,5 @@ jobs:
           path: |
             ~/.cache/pulsewire
             .turbo
-          key: pulsewire-${{ matrix.node }}-${{ hashFiles('tools/apache-pulsar/pom.xml', 'packages/conformance/interop/**') }}
+          key: pulsewire-${{ matrix.node }}-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
       - run: .ci/run
