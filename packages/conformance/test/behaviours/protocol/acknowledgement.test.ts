@@ -87,7 +87,8 @@ onEachBroker("protocol: acknowledgement", (behaviour) => {
     const consumer = await subscribe(client, topic);
     const { type, body } = await consumer.ack([{ ledgerId: 999_999, entryId: 7 }]);
     expect(type).toBe("ACK_RESPONSE");
-    if (since("5.0")) expect(body).toMatchObject({ error: ServerError.UnknownError, message: expect.stringContaining("Invalid mark deleted position") });
+    const message: unknown = expect.stringContaining("Invalid mark deleted position");
+    if (since("5.0")) expect(body).toMatchObject({ error: ServerError.UnknownError, message });
     else expect(body).not.toHaveProperty("error", expect.anything());
   });
 
