@@ -33,6 +33,7 @@ const DRAIN_CHECK_MS = 1000;
 const FIRST_IDLE_LIMIT = 4;
 const FIRST_ABORT_CHECK_MS = 50;
 const LAST_ABORT_CHECK_MS = 3200;
+const LAST_OVERDUE_CHECK_MS = 120_000;
 
 /** Orders deliveries across segments. It outlives their consumers, because the application may acknowledge late. */
 const serials: WeakMap<MessageId, number> = new WeakMap();
@@ -49,6 +50,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   readonly #clock: Clock;
   readonly #onAvailable: (() => void) | undefined;
   readonly #onDrained: () => void;
+  readonly #ackTimeoutMs: number;
   /** Whether it is the segment's only active consumer, so that the broker accepts cumulative acknowledgements. */
   readonly #isSoleConsumer: boolean;
   /** By {@link keyOf}, in delivery order. */
@@ -57,6 +59,8 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   readonly #transactions: Map<Transaction, MessageId> = new Map();
   /** Messages of aborted transactions that the broker has not redelivered yet. */
   readonly #aborted: Map<MessageId, Timer> = new Map();
+  /** By {@link keyOf}. Those of them that no longer hold back the other messages. */
+  readonly #overdue: Map<string, Timer> = new Map();
   #lastDelivered: MessageId | undefined;
   #hasStarted = false;
   #hasNoBacklog = false;
@@ -67,6 +71,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   /** Whether a negative acknowledgement is going to rewind the segment. */
   #isRewindDue = false;
   #released: Deferred<void> | undefined;
+  #releaseTimer: Timer | undefined;
   #abortsApplied: Deferred<void> | undefined;
   /** Taken before closing drops the queued messages. */
   #closedAt: { readonly position: StartPosition | undefined } | undefined;
@@ -80,6 +85,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     this.#onAvailable = settings.onAvailable;
     this.#isSoleConsumer = isOrdered(settings.options.subscriptionType);
     this.#onDrained = onDrained;
+    this.#ackTimeoutMs = settings.options.ackTimeoutMs;
     super.on("endOfTopic", onDrained);
     // Everything is redelivered after a reconnect, and the ids may belong to another cluster by then.
     this.on("stateChange", () => this.#forgetAll());
@@ -141,6 +147,10 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   /** Stops delivering, and resolves once the application has finished with the messages that it has received. */
   release(): Promise<void> {
     this.#released ??= new Deferred();
+    // A message that times out is not delivered here again, so nothing would acknowledge it.
+    if (this.#ackTimeoutMs > 0) {
+      this.#releaseTimer ??= this.#clock.setTimeout(() => this.#forgetAll(), this.#ackTimeoutMs);
+    }
     this.#checkReleased();
     return this.#released.promise;
   }
@@ -195,7 +205,9 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
 
   override close(call?: CallOptions): Promise<void> {
     this.#closedAt ??= { position: this.readPosition };
-    this.#clock.clearTimeout(this.#drainTimer);
+    for (const timer of [this.#drainTimer, this.#releaseTimer, ...this.#overdue.values()]) {
+      this.#clock.clearTimeout(timer);
+    }
     if (this.#aborted.size === 0) return super.close(call);
     // The next consumer would skip the messages of an abort that the segment has not applied yet.
     this.#abortsApplied ??= new Deferred();
@@ -216,6 +228,10 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     this.#lastDelivered = id;
     this.#idleChecks = 0;
     const key = keyOf(id);
+    if (this.#overdue.size > 0) {
+      this.#clock.clearTimeout(this.#overdue.get(key));
+      this.#overdue.delete(key);
+    }
     deliveries.delete(key);
     deliveries.set(key, { id, serial: nextSerial });
     serials.set(id, nextSerial++);
@@ -276,6 +292,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
         this.#awaitAborted(id, 2 * delayMs);
         return;
       }
+      if (!isOver) this.#awaitOverdue(id, 2 * delayMs);
       this.#aborted.delete(id);
       if (this.#aborted.size === 0) this.#abortsApplied?.resolve();
       this.#checkReleased();
@@ -283,6 +300,19 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     };
     this.#clock.clearTimeout(this.#aborted.get(id));
     this.#aborted.set(id, this.#clock.setTimeout(check, delayMs));
+  }
+
+  /** Continues {@link #awaitAborted} until the message is delivered. It may have expired, so this ends too. */
+  #awaitOverdue(id: MessageId, delayMs: number): void {
+    const key = keyOf(id);
+    this.#clock.clearTimeout(this.#overdue.get(key));
+    this.#overdue.delete(key);
+    if (this.#closedAt !== undefined || delayMs > LAST_OVERDUE_CHECK_MS) return;
+    const check = (): void => {
+      if (!this.isQueued(id)) super.redeliverUnacknowledgedMessages();
+      this.#awaitOverdue(id, 2 * delayMs);
+    };
+    this.#overdue.set(key, this.#clock.setTimeout(check, delayMs));
   }
 
   /**

@@ -1,5 +1,6 @@
 import { type Consumer, type Message, type PulsarClient, Schema } from "@pulsewire/client";
 import { describe, expect } from "vitest";
+import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
@@ -179,6 +180,33 @@ onEachBroker(
           expect(numbersOf(await receive(slow, moved.length))).toEqual(numbersOf(moved));
         },
       );
+
+      behaviour("hands a segment over once its messages have reached the ack timeout", async (test) => {
+        const topic = await createScalable(test.admin, test.topic, 2);
+        const client = test.connect({ operationTimeoutMs: 600_000 });
+        const slow = await subscribe(client, topic, { consumerName: "a", ackTimeoutMs: 1000 });
+        await sendNumbers(await client.createProducer({ topic }), 0, 32);
+        const moved = (await receive(slow, 32)).filter(({ messageId }) => messageId.partitionIndex === 1);
+        const next = await subscribe(test.connect(), topic, { consumerName: "b" });
+        expect(numbersOf(await receive(next, moved.length))).toEqual(numbersOf(moved));
+      });
+
+      behaviour("keeps asking for the message of an aborted transaction", async (test) => {
+        const topic = await createScalable(test.admin, test.topic);
+        const proxy = await test.startProxy();
+        const client = test.connect({ serviceUrl: proxy.serviceUrl });
+        const consumer = await subscribe(client, topic);
+        await sendNumbers(await client.createProducer({ topic }), 0, 1);
+        // As if the segment applied the abort only after the consumer has stopped holding its messages back.
+        let ignored = 0;
+        proxy.onFrame(({ type }) =>
+          type === "REDELIVER_UNACKNOWLEDGED_MESSAGES" && ignored++ < 8 ? { kind: "drop" } : pass,
+        );
+        const transaction = await client.newTransaction();
+        await consumer.acknowledge(await receive(consumer, 1), { transaction });
+        await transaction.abort();
+        expect(numbersOf([await consumer.receive({ timeoutMs: 45_000 })])).toEqual([0]);
+      });
 
       behaviour("redelivers after a negative acknowledgement before it reads the children", async (test) => {
         const topic = await createScalable(test.admin, test.topic);
