@@ -317,7 +317,8 @@ def delayed_delivery(context):
     consumer = context.client.subscribe(context.topic, "s", pulsar.ConsumerType.Shared)
     producer = context.client.create_producer(context.topic)
     sent_at = time.monotonic()
-    producer.send(b"late", deliver_after=timedelta(milliseconds=1500))
+    # Apache Pulsar can deliver up to one tick (1000 ms) early.
+    producer.send(b"late", deliver_after=timedelta(milliseconds=2500))
     producer.send(b"soon")
     check_equals(b"soon", receive(consumer).data(), "the delayed message does not block later ones")
     check_equals(b"late", receive(consumer).data(), "the delayed message arrives")

@@ -239,7 +239,8 @@ final class Delivery {
                 Consumer<byte[]> exclusive = client.newConsumer().topic(topic).subscriptionName("exclusive").subscribe();
                 Producer<byte[]> producer = client.newProducer().topic(topic).create()) {
             long sentAt = System.currentTimeMillis();
-            producer.newMessage().value("late".getBytes()).deliverAfter(1500, TimeUnit.MILLISECONDS).send();
+            // Apache Pulsar can deliver up to one tick (1000 ms) early.
+            producer.newMessage().value("late".getBytes()).deliverAfter(2500, TimeUnit.MILLISECONDS).send();
             producer.newMessage().value("soon".getBytes()).send();
             checkEquals("late", new String(next(exclusive).getData()), "an exclusive subscription does not wait");
             checkEquals("soon", new String(next(shared).getData()), "the delayed message does not block later ones");
