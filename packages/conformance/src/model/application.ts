@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Consumer, type Message, MessageId, type PulsarClient } from "@pulsewire/client";
 import type { Model } from "./model.ts";
-import type { Program } from "./program.ts";
+import { isScalable, type Program } from "./program.ts";
 
 export interface ApplicationContext {
   readonly program: Program;
@@ -97,6 +97,8 @@ export class Application {
     const { client, model, program } = this.#context;
     const { onFailure } = program.consumer;
     if (onFailure === "retry") return await consumer.reconsumeLater(message, 50);
+    const isStream = isScalable(program) && program.consumer.type !== "Shared";
+    if (onFailure === "deadLetter" && isStream) return await consumer.deadLetter(message);
     model.redeliveryRequested(onFailure === "redeliverAll" ? undefined : message.messageId);
     if (onFailure === "redeliverAll") consumer.redeliverUnacknowledgedMessages();
     else if (onFailure === "nack" || onFailure === "deadLetter") consumer.negativeAcknowledge(message);

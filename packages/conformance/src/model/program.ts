@@ -126,6 +126,12 @@ function avoidPulsarFaults(program: Program): Program {
   if (program.broker !== "apache-pulsar") return program;
   let { steps } = program;
   const safe = { ...program.consumer };
+  if (isScalable(program) && safe.type !== "Shared") {
+    // Pulsar 5.0.1 can skip entries after a rewind and drops the read that would reveal it, so stream consumers never
+    // ask for a redelivery. Their dead letters are explicit.
+    if (safe.onFailure !== "none" && safe.onFailure !== "deadLetter") safe.onFailure = "retry";
+    safe.maxPendingChunked = 10;
+  }
   const acksInTransactions = safe.ack === "transaction" || safe.onFailure === "abort";
   // A retry copy is uncompressed, so it may need chunks although the original did not.
   const hasChunks = safe.onFailure === "retry" || program.producers.some(({ chunking }) => chunking !== "off");

@@ -308,8 +308,9 @@ class Runner implements ApplicationContext {
     for (const application of this.#applications) application.start();
   }
 
-  async #addApplication(): Promise<void> {
-    const application = new Application(await this.client.subscribe(consumerOptions(this.program, this.#topic)), this);
+  async #addApplication(consumerName?: string): Promise<void> {
+    const options = { ...consumerOptions(this.program, this.#topic), consumerName };
+    const application = new Application(await this.client.subscribe(options), this);
     this.#applications.push(application);
     application.start();
   }
@@ -319,7 +320,9 @@ class Runner implements ApplicationContext {
     await application?.stop();
     this.model.fault("disconnect");
     await application?.consumer.close();
-    await this.#addApplication();
+    // A consumer that closes while disconnected keeps its segments for a minute, unless one of its name takes them.
+    const keepsName = isScalable(this.program) && this.program.steps.some(({ op }) => op === "cut");
+    await this.#addApplication(keepsName ? application?.consumer.name : undefined);
   }
 
   async #stopApplications(): Promise<void> {
