@@ -44,6 +44,31 @@ it.each([1, 2])("detects a skip over prefetched messages after %i redelivery req
   expect(broker.connection.redeliveries).toHaveLength(requests + 1);
 });
 
+it.each([
+  ["redelivers again when the broker skips the last received message", "never", [0, 5], ["0"], 2],
+  ["redelivers again when that message never arrives", "never", [0], ["0"], 2],
+  ["requests nothing more when it arrives", "never", [0, 1, 2, 3], ["0", "1", "2", "3"], 1],
+  ["does not expect it if it was acknowledged before the request", "before", [0, 1, 3], ["0", "1", "3"], 1],
+  ["does not expect it if it is acknowledged after the request", "after", [0, 1, 3], ["0", "1", "3"], 1],
+  ["does not wait for it once it is acknowledged", "after", [0, 1], ["0", "1"], 1],
+])("%s", async (_, acknowledged, entries, expected, redeliveries) => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe({ acknowledgmentGroupTimeMs: 0 });
+  broker.connection.deliver(...[0, 1, 2].map((entry) => single(entry, String(entry), { consumerEpoch: 0 })));
+  const last = (await takeAll(consumer)).slice(2);
+  if (acknowledged === "before") await consumer.acknowledge(last);
+  consumer.redeliverUnacknowledgedMessages();
+  if (acknowledged === "after") await consumer.acknowledge(last);
+  const received = [];
+  for (const entry of entries) {
+    broker.connection.deliver(single(entry, String(entry), { consumerEpoch: 1 }));
+    received.push(...values(await takeAll(consumer)));
+  }
+  expect(received).toEqual(expected);
+  if (!entries.includes(5)) await broker.clock.advance(10_000);
+  expect(broker.connection.redeliveries).toHaveLength(redeliveries);
+});
+
 it("expects nothing from a broker that sends no epochs", async () => {
   const broker = new FakeConsumerBroker();
   const consumer = await broker.subscribe();

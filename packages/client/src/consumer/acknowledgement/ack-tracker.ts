@@ -1,4 +1,4 @@
-import { AckSet, AckType, compareInt64, encodeCommand, type Int64 } from "@pulsewire/protocol";
+import { AckSet, AckType, compareInt64, encodeCommand, type Int64, type MessageIdData } from "@pulsewire/protocol";
 import { Deferred, type Timer } from "@pulsewire/protocol/internal";
 import { AlreadyClosedError, NotConnectedError, PulsarError } from "../../errors.ts";
 import { EntryMap, type EntryPosition } from "../entry-map.ts";
@@ -44,6 +44,8 @@ export class AckTracker {
   /** Receipts of ungrouped ACKs. */
   readonly #requests: Set<Deferred<void>> = new Set();
   #pending: PendingAcks = new PendingAcks();
+  /** The latest entry in any ACK that was sent. Only tracked on ordered subscriptions. */
+  #highestSent: MessageIdData | undefined;
   #timer: Timer | undefined;
   #isClosed = false;
   #sendsBatchIndexes: boolean;
@@ -164,6 +166,13 @@ export class AckTracker {
     return !this.#pending.isEmpty && this.#pending.covers(ledger, entry);
   }
 
+  /** Whether an ACK was sent for this entry or a later one. */
+  hasSentAckFrom({ ledgerId, entryId }: MessageIdData): boolean {
+    const highest = this.#highestSent;
+    if (highest === undefined) return false;
+    return (compareInt64(highest.ledgerId, ledgerId) || compareInt64(highest.entryId, entryId)) >= 0;
+  }
+
   /** Returns the batch's acknowledgements, if any, including those from earlier deliveries. */
   openBatch(ledger: Int64, entry: Int64): BatchAcks | undefined {
     const batch = this.#openBatches.get(ledger, entry);
@@ -204,6 +213,7 @@ export class AckTracker {
   /** Clears all state for a seek. Call {@link flush} first. */
   reset(): void {
     this.unseen?.clear();
+    this.#highestSent = undefined;
     this.#openBatches.clear();
     for (const sent of this.#inFlight) sent.isStale = true;
     this.#drop();
@@ -284,6 +294,7 @@ export class AckTracker {
   #write(ack: AckBody): void {
     const { connection, consumerId, totals } = this.#partition;
     totals.acksSent += ack.messageId?.length ?? 0;
+    this.#recordSent(ack);
     connection?.write(encodeCommand("ACK", { ...ack, consumerId }));
   }
 
@@ -292,6 +303,7 @@ export class AckTracker {
     const { connection, consumerId, totals, errorContext } = this.#partition;
     if (connection === undefined) throw new NotConnectedError("the consumer is not connected", errorContext);
     const count = ack.messageId?.length ?? 0;
+    this.#recordSent(ack);
     try {
       await connection.request("ACK", { ...ack, consumerId }, { ...errorContext, onSuccess });
       totals.acksSent += count;
@@ -299,6 +311,11 @@ export class AckTracker {
       totals.acksFailed += count;
       throw error;
     }
+  }
+
+  #recordSent({ messageId = [] }: AckBody): void {
+    if (this.unseen === undefined) return;
+    for (const id of messageId) if (!this.hasSentAckFrom(id)) this.#highestSent = id;
   }
 
   #requestGroup(acks: PendingAcks, commands: readonly AckBody[]): void {

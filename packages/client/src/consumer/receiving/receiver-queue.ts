@@ -181,6 +181,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
         const frame = this.#parked.at(index);
         if (frame !== undefined) this.#rewind.expect(frame.message.messageId);
       }
+      const last = this.#lastDecoded;
+      if (last !== undefined) {
+        this.#rewind.expect({ ...last, mayBeAcknowledged: () => this.#acks.hasSentAckFrom(last) });
+      }
     }
     this.#epoch = epoch;
     this.#releasePermits(this.#drop());
