@@ -121,6 +121,8 @@ export class Model {
       message.redeliveryCount === 0;
     // A migration reattaches a Failover consumer as Exclusive. Soon after subscribing, the broker then rewinds again.
     m.mayBeRedelivered ||= this.#program.segments === 0 && consumer.type === "Failover" && this.#hadLayoutChange;
+    // A busy broker applies a commit to a sealed segment seconds late. The client's check for skipped entries can meet it.
+    m.mayBeRedelivered ||= this.#hadLayoutChange && consumer.type !== "Shared" && consumer.ack === "transaction";
     ok(m.id.equals(id) || m.mayBeStoredTwice, `#${m.n} was stored twice, as ${m.id.toString()} and ${id.toString()}`);
     if (m.state === "due") {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
