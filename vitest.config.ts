@@ -19,7 +19,7 @@ export default defineConfig({
     exclude: [
       ...configDefaults.exclude,
       "**/{.pulsewire,dist}/**",
-      "**/test/{behaviours,end-to-end,interop,model,real,resilience,resources}/**",
+      "**/test/{behaviours,end-to-end,interop,model,real,resilience,resources,scalable}/**",
       "tools/package-check/**",
     ],
     server,

@@ -53,6 +53,19 @@ it("publishes only to allowTopics", async () => {
   expect((await post(url, { topic: ["orders"] })).status).toBe(400);
 });
 
+it("does not let a topic:// name bypass authorize or allowTopics", async () => {
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
+  const app = express().use(express.json());
+  const topic = ({ body }: express.Request): string => body.topic;
+  const authorize = (_: express.Request, name: string): boolean => name !== "persistent://public/default/secrets";
+  app.post("/authorized", pulsar.publish({ topic, authorize }));
+  app.post("/listed", pulsar.publish({ topic, allowTopics: ["orders"] }));
+  const { url } = await serve(app);
+  const body = { topic: "topic://public/default/secrets" };
+  expect((await post(`${url}/authorized`, body)).status).toBe(400);
+  expect((await post(`${url}/listed`, body)).status).toBe(403);
+});
+
 it("publishes a __proto__ key unchanged without prototype pollution", async () => {
   const topic = broker.topic();
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
