@@ -45,20 +45,10 @@ const T13 = tableAfter(13);
 const T14 = tableAfter(14);
 const T15 = tableAfter(15);
 
-/** Input length at which 32-bit reads outweigh the cost of creating a DataView. */
-const WORDS_MIN_BYTES = 768;
-
 /** Returns the unsigned CRC-32C of `buf[start, end)`, continuing from `previous`. */
 export function crc32cByTables(buf: Uint8Array, start: number, end: number, previous: number): number {
   const stop = end - ((end - start) & 15);
-  const steps = end - start < WORDS_MIN_BYTES ? stepsOfBytes : stepsOfWords;
-  let crc = steps(buf, start, stop, ~previous);
-  for (let at = stop; at < end; at++) crc = (T0[(crc ^ (buf[at] as number)) & 0xff] as number) ^ (crc >>> 8);
-  return ~crc >>> 0;
-}
-
-function stepsOfBytes(buf: Uint8Array, start: number, stop: number, register: number): number {
-  let crc = register;
+  let crc = ~previous;
   for (let at = start; at < stop; at += 16) {
     // The four lookups that depend on the previous step come last.
     crc =
@@ -79,34 +69,6 @@ function stepsOfBytes(buf: Uint8Array, start: number, stop: number, register: nu
       (T13[((crc >>> 16) ^ (buf[at + 2] as number)) & 0xff] as number) ^
       (T12[((crc >>> 24) ^ (buf[at + 3] as number)) & 0xff] as number);
   }
-  return crc;
-}
-
-function stepsOfWords(buf: Uint8Array, start: number, stop: number, register: number): number {
-  const view = new DataView(buf.buffer, buf.byteOffset, buf.byteLength);
-  let crc = register;
-  for (let at = start; at < stop; at += 16) {
-    const a = view.getInt32(at, true) ^ crc;
-    const b = view.getInt32(at + 4, true);
-    const c = view.getInt32(at + 8, true);
-    const d = view.getInt32(at + 12, true);
-    crc =
-      (T15[a & 0xff] as number) ^
-      (T14[(a >>> 8) & 0xff] as number) ^
-      (T13[(a >>> 16) & 0xff] as number) ^
-      (T12[a >>> 24] as number) ^
-      (T11[b & 0xff] as number) ^
-      (T10[(b >>> 8) & 0xff] as number) ^
-      (T9[(b >>> 16) & 0xff] as number) ^
-      (T8[b >>> 24] as number) ^
-      (T7[c & 0xff] as number) ^
-      (T6[(c >>> 8) & 0xff] as number) ^
-      (T5[(c >>> 16) & 0xff] as number) ^
-      (T4[c >>> 24] as number) ^
-      (T3[d & 0xff] as number) ^
-      (T2[(d >>> 8) & 0xff] as number) ^
-      (T1[(d >>> 16) & 0xff] as number) ^
-      (T0[d >>> 24] as number);
-  }
-  return crc;
+  for (let at = stop; at < end; at++) crc = (T0[(crc ^ (buf[at] as number)) & 0xff] as number) ^ (crc >>> 8);
+  return ~crc >>> 0;
 }

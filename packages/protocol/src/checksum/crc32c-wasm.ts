@@ -2,11 +2,11 @@ import { CRC32C_TABLES } from "./crc32c-table.ts";
 
 /** Assembled from `crc32c.wat`. A test checks that the two match. */
 export const CRC32C_MODULE_BASE64 =
-  "AGFzbQEAAAABCAFgA39/fwF/AwIBAAUDAQACBxMCBm1lbW9yeQIABnVwZGF0ZQAACtUCAdICAQV/IAJBEGshAwJAA0AgASADSg0BIAAgASgCAHMhBCABKAIEIQUgASgCCCEGIAEoAgwhByAEQQJ0QfwHcSgCgHggBEEGdkH8B3EoAoBwcyAEQQ52QfwHcSgCgGggBEEWdkH8B3EoAoBgc3MgBUECdEH8B3EoAoBYIAVBBnZB/AdxKAKAUHMgBUEOdkH8B3EoAoBIIAVBFnZB/AdxKAKAQHNzcyAGQQJ0QfwHcSgCgDggBkEGdkH8B3EoAoAwcyAGQQ52QfwHcSgCgCggBkEWdkH8B3EoAoAgc3MgB0ECdEH8B3EoAoAYIAdBBnZB/AdxKAKAEHMgB0EOdkH8B3EoAoAIIAdBFnZB/AdxKAIAc3NzcyEAIAFBEGohAQwACwsCQANAIAEgAk4NASAAQQh2IAAgAS0AAHNB/wFxQQJ0KAIAcyEAIAFBAWohAQwACwsgAAs=";
+  "AGFzbQEAAAABFANgAn9/AX9gA39/fwBgA39/fwF/AwQDAAECBQMBAAEHEwIGbWVtb3J5AgAGdXBkYXRlAAAKuQQDgwEBA38gAUGAA0kEQCAAQYCEAUGAhAEgAWoQAg8LIAFB0QFrQXBxIQIgASACayEDQYCEASACaiEEQYCEAUGAhAEoAgAgAHM2AgBBgIQBQYCEASACEAFBgIABIAQgA/wKAAAgBEEAIAP8CwBBgIABIAQgAxABQQBBgIABQYCAASADahACC14BAX8gACACaiEDIAFB0QFrIQEDQCAAIAD9AAQAIAH9AAQA/VEgAf0ABA4gAf0ABCf9Uf1RIAH9AAQ2IAH9AASQAf1R/VH9CwQAIAFBEGohASAAQRBqIgAgA0kNAAsL0gIBBX8gAkEQayEDAkADQCABIANKDQEgACABKAIAcyEEIAEoAgQhBSABKAIIIQYgASgCDCEHIARBAnRB/AdxKAKAeCAEQQZ2QfwHcSgCgHBzIARBDnZB/AdxKAKAaCAEQRZ2QfwHcSgCgGBzcyAFQQJ0QfwHcSgCgFggBUEGdkH8B3EoAoBQcyAFQQ52QfwHcSgCgEggBUEWdkH8B3EoAoBAc3NzIAZBAnRB/AdxKAKAOCAGQQZ2QfwHcSgCgDBzIAZBDnZB/AdxKAKAKCAGQRZ2QfwHcSgCgCBzcyAHQQJ0QfwHcSgCgBggB0EGdkH8B3EoAoAQcyAHQQ52QfwHcSgCgAggB0EWdkH8B3EoAgBzc3NzIQAgAUEQaiEBDAALCwJAA0AgASACTg0BIABBCHYgACABLQAAc0H/AXFBAnQoAgBzIQAgAUEBaiEBDAALCyAACw==";
 
-/** The input follows the tables in the module's two memory pages. */
-const INPUT_AT = 16 * 1024;
-const INPUT_LIMIT = 2 * 65536 - INPUT_AT;
+/** See the memory layout in `crc32c.wat`. */
+const INPUT_AT = 16_896;
+const INPUT_LIMIT = 65_536 - INPUT_AT;
 
 /** The subset of the WebAssembly global used here. TypeScript's ES libs do not declare it. */
 interface WebAssemblyHost {
@@ -16,7 +16,7 @@ interface WebAssemblyHost {
   ) => {
     readonly exports: {
       readonly memory: { readonly buffer: ArrayBuffer };
-      readonly update: (register: number, start: number, end: number) => number;
+      readonly update: (register: number, length: number) => number;
     };
   };
 }
@@ -40,7 +40,7 @@ export function createCrc32cWasm(): Crc32cFunction | undefined {
       for (let at = start; at < end; at += INPUT_LIMIT) {
         const stop = Math.min(end, at + INPUT_LIMIT);
         input.set(buf.subarray(at, stop));
-        register = update(register, INPUT_AT, INPUT_AT + stop - at);
+        register = update(register, stop - at);
       }
       return ~register >>> 0;
     };

@@ -1,12 +1,47 @@
-;; CRC-32C (Castagnoli, reflected polynomial 0x82f63b78), slicing-by-16.
+;; CRC-32C (Castagnoli, reflected polynomial 0x82f63b78). Shortens the input with SIMD, then uses slicing-by-16.
 ;;
-;; Memory: the host writes 16 tables of 256 words at 0..16383 and the input from 16384.
-;; Table k holds the register after a byte value and k zero bytes; byte i of a step is looked up in table 15 - i.
+;; x^209 + x^144 + x^54 + x^39 + x^14 + 1 is a multiple of the polynomial, and so is its eighth power. So a byte can be
+;; dropped, without changing the checksum, after XORing it into the bytes 65, 155, 170, 195 and 209 places later.
 ;;
-;; update(register, start, end) -> register. The host inverts the register before and after.
+;; Memory: 16 tables of 256 words at 0, written by the host; room for the tail at 16384; zeros at 16640; the input from
+;; 16896. Table k holds the register after a byte value and k zero bytes.
 (module
-  (memory (export "memory") 2)
-  (func (export "update") (param $crc i32) (param $at i32) (param $end i32) (result i32)
+  (memory (export "memory") 1)
+
+  ;; Returns the register after `length` bytes of input, and overwrites them. The host inverts it before and after.
+  (func (export "update") (param $crc i32) (param $length i32) (result i32)
+    (local $head i32) (local $tail i32) (local $tailAt i32)
+    (if (i32.lt_u (local.get $length) (i32.const 384))
+      (then (return (call $slice (local.get $crc) (i32.const 16896) (i32.add (i32.const 16896) (local.get $length))))))
+    (local.set $head (i32.and (i32.sub (local.get $length) (i32.const 209)) (i32.const -16)))
+    (local.set $tail (i32.sub (local.get $length) (local.get $head)))
+    (local.set $tailAt (i32.add (i32.const 16896) (local.get $head)))
+    (i32.store (i32.const 16896) (i32.xor (i32.load (i32.const 16896)) (local.get $crc)))
+    (call $fold (i32.const 16896) (i32.const 16896) (local.get $head))
+    ;; The tail is kept, so it must receive only bytes of the head.
+    (memory.copy (i32.const 16384) (local.get $tailAt) (local.get $tail))
+    (memory.fill (local.get $tailAt) (i32.const 0) (local.get $tail))
+    (call $fold (i32.const 16384) (local.get $tailAt) (local.get $tail))
+    (call $slice (i32.const 0) (i32.const 16384) (i32.add (i32.const 16384) (local.get $tail))))
+
+  ;; XORs into each byte of `to` the five bytes that precede its counterpart in `from` by the distances above.
+  (func $fold (param $to i32) (param $from i32) (param $length i32)
+    (local $end i32)
+    (local.set $end (i32.add (local.get $to) (local.get $length)))
+    ;; Offsets cannot be negative, so they count from the farthest byte.
+    (local.set $from (i32.sub (local.get $from) (i32.const 209)))
+    (loop $step
+      (v128.store (local.get $to)
+        (v128.xor
+          (v128.xor
+            (v128.xor (v128.load (local.get $to)) (v128.load (local.get $from)))
+            (v128.xor (v128.load offset=14 (local.get $from)) (v128.load offset=39 (local.get $from))))
+          (v128.xor (v128.load offset=54 (local.get $from)) (v128.load offset=144 (local.get $from)))))
+      (local.set $from (i32.add (local.get $from) (i32.const 16)))
+      (br_if $step (i32.lt_u (local.tee $to (i32.add (local.get $to) (i32.const 16))) (local.get $end)))))
+
+  ;; Byte i of a step is looked up in table 15 - i.
+  (func $slice (param $crc i32) (param $at i32) (param $end i32) (result i32)
     (local $stop i32) (local $a i32) (local $b i32) (local $c i32) (local $d i32)
     ;; Last address at which a full 16-byte step fits.
     (local.set $stop (i32.sub (local.get $end) (i32.const 16)))

@@ -26,7 +26,7 @@ describe.each(Object.entries(implementations))("CRC-32C %s", (_, implementation)
 
   it("matches a bitwise reference around step boundaries and at odd offsets", () => {
     const buf = Uint8Array.from({ length: 900 }, (_, i) => (i * 31 + (i >> 3)) & 255);
-    for (let length = 0; length < 880; length += length < 70 ? 1 : 13) {
+    for (let length = 0; length < 880; length += length < 470 ? 1 : 13) {
       for (const start of [0, 1, 3]) {
         let expected = 0xffffffff;
         for (let i = start; i < start + length; i++) {
@@ -65,6 +65,17 @@ describe("the WebAssembly module", () => {
   it("handles input larger than its memory", () => {
     const input = Uint8Array.from({ length: 300_001 }, (_, i) => (i * 7) & 255);
     expect(wasm(input, 0, input.length, 5)).toBe(crc32cByTables(input, 0, input.length, 5));
+  });
+
+  it("does not modify its input, or depend on an earlier one", () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ minLength: 300, maxLength: 3000, size: "max" }), fc.nat(), (bytes, previous) => {
+        const before = bytes.slice();
+        expect(wasm(bytes, 0, bytes.length, previous)).toBe(crc32cByTables(before, 0, bytes.length, previous));
+        expect(Buffer.compare(bytes, before)).toBe(0);
+      }),
+      fuzzBudget(),
+    );
   });
 
   it("is skipped when WebAssembly is missing or blocked", () => {
