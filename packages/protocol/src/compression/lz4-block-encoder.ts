@@ -1,6 +1,6 @@
 import { matchShift, matchSlot, matchTable, reserveMatchPositions } from "./match-table.ts";
 import { copyOut, getScratch } from "./scratch.ts";
-import { copyLiterals, matchEnd, viewOf } from "./words.ts";
+import { copyLiterals, matchEnd, skipEqualDoubles, viewOf } from "./words.ts";
 
 const MIN_MATCH = 4;
 /** A block must end with at least five literals. */
@@ -45,7 +45,8 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
     }
     misses = 1 << 6;
     const distance = at - candidate;
-    const end = matchEnd(inputView, at + MIN_MATCH, distance, matchLimit);
+    const equalTo = skipEqualDoubles(inputView, at + MIN_MATCH, distance, matchLimit);
+    const end = matchEnd(inputView, equalTo, distance, matchLimit);
     while (at > anchor && at > distance && input[at - 1] === input[at - 1 - distance]) at--;
     out = writeToken(output, out, at - anchor, end - at - MIN_MATCH);
     copyLiterals(input, inputView, anchor, output, outputView, out, at - anchor);

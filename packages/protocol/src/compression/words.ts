@@ -18,6 +18,19 @@ export function matchEnd(input: DataView, at: number, distance: number, limit: n
   return end;
 }
 
+/**
+ * Like {@link matchEnd}, but may stop early. Doubles are the only fast 64-bit loads, and equal ones have equal bytes,
+ * except for 0 and -0.
+ */
+export function skipEqualDoubles(input: DataView, at: number, distance: number, limit: number): number {
+  let end = at;
+  for (; end + 8 <= limit; end += 8) {
+    const value = input.getFloat64(end, true);
+    if (value !== input.getFloat64(end - distance, true) || value === 0) break;
+  }
+  return end;
+}
+
 /** Copies from one buffer to another, and may overwrite up to three more bytes of the target. */
 export function copyLiterals(
   source: Uint8Array,
@@ -38,8 +51,12 @@ export function copyLiterals(
 /** Repeats earlier output, which may overlap the copy. May overwrite up to three more bytes. */
 export function copyMatch(output: Uint8Array, view: DataView, to: number, distance: number, count: number): void {
   const from = to - distance;
-  if (count > MAX_LOOP_BYTES && distance >= count) output.copyWithin(to, from, from + count);
-  else if (distance >= 4 && to + count + 3 <= output.length) {
+  if (count > MAX_LOOP_BYTES) {
+    // Each copy doubles the part that the next one can take without overlapping.
+    for (let at = to, end = to + count; at < end; at += at - from) {
+      output.copyWithin(at, from, Math.min(at, from + end - at));
+    }
+  } else if (distance >= 4 && to + count + 3 <= output.length) {
     for (let i = 0; i < count; i += 4) view.setInt32(to + i, view.getInt32(from + i, true), true);
   } else for (let i = 0; i < count; i++) output[to + i] = output[from + i] as number;
 }

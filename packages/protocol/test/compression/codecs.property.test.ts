@@ -24,6 +24,25 @@ describe.each(COMPRESSION_TYPES)("%s", (type) => {
     );
   });
 
+  it("round-trips long repetitions that end anywhere", () => {
+    const pattern = fc.uint8Array({ minLength: 1, maxLength: 700, size: "max" });
+    fc.assert(
+      fc.property(pattern, fc.nat(20_000), fc.nat(20_000), (bytes, length, changed) => {
+        const input = Buffer.alloc(length + 1, bytes).subarray(1);
+        if (changed < length) input.writeUInt8(input.readUInt8(changed) ^ 1, changed);
+        expect(Buffer.compare(codec.decompress(codec.compress(input), length), input)).toBe(0);
+      }),
+      fuzzBudget(),
+    );
+  });
+
+  it("distinguishes bytes that read as 0 and -0", () => {
+    for (let at = 20; at < 60; at++) {
+      const input = Buffer.alloc(100).fill(0x80, at, at + 1);
+      expect(Buffer.compare(codec.decompress(codec.compress(input), input.length), input)).toBe(0);
+    }
+  });
+
   it("returns the declared size or throws a ProtocolError for any input", () => {
     if (type === "NONE") return;
     fc.assert(
