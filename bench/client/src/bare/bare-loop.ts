@@ -33,7 +33,7 @@ export class BareLoop {
 
   constructor(job: Job, codec: CompressionCodec) {
     const payload = Buffer.from(job.payload);
-    const largest = Math.min(1000, Math.floor(131_072 / payload.length), Math.ceil(job.openSends / 4));
+    const largest = Math.min(1000, Math.floor(131_072 / payload.length), Math.ceil(job.openSends / 8));
     this.batchSize = job.batched ? largest : 1;
     this.#frame = prepareFrame(payload, this.batchSize, codec);
     const decoder = new FrameDecoder();

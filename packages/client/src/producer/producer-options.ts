@@ -40,7 +40,7 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly batchingType?: BatchingType | undefined;
   /** Groups messages by a custom key instead of `batchingType`. If it throws, `send()` rejects. Default none. */
   readonly batcher?: MessageBatcher<T> | undefined;
-  /** Maximum messages per batch. Default 1000, or a quarter of `maxPendingMessages` if that is less, but at least 100. */
+  /** Maximum messages per batch. Default 1000, or an eighth of `maxPendingMessages` if that is less, but at least 100. */
   readonly batchingMaxMessages?: number | undefined;
   /** Maximum payload bytes per batch, before compression. Default 131 072. */
   readonly batchingMaxBytes?: number | undefined;
@@ -180,7 +180,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
   );
   const maxPendingMessages = reader.integer("maxPendingMessages", { default: 0, min: 0 });
   // If one batch held every pending message, the producer and the broker would take turns instead of overlapping.
-  const batchSize = maxPendingMessages === 0 ? 1000 : Math.min(1000, Math.max(100, Math.floor(maxPendingMessages / 4)));
+  const batchSize = maxPendingMessages === 0 ? 1000 : Math.min(1000, Math.max(100, Math.floor(maxPendingMessages / 8)));
   const resolved: ResolvedProducerOptions<T> = {
     topic: reader.requiredText("topic"),
     name: reader.text("name"),

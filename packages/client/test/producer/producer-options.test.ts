@@ -6,7 +6,7 @@ import { Schema } from "../../src/schema/schema.ts";
 describe("producer options", () => {
   it.each([
     [{ maxPendingMessages: 10 }, 100],
-    [{ maxPendingMessages: 1000 }, 250],
+    [{ maxPendingMessages: 1000 }, 125],
     [{ maxPendingMessages: 10_000 }, 1000],
     [{ maxPendingMessages: 1000, batchingMaxMessages: 1000 }, 1000],
   ])("%j limit a batch to %i messages", (options, expected) => {
