@@ -1,7 +1,8 @@
-// The parts of the HTTP lookup that @pulsewire/admin shares. Not a public API.
+// Parts that other Pulsewire packages share, mainly the HTTP lookup. Not a public API.
 
 export { parseSniProxy, parseSocks5Proxy, readSocks5Options } from "../connection/proxy-options.ts";
 export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
+export { neverCloses } from "../consumer/receiving/message-listener.ts";
 export { readCredentials, readLogger, readServiceUrl } from "../core/client-options.ts";
 export { OptionReader } from "../core/option-reader.ts";
 export { type ServiceTarget, tlsContextOf } from "../lookup/failover/service-target.ts";

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { WritePacket } from "@nestjs/microservices";
 import { AlreadyClosedError, type Consumer, type Message, type PulsarClient, TimeoutError } from "@pulsewire/client";
+import { neverCloses } from "@pulsewire/client/internal";
 import { now } from "@pulsewire/protocol/internal";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -122,12 +123,12 @@ export class ReplyConsumer {
         subscription: "replies",
         subscriptionType: "Exclusive",
         subscriptionMode: "NonDurable",
-        messageListener: (message, consumer) => {
+        messageListener: neverCloses<Uint8Array>((message, consumer) => {
           this.#onReply(message);
           // The promise lets callers send their next requests between replies. Otherwise a batch of replies would leave no
           // request pending, and the next ones would travel alone.
           return consumer.acknowledge(message);
-        },
+        }),
       },
       { signal: this.#closing.signal },
     );

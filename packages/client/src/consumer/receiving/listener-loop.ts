@@ -5,7 +5,7 @@ import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { MessageQueue } from "./async-queue.ts";
-import type { MessageListener } from "./message-listener.ts";
+import { type MessageListener, mayClose } from "./message-listener.ts";
 
 /** The loop whose listener is running. A listener that closes its own consumer must not wait for itself. */
 const running: AsyncLocalStorage<object> = new AsyncLocalStorage();
@@ -116,7 +116,9 @@ export class ListenerLoop<T> {
   #call(message: Message<T>, then: () => void): void {
     let outcome: void | Promise<void>;
     try {
-      outcome = running.run(this, callListener, this.#listener, message, this.#consumer);
+      outcome = mayClose(this.#listener)
+        ? running.run(this, callListener, this.#listener, message, this.#consumer)
+        : callListener(this.#listener, message, this.#consumer);
     } catch (error) {
       this.#onError(message, error);
       this.#done(then);

@@ -6,3 +6,17 @@ import type { Consumer } from "../consumer.ts";
  * acknowledges the message, emits `listenerError` and continues.
  */
 export type MessageListener<T> = (message: Message<T>, consumer: Consumer<T>) => void | Promise<void>;
+
+const NEVER_CLOSES = Symbol.for("pulsewire.neverCloses");
+
+/**
+ * Marks a listener that never waits for its consumer to close, so it needs no AsyncLocalStorage. Before Node 24, using
+ * one slows down every promise in the process.
+ */
+export function neverCloses<T>(listener: MessageListener<T>): MessageListener<T> {
+  return Object.assign(listener, { [NEVER_CLOSES]: true });
+}
+
+export function mayClose<T>(listener: MessageListener<T>): boolean {
+  return !(NEVER_CLOSES in listener);
+}

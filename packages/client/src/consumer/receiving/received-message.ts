@@ -65,6 +65,7 @@ export class ReceivedMessage<T> implements Message<T> {
   readonly #end: number;
   #value: T | null | typeof NOT_DECODED = NOT_DECODED;
   #messageId: MessageId | undefined = undefined;
+  #properties: Readonly<Record<string, string>> | undefined = undefined;
 
   /**
    * @param batchIndex -1 if the entry is not a batch
@@ -158,7 +159,10 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get properties(): Readonly<Record<string, string>> {
     const { properties } = this.#fields;
-    return properties === undefined || properties.length === 0 ? NO_PROPERTIES : toRecord(properties);
+    if (properties === undefined || properties.length === 0) return NO_PROPERTIES;
+    this.#properties ??= toRecord(properties);
+    // Copying is much faster than building, and keeps a caller's changes out of dead letters.
+    return { ...this.#properties };
   }
 
   get publishTime(): number {
