@@ -3,7 +3,7 @@
 // the last to finish wins.
 // `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -25,13 +25,13 @@ process.on("exit", () => {
   for (const path of [building, previous, commonJsConfig]) rmSync(path, { recursive: true, force: true });
 });
 compile("tsconfig.build.json", "esm");
-copyGenerated("esm");
+copyJavaScript("esm");
 if (!flags["esm-only"]) {
   // tsc resolves ${configDir} from the file it is given, so the config for CommonJS is written into the package.
   writeFileSync(commonJsConfig, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
   compile(commonJsConfig, "cjs");
   writeFileSync(`${building}/cjs/package.json`, `${JSON.stringify({ type: "commonjs" })}\n`);
-  copyGenerated("cjs");
+  copyJavaScript("cjs");
 }
 swap();
 
@@ -61,8 +61,11 @@ function compile(config, format) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** Copies the generated codec, because tsc doesn't emit .js files that have their own .d.ts. */
-function copyGenerated(format) {
+/** Copies .cjs files and the generated codec, because tsc doesn't emit JavaScript that has its own declarations. */
+function copyJavaScript(format) {
+  for (const file of readdirSync("src", { recursive: true, encoding: "utf8" })) {
+    if (file.endsWith(".cjs")) cpSync(`src/${file}`, `${building}/${format}/${file}`);
+  }
   const source = "src/gen";
   if (!existsSync(source)) return;
   const target = `${building}/${format}/gen`;

@@ -100,7 +100,7 @@ export {
   decompressPayload,
 } from "./compression/codec.ts";
 export type { CompressionCodec, CompressionType } from "./compression/codec.ts";
-export { CompressionRegistry, compressionRegistry } from "./compression/registry.ts";
+export { CompressionRegistry, compressionRegistry, isBuiltInCodec } from "./compression/registry.ts";
 export { readEncryptionPrivateKey, readEncryptionPublicKey, unwrapDataKey, wrapDataKey } from "./crypto/data-key.ts";
 export {
   createDataKey,

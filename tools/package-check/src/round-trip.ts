@@ -15,7 +15,8 @@ const main = async () => {
   const values = [];
   for (const compressionType of ["NONE", "LZ4", "ZLIB", "ZSTD", "SNAPPY"]) {
     const producer = await client.createProducer({ topic: "t", schema: Schema.string, compressionType });
-    await producer.send({ value: compressionType.repeat(100) });
+    // ZLIB's is large enough for the worker thread, which a bundle cannot load.
+    await producer.send({ value: compressionType.repeat(compressionType === "ZLIB" ? 1100000 : 100) });
     const message = await consumer.receive({ timeoutMs: 20000 });
     await consumer.acknowledge(message);
     values.push(message.value.slice(0, compressionType.length));

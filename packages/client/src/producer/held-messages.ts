@@ -2,16 +2,17 @@ import { RingQueue } from "../util/ring-queue.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 
 /**
- * Accepted messages that cannot be encoded until the broker supplies the producer name and last sequence id, or a
- * schema version. They count towards all limits.
+ * Accepted messages that wait for the broker to supply the producer name and last sequence id, or a schema version, or
+ * for a large message to be encoded. They count towards all limits.
  */
 export class HeldMessages {
+  /** Whether they wait for the first message's encoding, which a reconnect does not end. */
+  isEncoding = false;
   readonly #messages: RingQueue<OutgoingMessage> = new RingQueue();
   #marks: (() => void)[] = [];
 
-  /** Copies the payload, because the caller may reuse its buffer. */
   add(message: OutgoingMessage, nowMs: number): void {
-    message.payload = Buffer.copyBytesFrom(message.payload);
+    message.copyPayload();
     if (message.startedAtMs === 0) message.startedAtMs = nowMs;
     this.#messages.push(message);
   }
@@ -19,6 +20,16 @@ export class HeldMessages {
   /** The `send()` time of the oldest message, if any. */
   get oldestMs(): number | undefined {
     return this.#messages.peek()?.startedAtMs;
+  }
+
+  snapshot(): ReadonlySet<OutgoingMessage> {
+    return new Set(
+      Array.from({ length: this.#messages.length }, (_, index) => this.#messages.at(index) as OutgoingMessage),
+    );
+  }
+
+  startsWithOneOf(messages: ReadonlySet<OutgoingMessage | undefined>): boolean {
+    return messages.has(this.#messages.peek());
   }
 
   /** Calls back once the current messages have been released or rejected. */

@@ -64,10 +64,19 @@ export class OutgoingMessage {
   declare original?: OriginalEntry;
   /** The range of bucket hashes, on a scalable topic. The first message of a batch holds that of the whole batch. */
   declare entryHashes?: { entryHashMin: number; entryHashMax: number };
+  /** Set if the caller will not change the payload, or it is a copy. */
+  declare ownsPayload?: true;
 
   constructor(payload: Uint8Array) {
     this.payload = payload;
     this.sizeBytes = payload.length + MESSAGE_OVERHEAD_BYTES;
+  }
+
+  /** Call before the message has to wait, because the caller may reuse its buffer once `send()` returns. */
+  copyPayload(): void {
+    if (this.ownsPayload) return;
+    this.payload = Buffer.copyBytesFrom(this.payload);
+    this.ownsPayload = true;
   }
 }
 

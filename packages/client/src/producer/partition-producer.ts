@@ -153,7 +153,8 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
     return promise;
   }
 
-  #submitWith({ signal, transaction }: SendOptions, promise: Promise<MessageId>, message: OutgoingMessage): void {
+  #submitWith({ signal, transaction, copy }: SendOptions, promise: Promise<MessageId>, message: OutgoingMessage): void {
+    if (copy === false) message.ownsPayload = true;
     if (signal !== undefined) this.#rejectOnAbort(promise, message, signal);
     if (transaction === undefined) {
       this.#pipeline.submit(message);

@@ -13,7 +13,7 @@ export interface ChunkedMessage {
   /** Id of the first chunk, once it is stored. */
   firstId: MessageId | undefined;
   /** All chunks but the last. They are kept after their receipts, because a resend starts at the first chunk. */
-  leading: readonly SendOp[];
+  readonly leading: readonly SendOp[];
 }
 
 /**

@@ -54,4 +54,9 @@ export interface SendOptions {
    * already accepted may still reach the topic.
    */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * With false, `send()` does not copy the encoded value before it returns, which blocks the event loop for tens of
+   * megabytes. You must then never change that buffer again. Default true.
+   */
+  readonly copy?: boolean | undefined;
 }

@@ -52,7 +52,7 @@ export interface Producer<T> extends AsyncDisposable {
   send<V>(message: ProducerMessage<V> & { readonly schema: Schema<V> }, options?: SendOptions): Promise<MessageId>;
   /**
    * Publishes a message and resolves with its id once the broker has stored it. Messages are published in call order.
-   * Buffers are copied and can be reused as soon as this returns, unless the call blocks on a full queue.
+   * Buffers are copied and can be reused as soon as this returns, unless `copy` is false.
    *
    * With deduplication, a duplicate resolves with ledger id -1 and entry id -1.
    *

@@ -12,9 +12,11 @@ import {
   readPayloadPart,
   verifyChecksum,
 } from "@pulsewire/protocol";
+import { LARGE_PAYLOAD_BYTES, runOffThread } from "../compression/off-thread.ts";
 import { MessageTooBigError } from "../errors.ts";
 import type { ValueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { FrameEncryption } from "../security/crypto/frame-encryption.ts";
+import { nextTurn } from "../util/sleep.ts";
 import { type Batch, batchMemory } from "./batching.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { ChunkedMessage, SendOp } from "./pending-queue.ts";
@@ -79,22 +81,35 @@ export class SendFrameEncoder {
     startedAtMs: number,
     publishTimeMs: number,
   ): readonly SendOp[] {
-    const { chunkingEnabled, chunkMaxMessageSizeBytes } = this.#options;
     const { encryption } = message;
-    if (encryption !== undefined) {
-      const frame = this.#encodeEncrypted(message, encryption, sequenceId, publishTimeMs);
-      return [singleOp(frame, message, sequenceId, startedAtMs)];
+    if (encryption === undefined) {
+      return [...this.#encodeEntries(message, this.#compress(message.payload), sequenceId, startedAtMs, publishTimeMs)];
     }
-    // Fail early if neither compression nor chunking can make the payload fit.
-    if (this.#codec === undefined && !chunkingEnabled) this.#checkSize(message.payload.length);
-    const metadata = this.#plainMetadata(message, message.payload.length, sequenceId, publishTimeMs);
-    const payload = this.#compress(message.payload);
-    if (!chunkingEnabled || payload.length <= Math.min(chunkMaxMessageSizeBytes, this.maxEntryBytes)) {
-      const frame = this.#encode(message, { producerId: this.producerId, sequenceId }, metadata, payload);
-      if (this.fits(frame)) return [singleOp(frame, message, sequenceId, startedAtMs)];
-      if (!chunkingEnabled) throw this.tooBigError(entrySize(frame));
+    const frame = this.#encodeEncrypted(message, encryption, sequenceId, publishTimeMs);
+    return [singleOp(frame, message, sequenceId, startedAtMs)];
+  }
+
+  /** Whether {@link encodeMessage} would block the event loop for much longer than the copy that `send()` has to make. */
+  isLarge({ payload, encryption, ownsPayload }: OutgoingMessage): boolean {
+    if (payload.length < LARGE_PAYLOAD_BYTES || encryption !== undefined) return false;
+    return this.#codec !== undefined || this.#options.encryption !== undefined || ownsPayload === true;
+  }
+
+  /** Like {@link encodeMessage}, but compresses in a worker thread and encodes one entry per event loop turn. */
+  async encodeLargeMessage(
+    message: OutgoingMessage,
+    sequenceId: Int64,
+    startedAtMs: number,
+    publishTimeMs: number,
+  ): Promise<readonly SendOp[]> {
+    const job = { input: message.payload, level: this.#options.compressionLevel };
+    const payload = (await (this.#codec && runOffThread(this.#codec, job))) ?? this.#compress(message.payload);
+    const ops: SendOp[] = [];
+    for (const op of this.#encodeEntries(message, payload, sequenceId, startedAtMs, publishTimeMs)) {
+      ops.push(op);
+      await nextTurn();
     }
-    return this.#encodeChunks(message, metadata, payload, startedAtMs);
+    return ops;
   }
 
   /**
@@ -136,6 +151,26 @@ export class SendFrameEncoder {
     const { topic } = this.#options;
     const message = `message size of ${entryBytes} bytes, including metadata, exceeds the broker's limit of ${this.maxEntryBytes}`;
     return new MessageTooBigError(message, { topic, producerName: this.producerName });
+  }
+
+  /** @param payload the message's payload after compression */
+  #encodeEntries(
+    message: OutgoingMessage,
+    payload: Uint8Array,
+    sequenceId: Int64,
+    startedAtMs: number,
+    publishTimeMs: number,
+  ): Iterable<SendOp> {
+    const { chunkingEnabled, chunkMaxMessageSizeBytes } = this.#options;
+    // Fails before copying a payload that cannot fit.
+    if (!chunkingEnabled) this.#checkSize(payload.length);
+    const metadata = this.#plainMetadata(message, message.payload.length, sequenceId, publishTimeMs);
+    if (!chunkingEnabled || payload.length <= Math.min(chunkMaxMessageSizeBytes, this.maxEntryBytes)) {
+      const frame = this.#encode(message, { producerId: this.producerId, sequenceId }, metadata, payload);
+      if (this.fits(frame)) return [singleOp(frame, message, sequenceId, startedAtMs)];
+      if (!chunkingEnabled) throw this.tooBigError(entrySize(frame));
+    }
+    return this.#encodeChunks(message, metadata, payload, startedAtMs);
   }
 
   #encodeSingle({ writer, first, firstSequenceId: sequenceId, publishTimeMs }: Batch): Uint8Array {
@@ -198,12 +233,12 @@ export class SendFrameEncoder {
   }
 
   /** Splits a compressed payload into entries that share a sequence id. Each chunk is encrypted separately. */
-  #encodeChunks(
+  *#encodeChunks(
     message: OutgoingMessage,
     metadata: MessageMetadata,
     payload: Uint8Array,
     startedAtMs: number,
-  ): readonly SendOp[] {
+  ): Generator<SendOp> {
     const { producerName, sequenceId } = metadata;
     const totalChunkMsgSize = payload.length;
     // Other clients could not reassemble a larger message.
@@ -228,23 +263,20 @@ export class SendFrameEncoder {
     const chunkBytes = Math.min(this.#options.chunkMaxMessageSizeBytes, this.maxEntryBytes - headBytes);
     if (chunkBytes < 1) throw this.tooBigError(totalChunkMsgSize);
     const chunks = planChunks(totalChunkMsgSize, chunkBytes);
-    const chunked: ChunkedMessage = { firstId: undefined, leading: [] };
-    const last = chunks.length - 1;
-    const ops = chunks.map(({ chunkId, start, end }) => {
+    const leadingOps: SendOp[] = [];
+    const chunked: ChunkedMessage = { firstId: undefined, leading: leadingOps };
+    for (const { chunkId, start, end } of chunks) {
       const bytes = payload.subarray(start, end);
       // Only the copy has to happen now. The pending queue seals each frame when it first writes it.
       const frame =
         this.#options.encryption === undefined
           ? Buffer.concat([encode(chunkId, chunks.length, EMPTY), bytes])
           : encode(chunkId, chunks.length, bytes);
-      return {
-        ...singleOp(frame, message, sequenceId, startedAtMs),
-        chunked,
-        ...(chunkId === last ? {} : { memoryBytes: 0, resolves: [], rejects: [] }),
-      };
-    });
-    chunked.leading = ops.slice(0, last);
-    return ops;
+      const op = { ...singleOp(frame, message, sequenceId, startedAtMs), chunked };
+      if (chunkId < chunks.length - 1)
+        leadingOps.push(Object.assign(op, { memoryBytes: 0, resolves: [], rejects: [] }));
+      yield op;
+    }
   }
 
   #encodeContainer(batch: Batch): Uint8Array {

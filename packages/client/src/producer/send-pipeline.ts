@@ -51,7 +51,7 @@ export class SendPipeline {
   readonly #partitionIndex: number;
   readonly #isPersistent: boolean;
   readonly #totals = { msgsSent: 0, bytesSent: 0, sendFailed: 0, acksReceived: 0 };
-  /** Holds messages, in order, until the first connect or until a schema is registered. */
+  /** Holds messages, in order, until the first connect, a schema's registration or a large message's encoding. */
   #held: HeldMessages | undefined = new HeldMessages();
   #batchTimer: Timer | undefined;
   #flushesNextTurn = false;
@@ -99,8 +99,7 @@ export class SendPipeline {
       this.#accept(message);
     } else if (this.#options.blockIfQueueFull) {
       message.startedAtMs = this.#clock.monotonicNow();
-      // Copied, because the caller may reuse its buffer.
-      message.payload = Buffer.copyBytesFrom(message.payload);
+      message.copyPayload();
       this.flowControl.wait(message);
       this.#armSendTimer();
     } else {
@@ -119,9 +118,11 @@ export class SendPipeline {
 
   /** Sends the open batch and calls back once all messages submitted so far have settled. */
   flush(onSettled: () => void): void {
+    let earlier: ReadonlySet<OutgoingMessage> | undefined;
     const settle = (): void => {
-      // Released messages can be held again for another schema.
-      if (this.#held?.oldestMs !== undefined) {
+      // Released messages can be held again, along with later ones that this flush must not wait for.
+      earlier ??= this.#held?.snapshot();
+      if (earlier !== undefined && this.#held?.startsWithOneOf(earlier)) {
         this.#held.whenDrained(settle);
         return;
       }
@@ -199,14 +200,27 @@ export class SendPipeline {
 
   #sendUnbatched(message: OutgoingMessage, sequenceId: Int64): void {
     const startedAtMs = message.startedAtMs === 0 ? this.#clock.monotonicNow() : message.startedAtMs;
-    let ops: readonly SendOp[];
+    if (this.#encoder.isLarge(message) && this.#held === undefined) {
+      message.copyPayload();
+      const encoding = this.#encoder.encodeLargeMessage(message, sequenceId, startedAtMs, this.#clock.now());
+      const send = (ops: readonly SendOp[]): void => {
+        for (const op of ops) this.#pending.push(op);
+        // A reconnect may have lowered the limit in the meantime.
+        this.#dropOversize();
+        this.#armSendTimer();
+        this.#pending.write();
+      };
+      this.#holdUntil(message, encoding, send).isEncoding = true;
+      return;
+    }
     try {
-      ops = this.#encoder.encodeMessage(message, sequenceId, startedAtMs, this.#clock.now());
+      for (const op of this.#encoder.encodeMessage(message, sequenceId, startedAtMs, this.#clock.now())) {
+        this.#pending.push(op);
+      }
     } catch (error) {
       this.#rejectMessage(message, error);
       return;
     }
-    for (const op of ops) this.#pending.push(op);
     this.#armSendTimer();
     this.#pending.write();
   }
@@ -218,25 +232,34 @@ export class SendPipeline {
       message.schemaVersion = version;
       return false;
     }
+    this.#holdUntil(message, version, () => this.#accept(message));
+    return true;
+  }
+
+  /** Holds this and later messages until `ready` settles. Then sends or rejects it, unless it has failed already. */
+  #holdUntil<T>(message: OutgoingMessage, ready: Promise<T>, send: (value: T) => void): HeldMessages {
     const held = new HeldMessages();
     this.#held = held;
     held.add(message, this.#clock.monotonicNow());
     this.#armSendTimer();
-    version.then(
-      () => this.#held === held && this.#releaseHeld(),
-      (error: unknown) => this.#held === held && this.#releaseHeld({ message, error }),
+    const release = (handle: () => void): void => {
+      if (this.#held === held) this.#releaseHeld({ message, handle });
+    };
+    ready.then(
+      (value) => release(() => send(value)),
+      (error: unknown) => release(() => this.#rejectMessage(message, error)),
     );
-    return true;
+    return held;
   }
 
-  /** @param failed a held message to reject instead of sending */
-  #releaseHeld(failed?: { readonly message: OutgoingMessage; readonly error: unknown }): void {
+  /** @param first replaces the usual handling for the message that the others waited for */
+  #releaseHeld(first?: { readonly message: OutgoingMessage; readonly handle: () => void }): void {
     const held = this.#held;
     if (held === undefined) return;
     this.#held = undefined;
     this.flowControl.deferUnblocking(() => {
       for (const message of held.takeAll()) {
-        if (message === failed?.message) this.#rejectMessage(message, failed.error);
+        if (message === first?.message) first.handle();
         else this.#accept(message);
       }
       held.notifyDrained();
@@ -383,7 +406,7 @@ export class SendPipeline {
     this.measureBatches();
     if (shrank) this.#dropOversize();
     this.#pending.write();
-    this.#releaseHeld();
+    if (!this.#held?.isEncoding) this.#releaseHeld();
   }
 
   /** Call when the broker's size limit or the encryption overhead changes. */

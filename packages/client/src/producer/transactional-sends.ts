@@ -46,8 +46,7 @@ export class TransactionalSends {
       pipeline.submitInTransaction(message);
       return;
     }
-    // Copied, because the caller may reuse its buffer.
-    message.payload = Buffer.copyBytesFrom(message.payload);
+    message.copyPayload();
     if (held !== undefined) {
       held.messages.push(message);
       return;

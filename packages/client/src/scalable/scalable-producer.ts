@@ -222,8 +222,9 @@ export class ScalableProducer<T> implements Producer<T> {
     } catch (error) {
       return rejectOperation(error, transaction);
     }
-    // Copied, because the caller may reuse its buffer before the message is routed again.
-    message.payload = Buffer.copyBytesFrom(message.payload);
+    if (options.copy === false) message.ownsPayload = true;
+    // The message may be routed again later.
+    message.copyPayload();
     message.startedAtMs = this.#context.clock.monotonicNow();
     const { sequenceId, batchName } = message;
     const send: Send = { message, result, transaction, sequenceId, batchName, stage: "blocked" };

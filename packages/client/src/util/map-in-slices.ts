@@ -1,4 +1,5 @@
-import { anySignal, setImmediate } from "@pulsewire/protocol/internal";
+import { anySignal } from "@pulsewire/protocol/internal";
+import { nextTurn } from "./sleep.ts";
 
 const SLICE = 50;
 
@@ -15,7 +16,7 @@ export async function mapInSlices<T, R>(
 ): Promise<R[]> {
   const slices: Promise<R[]>[] = [];
   for (let from = 0; from < items.length; from += SLICE) {
-    if (from > 0) await new Promise((resolve) => setImmediate(resolve));
+    if (from > 0) await nextTurn();
     const own = signal === undefined || items.length <= SLICE ? signal : anySignal(signal);
     const slice = Promise.all(items.slice(from, from + SLICE).map(async (item) => start(item, own)));
     // A rejection is reported below, once all slices have started.

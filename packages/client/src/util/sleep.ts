@@ -1,4 +1,9 @@
-import type { Clock } from "@pulsewire/protocol/internal";
+import { type Clock, setImmediate } from "@pulsewire/protocol/internal";
+
+/** Lets the event loop run. */
+export function nextTurn(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve));
+}
 
 /** Keeps the process alive while sleeping. Rejects with the signal's reason when aborted. */
 export function sleep(ms: number, clock: Clock, signal?: AbortSignal): Promise<void> {

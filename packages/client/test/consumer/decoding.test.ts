@@ -284,13 +284,23 @@ function compressedBy(
   return single(entry, Buffer.from(codec.compress(Buffer.from(text))).toString("latin1"), { metadata });
 }
 
+it("returns separate properties on each read, including inherited names", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  const properties = ["a", "__proto__"].map((key) => ({ key, value: "1" }));
+  broker.connection.deliver(single(0, "x", { metadata: { properties } }));
+  const message = await consumer.receive();
+  Object.assign(message.properties, { a: "changed" });
+  expect(Object.entries(message.properties)).toEqual(properties.map(({ key, value }) => [key, value]));
+});
+
 it("decompresses at most 64 MiB ahead of the application", async () => {
   const broker = new FakeConsumerBroker();
   const consumer = await broker.subscribe();
-  const large = single(0, "x".repeat(16 << 20), { compression: "ZLIB" });
-  for (let entryId = 0; entryId < 6; entryId++) {
+  const large = single(0, "x".repeat(2 << 20), { compression: "ZLIB" });
+  for (let entryId = 0; entryId < 34; entryId++) {
     broker.connection.deliver({ ...large, message: { ...large.message, messageId: { ledgerId: 1, entryId } } });
   }
-  expect(consumer.queuedMessages).toBe(4);
-  for (let entry = 0; entry < 6; entry++) expect((await consumer.receive()).messageId.entry).toBe(entry);
+  expect(consumer.queuedMessages).toBe(32);
+  for (let entry = 0; entry < 34; entry++) expect((await consumer.receive()).messageId.entry).toBe(entry);
 });

@@ -41,6 +41,11 @@ export function single(entry: number, text: string, fields: EntryFields = {}): E
   return frameOf(entry, Buffer.from(text), METADATA, 1, fields);
 }
 
+/** An unbatched entry whose payload is used unchanged. */
+export function raw(entry: number, payload: Uint8Array, metadata: Partial<MessageMetadata>): Entry {
+  return frameOf(entry, payload, METADATA, 1, { metadata });
+}
+
 export function batch(entry: number, texts: readonly string[], fields: EntryFields = {}): Entry {
   const writer = new BatchWriter();
   texts.forEach((text, index) => {

@@ -1,6 +1,6 @@
-import { randomBytes } from "node:crypto";
+import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Consumer, Transaction } from "@pulsewire/client";
+import { type Consumer, MemoryCryptoKeyReader, type Transaction } from "@pulsewire/client";
 import { expect } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
@@ -64,6 +64,36 @@ onEachBroker("chunked messages", (behaviour) => {
       );
     }
   }
+
+  behaviour(
+    "keep their order when they are compressed in a worker thread and encrypted",
+    async ({ connect, topic }) => {
+      const { publicKey, privateKey } = generateKeyPairSync("ec", {
+        namedCurve: "P-256",
+        publicKeyEncoding: { type: "spki", format: "pem" },
+        privateKeyEncoding: { type: "pkcs8", format: "pem" },
+      });
+      const cryptoKeyReader = new MemoryCryptoKeyReader({
+        publicKeys: { k: publicKey },
+        privateKeys: { k: privateKey },
+      });
+      const client = connect();
+      const consumer = await client.subscribe({ topic, subscription: "s", cryptoKeyReader });
+      const encryption = { encryptionKeys: ["k"], cryptoKeyReader };
+      const producer = await client.createProducer({
+        topic,
+        chunkingEnabled: true,
+        compressionType: "LZ4",
+        ...encryption,
+      });
+      const values = [randomBytes(10), randomBytes(6 << 20), randomBytes(10), Buffer.alloc(5 << 20), randomBytes(10)];
+      await Promise.all(values.map((value) => producer.send({ value })));
+      const messages = await receive(consumer, values.length);
+      expect(messages.map(({ data }) => values.findIndex((value) => value.equals(data)))).toEqual([0, 1, 2, 3, 4]);
+      await consumer.acknowledge(messages);
+      await expectBacklog(consumer, 0);
+    },
+  );
 
   behaviour("reach one Key_Shared consumer whole when they have no key", async ({ connect, topic }) => {
     const client = connect();

@@ -17,6 +17,19 @@ const lz4Codec: CompressionCodec = { type: "LZ4", compress: compressLz4Block, de
 
 const snappyCodec: CompressionCodec = { type: "SNAPPY", compress: compressSnappy, decompress: decompressSnappy };
 
+const builtIn = new WeakSet([noneCodec, lz4Codec, zlibCodec, snappyCodec]);
+
+async function loadBuiltInZstd(): Promise<CompressionCodec> {
+  const codec = await loadZstdCodec();
+  builtIn.add(codec);
+  return codec;
+}
+
+/** Whether a codec is one of this package's, which a worker thread can also load. */
+export function isBuiltInCodec(codec: CompressionCodec): boolean {
+  return builtIn.has(codec);
+}
+
 /** Holds the compression codecs. ZSTD loads lazily; the others are available immediately. Any can be replaced. */
 export class CompressionRegistry {
   readonly #ready = new Map<CompressionType, CompressionCodec>([
@@ -25,7 +38,7 @@ export class CompressionRegistry {
     ["ZLIB", zlibCodec],
     ["SNAPPY", snappyCodec],
   ]);
-  readonly #loaders = new Map<CompressionType, () => Promise<CompressionCodec>>([["ZSTD", loadZstdCodec]]);
+  readonly #loaders = new Map<CompressionType, () => Promise<CompressionCodec>>([["ZSTD", loadBuiltInZstd]]);
   readonly #loading = new Map<CompressionType, Promise<CompressionCodec>>();
 
   /** Returns a codec if it is loaded. ZSTD requires {@link CompressionRegistry.load} first. */

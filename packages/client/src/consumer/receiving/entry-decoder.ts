@@ -11,6 +11,7 @@ import {
   type MessageMetadata,
   ValidationError,
 } from "@pulsewire/protocol";
+import { LARGE_PAYLOAD_BYTES, runOffThread } from "../../compression/off-thread.ts";
 import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { Discard } from "../acknowledgement/discard.ts";
@@ -33,6 +34,8 @@ export interface MessageFrame {
   readonly buffer: Uint8Array;
   readonly start: number;
   readonly end: number;
+  /** Kept between calls while a large payload is decompressed. `payload` stays undefined if that fails. */
+  large?: { readonly whole: CollectedMessage | undefined; payload?: Uint8Array | undefined };
 }
 
 const NOTHING: readonly never[] = [];
@@ -71,13 +74,14 @@ export class EntryDecoder<T> {
    * Decodes one frame into the sink.
    *
    * @param loadFailure the rejection of the previous call's promise
-   * @returns a promise if a codec, key or writer schema must load first. Call again once it settles.
+   * @returns a promise if a codec, key or writer schema must load first, or a large payload is being decompressed. Call
+   * again once it settles.
    */
   decode(frame: MessageFrame, filter: StartFilter | undefined, loadFailure?: Error): Promise<unknown> | undefined {
     const { message, buffer, start, end } = frame;
     const { source } = this.#partition;
     let entry: Entry | undefined;
-    let whole: CollectedMessage | undefined;
+    let whole = frame.large?.whole;
     try {
       entry = decodeEntry(buffer, start, end);
       if (loadFailure !== undefined) throw loadFailure;
@@ -99,20 +103,30 @@ export class EntryDecoder<T> {
       const type = compressionTypeFromWire(entry.metadata.compression ?? 0);
       const codec = compressionRegistry.get(type);
       if (codec === undefined) return compressionRegistry.load(type);
-      if (!isChunk(entry.metadata)) {
-        this.#decodePayload(message, entry, codec, filter, permits);
-        return undefined;
+      if (isChunk(entry.metadata)) {
+        const { ledgerId, entryId } = message.messageId;
+        this.#acks.unseen?.add({ ledger: ledgerId, entry: entryId });
+        whole ??= this.#chunks.add(message, entry.metadata, entry.payload);
+        if (whole === undefined) {
+          this.#sink.onDecoded(NOTHING, 1);
+          return undefined;
+        }
+        entry = { ...entry, payload: whole.payload };
       }
-      const { ledgerId, entryId } = message.messageId;
-      this.#acks.unseen?.add({ ledger: ledgerId, entry: entryId });
-      whole = this.#chunks.add(message, entry.metadata, entry.payload);
-      if (whole === undefined) this.#sink.onDecoded(NOTHING, 1);
-      else this.#decodePayload(message, { ...entry, payload: whole.payload }, codec, filter, 1, whole);
+      if (frame.large === undefined && type !== "NONE" && this.#isLarge(entry.metadata)) {
+        return decompressLarge(frame, entry, codec, whole);
+      }
+      this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, whole);
     } catch (error) {
       const permits = permitsOfRawEntry(message, buffer, start, end);
       this.#reject(toUnreadable(message, error, permits, source.topic), entry, whole?.positions);
     }
     return undefined;
+  }
+
+  #isLarge({ uncompressedSize = 0 }: MessageMetadata): boolean {
+    const { maxDecompressedSizeBytes } = this.#partition.options;
+    return uncompressedSize >= LARGE_PAYLOAD_BYTES && uncompressedSize <= maxDecompressedSizeBytes;
   }
 
   /** Discards an unreadable entry or leaves it on the subscription, along with the other chunks of its message. */
@@ -146,7 +160,7 @@ export class EntryDecoder<T> {
   }
 
   #decodePayload(
-    message: CommandMessage,
+    { message, large }: MessageFrame,
     entry: Entry,
     codec: CompressionCodec,
     filter: StartFilter | undefined,
@@ -183,7 +197,7 @@ export class EntryDecoder<T> {
       redeliveryCount: collected?.redeliveryCount ?? message.redeliveryCount ?? 0,
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
-      payload: toBuffer(decompressPayload(codec, entry.payload, size, maxSize)),
+      payload: toBuffer(large?.payload ?? decompressPayload(codec, entry.payload, size, maxSize)),
       writer: source.writers?.of(metadata.schemaVersion),
       chunks,
       batchAcks: undefined,
@@ -215,6 +229,16 @@ export class EntryDecoder<T> {
     }
     return messages;
   }
+}
+
+async function decompressLarge(
+  frame: MessageFrame,
+  { payload: input, metadata }: Entry,
+  codec: CompressionCodec,
+  whole: CollectedMessage | undefined,
+): Promise<void> {
+  frame.large = { whole };
+  frame.large.payload = await runOffThread(codec, { input, uncompressedSize: metadata.uncompressedSize ?? 0 });
 }
 
 function isChunk(metadata: MessageMetadata): boolean {

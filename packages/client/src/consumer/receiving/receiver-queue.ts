@@ -36,7 +36,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   readonly #decoder: EntryDecoder<T>;
   readonly #permits: Permits;
   readonly #rewind: RewindCheck;
-  /** Frames that wait for a codec, a key or room in the queue, and those behind them. */
+  /** Frames that wait for a codec, a key, decompression or room in the queue, and those behind them. */
   readonly #parked: RingQueue<MessageFrame> = new RingQueue();
   /** Incremented on each attach and drop, to invalidate asynchronous work in progress. */
   #generation = 0;
@@ -109,9 +109,9 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     return lastRead === undefined ? undefined : { kind: "id", id: lastRead, isInclusive: false };
   }
 
-  /** The earliest first chunk of any queued message. */
+  /** The earliest first chunk of any message that is queued or being decompressed. */
   get oldestFirstChunk(): MessageId | undefined {
-    let oldest: MessageId | undefined;
+    let oldest = this.#parked.peek()?.large?.whole?.positions.firstChunkMessageId;
     this.queue.forEach((message) => {
       const first = ReceivedMessage.entryOf(message)?.chunks?.firstChunkMessageId;
       if (first !== undefined && (oldest === undefined || first.isBefore(oldest))) oldest = first;
