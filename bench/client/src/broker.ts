@@ -14,6 +14,12 @@ export async function startBroker(): Promise<Standalone> {
       defaultRetentionSizeInMB: -1,
       backlogQuotaDefaultLimitGB: -1,
       brokerDeduplicationEnabled: false,
+      // Frees the storage of deleted topics within seconds, so that a run fits on a RAM disk.
+      gcWaitTime: 500,
+      flushInterval: 1000,
+      logSizeLimit: 128 * 1024 * 1024,
+      journalMaxSizeMB: 128,
+      journalMaxBackups: 0,
     },
     onProgress: (line) => console.error(line),
   });

@@ -1,4 +1,5 @@
 import { writeFile } from "node:fs/promises";
+import { PulsarAdmin } from "@pulsewire/admin";
 import { parsePlan } from "./arguments.ts";
 import { startBroker } from "./broker.ts";
 import type { Case } from "./cases.ts";
@@ -21,9 +22,10 @@ for (const name of plan.peers) {
 const broker = plan.serviceUrl === undefined ? await startBroker() : undefined;
 try {
   const serviceUrl = plan.serviceUrl ?? broker?.serviceUrl ?? "";
+  await using admin = broker && new PulsarAdmin({ serviceUrl: broker.adminUrl });
   const results = new Map<Case, Outcomes>();
   for (const each of plan.cases) {
-    results.set(each, await measureCase(each, peers, serviceUrl, plan));
+    results.set(each, await measureCase(each, peers, { serviceUrl, admin }, plan));
     // Write after each case, so that an interrupted run keeps its results.
     const raw = Array.from(results, ([{ name }, outcomes]) => ({ name, clients: Object.fromEntries(outcomes) }));
     await writeFile(plan.json, `${JSON.stringify(raw, undefined, 2)}\n`);

@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { PulsarAdmin } from "@pulsewire/admin";
 import { payloadOf } from "@pulsewire/cli/internal";
 import type { Case } from "./cases.ts";
 import type { Job, Outcome } from "./job.ts";
@@ -6,6 +8,12 @@ import type { Peer } from "./peers.ts";
 export interface Rounds {
   readonly rounds: number;
   readonly seconds: number;
+}
+
+export interface Target {
+  readonly serviceUrl: string;
+  /** Deletes the topics after use. Undefined for a broker that the benchmark did not start. */
+  readonly admin: PulsarAdmin | undefined;
 }
 
 /** Each client's outcomes, by round. */
@@ -20,7 +28,7 @@ const MAX_WARM_UP_RUNS = 15;
 export async function measureCase(
   each: Case,
   all: readonly Peer[],
-  serviceUrl: string,
+  { serviceUrl, admin }: Target,
   { rounds, seconds }: Rounds,
 ): Promise<Outcomes> {
   // Go client 0.19.0 stops receiving from a non-persistent topic after acknowledging the first messages.
@@ -43,7 +51,9 @@ export async function measureCase(
   };
   const outcomes = new Map<string, Outcome[]>(peers.map(({ name }) => [name, []]));
   const run = async (peer: Peer, label: string): Promise<Outcome> => {
-    const outcome = await peer.run(jobOf(each, job, `${peer.name}-${label}`));
+    const own = jobOf(each, job, `${peer.name}-${label}`);
+    const outcome = await peer.run(own);
+    if (each.kind === "produce" || each.kind === "round-trip") await deleteTopic(admin, own.topic);
     console.error(`${each.name}, ${label}, ${peer.name}: ${(rateOf(outcome) / 1000).toFixed(1)} k msg/s`);
     return outcome;
   };
@@ -51,12 +61,13 @@ export async function measureCase(
     if (each.kind === "consume") await fill(job, each.stored, peers);
     for (const peer of peers) await warmUp((count) => run(peer, `warm-up-${count}`));
     for (let round = 1; round <= rounds; round++) {
-      // Rotated, so that no client always inherits the same client's unflushed writes.
+      // Rotated, so that no client always follows the same one.
       const first = round % peers.length;
       for (const peer of [...peers.slice(first), ...peers.slice(0, first)]) {
         outcomes.get(peer.name)?.push(await run(peer, `round-${round}`));
       }
     }
+    if (each.kind === "consume") await deleteTopic(admin, topic);
     return outcomes;
   } finally {
     for (const peer of peers) peer.stop();
@@ -73,17 +84,15 @@ async function warmUp(run: (count: number) => Promise<Outcome>): Promise<void> {
   console.error(`not steady after ${MAX_WARM_UP_RUNS} runs`);
 }
 
-/** Gives each consuming run its own topic or subscription. */
+async function deleteTopic(admin: PulsarAdmin | undefined, topic: string): Promise<void> {
+  await admin?.topics.delete(topic, { force: true });
+  // Lets the bookie flush and collect the ledgers before the next run.
+  await sleep(700);
+}
+
+/** Gives each run its own topic or subscription. */
 function jobOf({ kind, stored }: Case, job: Job, run: string): Job {
-  switch (kind) {
-    case "produce":
-      return job;
-    case "consume":
-      return consumeJob(job, stored, run);
-    case "round-trip":
-    case "latency":
-      return { ...job, topic: `${job.topic}-${run}` };
-  }
+  return kind === "consume" ? consumeJob(job, stored, run) : { ...job, topic: `${job.topic}-${run}` };
 }
 
 function consumeJob(job: Job, stored: number, subscription: string): Job {

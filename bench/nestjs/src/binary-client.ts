@@ -7,13 +7,11 @@ const encode = (order: Order): Buffer => Buffer.from(JSON.stringify(order), "utf
 
 /** The baseline: hand-written request/reply over two topics, correlated by order id. */
 export class BinaryCaller implements Caller {
-  readonly #client: PulsarClient;
   readonly #requests: Producer<Uint8Array>;
   readonly #events: Producer<Uint8Array>;
   readonly #waiting: Map<number, (order: Order) => void> = new Map();
 
-  private constructor(client: PulsarClient, requests: Producer<Uint8Array>, events: Producer<Uint8Array>) {
-    this.#client = client;
+  private constructor(requests: Producer<Uint8Array>, events: Producer<Uint8Array>) {
     this.#requests = requests;
     this.#events = events;
   }
@@ -22,7 +20,6 @@ export class BinaryCaller implements Caller {
     const client = new PulsarClient({ serviceUrl: address });
     const options = { blockIfQueueFull: true };
     const caller = new BinaryCaller(
-      client,
       await client.createProducer({ ...options, topic: `${prefix}-requests`, batchingEnabled: transport === "client" }),
       await client.createProducer({ ...options, topic: `${prefix}-events` }),
     );
@@ -47,10 +44,6 @@ export class BinaryCaller implements Caller {
 
   emit(order: Order): Promise<unknown> {
     return this.#events.send({ value: encode(order) });
-  }
-
-  close(): Promise<void> {
-    return this.#client.close();
   }
 }
 

@@ -9,14 +9,12 @@ export interface Caller {
   request(order: Order): Promise<unknown>;
   /** Resolves once the transport has accepted the event. The guarantee varies by transport. */
   emit(order: Order): Promise<unknown>;
-  close(): Promise<void>;
 }
 
 /** Methods common to all NestJS clients. */
 interface NestClient {
   send(pattern: string, data: Order): Observable<unknown>;
   emit(pattern: string, data: Order): Observable<unknown>;
-  close(): unknown;
 }
 
 export async function openCaller(target: Target): Promise<Caller> {
@@ -26,7 +24,6 @@ export async function openCaller(target: Target): Promise<Caller> {
   return {
     request: (order) => lastValueFrom(client.send(`${prefix}-requests`, order)),
     emit: (order) => lastValueFrom(client.emit(`${prefix}-events`, order), { defaultValue: undefined }),
-    close: async () => void (await client.close()),
   };
 }
 

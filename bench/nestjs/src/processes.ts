@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { fileURLToPath } from "node:url";
 import { startBroker } from "@pulsewire/bench-client/broker";
+import type { Case, Outcome } from "./measure.ts";
 import type { Target, Transport } from "./transports.ts";
 
 export interface Brokers {
@@ -39,7 +40,6 @@ export async function startBrokers(transports: readonly Transport[]): Promise<Br
 export interface Service {
   /** Announces the number of events and resolves once the service is ready. `handled` resolves after the last one. */
   expect(events: number): Promise<{ readonly handled: Promise<unknown> }>;
-  close(): Promise<void>;
 }
 
 export async function startService(target: Target): Promise<Service> {
@@ -51,8 +51,34 @@ export async function startService(target: Target): Promise<Service> {
       await ready;
       return { handled: once(child, "message") };
     },
+  };
+}
+
+/** A caller and its service. */
+export interface Pair {
+  measure(what: Case, calls: number): Promise<Outcome>;
+  close(): Promise<void>;
+}
+
+export async function startPair(target: Target): Promise<Pair> {
+  const { child } = await startProcess("caller-process.ts", JSON.stringify(target));
+  return {
+    measure: (what, calls) => {
+      child.send([what, calls]);
+      return nextMessage<Outcome>(child);
+    },
     close: () => end(child),
   };
+}
+
+function nextMessage<T>(child: ChildProcess): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const onExit = (code: number | null): void => reject(new Error(`a benchmark process exited with code ${code}`));
+    child.once("exit", onExit).once("message", (message) => {
+      child.off("exit", onExit);
+      resolve(message as T);
+    });
+  });
 }
 
 async function startProcess(
@@ -63,13 +89,11 @@ async function startProcess(
   const child = spawn(process.execPath, ["--import", "tsx", program, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
-  const [message] = (await once(child, "message")) as [string];
-  return { child, message };
+  return { child, message: await nextMessage<string>(child) };
 }
 
 async function end(child: ChildProcess): Promise<void> {
-  child.kill("SIGTERM");
-  await once(child, "exit");
+  if (child.kill("SIGTERM")) await once(child, "exit");
 }
 
 async function freePort(): Promise<number> {

@@ -15,10 +15,29 @@ export function render(
     const cells = [cell("events", rate), cell("request", latency), cell("requests", rate), cell("requests", latency)];
     return `| ${NAMES[transport]} | ${cells.join(" | ")} |`;
   });
+  const ratio = (title: string, what: Case, figure: keyof Outcome, ...pair: readonly Transport[]): string[] => {
+    const [ours = [], theirs = []] = pair.map((transport) => outcomes.get(what)?.get(transport));
+    const ratios = theirs.map((outcome, round) => (ours[round]?.[figure] ?? 0) / outcome[figure]);
+    return ours.length === 0 || ratios.length === 0 ? [] : ["", `${title}: ${withSpread(ratios, 2)}.`];
+  };
   return [
     "| Transport | k events/s | Sequential requests: p50, p99 ms | k concurrent requests/s | p50, p99 ms |",
     "| --- | ---: | ---: | ---: | ---: |",
     ...rows,
+    ...ratio(
+      "Sequential p50 on non-persistent Apache Pulsar, to NATS",
+      "request",
+      "p50Ms",
+      "pulsar-non-persistent",
+      "nats",
+    ),
+    ...ratio(
+      "Concurrent requests on Apache Pulsar, to the client without Nest",
+      "requests",
+      "perSecond",
+      "pulsar",
+      "client",
+    ),
   ].join("\n");
 }
 

@@ -1,5 +1,7 @@
+import { generateKeyPairSync } from "node:crypto";
 import { PulsarAdmin } from "@pulsewire/admin";
-import type { PulsarClient } from "@pulsewire/client";
+import { payloadOf } from "@pulsewire/cli/internal";
+import { MemoryCryptoKeyReader, type ProducerOptions, type PulsarClient } from "@pulsewire/client";
 
 /** A workload whose size can vary. Both steps run in processes of their own, and only `run` is measured. */
 export interface Scenario {
@@ -33,15 +35,23 @@ async function createPartitions({ adminUrl, topic, size }: ScenarioContext): Pro
   await admin.topics.createPartitionedTopic(topic, size);
 }
 
-async function sendLargeMessage({ client, topic, size, restart }: ScenarioContext): Promise<void> {
-  const producer = await client.createProducer({ topic, chunkingEnabled: true });
-  const value = Buffer.alloc(size * MIB, "pulsewire");
-  await restart();
-  await producer.send({ value });
+function sendLargeMessage(copy: boolean, options: Partial<ProducerOptions<Uint8Array>> = {}): Scenario["run"] {
+  return async ({ client, topic, size, restart }) => {
+    const producer = await client.createProducer({ topic, chunkingEnabled: true, ...options });
+    const value = Buffer.alloc(size * MIB, payloadOf(MIB));
+    await restart();
+    await producer.send({ value }, { copy });
+  };
 }
 
-async function receive({ client, topic }: ScenarioContext, count: number): Promise<void> {
-  const consumer = await client.subscribe({ ...subscription, topic });
+function sendEncrypted(context: ScenarioContext): Promise<unknown> {
+  const key = generateKeyPairSync("rsa", { modulusLength: 2048 }).publicKey.export({ type: "spki", format: "pem" });
+  const cryptoKeyReader = new MemoryCryptoKeyReader({ publicKeys: { key } });
+  return sendLargeMessage(false, { encryptionKeys: ["key"], cryptoKeyReader })(context);
+}
+
+async function receive({ client, topic }: ScenarioContext, count = 1): Promise<void> {
+  const consumer = await client.subscribe({ ...subscription, topic, maxDecompressedSizeBytes: 100 * MIB });
   for (let seen = 0; seen < count; seen++) void consumer.acknowledge(await consumer.receive());
 }
 
@@ -73,6 +83,10 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     },
     run: (context) => receive(context, context.size),
   },
-  "MiB sent in one message": { sizes: [10, 100], run: sendLargeMessage },
-  "MiB received in one message": { sizes: [10, 100], prepare: sendLargeMessage, run: (context) => receive(context, 1) },
+  "MiB sent in one message": { sizes: [10, 100], run: sendLargeMessage(true) },
+  "MiB sent without a copy": { sizes: [10, 100], run: sendLargeMessage(false) },
+  "MiB sent without a copy, LZ4": { sizes: [10, 100], run: sendLargeMessage(false, { compressionType: "LZ4" }) },
+  "MiB sent without a copy, encrypted": { sizes: [10, 100], run: sendEncrypted },
+  "MiB received in one message": { sizes: [10, 100], prepare: sendLargeMessage(true), run: receive },
+  "MiB received, LZ4": { sizes: [10, 100], prepare: sendLargeMessage(true, { compressionType: "LZ4" }), run: receive },
 };
