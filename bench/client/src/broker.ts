@@ -20,6 +20,9 @@ export async function startBroker(): Promise<Standalone> {
       logSizeLimit: 128 * 1024 * 1024,
       journalMaxSizeMB: 128,
       journalMaxBackups: 0,
+      // These write to system topics for every run, which would keep its log files alive.
+      transactionCoordinatorEnabled: false,
+      topicLevelPoliciesEnabled: false,
     },
     onProgress: (line) => console.error(line),
   });

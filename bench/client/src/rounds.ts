@@ -101,8 +101,8 @@ function consumeJob(job: Job, stored: number, subscription: string): Job {
     subscription,
     warmUpMessages: WARM_UP_MESSAGES,
     warmUpSeconds: 0,
-    // Skip the last messages, because a partial batch may never fill the queue.
-    messages: stored - WARM_UP_MESSAGES - 2000,
+    // Leaves a margin, because the bare loop's warm-up overshoots by whatever one read delivers.
+    messages: stored * 0.9 - WARM_UP_MESSAGES,
   };
 }
 
