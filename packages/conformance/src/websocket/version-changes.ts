@@ -36,7 +36,7 @@ const marksEncrypted: Change = (step) => {
   return { ...step, recv: { ...recv, encryptionContext: { ...recv.encryptionContext, encrypted: true } } };
 };
 
-/** What Apache Pulsar 4.2 changed, in its own WebSocket service and for a gateway in front of it. */
+/** Behaviour changes in Apache Pulsar 4.2, for its WebSocket service and for a gateway in front of it. */
 const since42: Readonly<Record<"broker" | "gateway", Readonly<Record<string, Change>>>> = {
   broker: {
     "consumer-bad-commands": staysOpen,
