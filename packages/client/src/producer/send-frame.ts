@@ -29,6 +29,7 @@ import type { ProducerSettings } from "./producer-options.ts";
  */
 export const STORE_OVERHEAD_BYTES = 128;
 
+const BYTES_PER_TURN = 1024 * 1024;
 const INT32_MAX = 2_147_483_647;
 const EMPTY = new Uint8Array(0);
 
@@ -95,7 +96,7 @@ export class SendFrameEncoder {
     return this.#codec !== undefined || this.#options.encryption !== undefined || ownsPayload === true;
   }
 
-  /** Like {@link encodeMessage}, but compresses in a worker thread and encodes one entry per event loop turn. */
+  /** Like {@link encodeMessage}, but compresses in a worker thread and lets the event loop run between chunks. */
   async encodeLargeMessage(
     message: OutgoingMessage,
     sequenceId: Int64,
@@ -105,8 +106,13 @@ export class SendFrameEncoder {
     const job = { input: message.payload, level: this.#options.compressionLevel };
     const payload = (await (this.#codec && runOffThread(this.#codec, job))) ?? this.#compress(message.payload);
     const ops: SendOp[] = [];
+    let bytes = 0;
     for (const op of this.#encodeEntries(message, payload, sequenceId, startedAtMs, publishTimeMs)) {
       ops.push(op);
+      bytes += op.frame.length;
+      // In a busy process, a turn for each of thousands of small chunks could outlast the send timeout.
+      if (bytes < BYTES_PER_TURN) continue;
+      bytes = 0;
       await nextTurn();
     }
     return ops;
