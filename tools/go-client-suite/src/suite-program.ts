@@ -17,7 +17,7 @@ export interface SuiteProgram {
 /** Downloads the Go client through the module proxy and compiles its tests, once per machine. */
 export async function prepareSuite(log: (line: string) => void): Promise<SuiteProgram> {
   const cache = process.env["PULSEWIRE_CACHE"] || join(homedir(), ".cache", "pulsewire");
-  const target = join(cache, `go-client-suite-${version}-patched`);
+  const target = join(cache, `go-client-suite-${version}-patched-2`);
   if (!existsSync(target)) {
     log(`compiling the tests of ${module} ${version} in ${target} (once)`);
     await build(target);
@@ -38,6 +38,7 @@ async function build(target: string): Promise<void> {
   await cp(folderOf(found), source, { recursive: true });
   await makeWritable(source);
   await avoidIdleSweep(source);
+  await cancelBeforeSending(source);
   await runToEnd("go", ["test", "-c", "-o", join(staging, "suite.test"), "./pulsar"], source);
   await rm(target, { recursive: true, force: true });
   await rename(staging, target);
@@ -50,6 +51,16 @@ async function build(target: string): Promise<void> {
 async function avoidIdleSweep(source: string): Promise<void> {
   const file = join(source, "pulsar", "client_impl_test.go");
   await writeFile(file, (await readFile(file, "utf8")).replace("time.Sleep(6 *", "time.Sleep(7 *"));
+}
+
+/**
+ * TestMemLimitContextCancel cancels a context while another goroutine sends with it. If the send starts first, the Go
+ * client returns another error than the test expects, without contacting the broker.
+ */
+async function cancelBeforeSending(source: string): Promise<void> {
+  const file = join(source, "pulsar", "producer_test.go");
+  const goroutine = /func TestMemLimitContextCancel\(.*?go func\(\) \{/s;
+  await writeFile(file, (await readFile(file, "utf8")).replace(goroutine, "$&\n<-ctx.Done()"));
 }
 
 function folderOf(download: unknown): string {
