@@ -17,6 +17,10 @@ const deadline = (): Deadline => new Deadline("the test", {}, 10_000);
 it("allows one holder at a time and calls onWait for the other", async () => {
   const events: string[] = [];
   let finish = (): void => undefined;
+  let onLocked = (): void => undefined;
+  const locked = new Promise<void>((resolve) => {
+    onLocked = resolve;
+  });
   const first = withLockFile(
     file,
     deadline(),
@@ -24,10 +28,13 @@ it("allows one holder at a time and calls onWait for the other", async () => {
     async () => {
       await new Promise<void>((resolve) => {
         finish = resolve;
+        onLocked();
       });
       events.push("first");
     },
   );
+  // Otherwise the second call could get the lock first.
+  await locked;
   const second = withLockFile(
     file,
     deadline(),
