@@ -18,14 +18,25 @@ export function compiledName({ name, runner }: FoundProgram): string {
   return `${name}.${extensions[runner].compiled}`;
 }
 
+/** Points a program at the test's broker and a free port, which `expectSuccess` passes in the environment. */
+function redirect(source: string): string {
+  return (
+    source
+      .replaceAll('"pulsar://localhost:6650"', "String(process.env.PULSAR_SERVICE_URL)")
+      .replaceAll('"http://localhost:8080"', "String(process.env.PULSAR_ADMIN_URL)")
+      .replaceAll('"ws://localhost:8080"', "String(process.env.PULSAR_WEBSOCKET_URL)")
+      .replaceAll(/(?<=\.listen\()3000\b/gu, "Number(process.env.PORT)")
+      // The workspace does not build the combined package.
+      .replaceAll('from "pulsewire/', 'from "@pulsewire/')
+  );
+}
+
 /** Compiles all programs in one run. Returns the compiler's errors by program name. */
 export function compilePrograms(programs: readonly FoundProgram[]): ReadonlyMap<string, string> {
   rmSync(workFolder, { recursive: true, force: true });
   mkdirSync(join(workFolder, "programs"), { recursive: true });
   for (const { name, language, runner, source } of programs) {
-    // The root README imports subpaths of the combined package, which the workspace does not build.
-    const scoped = source.replaceAll('from "pulsewire/', 'from "@pulsewire/');
-    writeFileSync(join(workFolder, "programs", `${name}.${extensions[runner].source[language]}`), scoped);
+    writeFileSync(join(workFolder, "programs", `${name}.${extensions[runner].source[language]}`), redirect(source));
   }
   const tsc = join(packageFolder, "node_modules", "typescript", "bin", "tsc");
   const options = { cwd: packageFolder, encoding: "utf8" } as const;

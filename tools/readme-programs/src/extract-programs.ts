@@ -1,3 +1,5 @@
+import { parseSteps, type Step } from "./steps.ts";
+
 /** Programs run in Node directly, or as a test runner's test file. */
 export type Runner = "node" | "vitest" | "jest";
 
@@ -9,6 +11,8 @@ export interface ReadmeProgram {
   readonly language: "ts" | "js";
   readonly runner: Runner;
   readonly source: string;
+  /** From the `<!-- test … -->` comment after the block. */
+  readonly steps: readonly Step[];
 }
 
 const kinds: ReadonlyMap<string, Pick<ReadmeProgram, "language" | "runner">> = new Map([
@@ -23,7 +27,8 @@ export function extractPrograms(markdown: string): readonly ReadmeProgram[] {
   const programs: ReadmeProgram[] = [];
   let title = "";
   let open: { readonly info: string; readonly line: number; readonly body: string[] } | undefined;
-  for (const [index, text] of markdown.split("\n").entries()) {
+  const lines = markdown.split("\n");
+  for (const [index, text] of lines.entries()) {
     const fence = /^```(.*)$/u.exec(text);
     if (open !== undefined) {
       if (fence === null) {
@@ -32,7 +37,10 @@ export function extractPrograms(markdown: string): readonly ReadmeProgram[] {
       }
       const { info, line, body } = open;
       const kind = kinds.get(info);
-      if (kind !== undefined) programs.push({ title, line, ...kind, source: `${body.join("\n")}\n` });
+      if (kind !== undefined) {
+        const steps = parseSteps(lines.slice(index + 1).join("\n"));
+        programs.push({ title, line, ...kind, source: `${body.join("\n")}\n`, steps });
+      }
       open = undefined;
     } else if (fence !== null) {
       open = { info: (fence[1] ?? "").trim(), line: index + 1, body: [] };

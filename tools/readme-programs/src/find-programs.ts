@@ -14,14 +14,14 @@ export const packageFolder: string = dirname(dirname(fileURLToPath(import.meta.u
 
 export const repository: string = dirname(dirname(packageFolder));
 
-/** Returns the programs in the root README, the package READMEs and `docs/`. */
+/** Returns the programs in the root README, the package READMEs and `docs/`. The tutorial has its own test. */
 export function findPrograms(): readonly FoundProgram[] {
   const readmes = readdirSync(join(repository, "packages")).map((name) => `packages/${name}/README.md`);
   const docs = readdirSync(join(repository, "docs"), { recursive: true, encoding: "utf8" });
   const guides = docs.map((name) => `docs/${name.replaceAll("\\", "/")}`);
   return ["README.md", ...readmes, ...guides].flatMap((document) => {
     const file = join(repository, document);
-    if (!document.endsWith(".md") || !existsSync(file)) return [];
+    if (!document.endsWith(".md") || document === "docs/tutorial.md" || !existsSync(file)) return [];
     const prefix = document === "README.md" ? "root" : document.replace(/(\/README)?\.md$/u, "").replaceAll("/", "-");
     return extractPrograms(readFileSync(file, "utf8")).map((program) => ({
       ...program,
@@ -36,7 +36,7 @@ export function needsPulsar5({ document }: FoundProgram): boolean {
   return document === "docs/scalable-topics.md";
 }
 
-/** Other programs read the broker's URL from the environment. */
+/** Other programs use the broker of the test. */
 export function startsItsOwnBroker({ source }: FoundProgram): boolean {
   return source.includes('"@pulsewire/broker');
 }

@@ -1,12 +1,23 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createRequire } from "node:module";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { dirname, join } from "node:path";
-import { expect } from "vitest";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { PulsarClient } from "@pulsewire/client";
+import { expect, vi } from "vitest";
 import { compiledFolder, compiledName } from "./compile-programs.ts";
 import type { FoundProgram } from "./find-programs.ts";
+import type { Step } from "./steps.ts";
+
+export interface BrokerUrls {
+  readonly serviceUrl: string;
+  readonly adminUrl: string;
+  readonly webSocketUrl: string;
+}
 
 const timeoutMs = 60_000;
+const polling = { timeout: 30_000, interval: 20 };
 const require = createRequire(import.meta.url);
 
 function argumentsOf(program: FoundProgram): readonly string[] {
@@ -24,20 +35,88 @@ function argumentsOf(program: FoundProgram): readonly string[] {
   }
 }
 
-/**
- * Runs a compiled program and expects exit code 0. Adds `urls` to its environment and removes the test runner's
- * variables.
- */
-export async function expectCleanExit(program: FoundProgram, urls: Readonly<Record<string, string>>): Promise<void> {
+/** Runs a compiled program, follows its steps, and expects it to exit cleanly. */
+export async function expectSuccess(program: FoundProgram, broker: BrokerUrls): Promise<void> {
+  const port = await findFreePort();
   const own = Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV|NODE_OPTIONS|TEST$)/u.test(name));
-  const env = { ...Object.fromEntries(own), ...urls };
-  const child = spawn(process.execPath, argumentsOf(program), { cwd: compiledFolder, env, timeout: timeoutMs });
+  const env = {
+    ...Object.fromEntries(own),
+    PULSAR_SERVICE_URL: broker.serviceUrl,
+    PULSAR_ADMIN_URL: broker.adminUrl,
+    PULSAR_WEBSOCKET_URL: broker.webSocketUrl,
+    PORT: String(port),
+  };
+  const options = { cwd: compiledFolder, env, timeout: timeoutMs, killSignal: "SIGKILL" } as const;
+  const child = spawn(process.execPath, argumentsOf(program), options);
+  const closed = once(child, "close");
   let output = "";
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding("utf8").on("data", (text: string) => {
-      output += text;
-    });
+  const print = (text: string): void => {
+    output += text;
+  };
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", print);
+
+  try {
+    for (const step of program.steps) {
+      switch (step.kind) {
+        case "send":
+          await send(broker, step.topic, step.value);
+          break;
+        case "request":
+          await request(port, step, print);
+          break;
+        case "prints":
+          await vi.waitFor(() => expect(output).toContain(step.text), polling);
+          break;
+        case "stop":
+          expect(child.kill("SIGTERM"), "expected the program to keep running").toBe(true);
+          break;
+      }
+    }
+  } catch (cause) {
+    child.kill("SIGKILL");
+    await closed;
+    throw new Error(`a test step failed; the program printed:\n${output}`, { cause });
   }
-  await once(child, "close");
+  await closed;
+  // A program without a signal handler ends with the signal. So does NestJS, after its shutdown hooks.
+  if (child.signalCode === "SIGTERM" && program.steps.at(-1)?.kind === "stop") return;
   expect({ code: child.exitCode, signal: child.signalCode }, output).toEqual({ code: 0, signal: null });
+}
+
+async function findFreePort(): Promise<number> {
+  const server = createServer();
+  await once(server.listen(0), "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
+
+/** Publishes once the topic has a consumer, because a new subscription may start after the last message. */
+async function send({ serviceUrl, adminUrl }: BrokerUrls, topic: string, value: string): Promise<void> {
+  await using admin = new PulsarAdmin({ serviceUrl: adminUrl });
+  await vi.waitFor(async () => {
+    const { subscriptions } = await admin.topics.getStats(topic);
+    expect(Object.values(subscriptions).flatMap(({ consumers }) => consumers)).not.toEqual([]);
+  }, polling);
+  await using client = new PulsarClient({ serviceUrl });
+  await (await client.createProducer({ topic })).send({ value: Buffer.from(value) });
+}
+
+/** Prints the status and then the body as it arrives, without waiting for the end of an event stream. */
+async function request(
+  port: number,
+  { method, path, body }: Extract<Step, { kind: "request" }>,
+  print: (text: string) => void,
+): Promise<void> {
+  await vi.waitFor(async () => {
+    const socket = connect(port, "127.0.0.1");
+    await once(socket, "connect");
+    socket.destroy();
+  }, polling);
+  const content = body === undefined ? {} : { body, headers: { "Content-Type": "application/json" } };
+  const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, ...content });
+  print(`\n${response.status} `);
+  const text = response.body?.pipeThrough(new TextDecoderStream());
+  // Stopping the program may cut off a stream.
+  text?.pipeTo(new WritableStream({ write: print })).catch(() => undefined);
 }

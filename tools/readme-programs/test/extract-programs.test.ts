@@ -17,8 +17,8 @@ it("finds TypeScript and JavaScript blocks under their heading", () => {
     fence,
   ].join("\n");
   expect(extractPrograms(text)).toEqual([
-    { title: "Title", line: 3, language: "ts", runner: "node", source: "one();\n" },
-    { title: "Next", line: 7, language: "js", runner: "node", source: "two();\nthree();\n" },
+    { title: "Title", line: 3, language: "ts", runner: "node", source: "one();\n", steps: [] },
+    { title: "Next", line: 7, language: "js", runner: "node", source: "two();\nthree();\n", steps: [] },
   ]);
 });
 
@@ -38,4 +38,28 @@ it("detects the test runner from the fence", () => {
     ["ts", "vitest"],
     ["js", "jest"],
   ]);
+});
+
+const withSteps = (...steps: string[]): string => [`${fence}ts`, fence, "", "<!-- test", ...steps, "-->"].join("\n");
+
+it("reads the test steps that follow a block, and gives them to no other block", () => {
+  const steps = withSteps('send orders {"id": 1}', "GET /orders", 'POST /orders {"id": 2}', "prints billed 1", "stop");
+  expect(extractPrograms([`${fence}ts`, fence, steps].join("\n")).map((program) => program.steps)).toEqual([
+    [],
+    [
+      { kind: "send", topic: "orders", value: '{"id": 1}' },
+      { kind: "request", method: "GET", path: "/orders", body: undefined },
+      { kind: "request", method: "POST", path: "/orders", body: '{"id": 2}' },
+      { kind: "prints", text: "billed 1" },
+      { kind: "stop" },
+    ],
+  ]);
+});
+
+it("rejects an unknown step", () => {
+  expect(() => extractPrograms(withSteps("print billed"))).toThrow('unknown test step "print billed"');
+});
+
+it("rejects steps that stop a program without checking its output", () => {
+  expect(() => extractPrograms(withSteps("send orders 1", "stop"))).toThrow('follow "prints"');
 });

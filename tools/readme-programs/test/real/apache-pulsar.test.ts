@@ -7,9 +7,10 @@ import {
   quickStart,
   type SharedPulsar,
 } from "@pulsewire/apache-pulsar";
-import { afterAll, beforeAll, describe, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { deleteTopics, listTopics } from "../../src/delete-topics.ts";
 import { type FoundProgram, findPrograms, needsPulsar5, startsItsOwnBroker } from "../../src/find-programs.ts";
-import { expectCleanExit } from "../../src/run-program.ts";
+import { expectSuccess } from "../../src/run-program.ts";
 
 const isExternal = Boolean(process.env["PULSAR_SERVICE_URL"]);
 const all = findPrograms().filter((program) => !startsItsOwnBroker(program));
@@ -33,20 +34,23 @@ async function runOn(version: string, programs: readonly FoundProgram[]): Promis
     beforeAll(async () => {
       pulsar = await acquireShared({ ...quickStart, version });
       isPulsar5 = isAtLeast(await pulsar.admin.brokers.getVersion(), "5.0");
+      const partitioned = await pulsar.admin.topics.getPartitionedTopicList("public/default");
+      const topics = [...partitioned, ...(await listTopics(pulsar.admin))];
+      expect(topics, "these tests delete every topic in public/default, so it must be empty").toEqual([]);
     });
 
     afterAll(async () => {
       await pulsar.close();
     });
 
-    it.for(programs)("$document, line $line, exits successfully: $title", async (program, { skip }) => {
+    it.for(programs)("$document, line $line, runs: $title", async (program, { skip }) => {
       skip(needsPulsar5(program) && !isPulsar5, "needs Apache Pulsar 5");
-      const { serviceUrl, adminUrl, webSocketUrl } = pulsar;
-      await expectCleanExit(program, {
-        PULSAR_SERVICE_URL: serviceUrl,
-        PULSAR_ADMIN_URL: adminUrl,
-        PULSAR_WEBSOCKET_URL: webSocketUrl,
-      });
+      try {
+        await expectSuccess(program, pulsar);
+      } finally {
+        // The programs for scalable topics have different topic names.
+        if (!needsPulsar5(program)) await deleteTopics(pulsar.admin);
+      }
     });
   });
 }
