@@ -1,4 +1,4 @@
-import { type Clock, onAbort, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, LinkedQueue, onAbort, type Timer } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../../errors.ts";
 import { ignoreRejection } from "../promises.ts";
 
@@ -15,26 +15,19 @@ interface Waiter<V> {
   readonly reject: (error: unknown) => void;
   readonly stopListening: () => void;
   readonly timer: Timer | undefined;
-  previous: Waiter<V> | undefined;
-  next: Waiter<V> | undefined;
 }
 
-/**
- * Pending calls in FIFO order. A cancelled call is removed synchronously. This is a linked list, because finding the
- * first element of a Set takes longer with each deletion.
- */
+/** Pending calls in FIFO order. A cancelled call is removed synchronously. */
 export class Waiters<V> {
   readonly #clock: Clock;
-  #first: Waiter<V> | undefined;
-  #last: Waiter<V> | undefined;
-  #size = 0;
+  readonly #queue: LinkedQueue<Waiter<V>> = new LinkedQueue();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   get size(): number {
-    return this.#size;
+    return this.#queue.length;
   }
 
   /** The promise may be rejected before it is awaited. @param options.signal must not be aborted yet */
@@ -47,32 +40,23 @@ export class Waiters<V> {
         stopListening: onAbort(signal, () => cancel(signal?.reason)),
         timer:
           timeoutMs === undefined ? undefined : this.#clock.setTimeout(() => cancel(onTimeout?.(timeoutMs)), timeoutMs),
-        previous: this.#last,
-        next: undefined,
       };
-      if (this.#last === undefined) this.#first = waiter;
-      else this.#last.next = waiter;
-      this.#last = waiter;
-      this.#size += 1;
+      this.#queue.push(waiter);
     });
     return ignoreRejection(added);
   }
 
   resolveFirst(value: V): void {
-    if (this.#first !== undefined) this.#remove(this.#first).resolve(value);
+    const first = this.#queue.peek();
+    if (first !== undefined) this.#remove(first).resolve(value);
   }
 
   rejectAll(error: PulsarError): void {
-    while (this.#first !== undefined) this.#remove(this.#first).reject(error);
+    for (const waiter of this.#queue) this.#remove(waiter).reject(error);
   }
 
   #remove(waiter: Waiter<V>): Waiter<V> {
-    const { previous, next } = waiter;
-    if (previous === undefined) this.#first = next;
-    else previous.next = next;
-    if (next === undefined) this.#last = previous;
-    else next.previous = previous;
-    this.#size -= 1;
+    this.#queue.remove(waiter);
     this.#clock.clearTimeout(waiter.timer);
     waiter.stopListening();
     return waiter;
