@@ -221,6 +221,8 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     const count = this.queue.removeWhere((message) => {
       const entry = ReceivedMessage.entryOf(message);
       if (entry === undefined || !entries.has(entry.ledger, entry.entry)) return false;
+      // The broker would not redeliver the other chunks, so the message could never be assembled again.
+      if (entry.chunks?.all.some((chunk) => !entries.has(chunk.ledger, chunk.entry))) return false;
       this.#queuedBytes -= message.size;
       this.#redelivery.deadLetters?.onDropped(message);
       return true;
