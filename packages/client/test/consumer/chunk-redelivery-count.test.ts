@@ -43,6 +43,13 @@ describe.each(["Shared", "Key_Shared"] as const)(
       expect(onDeadLetter).not.toHaveBeenCalled();
     });
 
+    it("stays 0 for a queued message whose last chunk arrives twice", async () => {
+      const { broker, consumer, deliver } = await setUp();
+      await deliver(0, 1, 2, 2);
+      expect(broker.connection.redeliveries).toMatchObject([{ messageIds: [{ entryId: 2 }] }]);
+      expect(await takeAll(consumer)).toMatchObject([{ value: "abcde", redeliveryCount: 0 }]);
+    });
+
     it("excludes an eviction", async () => {
       const { consumer, deliver, evict } = await setUp();
       await evict();
