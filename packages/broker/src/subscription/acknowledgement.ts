@@ -13,7 +13,7 @@ export interface AcknowledgementTarget {
   readonly dispatcher: Dispatcher | undefined;
   readonly batchIndexAckEnabled: boolean;
   /** Creates the pending ack store on first use. */
-  openPendingAcks(): PendingAcks;
+  readonly pendingAcks: PendingAcks;
 }
 
 /** An ACK is transactional if both id fields are present, even if they are 0. */
@@ -62,8 +62,7 @@ export function applyTransactionAck(
   txn: TxnId,
 ): void {
   const ids = ack.messageId ?? [];
-  const pendingAcks = target.openPendingAcks();
-  const { cursor, dispatcher } = target;
+  const { cursor, dispatcher, pendingAcks } = target;
   if (ack.ackType === AckType.Cumulative) {
     const [id] = ids;
     if (id === undefined || ids.length !== 1 || isIndividualOnly(consumer)) return;

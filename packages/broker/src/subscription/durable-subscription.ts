@@ -42,7 +42,8 @@ export function openDurableSubscriptions(core: SubscriptionCore, topic: Readable
       const { state, properties, isReplicated, pendingAcks } = document;
       const subscription = new PersistentSubscription(core, topic, name, true, state, properties);
       if (isReplicated) subscription.markReplicated();
-      if (pendingAcks.length > 0) subscription.openPendingAcks().restore(pendingAcks);
+      subscription.pendingAcks.load(pendingAcks);
+      if (pendingAcks.length > 0) subscription.persist();
       subscriptions.push(subscription);
     } catch (error) {
       core.logger.error("failed to load cursor", { path, error });

@@ -38,6 +38,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   readonly name: string;
   readonly isDurable: boolean;
   readonly cursor: Cursor;
+  readonly pendingAcks: RecordedPendingAcks;
   readonly batchIndexAckEnabled: boolean;
   /** When messages last expired, or 0 if none have. */
   lastExpireMs = 0;
@@ -49,7 +50,6 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
   #mode: SharingMode | undefined;
   #properties: Readonly<Record<string, string>>;
   #lastActiveMs: number;
-  #pendingAcks: RecordedPendingAcks | undefined;
   #isReplicated = false;
   #isClosed = false;
   #pastTotals: DeliveryTotals = ZERO_TOTALS;
@@ -77,14 +77,12 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
       () => this.#store?.changed(),
       () => topic.onCursorMoved(),
     );
-    if (isDurable) {
-      this.#store = new CursorStore(core.storage.metadata, core.clock, cursorPath(topic.name, name), () =>
-        toCursorJson({
-          state: this.cursor.state,
-          properties: this.#properties,
-          isReplicated: this.#isReplicated,
-          pendingAcks: this.#pendingAcks?.toJson() ?? [],
-        }),
+    const path = cursorPath(topic.name, name);
+    const metadata = isDurable ? core.storage.metadata : undefined;
+    this.pendingAcks = new RecordedPendingAcks({ topic: topic.name.toString(), subscription: name }, metadata, path);
+    if (metadata !== undefined) {
+      this.#store = new CursorStore(metadata, core.clock, path, () =>
+        toCursorJson({ state: this.cursor.state, properties: this.#properties, isReplicated: this.#isReplicated }),
       );
     }
   }
@@ -134,15 +132,6 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
 
   get sent(): DeliveryTotals {
     return sumDeliveryTotals(this.consumers, this.#pastTotals);
-  }
-
-  get pendingAcks(): RecordedPendingAcks | undefined {
-    return this.#pendingAcks;
-  }
-
-  openPendingAcks(): RecordedPendingAcks {
-    this.#pendingAcks ??= new RecordedPendingAcks({ topic: this.topic.name.toString(), subscription: this.name });
-    return this.#pendingAcks;
   }
 
   async addConsumer(request: SubscribeRequest): Promise<AttachedConsumer> {
@@ -310,11 +299,12 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     this.#isClosed = true;
     this.#disconnectAll();
     this.#dispatcher?.close();
+    this.pendingAcks.delete();
     this.#store?.delete();
   }
 
   endTransaction(txn: TxnId, action: "commit" | "abort"): void {
-    const ended = this.#pendingAcks?.end(txn);
+    const ended = this.pendingAcks.end(txn);
     if (ended === undefined) return;
     const { individual, cumulative } = ended;
     if (action === "commit") {
@@ -325,6 +315,7 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
       this.#dispatcher?.release(individual.map(({ position }) => position));
     }
     this.persist();
+    this.pendingAcks.forget(txn);
   }
 
   stats(options: StatsOptions = {}): { readonly [key: string]: JsonValue } {
@@ -337,14 +328,9 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
 
   /** Stores the ack before resolving, because the transaction may be committed after a restart. */
   async #acknowledgeInTransaction(consumer: Consumer, ack: CommandAck, txn: TxnId): Promise<void> {
-    try {
-      applyTransactionAck(this, consumer, ack, txn);
-    } finally {
-      // Each write serializes all pending acks, so the acks that arrive together share one.
-      this.#store?.changed();
-      await Promise.resolve();
-      this.#store?.write();
-    }
+    // Earlier acknowledgements are stored first, so that an abort after a crash does not redeliver them.
+    this.#store?.write();
+    applyTransactionAck(this, consumer, ack, txn);
     if (this.isDurable) await this.core.storage.metadata.flush();
   }
 

@@ -1,6 +1,6 @@
 import type { Position } from "../position/position.ts";
-import type { JsonValue } from "../storage/storage.ts";
-import { type PendingAckSet, PendingAcks } from "../transaction/pending-acks.ts";
+import type { JsonValue, MetadataStore } from "../storage/storage.ts";
+import { PendingAcks, type PendingAcksOwner } from "../transaction/pending-acks.ts";
 import { formatTxnId, type TxnId } from "../transaction/txn-id.ts";
 
 type Words = readonly (number | bigint)[];
@@ -11,65 +11,87 @@ interface PendingRecord {
   readonly batchSize: number;
 }
 
-interface TxnRecord {
-  readonly txn: TxnId;
-  readonly individual: PendingRecord[];
-  cumulative: PendingRecord | undefined;
-}
-
-/** Makes pending acknowledgements serializable, because open transactions survive a topic unload. */
+/**
+ * Stores pending acknowledgements, because open transactions survive a topic unload. Each has its own numbered
+ * document, so the cost of storing one does not depend on how many are pending.
+ */
 export class RecordedPendingAcks extends PendingAcks {
-  readonly #records = new Map<string, TxnRecord>();
+  /** Undefined while nothing is to be stored. */
+  #metadata: MetadataStore | undefined;
+  readonly #prefix: string;
+  readonly #pathsByTxn = new Map<string, string[]>();
+  #nextNumber = 0;
+
+  /** @param metadata undefined for a non-durable subscription */
+  constructor(owner: PendingAcksOwner, metadata: MetadataStore | undefined, cursorPath: string) {
+    super(owner);
+    this.#metadata = metadata;
+    this.#prefix = `/pending-acks/${encodeURIComponent(cursorPath)}`;
+  }
 
   override individual(txn: TxnId, position: Position, words: Words, batchSize: number): void {
     super.individual(txn, position, words, batchSize);
-    this.#recordOf(txn).individual.push({ position, words, batchSize });
+    this.#store(txn, { individual: [recordToJson({ position, words, batchSize })] });
   }
 
   override cumulative(txn: TxnId, position: Position, words: Words): void {
     super.cumulative(txn, position, words);
-    this.#recordOf(txn).cumulative = { position, words, batchSize: 0 };
+    this.#store(txn, { cumulative: recordToJson({ position, words, batchSize: 0 }) });
   }
 
-  override end(txn: TxnId): PendingAckSet | undefined {
-    this.#records.delete(formatTxnId(txn));
-    return super.end(txn);
+  /** Deletes a transaction's documents. The cursor that holds its outcome must be stored first. */
+  forget(txn: TxnId): void {
+    const key = formatTxnId(txn);
+    for (const path of this.#pathsByTxn.get(key) ?? []) this.#metadata?.delete(path);
+    this.#pathsByTxn.delete(key);
   }
 
-  /** Returns one item per transaction, with 64-bit integers as strings. */
-  toJson(): JsonValue[] {
-    return Array.from(this.#records.values(), ({ txn, individual, cumulative }) => ({
-      mostBits: String(txn.mostBits),
-      leastBits: String(txn.leastBits),
-      individual: individual.map(recordToJson),
-      cumulative: cumulative === undefined ? null : recordToJson(cumulative),
-    }));
+  /** Deletes all documents and disables further writes. */
+  delete(): void {
+    for (const path of this.#metadata?.list(this.#prefix) ?? []) this.#metadata?.delete(path);
+    this.#metadata = undefined;
   }
 
-  /** Restores the output of {@link RecordedPendingAcks.toJson}. */
-  restore(items: readonly JsonValue[]): void {
-    for (const item of items) {
-      if (typeof item !== "object" || item === null || !("mostBits" in item)) continue;
-      const txn = { mostBits: toNumber(item["mostBits"]), leastBits: toNumber(item["leastBits"]) };
-      for (const each of listOf(item["individual"])) {
-        const { position, words, batchSize } = recordFromJson(each);
-        this.individual(txn, position, words, batchSize);
-      }
-      const cumulative = item["cumulative"];
-      if (Array.isArray(cumulative)) {
-        const { position, words } = recordFromJson(cumulative);
-        this.cumulative(txn, position, words);
-      }
+  /** @param fromCursor acknowledgements that an earlier release stored in the cursor's document */
+  load(fromCursor: readonly JsonValue[]): void {
+    const metadata = this.#metadata;
+    if (metadata === undefined) return;
+    const paths = metadata.list(this.#prefix);
+    if (fromCursor.length > 0) {
+      // These documents are left from an interrupted migration.
+      for (const path of paths) metadata.delete(path);
+      for (const item of fromCursor) this.#apply(item);
+      return;
+    }
+    const numbers = paths.map((path) => Number(path.slice(this.#prefix.length + 1))).sort((a, b) => a - b);
+    for (const number of numbers) {
+      this.#nextNumber = number;
+      this.#apply(metadata.get(`${this.#prefix}/${number}`));
     }
   }
 
-  #recordOf(txn: TxnId): TxnRecord {
+  #apply(item: JsonValue | undefined): void {
+    if (typeof item !== "object" || item === null || !("mostBits" in item)) return;
+    const txn = { mostBits: toNumber(item["mostBits"]), leastBits: toNumber(item["leastBits"]) };
+    for (const each of listOf(item["individual"])) {
+      const { position, words, batchSize } = recordFromJson(each);
+      this.individual(txn, position, words, batchSize);
+    }
+    const cumulative = item["cumulative"];
+    if (Array.isArray(cumulative)) {
+      const { position, words } = recordFromJson(cumulative);
+      this.cumulative(txn, position, words);
+    }
+  }
+
+  #store(txn: TxnId, fields: Record<string, JsonValue>): void {
+    if (this.#metadata === undefined) return;
+    const path = `${this.#prefix}/${this.#nextNumber++}`;
+    this.#metadata.put(path, { mostBits: String(txn.mostBits), leastBits: String(txn.leastBits), ...fields });
     const key = formatTxnId(txn);
-    const known = this.#records.get(key);
-    if (known !== undefined) return known;
-    const record: TxnRecord = { txn, individual: [], cumulative: undefined };
-    this.#records.set(key, record);
-    return record;
+    const paths = this.#pathsByTxn.get(key);
+    if (paths === undefined) this.#pathsByTxn.set(key, [path]);
+    else paths.push(path);
   }
 }
 

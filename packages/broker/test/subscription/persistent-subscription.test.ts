@@ -333,12 +333,49 @@ it("moves keys to a new Key_Shared consumer once transactions have acknowledged 
   expect(first.texts.length + second.texts.length).toBe(2 * keys.length);
 });
 
-it("stores transactional acknowledgements that arrive together in one write", async () => {
-  const topic = new TopicFixture();
-  const consumer = await durable(topic).addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
-  const positions = ["a", "b", "c"].map((text) => topic.publish(text));
-  const put = vi.spyOn(topic.core.storage.metadata, "put");
-  const ack = { consumerId: 1, ackType: AckType.Individual, txnidMostBits: 0, txnidLeastBits: 1 };
-  await Promise.all(positions.map(async (position) => consumer.acknowledge({ ...ack, messageId: [position] })));
-  expect(put.mock.calls).toMatchObject([[expect.any(String), { pendingAcks: [{ individual: { length: 3 } }] }]]);
+describe("stored transactional acknowledgements", () => {
+  async function acknowledgeInTransactions(count: number) {
+    const topic = new TopicFixture();
+    const subscription = durable(topic);
+    const consumer = await subscription.addConsumer(subscribeRequest(new FakeConnection(), { type: "Shared" }));
+    const positions = Array.from({ length: count }, () => topic.publish("a"));
+    const { metadata } = topic.core.storage;
+    const put = vi.spyOn(metadata, "put");
+    for (const [txnidLeastBits, position] of positions.entries()) {
+      const ack = { consumerId: 1, ackType: AckType.Individual, txnidMostBits: 0, txnidLeastBits };
+      await consumer.acknowledge({ ...ack, messageId: [position] });
+    }
+    return { topic, subscription, metadata, put };
+  }
+
+  it("are written once each", async () => {
+    const { put } = await acknowledgeInTransactions(20);
+    expect(put.mock.calls.map(([, document]) => document)).toMatchObject(Array(20).fill({ individual: { length: 1 } }));
+  });
+
+  it("are deleted with their transaction or subscription, also after a reload", async () => {
+    const { topic, subscription, metadata } = await acknowledgeInTransactions(12);
+    subscription.endTransaction({ mostBits: 0, leastBits: 0 }, "abort");
+    await subscription.close();
+    const [found] = openDurableSubscriptions(topic.core, topic.asTopic);
+    found?.endTransaction({ mostBits: 0, leastBits: 11 }, "commit");
+    expect(found?.backlog).toBe(11);
+    expect(metadata.list("/pending-acks")).toHaveLength(10);
+    found?.delete();
+    expect(metadata.list("/pending-acks")).toEqual([]);
+  });
+
+  it("move out of an earlier release's cursor, even if that was interrupted before", async () => {
+    const { topic, subscription, metadata } = await acknowledgeInTransactions(2);
+    await subscription.close();
+    const [path = ""] = metadata.list("/cursors");
+    const pendingAcks = metadata.list("/pending-acks").map((each) => metadata.get(each) ?? null);
+    metadata.put(path, { ...(metadata.get(path) as object), pendingAcks });
+    await openDurableSubscriptions(topic.core, topic.asTopic)[0]?.close();
+    expect(metadata.get(path)).not.toHaveProperty("pendingAcks");
+    const [found] = openDurableSubscriptions(topic.core, topic.asTopic);
+    for (const leastBits of [0, 1]) found?.endTransaction({ mostBits: 0, leastBits }, "commit");
+    expect(found?.backlog).toBe(0);
+    expect(metadata.list("/pending-acks")).toEqual([]);
+  });
 });

@@ -13,12 +13,12 @@ export interface CursorDocument {
   readonly state: CursorState;
   readonly properties: Readonly<Record<string, string>>;
   readonly isReplicated: boolean;
-  /** Serialized acknowledgements of open transactions. */
+  /** Acknowledgements of open transactions. Only earlier releases wrote them here. */
   readonly pendingAcks: readonly JsonValue[];
 }
 
 /** Encodes positions as pairs, ranges as flat (ledger, first, last) triples, and bitset words as strings. */
-export function toCursorJson({ state, properties, isReplicated, pendingAcks }: CursorDocument): JsonValue {
+export function toCursorJson({ state, properties, isReplicated }: Omit<CursorDocument, "pendingAcks">): JsonValue {
   const deleted: number[] = [];
   state.deleted.forEachRange((ledgerId, start, end) => {
     if (deleted.length < MAX_STORED_RANGES * 3) deleted.push(ledgerId, start, end);
@@ -27,7 +27,7 @@ export function toCursorJson({ state, properties, isReplicated, pendingAcks }: C
   state.batches.forEach((set, ledgerId, entryId) => {
     if (batches.length < MAX_STORED_RANGES) batches.push([ledgerId, entryId, set.size, set.toWords().map(String)]);
   });
-  return { markDelete: toPair(state.markDelete), deleted, batches, properties, isReplicated, pendingAcks };
+  return { markDelete: toPair(state.markDelete), deleted, batches, properties, isReplicated };
 }
 
 /** Inverse of {@link toCursorJson}. Returns undefined for an invalid document. */

@@ -15,7 +15,7 @@ export interface DispatchHost {
   readonly name: string;
   readonly cursor: Cursor;
   /** Undefined until the first transactional acknowledgement. */
-  readonly pendingAcks: PendingAcks | undefined;
+  readonly pendingAcks: PendingAcks;
   /** Notifies consumers if the topic is terminated and the backlog is empty. */
   checkEndOfTopic(): void;
 }
@@ -47,7 +47,7 @@ export function isDeliverable(host: DispatchHost, entry: Entry): boolean {
 
 /** Whether open transactions have acknowledged all of an entry's remaining messages. */
 export function isHeldByTransactions({ pendingAcks, cursor }: DispatchHost, position: Position): boolean {
-  const pending = pendingAcks?.pendingAckSet(position);
+  const pending = pendingAcks.pendingAckSet(position);
   if (pending === undefined || pending.length === 0) return pending !== undefined;
   const left = cursor.ackSetOf(position.ledgerId, position.entryId)?.clone();
   left?.ackWords(pending);

@@ -15,7 +15,7 @@ export function ackSetToSend(host: DispatchHost, entry: Entry): AckSet | undefin
   const { cursor, pendingAcks } = host;
   const { ledgerId, entryId } = entry.position;
   const acknowledged = cursor.ackSetOf(ledgerId, entryId);
-  const pending = pendingAcks?.pendingAckSet(entry.position);
+  const pending = pendingAcks.pendingAckSet(entry.position);
   if (pending === undefined || pending.length === 0) return acknowledged;
   const set = acknowledged?.clone() ?? cursor.newAckSet(ledgerId, entryId);
   set?.ackWords(pending);

@@ -112,9 +112,7 @@ function run(seed: number): void {
         break;
       default: {
         const stored = fromCursorJson(
-          JSON.parse(
-            JSON.stringify(toCursorJson({ state: cursor.state, properties: {}, isReplicated: false, pendingAcks: [] })),
-          ),
+          JSON.parse(JSON.stringify(toCursorJson({ state: cursor.state, properties: {}, isReplicated: false }))),
         );
         expect(stored).toBeDefined();
         if (stored !== undefined)
