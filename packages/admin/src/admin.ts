@@ -54,7 +54,11 @@ export class PulsarAdmin {
    */
   async request<T = unknown>(method: HttpMethod, path: string, options?: RequestOptions): Promise<T> {
     if (!path.startsWith("/")) throw invalidArgument("path", path, 'a path that starts with "/"');
-    const { body } = await this.#service.send(method, path, options, { ...options, isAnyRoute: true });
+    const { body } = await this.#service.send(method, path, options, {
+      ...options,
+      takes: ["query", "body"],
+      isAnyRoute: true,
+    });
     try {
       return (body === "" ? undefined : parseJson(body, "unsafe")) as T;
     } catch (error) {

@@ -11,7 +11,7 @@ import type {
   Policies,
   RetentionPolicies,
 } from "./policies.ts";
-import type { WebService } from "./web-service.ts";
+import { forced, type WebService } from "./web-service.ts";
 
 /** Options for creating a namespace. */
 export interface CreateNamespaceOptions extends CallOptions {
@@ -48,12 +48,12 @@ export class Namespaces {
     if (policies?.retention_policies) checkRetention(policies.retention_policies);
     const quotas = Object.entries(policies?.backlog_quota_map ?? {}).map(([type, quota]) => [type, quotaJson(quota)]);
     const body = quotas.length === 0 ? policies : { ...policies, backlog_quota_map: Object.fromEntries(quotas) };
-    await this.#service.send("PUT", namespacePath(namespace), options, { body });
+    await this.#service.send("PUT", namespacePath(namespace), options, { body, takes: ["policies"] });
   }
 
   /** Deletes a namespace that has no topics. `force` needs the broker's `forceDeleteNamespaceAllowed`. */
   async deleteNamespace(namespace: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", namespacePath(namespace), options, { query: { force: options?.force } });
+    await this.#service.send("DELETE", namespacePath(namespace), options, forced(options));
   }
 
   /** Closes the namespace's topics on their brokers. Clients reconnect. */
@@ -124,13 +124,17 @@ export class Namespaces {
   async setBacklogQuota(namespace: string, quota: BacklogQuota, options?: BacklogQuotaOptions): Promise<void> {
     const query = { backlogQuotaType: options?.type };
     const body = quotaJson(quota);
-    await this.#service.send("POST", `${namespacePath(namespace)}/backlogQuota`, options, { query, body });
+    await this.#service.send("POST", `${namespacePath(namespace)}/backlogQuota`, options, {
+      query,
+      body,
+      takes: ["type"],
+    });
   }
 
   /** Removes a backlog quota. */
   async removeBacklogQuota(namespace: string, options?: BacklogQuotaOptions): Promise<void> {
     const query = { backlogQuotaType: options?.type };
-    await this.#service.send("DELETE", `${namespacePath(namespace)}/backlogQuota`, options, { query });
+    await this.#service.send("DELETE", `${namespacePath(namespace)}/backlogQuota`, options, { query, takes: ["type"] });
   }
 
   /** Returns the permissions granted on the namespace. */

@@ -24,7 +24,7 @@ export interface PulsarAdminOptions extends Socks5ProxyOptions {
   readonly tls?: TlsOptions | undefined;
   /** Timeout for each request, including redirects and attempts on other hosts. Default 30,000, minimum 1. */
   readonly operationTimeoutMs?: number | undefined;
-  /** Receives warnings about the TLS settings. None by default. */
+  /** Receives warnings about the TLS settings and ignored options. By default they are process warnings. */
   readonly logger?: Logger | undefined;
 }
 

@@ -1,6 +1,6 @@
 import { type CallOptions, InvalidTopicNameError, NotSupportedError } from "@pulsewire/client";
 import { PulsarAdminError } from "./errors.ts";
-import type { DeleteOptions, RequestOptions } from "./options.ts";
+import type { DeleteOptions } from "./options.ts";
 import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";
 import type { Long } from "./policies.ts";
 import type {
@@ -9,7 +9,7 @@ import type {
   ScalableTopicMetadata,
   ScalableTopicStats,
 } from "./scalable-metadata.ts";
-import type { HttpMethod, WebService } from "./web-service.ts";
+import { type Content, forced, type HttpMethod, type WebService } from "./web-service.ts";
 
 /** Options for creating a scalable topic. */
 export interface CreateScalableTopicOptions extends CallOptions {
@@ -51,17 +51,17 @@ export class ScalableTopics {
     options?: CreateScalableTopicOptions,
   ): Promise<void> {
     const query = { numInitialSegments: checkInteger("numInitialSegments", numInitialSegments, 32) };
-    await this.#send("PUT", topic, "", options, { query, body: options?.properties });
+    await this.#send("PUT", topic, "", options, { query, body: options?.properties, takes: ["properties"] });
   }
 
   /** Turns a `persistent://` topic into a scalable topic of the same name, without copying. This cannot be undone. */
   async migrateToScalable(topic: string, options?: MigrateOptions): Promise<void> {
-    await this.#send("POST", topic, "/migrate", options, { query: { force: options?.force } });
+    await this.#send("POST", topic, "/migrate", options, forced(options));
   }
 
   /** Deletes a topic with all its segments. `force` disconnects its producers and consumers. */
   async deleteScalableTopic(topic: string, options?: DeleteOptions): Promise<void> {
-    await this.#send("DELETE", topic, "", options, { query: { force: options?.force } });
+    await this.#send("DELETE", topic, "", options, forced(options));
   }
 
   /** Returns a topic's layout. */
@@ -137,9 +137,10 @@ export class ScalableTopics {
     topic: string,
     route: string,
     options: CallOptions | undefined,
-    content?: RequestOptions,
+    content?: Content,
   ): Promise<unknown> {
-    return this.#call(topic, options, (path) => this.#service.send(method, `${path}${route}`, options, content));
+    const call = this.#service.callOptions(options, content?.takes);
+    return this.#call(topic, call, (path) => this.#service.send(method, `${path}${route}`, call, content));
   }
 
   /** Sends a request about a topic, and finds the cause of a failure whose status is ambiguous. */

@@ -4,7 +4,7 @@ import { unpackKeyValue } from "@pulsewire/protocol";
 import type { DeleteOptions } from "./options.ts";
 import { checkInteger, invalidArgument, namespaceSegments, parseAnyTopic, segment } from "./paths.ts";
 import type { Long } from "./policies.ts";
-import type { WebService } from "./web-service.ts";
+import { forced, type WebService } from "./web-service.ts";
 
 /** A stored schema and its version, which starts at 0. */
 export interface SchemaInfoWithVersion {
@@ -37,7 +37,9 @@ export class Schemas {
   /** Returns a topic's schema and its version. Rejects with `NOT_FOUND` if it has none. */
   async getSchemaInfoWithVersion(topic: string, options?: GetSchemaOptions): Promise<SchemaInfoWithVersion> {
     const version = options?.version === undefined ? "" : `/${checkInteger("version", options.version)}`;
-    const stored = await this.#service.json<StoredSchema>("GET", `${schemasPath(topic)}/schema${version}`, options);
+    const stored = await this.#service.json<StoredSchema>("GET", `${schemasPath(topic)}/schema${version}`, options, {
+      takes: ["version"],
+    });
     return { version: BigInt(stored.version), schemaInfo: topicSchemaOfJson(stored, topic).info };
   }
 
@@ -64,7 +66,7 @@ export class Schemas {
 
   /** Deletes every version of a topic's schema. `force` also erases them from storage. */
   async deleteSchema(topic: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", `${schemasPath(topic)}/schema`, options, { query: { force: options?.force } });
+    await this.#service.send("DELETE", `${schemasPath(topic)}/schema`, options, forced(options));
   }
 }
 

@@ -1,7 +1,7 @@
 import type { CallOptions } from "@pulsewire/client";
 import type { DeleteOptions } from "./options.ts";
 import { segment } from "./paths.ts";
-import type { WebService } from "./web-service.ts";
+import { forced, type WebService } from "./web-service.ts";
 
 /** A tenant's settings. */
 export interface TenantInfo {
@@ -46,7 +46,7 @@ export class Tenants {
 
   /** Deletes a tenant that has no namespaces. `force` needs the broker's `forceDeleteTenantAllowed`. */
   async deleteTenant(tenant: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", tenantPath(tenant), options, { query: { force: options?.force } });
+    await this.#service.send("DELETE", tenantPath(tenant), options, forced(options));
   }
 }
 

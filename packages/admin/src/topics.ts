@@ -21,7 +21,7 @@ import type {
   PersistentTopicInternalStats,
   TopicStats,
 } from "./stats.ts";
-import type { WebService } from "./web-service.ts";
+import { type Content, forced, type WebService } from "./web-service.ts";
 
 /** A position in a topic. A subscription at a message id receives that message next. */
 export type Position = MessageId | "earliest" | "latest";
@@ -55,14 +55,20 @@ export class Topics {
   /** Returns the full names of a namespace's non-partitioned topics and partitions. */
   async getList(namespace: string, options?: ListTopicsOptions): Promise<string[]> {
     const query = { mode: "ALL", includeSystemTopic: options?.includeSystemTopic };
-    return await this.#service.json("GET", `${namespacePath(namespace)}/topics`, options, { query });
+    return await this.#service.json("GET", `${namespacePath(namespace)}/topics`, options, {
+      query,
+      takes: ["includeSystemTopic"],
+    });
   }
 
   /** Returns the full names of a namespace's partitioned topics. */
   async getPartitionedTopicList(namespace: string, options?: ListTopicsOptions): Promise<string[]> {
     const query = { includeSystemTopic: options?.includeSystemTopic };
     const list = (domain: string): Promise<string[]> =>
-      this.#service.json("GET", `/admin/v2/${domain}/${namespaceSegments(namespace)}/partitioned`, options, { query });
+      this.#service.json("GET", `/admin/v2/${domain}/${namespaceSegments(namespace)}/partitioned`, options, {
+        query,
+        takes: ["includeSystemTopic"],
+      });
     return (await Promise.all(["persistent", "non-persistent"].map(list))).flat();
   }
 
@@ -90,12 +96,12 @@ export class Topics {
 
   /** Deletes a non-partitioned topic. `force` disconnects its producers and consumers. */
   async delete(topic: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", topicPath(topic), options, { query: { force: options?.force } });
+    await this.#service.send("DELETE", topicPath(topic), options, forced(options));
   }
 
   /** Deletes a partitioned topic. `force` disconnects its producers and consumers. */
   async deletePartitionedTopic(topic: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", `${topicPath(topic)}/partitions`, options, { query: { force: options?.force } });
+    await this.#service.send("DELETE", `${topicPath(topic)}/partitions`, options, forced(options));
   }
 
   /** Closes the topic on its broker. Clients reconnect. */
@@ -127,13 +133,12 @@ export class Topics {
 
   /** Returns the statistics of a non-partitioned topic or a partition. */
   async getStats(topic: string, options?: GetStatsOptions): Promise<TopicStats> {
-    return await this.#service.json("GET", `${topicPath(topic)}/stats`, options, { query: statsQuery(options) });
+    return await this.#service.json("GET", `${topicPath(topic)}/stats`, options, statsContent(options));
   }
 
   /** Returns the statistics of a partitioned topic, in total and per partition. */
   async getPartitionedStats(topic: string, options?: GetStatsOptions): Promise<PartitionedTopicStats> {
-    const query = statsQuery(options);
-    return await this.#service.json("GET", `${topicPath(topic)}/partitioned-stats`, options, { query });
+    return await this.#service.json("GET", `${topicPath(topic)}/partitioned-stats`, options, statsContent(options));
   }
 
   /** Returns the ledgers and cursors of a non-partitioned topic or a partition. */
@@ -163,8 +168,7 @@ export class Topics {
 
   /** Deletes a subscription and its backlog. `force` disconnects its consumers. */
   async deleteSubscription(topic: string, subscription: string, options?: DeleteOptions): Promise<void> {
-    const query = { force: options?.force };
-    await this.#service.send("DELETE", subscriptionPath(topic, subscription), options, { query });
+    await this.#service.send("DELETE", subscriptionPath(topic, subscription), options, forced(options));
   }
 
   /** Acknowledges the first `count` entries of the backlog, on a non-partitioned topic or a partition. */
@@ -245,11 +249,10 @@ export class Topics {
   }
 }
 
-function statsQuery({
-  getPreciseBacklog,
-  getEarliestTimeInBacklog,
-}: GetStatsOptions = {}): Record<string, boolean | undefined> {
-  return { getPreciseBacklog, getEarliestTimeInBacklog };
+function statsContent(options: GetStatsOptions | undefined): Content {
+  const { getPreciseBacklog, getEarliestTimeInBacklog } = options ?? {};
+  const query = { getPreciseBacklog, getEarliestTimeInBacklog };
+  return { query, takes: Object.keys(query) };
 }
 
 function positionJson(position: Position): MessageIdFields {

@@ -8,7 +8,7 @@ import {
   tlsContextOf,
 } from "@pulsewire/client/internal";
 import { formatServiceHost } from "@pulsewire/protocol";
-import { anySignal, formatJson, parseJson } from "@pulsewire/protocol/internal";
+import { anySignal, formatJson, parseJson, readCallOptions } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import { checkNumbers } from "./numbers.ts";
 import type { RequestOptions, ResolvedOptions } from "./options.ts";
@@ -16,9 +16,16 @@ import type { RequestOptions, ResolvedOptions } from "./options.ts";
 /** The HTTP methods that the admin API uses. */
 export type HttpMethod = "GET" | "PUT" | "POST" | "DELETE";
 
-interface Content extends Omit<RequestOptions, "signal"> {
+export interface Content extends Omit<RequestOptions, "signal"> {
+  /** The call's options besides `signal`. */
+  readonly takes?: readonly string[];
   /** True if the caller chose the route, so the types of its fields are unknown. */
   readonly isAnyRoute?: boolean;
+}
+
+/** Returns the content of a request that can be forced. */
+export function forced(options: { readonly force?: boolean | undefined } | undefined): Content {
+  return { query: { force: options?.force }, takes: ["force"] };
 }
 
 const MAX_REDIRECTS = 20;
@@ -58,8 +65,9 @@ export class WebService {
   }
 
   /** Returns a 2xx response, and rejects with PulsarAdminError for any other. */
-  async send(method: HttpMethod, path: string, call?: CallOptions, content: Content = {}): Promise<HttpResponse> {
-    call?.signal?.throwIfAborted();
+  async send(method: HttpMethod, path: string, given?: CallOptions, content: Content = {}): Promise<HttpResponse> {
+    const call = this.callOptions(given, content.takes);
+    call.signal?.throwIfAborted();
     if (this.#isClosed) throw new AlreadyClosedError("the admin client is closed");
     const { body, query, isAnyRoute = false } = content;
     checkNumbers("body", body, isAnyRoute);
@@ -73,7 +81,7 @@ export class WebService {
     }, operationTimeoutMs);
     this.#pending.add(abort);
     try {
-      const signal = call?.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
+      const signal = call.signal === undefined ? abort.signal : anySignal(abort.signal, call.signal);
       const response = await this.#tryHosts(method, path, content, signal);
       if (response.status < 300) return response;
       throw new PulsarAdminError(`${method} ${path}`, response.status, reasonIn(response.body));
@@ -81,6 +89,11 @@ export class WebService {
       clearTimeout(timer);
       this.#pending.delete(abort);
     }
+  }
+
+  /** Reads the options of a public call. @param takes its options besides `signal` */
+  callOptions(given: CallOptions | undefined, takes: readonly string[] = []): CallOptions {
+    return { signal: readCallOptions("an admin call", [...takes, "signal"], given, this.#options.logger).signal };
   }
 
   close(): void {

@@ -19,7 +19,7 @@ import { createConsumer } from "./consumer/create-consumer.ts";
 import type { MultiTopicsConsumer } from "./consumer/multi-topics/multi-topics-consumer.ts";
 import type { ConsumerOptions, MultiTopicsConsumerOptions } from "./consumer/options/consumer-options.ts";
 import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-options.ts";
-import type { CallOptions } from "./core/call-options.ts";
+import { type CallOptions, callOptions } from "./core/call-options.ts";
 import type { ClientContext, Closable } from "./core/client-context.ts";
 import { type ClientOptions, type ResolvedClientOptions, resolveClientOptions } from "./core/client-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./core/close-options.ts";
@@ -244,9 +244,11 @@ export class PulsarClient {
    * Rejects with NotAllowedError if the broker has transactions disabled, InvalidConfigurationError, a lookup error, or
    * TimeoutError if the coordinator does not respond. Apache Pulsar stops responding at its open transaction limit.
    */
-  async newTransaction(options: TransactionOptions = {}, call: CallOptions = {}): Promise<Transaction> {
+  async newTransaction(options: TransactionOptions = {}, given?: CallOptions): Promise<Transaction> {
+    const call = callOptions("newTransaction()", given, this.#options.logger);
+    const settings = callOptions("a transaction", options, this.#options.logger);
     const signal = signalOf(call, this.#listenersDone);
-    return withCallerStack(call.signal, () => this.#transactions.open(options, signal, this.#closables));
+    return withCallerStack(call.signal, () => this.#transactions.open(settings, signal, this.#closables));
   }
 
   /**
@@ -262,8 +264,9 @@ export class PulsarClient {
   async transaction<R>(
     work: (transaction: Transaction) => Promise<R> | R,
     options?: TransactionOptions,
-    call?: CallOptions,
+    given?: CallOptions,
   ): Promise<R> {
+    const call = callOptions("transaction()", given, this.#options.logger);
     return runInTransaction(await this.newTransaction(options, call), work, this.#options.logger, call?.signal);
   }
 
@@ -285,7 +288,8 @@ export class PulsarClient {
    * Returns the full names of a topic's partitions, or of the topic itself if it is not partitioned. Creates a missing
    * topic if the broker allows auto-creation. For a scalable topic, returns its current segments, parents first.
    */
-  async getPartitionsForTopic(topic: string, call: CallOptions = {}): Promise<string[]> {
+  async getPartitionsForTopic(topic: string, given?: CallOptions): Promise<string[]> {
+    const call = callOptions("getPartitionsForTopic()", given, this.#options.logger);
     const signal = signalOf(call, this.#listenersDone);
     if (typeof topic === "string" && isScalable(topic)) {
       const { segments } = await fetchLayout(topic, this.#context, { signal, autoCreate: true });
@@ -307,7 +311,8 @@ export class PulsarClient {
    * Failed checks appear in the report. The call only rejects with InvalidConfigurationError, InvalidTopicNameError,
    * AlreadyClosedError or the signal's reason.
    */
-  async checkHealth(options: CheckHealthOptions = {}): Promise<HealthReport> {
+  async checkHealth(given?: CheckHealthOptions): Promise<HealthReport> {
+    const options = callOptions("checkHealth()", given, this.#options.logger);
     return checkHealth(options, [...this.#closables], this.#context, signalOf(options, this.#closing));
   }
 
@@ -339,7 +344,7 @@ export class PulsarClient {
   close(options: CloseClientOptions = {}): Promise<void> {
     let resolved: CloseClientOptions;
     try {
-      resolved = resolveCloseOptions(options);
+      resolved = resolveCloseOptions(callOptions("client.close()", options, this.#options.logger));
     } catch (error) {
       return Promise.reject(error as Error);
     }
@@ -358,11 +363,12 @@ export class PulsarClient {
 
   /** Creates and tracks a resource. @param until cancels the creation */
   async #create<C extends Closable>(
-    call: CallOptions,
+    given: CallOptions,
     until: AbortController,
     create: (context: ClientContext, signal: AbortSignal) => Promise<C>,
     subscription?: string,
   ): Promise<C> {
+    const call = callOptions("a call that creates a resource", given, this.#options.logger);
     const signal = signalOf(call, until);
     const created = this.#track(create(this.#context, signal), until);
     try {

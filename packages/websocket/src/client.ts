@@ -1,8 +1,9 @@
-import { anySignal, type Listener, systemClock } from "@pulsewire/protocol/internal";
+import { anySignal, type Listener, readCallOptions, systemClock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "./consumer/consumer.ts";
 import { type ConsumerOptions, resolveConsumerOptions } from "./consumer/consumer-options.ts";
 import { openConsumer } from "./consumer/websocket-consumer.ts";
 import { AlreadyClosedError, withCallerStack } from "./errors.ts";
+import { DRAIN, SIGNAL } from "./options/call-options.ts";
 import { type ClientOptions, resolveClientOptions } from "./options/client-options.ts";
 import type { CloseProducerOptions, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
@@ -85,7 +86,8 @@ export class WebSocketClient implements AsyncDisposable {
    * Closes all producers, consumers and readers. Producers flush first unless `drain` is false. Pending creations
    * reject with AlreadyClosedError. Can be called again with `drain: false` to force the close. Never rejects.
    */
-  close(options: CloseProducerOptions = {}): Promise<void> {
+  close(given?: CloseProducerOptions): Promise<void> {
+    const options = readCallOptions("close()", DRAIN, given, this.#environment.options.logger);
     this.#closing.abort(new AlreadyClosedError("the client is closed"));
     const closing = this.#close(options);
     this.#closed ??= closing;
@@ -102,7 +104,13 @@ export class WebSocketClient implements AsyncDisposable {
   }
 
   /** Creates and tracks a resource. Cancels if the client closes or the caller aborts first. */
-  async #create<C extends Closable>({ signal }: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
+  async #create<C extends Closable>(given: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
+    const { signal } = readCallOptions(
+      "a call that creates a resource",
+      SIGNAL,
+      given,
+      this.#environment.options.logger,
+    );
     const closing = this.#closing.signal;
     closing.throwIfAborted();
     const creating = create(signal === undefined ? anySignal(closing) : anySignal(closing, signal));

@@ -1,5 +1,5 @@
 import { type Listener, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
-import type { CallOptions } from "../core/call-options.ts";
+import { type CallOptions, callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import {
   InvalidConfigurationError,
@@ -57,7 +57,8 @@ export abstract class BaseConsumer<T> {
 
   abstract close(call?: CallOptions): Promise<void>;
 
-  receive(options: ReceiveOptions = {}): Promise<Message<T>> {
+  receive(given?: ReceiveOptions): Promise<Message<T>> {
+    const options = this.callOptions("receive()", given);
     if (this.#hasListener) return rejected(this.#listenerError());
     if (!isReceiveObserved()) return this.#take(options);
     return receiveWithDiagnostics(
@@ -68,7 +69,8 @@ export abstract class BaseConsumer<T> {
     );
   }
 
-  batchReceive({ signal }: CallOptions = {}): Promise<Message<T>[]> {
+  batchReceive(given?: CallOptions): Promise<Message<T>[]> {
+    const { signal } = this.callOptions("batchReceive()", given);
     if (this.#hasListener) return rejected(this.#listenerError());
     this.#batches ??= new BatchReceiver(this.incoming, this.#options.batchReceivePolicy, this.#context.clock);
     const batches = this.#batches;
@@ -82,7 +84,8 @@ export abstract class BaseConsumer<T> {
   }
 
   /** @throws NotAllowedError if a listener is set */
-  messages({ signal }: CallOptions = {}): AsyncIterableIterator<Message<T>> {
+  messages(given?: CallOptions): AsyncIterableIterator<Message<T>> {
+    const { signal } = this.callOptions("messages()", given);
     if (this.#hasListener) throw this.#listenerError();
     return new MessageIterator(this.#queue, this.#options, signal);
   }
@@ -97,6 +100,17 @@ export abstract class BaseConsumer<T> {
 
   on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
     return this.#emitter.on(name, listener);
+  }
+
+  /** Reads the options of a public call. */
+  callOptions<O extends object>(call: `${string}()`, given: O | undefined): Partial<O> {
+    return callOptions(call, given, this.#context.logger);
+  }
+
+  /** The client passes `drain` to everything that it closes. A consumer drains unless the client is forced to close. */
+  protected closeOptions(given: (CallOptions & { readonly drain?: boolean }) | undefined): CallOptions {
+    const isAsUsual = given?.drain === (this.#context.forceClose?.aborted !== true);
+    return this.callOptions("close()", isAsUsual ? { ...given, drain: undefined } : given);
   }
 
   /** Starts the next statistics interval. */

@@ -203,7 +203,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#receiverQueue.onWaiting();
   }
 
-  acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
+  acknowledge(messages: Acknowledgeable<T>, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledge()", given);
     const transaction = options?.transaction;
     try {
       if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
@@ -217,7 +218,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     }
   }
 
-  acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
+  acknowledgeCumulative(message: Message<T> | MessageId, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledgeCumulative()", given);
     const transaction = options?.transaction;
     try {
       if (this.#queue.closedWith !== undefined) throw this.#queue.closedWith;
@@ -231,7 +233,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     }
   }
 
-  negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
+  negativeAcknowledge(messages: Acknowledgeable<T>, given?: NegativeAcknowledgeOptions): void {
+    const options = this.callOptions("negativeAcknowledge()", given);
     const { connection, autoAcknowledge } = this.#partition;
     const delayMs = options?.delayMs;
     if (delayMs !== undefined) checkDelay("negativeAcknowledge", delayMs);
@@ -254,16 +257,19 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   reconsumeLater(
     messages: Message<T> | readonly Message<T>[],
     delayMs: number,
-    options?: ReconsumeLaterOptions,
+    given?: ReconsumeLaterOptions,
   ): Promise<void> {
+    const options = this.callOptions("reconsumeLater()", given);
     return this.#reconsumeLater.individual(toList(messages), delayMs, options);
   }
 
-  reconsumeLaterCumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
+  reconsumeLaterCumulative(message: Message<T>, delayMs: number, given?: ReconsumeLaterOptions): Promise<void> {
+    const options = this.callOptions("reconsumeLaterCumulative()", given);
     return this.#reconsumeLater.cumulative(message, delayMs, options);
   }
 
-  deadLetter(messages: Message<T> | readonly Message<T>[], options?: ReconsumeLaterOptions): Promise<void> {
+  deadLetter(messages: Message<T> | readonly Message<T>[], given?: ReconsumeLaterOptions): Promise<void> {
+    const options = this.callOptions("deadLetter()", given);
     return this.#reconsumeLater.deadLetter(toList(messages), options);
   }
 
@@ -279,32 +285,39 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#redelivery.all();
   }
 
-  seek(target: SeekArgument, call?: CallOptions): Promise<void> {
+  seek(target: SeekArgument, given?: CallOptions): Promise<void> {
+    const call = this.callOptions("seek()", given);
     return publicCall(call?.signal, () => this.#seeker.seek(target, call?.signal));
   }
 
-  getLastMessageId(call?: CallOptions): Promise<MessageId> {
+  getLastMessageId(given?: CallOptions): Promise<MessageId> {
+    const call = this.callOptions("getLastMessageId()", given);
     return publicCall(call?.signal, () => this.#position.getLastMessageId());
   }
 
-  getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
+  getLastMessageIds(given?: CallOptions): Promise<readonly MessageId[]> {
+    const call = this.callOptions("getLastMessageIds()", given);
     return ignoreRejection(this.getLastMessageId(call).then((id) => [id]));
   }
 
-  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+  getBrokerConsumerStats(given?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+    const call = this.callOptions("getBrokerConsumerStats()", given);
     return publicCall(call?.signal, async () => [await this.#partition.fetchStats()]);
   }
 
   /** Whether there is an unread message. Queries the broker only if necessary. */
-  hasMessageAvailable(call?: CallOptions): Promise<boolean> {
+  hasMessageAvailable(given?: CallOptions): Promise<boolean> {
+    const call = this.callOptions("hasMessageAvailable()", given);
     return ignoreRejection(untilAborted(call?.signal, () => this.#position.hasMessageAvailable()));
   }
 
-  unsubscribe({ force, signal }: UnsubscribeOptions = {}): Promise<void> {
+  unsubscribe(given?: UnsubscribeOptions): Promise<void> {
+    const { force, signal } = this.callOptions("unsubscribe()", given);
     return publicCall(signal, () => this.#unsubscriber.unsubscribe(force, signal));
   }
 
-  close(call?: CallOptions): Promise<void> {
+  close(given?: CallOptions): Promise<void> {
+    const call = this.closeOptions(given);
     const closing = this.#close(false);
     return untilAborted(call?.signal, () => closing);
   }

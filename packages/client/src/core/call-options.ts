@@ -1,3 +1,5 @@
+import { type Logger, readCallOptions } from "@pulsewire/protocol/internal";
+
 /** Options for a cancellable call. */
 export interface CallOptions {
   /**
@@ -5,4 +7,36 @@ export interface CallOptions {
    * that was already sent, such as a seek, may still take effect.
    */
   readonly signal?: AbortSignal | undefined;
+}
+
+const SIGNAL = ["signal"];
+
+/** The options of each public call. Any other call takes only a signal. */
+const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
+  ["send()", ["transaction", "signal", "copy"]],
+  ["producer.close()", ["drain", "signal"]],
+  ["receive()", ["timeoutMs", "signal"]],
+  ["readNext()", ["timeoutMs", "signal"]],
+  ["acknowledge()", ["transaction"]],
+  ["acknowledgeCumulative()", ["transaction"]],
+  ["negativeAcknowledge()", ["delayMs"]],
+  ["reconsumeLater()", ["properties", "signal"]],
+  ["reconsumeLaterCumulative()", ["properties", "signal"]],
+  ["deadLetter()", ["properties", "signal"]],
+  ["removeTopic()", ["unsubscribe", "signal"]],
+  ["unsubscribe()", ["force", "signal"]],
+  ["client.close()", ["drain", "timeoutMs", "signal"]],
+  ["checkHealth()", ["timeoutMs", "topics", "allowMissingTopics", "signal"]],
+  ["a transaction", ["timeoutMs", "scalable"]],
+]);
+
+/** These have always rejected unknown options. */
+const STRICT: ReadonlySet<string> = new Set(["client.close()", "checkHealth()", "a transaction"]);
+
+const NONE = Object.freeze({});
+
+/** Returns the options of a public call, with obvious mistakes corrected. Warns once about any others. */
+export function callOptions<O extends object>(call: string, given: O | undefined, logger: Logger): Partial<O> {
+  if (given === undefined) return NONE;
+  return readCallOptions(call, OPTIONS.get(call) ?? SIGNAL, given, logger, STRICT.has(call));
 }

@@ -9,6 +9,7 @@ import {
 } from "@pulsewire/protocol";
 import { Deferred, type Listener, onAbort, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
+import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
@@ -129,7 +130,8 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
     this.#pipeline.statistics.restart();
   }
 
-  send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
+  send<V = T>(message: ProducerMessage<V>, given?: SendOptions): Promise<MessageId> {
+    const options = given === undefined ? undefined : callOptions("send()", given, this.#context.logger);
     return isSendObserved(message) ? this.#observedSend(message, options) : this.#send(message, options);
   }
 
@@ -177,7 +179,8 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
     }
   }
 
-  flush(options?: SendOptions): Promise<void> {
+  flush(given?: SendOptions): Promise<void> {
+    const options = callOptions("flush()", given, this.#context.logger);
     if (this.#lifecycle.kind !== "open") return Promise.reject(this.#endError());
     return untilAborted(options?.signal, () => this.#settled());
   }
@@ -192,7 +195,8 @@ export class PartitionProducer<T> implements Producer<T>, Attachment {
     this.#pipeline.measureBatches();
   }
 
-  close(options: CloseProducerOptions = {}): Promise<void> {
+  close(given?: CloseProducerOptions): Promise<void> {
+    const options = callOptions("producer.close()", given, this.#context.logger);
     const { drain = true, signal } = options;
     const lifecycle = this.#lifecycle;
     switch (lifecycle.kind) {

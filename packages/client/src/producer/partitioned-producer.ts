@@ -1,5 +1,6 @@
 import { type CompressionCodec, type MessageId, TopicName } from "@pulsewire/protocol";
 import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
 import { PartitionUpdates } from "../lookup/partition-updates.ts";
@@ -103,7 +104,8 @@ export class PartitionedProducer<T> implements Producer<T> {
     for (const producer of this.#producers) producer.restartStatistics();
   }
 
-  send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
+  send<V = T>(message: ProducerMessage<V>, given?: SendOptions): Promise<MessageId> {
+    const options = given === undefined ? undefined : callOptions("send()", given, this.#context.logger);
     if (this.#lifecycle.kind !== "open") return rejectOperation(this.#closedError(), options?.transaction);
     let partition: number;
     try {
@@ -122,7 +124,8 @@ export class PartitionedProducer<T> implements Producer<T> {
     return producer.send(message, options);
   }
 
-  async flush(options?: SendOptions): Promise<void> {
+  async flush(given?: SendOptions): Promise<void> {
+    const options = callOptions("flush()", given, this.#context.logger);
     if (this.#lifecycle.kind !== "open") throw this.#closedError();
     // Sends to a failed partition have already settled. The flush rejects only if every partition has failed.
     const running = this.#producers.filter(({ state }) => state !== "failed" && state !== "closed");
@@ -134,7 +137,8 @@ export class PartitionedProducer<T> implements Producer<T> {
     for (const producer of this.#producers) producer.onEncryptionChanged();
   }
 
-  close(options: CloseProducerOptions = {}): Promise<void> {
+  close(given?: CloseProducerOptions): Promise<void> {
+    const options = callOptions("producer.close()", given, this.#context.logger);
     const lifecycle = this.#lifecycle;
     const closing = mapInSlices(this.#producers, (producer) => producer.close(options));
     if (lifecycle.kind === "closed") return closing.then(() => {});

@@ -9,6 +9,7 @@ import type { Checkpoint } from "../scalable/checkpoint.ts";
 import type { Reader, ReaderEvents, ReaderState } from "./reader.ts";
 
 export interface ReadingConsumer<T> extends Consumer<T> {
+  callOptions<O extends object>(call: `${string}()`, given: O | undefined): Partial<O>;
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
   restartStatistics(): void;
   stopListener(timeoutMs?: number): Promise<void> | undefined;
@@ -55,11 +56,11 @@ export class ConsumerReader<T> implements Reader<T> {
   }
 
   readNext(options?: ReceiveOptions): Promise<Message<T>> {
-    return this.#consumer.receive(options);
+    return this.#consumer.receive(this.#consumer.callOptions("readNext()", options));
   }
 
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
-    return this.#consumer.hasMessageAvailable(call);
+    return this.#consumer.hasMessageAvailable(this.#consumer.callOptions("hasMessageAvailable()", call));
   }
 
   messages(options?: CallOptions): AsyncIterableIterator<Message<T>> {

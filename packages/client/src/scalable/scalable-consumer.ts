@@ -77,7 +77,8 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
   }
 
   /** Checks for new segments before it reports that there is no message. */
-  override hasMessageAvailable(call?: CallOptions): Promise<boolean> {
+  override hasMessageAvailable(given?: CallOptions): Promise<boolean> {
+    const call = this.callOptions("hasMessageAvailable()", given);
     return publicCall(call?.signal, async () => {
       if (await super.hasMessageAvailable(call)) return true;
       await settleAll(this.#sets.map((set) => set.refresh(call?.signal)));
@@ -85,11 +86,13 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     });
   }
 
-  override acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
+  override acknowledge(messages: Acknowledgeable<T>, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledge()", given);
     return super.acknowledge(this.#needsConfirmation(options) ? messages : this.#stillOwned(messages), options);
   }
 
-  override acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
+  override acknowledgeCumulative(message: Message<T> | MessageId, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledgeCumulative()", given);
     if (this.#needsConfirmation(options) || !this.#hasLeft(message) || this.#options.subscriptionType === "Shared") {
       return super.acknowledgeCumulative(message, options);
     }
@@ -108,7 +111,8 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     return this.#unsupported("unsubscribe()", "delete the subscription with the admin API");
   }
 
-  override getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
+  override getLastMessageIds(given?: CallOptions): Promise<readonly MessageId[]> {
+    const call = this.callOptions("getLastMessageIds()", given);
     if (this.#sets.some(({ isAssigned }) => isAssigned)) {
       return this.#unsupported("getLastMessageIds()", "this consumer has only some segments, so use a reader");
     }

@@ -1,5 +1,6 @@
 import type { CompressionCodec, Int64, MessageId } from "@pulsewire/protocol";
 import { Deferred, type Listener, onAbort, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
 import {
   AlreadyClosedError,
@@ -178,12 +179,14 @@ export class ScalableProducer<T> implements Producer<T> {
     for (const producer of this.#all) producer.restartStatistics();
   }
 
-  send<V = T>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
+  send<V = T>(message: ProducerMessage<V>, given?: SendOptions): Promise<MessageId> {
+    const options = given === undefined ? undefined : callOptions("send()", given, this.#context.logger);
     if (isSendObserved(message)) return observeSend(this, message, (observed) => this.#send(observed, options));
     return this.#send(message, options);
   }
 
-  async flush(options?: SendOptions): Promise<void> {
+  async flush(given?: SendOptions): Promise<void> {
+    const options = callOptions("flush()", given, this.#context.logger);
     if (!this.#isOpen) throw this.#endError();
     await untilAborted(options?.signal, () => this.#settled());
   }
@@ -193,7 +196,8 @@ export class ScalableProducer<T> implements Producer<T> {
     for (const producer of this.#all) producer.onEncryptionChanged();
   }
 
-  close({ drain = true, signal }: CloseProducerOptions = {}): Promise<void> {
+  close(given?: CloseProducerOptions): Promise<void> {
+    const { drain = true, signal } = callOptions("producer.close()", given, this.#context.logger);
     if (this.#failure !== undefined) return untilAborted(signal, () => this.#stop(this.#failure));
     this.#closing ??= this.#close();
     const closing = this.#closing;

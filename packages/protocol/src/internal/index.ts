@@ -3,6 +3,7 @@
 export * from "../avro/index.ts";
 export * from "./any-signal.ts";
 export * from "./backoff.ts";
+export * from "./call-options.ts";
 export * from "./cli.ts";
 export * from "./clock.ts";
 export * from "./corked-socket.ts";

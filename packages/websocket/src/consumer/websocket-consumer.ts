@@ -1,4 +1,12 @@
-import { Deferred, type Listener, rejected, silentLogger, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import {
+  Deferred,
+  type Listener,
+  readCallOptions,
+  rejected,
+  silentLogger,
+  TypedEmitter,
+  warnOnce,
+} from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, fromBase64, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import {
   CryptoError,
@@ -8,6 +16,7 @@ import {
   type PulsarErrorContext,
   withCallerStack,
 } from "../errors.ts";
+import { SIGNAL, WAIT } from "../options/call-options.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { Acknowledger, tryReadPosition } from "./acknowledger.ts";
@@ -99,11 +108,13 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     };
   }
 
-  receive(options?: ReceiveOptions): Promise<Message<T>> {
+  receive(given?: ReceiveOptions): Promise<Message<T>> {
+    const options = readCallOptions("receive()", WAIT, given, this.#environment.options.logger);
     return this.#queue.take(options);
   }
 
-  messages({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<Message<T>> {
+  messages(given?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>> {
+    const { signal } = readCallOptions("messages()", SIGNAL, given, this.#environment.options.logger);
     return this.#queue.messages(signal);
   }
 
@@ -111,7 +122,9 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     return this.messages();
   }
 
-  acknowledge(messages: Acknowledgeable<T>): Promise<void> {
+  /** @param given the binary client's options, which the WebSocket API lacks */
+  acknowledge(messages: Acknowledgeable<T>, given?: object): Promise<void> {
+    if (given !== undefined) readCallOptions("acknowledge()", [], given, this.#environment.options.logger);
     if (this.state === "closing" || this.#hasEnded) return rejected(this.session.endError);
     try {
       this.#acknowledger.settle("acknowledge", messages);
@@ -121,11 +134,13 @@ class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
     }
   }
 
-  negativeAcknowledge(messages: Acknowledgeable<T>): void {
+  negativeAcknowledge(messages: Acknowledgeable<T>, given?: object): void {
+    if (given !== undefined) readCallOptions("negativeAcknowledge()", [], given, this.#environment.options.logger);
     this.#acknowledger.settle("negative-acknowledge", messages);
   }
 
-  isEndOfTopic(options?: ReceiveOptions): Promise<boolean> {
+  isEndOfTopic(given?: ReceiveOptions): Promise<boolean> {
+    const options = readCallOptions("isEndOfTopic()", WAIT, given, this.#environment.options.logger);
     return this.#endOfTopic.request(options);
   }
 

@@ -1,4 +1,11 @@
-import { Deferred, type Listener, rejected, TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
+import {
+  Deferred,
+  type Listener,
+  readCallOptions,
+  rejected,
+  TypedEmitter,
+  warnOnce,
+} from "@pulsewire/protocol/internal";
 import { formatPublish, parseReceipt, type Receipt, toBase64 } from "@pulsewire/protocol/websocket";
 import {
   AlreadyClosedError,
@@ -10,6 +17,7 @@ import {
   UnknownServerError,
 } from "../errors.ts";
 import { isInPartition } from "../message-id/message-id-text.ts";
+import { DRAIN, SIGNAL } from "../options/call-options.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { errorClassOf, exceptionIn } from "../session/session-errors.ts";
@@ -111,7 +119,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     };
   }
 
-  send(message: ProducerMessage<T>, { signal }: SendOptions = {}): Promise<string> {
+  send(message: ProducerMessage<T>, given?: SendOptions): Promise<string> {
+    const { signal } = readCallOptions("send()", SIGNAL, given, this.#environment.options.logger);
     if (this.#closed !== undefined || this.state === "failed") return rejected(this.#endError());
     if (signal?.aborted) return rejected(signal.reason);
     try {
@@ -146,7 +155,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     }
   }
 
-  flush({ signal }: SendOptions = {}): Promise<void> {
+  flush(given?: SendOptions): Promise<void> {
+    const { signal } = readCallOptions("flush()", SIGNAL, given, this.#environment.options.logger);
     if (signal?.aborted) return rejected(signal.reason);
     const flushed = new Deferred<void>().ignoreRejection();
     const stop = onAbortOrTimeout({ signal }, this.#environment.clock, this.#endError, (error) =>
@@ -159,7 +169,8 @@ class WebSocketProducer<T> implements Producer<T>, SessionLink {
     return flushed.promise;
   }
 
-  close({ drain = true }: CloseProducerOptions = {}): Promise<void> {
+  close(given?: CloseProducerOptions): Promise<void> {
+    const { drain = true } = readCallOptions("close()", DRAIN, given, this.#environment.options.logger);
     this.#closed ??= this.#close();
     if (!drain) this.#rejectAll(this.#endError());
     return this.#closed;

@@ -1,9 +1,10 @@
-import { type Listener, TypedEmitter } from "@pulsewire/protocol/internal";
+import { type Listener, type Logger, readCallOptions, TypedEmitter } from "@pulsewire/protocol/internal";
 import { formatConsumerCommand, parseSessionMessage } from "@pulsewire/protocol/websocket";
 import { EndOfTopicRequests } from "../consumer/end-of-topic-requests.ts";
 import { Arrival, type Message, ReceivedMessage } from "../consumer/message.ts";
 import { MessageQueue, type ReceiveOptions } from "../consumer/message-queue.ts";
 import { NotSupportedError, type PulsarErrorContext } from "../errors.ts";
+import { SIGNAL, WAIT } from "../options/call-options.ts";
 import { Session, type SessionLink, type SessionState, type StateChange } from "../session/session.ts";
 import type { SessionEnvironment } from "../session/session-environment.ts";
 import { ReadPosition } from "./read-position.ts";
@@ -28,6 +29,7 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
   readonly errorContext: PulsarErrorContext;
   readonly session: Session;
   readonly #options: ResolvedReaderOptions<T>;
+  readonly #logger: Logger;
   readonly #emitter: TypedEmitter<ReaderEvents>;
   readonly #queue: MessageQueue<ReceivedMessage<T>>;
   readonly #position: ReadPosition;
@@ -40,7 +42,8 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
     this.topic = options.topic.name;
     this.name = options.readerName;
     this.errorContext = { topic: this.topic, consumerName: options.readerName };
-    this.#emitter = new TypedEmitter(environment.options.logger);
+    this.#logger = environment.options.logger;
+    this.#emitter = new TypedEmitter(this.#logger);
     this.#position = new ReadPosition(options.startMessageId);
     this.#queue = new MessageQueue(environment.clock, (message) => this.#onTaken(message));
     this.#endOfTopic = new EndOfTopicRequests((text) => this.session.send(text), environment.clock);
@@ -51,11 +54,13 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
     return this.session.state;
   }
 
-  readNext(options?: ReceiveOptions): Promise<Message<T>> {
+  readNext(given?: ReceiveOptions): Promise<Message<T>> {
+    const options = readCallOptions("readNext()", WAIT, given, this.#logger);
     return this.#queue.take(options);
   }
 
-  messages({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<Message<T>> {
+  messages(given?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<Message<T>> {
+    const { signal } = readCallOptions("messages()", SIGNAL, given, this.#logger);
     return this.#queue.messages(signal);
   }
 
@@ -63,7 +68,8 @@ class WebSocketReader<T> implements Reader<T>, SessionLink {
     return this.messages();
   }
 
-  isEndOfTopic(options?: ReceiveOptions): Promise<boolean> {
+  isEndOfTopic(given?: ReceiveOptions): Promise<boolean> {
+    const options = readCallOptions("isEndOfTopic()", WAIT, given, this.#logger);
     return this.#endOfTopic.request(options);
   }
 

@@ -68,7 +68,7 @@ export function errorOfEnd(
   baseUrl: string,
   context: PulsarErrorContext,
 ): PulsarError {
-  if (end.kind === "refused") return errorOfRefusal(end, kind, context);
+  if (end.kind === "refused") return end.toError(kind, context);
   const [why, details] =
     end.kind === "failed"
       ? [end.error.message, { ...context, cause: end.error }]
@@ -78,11 +78,12 @@ export function errorOfEnd(
     : new ConnectError(`failed to connect to ${describeService(baseUrl)}: ${why}`, details);
 }
 
-function errorOfRefusal(
-  { status, reason }: Extract<SocketEnd, { readonly kind: "refused" }>,
-  kind: SessionKind,
-  context: PulsarErrorContext,
-): PulsarError {
+/** Returns the end of a socket whose upgrade was rejected. @param reason from the service's error page */
+export function refused(status: number, reason: string): SocketEnd {
+  return { kind: "refused", toError: (kind, context) => errorOfRefusal(status, reason, kind, context) };
+}
+
+function errorOfRefusal(status: number, reason: string, kind: SessionKind, context: PulsarErrorContext): PulsarError {
   const busy = kind === "producer" ? ProducerBusyError : ConsumerBusyError;
   const known = status === 401 || status === 403 ? undefined : errorClassOf(reason);
   const Refusal = known ?? (status === 409 ? busy : (BY_STATUS[status] ?? UnknownServerError));

@@ -3,6 +3,7 @@ import type { Writable } from "node:stream";
 import { CorkedSocket } from "@pulsewire/protocol/internal";
 import { WebSocket } from "ws";
 import { readTlsOptions } from "../options/tls-options.ts";
+import { refused } from "../session/session-errors.ts";
 import { explainFailure } from "./explain-failure.ts";
 import { refusalReason } from "./refusal-reason.ts";
 import type { Socket, SocketEnd, SocketEvents, SocketPlatform, SocketRequest } from "./socket.ts";
@@ -73,5 +74,5 @@ async function readRefusal(response: IncomingMessage): Promise<SocketEnd> {
   } catch {
     // The status alone is enough.
   }
-  return { kind: "refused", status: response.statusCode ?? 0, reason: refusalReason(page, response.statusMessage) };
+  return refused(response.statusCode ?? 0, refusalReason(page, response.statusMessage));
 }

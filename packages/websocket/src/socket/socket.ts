@@ -1,4 +1,6 @@
+import type { PulsarError, PulsarErrorContext } from "../errors.ts";
 import type { OptionReader } from "../options/option-reader.ts";
+import type { SessionKind } from "../session/session-errors.ts";
 
 /** TLS options for `wss://` in Node. Browsers manage TLS themselves. */
 export interface TlsOptions {
@@ -27,8 +29,8 @@ export interface SocketRequest {
 
 /** How a socket ended, or why it never opened. */
 export type SocketEnd =
-  /** The service rejected the upgrade. The reason comes from its error page. */
-  | { readonly kind: "refused"; readonly status: number; readonly reason: string }
+  /** The service rejected the upgrade. A browser cannot tell, so the socket supplies the code for the error. */
+  | { readonly kind: "refused"; toError(kind: SessionKind, context: PulsarErrorContext): PulsarError }
   /** A network error. */
   | { readonly kind: "failed"; readonly error: Error }
   | { readonly kind: "closed"; readonly code: number; readonly reason: string };

@@ -1,6 +1,7 @@
 import { AsyncManualClock, flushPromises, silentLogger } from "@pulsewire/protocol/internal";
 import { WebSocketClient } from "../../src/client.ts";
 import type { ClientOptions } from "../../src/options/client-options.ts";
+import { refused } from "../../src/session/session-errors.ts";
 import type {
   Socket,
   SocketEnd,
@@ -58,7 +59,7 @@ export class FakeSession implements Socket {
   }
 
   async refuse(status: number, reason = "no"): Promise<void> {
-    await this.finish({ kind: "refused", status, reason });
+    await this.finish(refused(status, reason));
   }
 
   /** Ends the session, or the attempt to open it. */

@@ -156,7 +156,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   /** Whether any partition has an unread message. Queries the brokers only if necessary. */
-  hasMessageAvailable(call?: CallOptions): Promise<boolean> {
+  hasMessageAvailable(given?: CallOptions): Promise<boolean> {
+    const call = this.callOptions("hasMessageAvailable()", given);
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) return rejected(closedWith);
     if (this.#queue.length > 0) return Promise.resolve(true);
@@ -164,7 +165,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     return ignoreRejection(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));
   }
 
-  acknowledge(messages: Acknowledgeable<T>, options?: AcknowledgeOptions): Promise<void> {
+  acknowledge(messages: Acknowledgeable<T>, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledge()", given);
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) return ignoreRejection(rejectOperation(closedWith, options?.transaction));
     try {
@@ -176,7 +178,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     }
   }
 
-  acknowledgeCumulative(message: Message<T> | MessageId, options?: AcknowledgeOptions): Promise<void> {
+  acknowledgeCumulative(message: Message<T> | MessageId, given?: AcknowledgeOptions): Promise<void> {
+    const options = this.callOptions("acknowledgeCumulative()", given);
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) return ignoreRejection(rejectOperation(closedWith, options?.transaction));
     try {
@@ -186,7 +189,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     }
   }
 
-  negativeAcknowledge(messages: Acknowledgeable<T>, options?: NegativeAcknowledgeOptions): void {
+  negativeAcknowledge(messages: Acknowledgeable<T>, given?: NegativeAcknowledgeOptions): void {
+    const options = this.callOptions("negativeAcknowledge()", given);
     // A topic can be removed while its messages are being processed. They stay on the subscription.
     const present = toList(messages).filter((message) => !this.#set.isFromRemovedConsumer(message));
     for (const [partition, own] of this.#set.byOwner(present)) {
@@ -197,12 +201,14 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   reconsumeLater(
     messages: Message<T> | readonly Message<T>[],
     delayMs: number,
-    options?: ReconsumeLaterOptions,
+    given?: ReconsumeLaterOptions,
   ): Promise<void> {
+    const options = this.callOptions("reconsumeLater()", given);
     return this.#publishEach(messages, (partition, own) => partition.reconsumeLater(own, delayMs, options));
   }
 
-  deadLetter(messages: Message<T> | readonly Message<T>[], options?: ReconsumeLaterOptions): Promise<void> {
+  deadLetter(messages: Message<T> | readonly Message<T>[], given?: ReconsumeLaterOptions): Promise<void> {
+    const options = this.callOptions("deadLetter()", given);
     return this.#publishEach(messages, (partition, own) => partition.deadLetter(own, options));
   }
 
@@ -220,7 +226,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     }
   }
 
-  reconsumeLaterCumulative(message: Message<T>, delayMs: number, options?: ReconsumeLaterOptions): Promise<void> {
+  reconsumeLaterCumulative(message: Message<T>, delayMs: number, given?: ReconsumeLaterOptions): Promise<void> {
+    const options = this.callOptions("reconsumeLaterCumulative()", given);
     if (this.#queue.closedWith !== undefined) return rejected(this.#queue.closedWith);
     try {
       return this.#set.ownerOf(message).reconsumeLaterCumulative(message, delayMs, options);
@@ -241,7 +248,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     for (const partition of this.#set.all) partition.redeliverUnacknowledgedMessages();
   }
 
-  seek(target: SeekArgument, call?: CallOptions): Promise<void> {
+  seek(target: SeekArgument, given?: CallOptions): Promise<void> {
+    const call = this.callOptions("seek()", given);
     return publicCall(call?.signal, () => this.#seek(target, call));
   }
 
@@ -250,30 +258,35 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     return rejected(new NotSupportedError(message, this.errorContext));
   }
 
-  getLastMessageIds(call?: CallOptions): Promise<readonly MessageId[]> {
+  getLastMessageIds(given?: CallOptions): Promise<readonly MessageId[]> {
+    const call = this.callOptions("getLastMessageIds()", given);
     return ignoreRejection(Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))));
   }
 
-  getBrokerConsumerStats(call?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+  getBrokerConsumerStats(given?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
+    const call = this.callOptions("getBrokerConsumerStats()", given);
     const stats = Promise.all(this.#set.all.map((partition) => partition.getBrokerConsumerStats(call)));
     return ignoreRejection(stats.then((each) => each.flat()));
   }
 
-  addTopic(topic: string, { signal }: CallOptions = {}): Promise<void> {
+  addTopic(topic: string, given?: CallOptions): Promise<void> {
+    const { signal } = this.callOptions("addTopic()", given);
     const { closedWith } = this.#queue;
     return closedWith === undefined
       ? ignoreRejection(untilAborted(signal, () => this.attachments.addTopic(topic, signal)))
       : rejected(closedWith);
   }
 
-  removeTopic(topic: string, { unsubscribe = false, signal }: RemoveTopicOptions = {}): Promise<void> {
+  removeTopic(topic: string, given?: RemoveTopicOptions): Promise<void> {
+    const { unsubscribe = false, signal } = this.callOptions("removeTopic()", given);
     const { closedWith } = this.#queue;
     return closedWith === undefined
       ? publicCall(signal, () => this.attachments.removeTopic(topic, unsubscribe, signal))
       : rejected(closedWith);
   }
 
-  unsubscribe({ force, signal }: UnsubscribeOptions = {}): Promise<void> {
+  unsubscribe(given?: UnsubscribeOptions): Promise<void> {
+    const { force, signal } = this.callOptions("unsubscribe()", given);
     return publicCall(signal, () => this.#unsubscribe({ force, signal }));
   }
 
@@ -290,7 +303,8 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     await this.close();
   }
 
-  close(call?: CallOptions): Promise<void> {
+  close(given?: CallOptions): Promise<void> {
+    const call = this.closeOptions(given);
     const listenerStopped = this.stopListener();
     if (this.#failure === undefined) this.#closing ??= this.#close(listenerStopped);
     const closing = this.#closing ?? this.attachments.close();

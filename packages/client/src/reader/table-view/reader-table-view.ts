@@ -1,4 +1,5 @@
 import { isPromise, type Listener, onAbort, TypedEmitter } from "@pulsewire/protocol/internal";
+import { callOptions } from "../../core/call-options.ts";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
@@ -92,7 +93,8 @@ export class ReaderTableView<T> implements TableView<T> {
     return this.listen(action);
   }
 
-  changes({ signal }: { readonly signal?: AbortSignal | undefined } = {}): AsyncIterableIterator<TableChange<T>> {
+  changes(given?: { readonly signal?: AbortSignal | undefined }): AsyncIterableIterator<TableChange<T>> {
+    const { signal } = callOptions("changes()", given, this.#context.logger);
     const stopListening = onAbort(signal, () => stream.end());
     const stream = new ChangeStream<T>(
       (key) => this.#entries.get(key),
@@ -108,7 +110,8 @@ export class ReaderTableView<T> implements TableView<T> {
     return stream;
   }
 
-  async refresh({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+  async refresh(given?: { readonly signal?: AbortSignal | undefined }): Promise<void> {
+    const { signal } = callOptions("refresh()", given, this.#context.logger);
     signal?.throwIfAborted();
     await this.#progress.untilCaughtUp(signal);
   }
