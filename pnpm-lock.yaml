@@ -8,9 +8,6 @@ importers:
 
   .:
     dependencies:
-      '@foxglove/wasm-zstd':
-        specifier: 1.0.1
-        version: 1.0.1
       '@nestjs/common':
         specifier: ^11.2.0 || ^12.0.0
         version: 12.5.1(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@8.1.1)
@@ -60,6 +57,9 @@ importers:
       '@changesets/cli':
         specifier: 2.31.1
         version: 2.31.1(@types/node@20.19.43)
+      '@foxglove/wasm-zstd':
+        specifier: 1.0.1
+        version: 1.0.1
       '@types/node':
         specifier: 20.19.43
         version: 20.19.43
@@ -78,6 +78,9 @@ importers:
       protobufjs-cli:
         specifier: 2.7.1
         version: 2.7.1(protobufjs@8.8.1)
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
       tsx:
         specifier: 4.23.15
         version: 4.23.15
@@ -826,9 +829,6 @@ importers:
 
   packages/protocol:
     dependencies:
-      '@foxglove/wasm-zstd':
-        specifier: 1.0.1
-        version: 1.0.1
       protobufjs:
         specifier: ^8.8.1
         version: 8.8.1
@@ -836,6 +836,9 @@ importers:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
         version: 0.18.5
+      '@foxglove/wasm-zstd':
+        specifier: 1.0.1
+        version: 1.0.1
       protobufjs-cli:
         specifier: 2.7.1
         version: 2.7.1(protobufjs@8.8.1)

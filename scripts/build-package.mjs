@@ -3,11 +3,12 @@
 // the last to finish wins.
 // `--esm-only` skips CommonJS (for private packages), `--out` sets the target, and arguments after `--` go to tsc.
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { bundle, bundleEntries } from "./build-bundle.mjs";
 
 const require = createRequire(import.meta.url);
 const repository = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -24,16 +25,29 @@ const commonJsConfig = `tsconfig.build.cjs.${process.pid}.json`;
 process.on("exit", () => {
   for (const path of [building, previous, commonJsConfig]) rmSync(path, { recursive: true, force: true });
 });
-compile("tsconfig.build.json", "esm");
-copyJavaScript("esm");
-if (!flags["esm-only"]) {
+const formats = flags["esm-only"] ? ["esm"] : ["esm", "cjs"];
+const entries = bundleEntries(JSON.parse(readFileSync("package.json", "utf8")));
+if (entries === undefined) compileModules();
+else await compileBundles(entries);
+if (!flags["esm-only"]) writeFileSync(`${building}/cjs/package.json`, `${JSON.stringify({ type: "commonjs" })}\n`);
+for (const format of formats) copyUncompiled(format);
+swap();
+
+function compileModules() {
+  compile("tsconfig.build.json", "esm");
+  if (flags["esm-only"]) return;
   // tsc resolves ${configDir} from the file it is given, so the config for CommonJS is written into the package.
   writeFileSync(commonJsConfig, JSON.stringify({ extends: join(repository, "tsconfig.build.cjs.json") }));
   compile(commonJsConfig, "cjs");
-  writeFileSync(`${building}/cjs/package.json`, `${JSON.stringify({ type: "commonjs" })}\n`);
-  copyJavaScript("cjs");
 }
-swap();
+
+/** tsc only checks the types and writes the declarations, which are the same for both formats. */
+async function compileBundles(entries) {
+  compile("tsconfig.build.json", "esm", "--emitDeclarationOnly");
+  if (!flags["esm-only"]) cpSync(`${building}/esm`, `${building}/cjs`, { recursive: true });
+  const sourcemap = !compilerFlags.join(" ").includes("--sourceMap false");
+  await Promise.all(formats.map((format) => bundle(entries, { format, dir: `${building}/${format}`, sourcemap })));
+}
 
 /** Retries if a concurrent build creates dist/ between the two renames. */
 function swap() {
@@ -55,21 +69,15 @@ function renameUnless(reason, from, to) {
   }
 }
 
-function compile(config, format) {
-  const options = ["-p", config, "--outDir", `${building}/${format}`, ...compilerFlags];
+function compile(config, format, ...more) {
+  const options = ["-p", config, "--outDir", `${building}/${format}`, ...more, ...compilerFlags];
   const { status } = spawnSync(process.execPath, [tsc, ...options], { stdio: "inherit", cwd: folder });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** Copies .cjs files and the generated codec, because tsc doesn't emit JavaScript that has its own declarations. */
-function copyJavaScript(format) {
+/** Copies .cjs files and generated declarations, because tsc emits neither. */
+function copyUncompiled(format) {
   for (const file of readdirSync("src", { recursive: true, encoding: "utf8" })) {
-    if (file.endsWith(".cjs")) cpSync(`src/${file}`, `${building}/${format}/${file}`);
+    if (/\.(cjs|d\.ts)$/.test(file)) cpSync(`src/${file}`, `${building}/${format}/${file}`);
   }
-  const source = "src/gen";
-  if (!existsSync(source)) return;
-  const target = `${building}/${format}/gen`;
-  mkdirSync(target, { recursive: true });
-  cpSync(`${source}/${format === "cjs" ? "cjs/" : ""}pulsar-api.js`, `${target}/pulsar-api.js`);
-  writeFileSync(`${target}/pulsar-api.d.ts`, readFileSync(`${source}/pulsar-api.d.ts`));
 }

@@ -1,7 +1,7 @@
-// Generates src/gen from proto/: the protobufjs static codec (ESM and CommonJS) and its TypeScript declarations. The
-// output is not committed; do not edit it.
+// Generates src/gen from proto/: the protobufjs static codec and its TypeScript declarations. Also embeds the ZSTD
+// module. The output is not committed; do not edit it.
 //
-// It differs from plain pbjs output in these ways:
+// The codec differs from plain pbjs output in these ways:
 // - Enums are open, so an unknown value from a newer broker is preserved instead of dropped.
 // - Unset optional fields read as undefined rather than their default, because presence sometimes matters.
 // - 64-bit values are Int64, never Long. See the reader and writer in src/protobuf.
@@ -10,6 +10,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { declarations } from "./declarations.mjs";
+import { zstdBinary } from "./zstd-binary.mjs";
 
 const require = createRequire(import.meta.url);
 const { Root, parse } = require("protobufjs");
@@ -40,18 +41,18 @@ const options = {
   service: false,
   "force-long": true,
   root: "pulsewire",
+  wrap: "esm",
+  es6: true,
 };
 
-mkdirSync(join(output, "cjs"), { recursive: true });
-write("pulsar-api.js", adapt(await generate("esm")));
-write("cjs/pulsar-api.js", adapt(await generate("commonjs")));
+mkdirSync(output, { recursive: true });
+write("pulsar-api.js", adapt(await generate()));
 write("pulsar-api.d.ts", declarations(root));
+write("zstd-binary.ts", zstdBinary());
 
-function generate(wrap) {
+function generate() {
   return new Promise((resolve, reject) => {
-    staticTarget(root, { ...options, wrap, es6: wrap === "esm" }, (error, code) =>
-      error ? reject(error) : resolve(code),
-    );
+    staticTarget(root, options, (error, code) => (error ? reject(error) : resolve(code)));
   });
 }
 

@@ -41,7 +41,6 @@ describe("in an empty project", () => {
   it("installs no optional peer, build tool, source or install script", () => {
     const locked = lockedPackages(project);
     const names = [
-      "@foxglove/wasm-zstd",
       "commander",
       "dot-properties",
       "ip-address",

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { reasonOf, untilAborted } from "@pulsewire/protocol/internal";
 import { AuthenticationError } from "../errors.ts";
+import { socks } from "../util/on-demand.cjs";
 import { formatHostPort, type HostPort } from "./broker-address.ts";
 import { describeCause } from "./connect-failure.ts";
 import { type ProxyOptions, parseSniProxy, parseSocks5Proxy } from "./proxy-options.ts";
@@ -56,7 +57,7 @@ async function openTunnel(socket: Socket, proxy: HostPort, server: HostPort, opt
   // The library would throw inside a socket callback.
   if (Buffer.byteLength(server.host) > 255) throw new Error("the host name exceeds 255 bytes");
   const { socks5ProxyUsername: userId = "", socks5ProxyPassword: password = "" } = options;
-  const { SocksClient } = await import("socks");
+  const { SocksClient } = socks();
   try {
     if (socket.destroyed) throw new Error("the proxy closed the connection");
     await SocksClient.createConnection({

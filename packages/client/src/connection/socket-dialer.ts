@@ -1,8 +1,8 @@
 import { connect as connectTcp, type OnReadOpts, type Socket } from "node:net";
-import { connect as connectTls } from "node:tls";
 import { onAbort } from "@pulsewire/protocol/internal";
 import { ConnectError } from "../errors.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
+import { tls as nodeTls } from "../util/on-demand.cjs";
 import type { HostPort } from "./broker-address.ts";
 import type { Dialer, Transport, TransportEvents } from "./dialer.ts";
 import { ADDRESS_TIMEOUT_MS, type ProxyRoute } from "./proxy-route.ts";
@@ -22,7 +22,7 @@ export function createSocketDialer(tls: TlsContext | undefined, route?: ProxyRou
     const options = await tls.connectionOptions(address.host, signal);
     signal.throwIfAborted();
     events.onWaitingFor?.("a connection to");
-    return open(connectTls({ ...target, ...options }), "secureConnect", events, signal);
+    return open(nodeTls().connect({ ...target, ...options }), "secureConnect", events, signal);
   };
 }
 
@@ -32,7 +32,7 @@ function createProxyDialer(tls: TlsContext | undefined, route: ProxyRoute): Dial
     if (route.isSni && tls === undefined) throw new ConnectError(`connecting${route.via} requires a URL with TLS`);
     const options = await tls?.connectionOptions(address.host, signal);
     const tunnel = await route.open(address, signal);
-    const socket = options === undefined ? tunnel : connectTls({ ...options, socket: tunnel });
+    const socket = options === undefined ? tunnel : nodeTls().connect({ ...options, socket: tunnel });
     // Node only supports a reusable read buffer on a new socket.
     socket.on("data", (chunk: Buffer) => events.onData(chunk));
     const opened = open(socket, options && "secureConnect", events, signal);

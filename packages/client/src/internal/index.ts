@@ -1,7 +1,7 @@
 // Parts that other Pulsewire packages share, mainly the HTTP lookup. Not a public API.
 
 export { type CompressionJob, type CompressionResult, runCompressionJob } from "../compression/job.ts";
-export { largePayloads, unfinishedCompressionJobs } from "../compression/off-thread.ts";
+export { largePayloads, runOffThread, unfinishedCompressionJobs } from "../compression/off-thread.ts";
 export { parseSniProxy, parseSocks5Proxy, readSocks5Options } from "../connection/proxy-options.ts";
 export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
 export { neverCloses } from "../consumer/receiving/message-listener.ts";

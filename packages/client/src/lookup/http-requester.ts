@@ -1,6 +1,5 @@
-import { type ClientRequestArgs, Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
-import { type ConnectionOptions, connect as connectTls } from "node:tls";
+import type { ClientRequestArgs, Agent as HttpAgent } from "node:http";
+import type { ConnectionOptions } from "node:tls";
 import { callbackify } from "node:util";
 import { toConnectFailure } from "../connection/connect-failure.ts";
 import type { ProxyRoute } from "../connection/proxy-route.ts";
@@ -9,6 +8,7 @@ import type { Authentication, AuthenticationRequest } from "../security/auth/aut
 import { notifyRejected, requestHttpHeaders } from "../security/auth/request-credentials.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
 import { BodyTooLargeError, exchange, type HttpResponse } from "../util/http-exchange.ts";
+import { http, https, tls } from "../util/on-demand.cjs";
 
 // A list of a million topics takes about 60 MB.
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
@@ -21,9 +21,9 @@ export class HttpRequester {
   readonly #tls: TlsContext;
   readonly #via: string;
   readonly #agents = {
-    http: new HttpAgent({ keepAlive: true, timeout: MAX_IDLE_MS }),
+    http: new (http().Agent)({ keepAlive: true, timeout: MAX_IDLE_MS }),
     // A resumed TLS session would keep using the old certificate after a renewal.
-    https: new HttpsAgent({ keepAlive: true, timeout: MAX_IDLE_MS, maxCachedSessions: 0 }),
+    https: new (https().Agent)({ keepAlive: true, timeout: MAX_IDLE_MS, maxCachedSessions: 0 }),
   } as const;
 
   constructor(options: {
@@ -77,7 +77,7 @@ function connectThrough(route: ProxyRoute, agent: HttpAgent): void {
   const open = callbackify(async (options: ClientRequestArgs & { readonly connectSignal?: AbortSignal }) => {
     const server = { host: options.host ?? "", port: Number(options.port) };
     const socket = await route.open(server, options.connectSignal ?? new AbortController().signal);
-    return agent instanceof HttpsAgent ? connectTls({ ...(options as ConnectionOptions), socket }) : socket;
+    return agent instanceof https().Agent ? tls().connect({ ...(options as ConnectionOptions), socket }) : socket;
   });
   agent.createConnection = (options, done = () => {}) => {
     open(options, done);

@@ -1,12 +1,8 @@
-import {
-  type Agent as HttpAgent,
-  type IncomingHttpHeaders,
-  type IncomingMessage,
-  request as requestHttp,
-} from "node:http";
-import { type Agent as HttpsAgent, request as requestHttps } from "node:https";
+import type { Agent as HttpAgent, IncomingHttpHeaders, IncomingMessage } from "node:http";
+import type { Agent as HttpsAgent } from "node:https";
 import { CLIENT_VERSION } from "../connection/client-version.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
+import { http, https } from "./on-demand.cjs";
 
 export interface HttpRequest {
   readonly url: URL;
@@ -53,8 +49,8 @@ export async function exchange(request: HttpRequest): Promise<HttpResponse> {
       readResponse(response, request).then(resolve, reject);
     };
     const sent = isSecure
-      ? requestHttps(url, { ...options, ...secured, agent: agents?.https ?? false }, onResponse)
-      : requestHttp(url, { ...options, agent: agents?.http ?? false }, onResponse);
+      ? https().request(url, { ...options, ...secured, agent: agents?.https ?? false }, onResponse)
+      : http().request(url, { ...options, agent: agents?.http ?? false }, onResponse);
     sent.on("error", reject);
     if (onConnected !== undefined) {
       sent.once("socket", (socket) => void socket.once(isSecure ? "secureConnect" : "connect", onConnected));

@@ -7,14 +7,10 @@ type OffThread = typeof import("../../src/compression/off-thread.ts");
 
 // A worker cannot load TypeScript, so these tests use the built package.
 const require = createRequire(import.meta.url);
-const esm = new URL("../../dist/esm/compression/off-thread.js", import.meta.url).href;
+const esm = new URL("../../dist/esm/internal/index.js", import.meta.url).href;
 const formats = [
   ["ES modules", await import("@pulsewire/protocol"), (await import(esm)) as OffThread],
-  [
-    "CommonJS",
-    require("@pulsewire/protocol") as Protocol,
-    require("../../dist/cjs/compression/off-thread.js") as OffThread,
-  ],
+  ["CommonJS", require("@pulsewire/protocol") as Protocol, require("../../dist/cjs/internal/index.js") as OffThread],
 ] as const;
 
 const input = Buffer.alloc(5 << 20, randomBytes(1000)).subarray(3);

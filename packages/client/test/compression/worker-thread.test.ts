@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from "vitest";
 
 const PRELUDE = `
 import { compressionRegistry } from "@pulsewire/protocol";
-import { runOffThread } from "./compression/off-thread.js";
+import { runOffThread } from "./internal/index.js";
 const codec = await compressionRegistry.load("LZ4");
 const workers = [];
 process.on("worker", (worker) => workers.push(worker));
@@ -23,8 +23,8 @@ async function run(program: string, files: Record<string, string> = {}, env: Nod
   const cwd = await mkdtemp(join(tmpdir(), "pulsewire-worker-"));
   onTestFinished(() => rm(cwd, { recursive: true }));
   const inPackage = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-  for (const name of ["compression", "util"])
-    await cp(inPackage(`dist/esm/${name}`), join(cwd, name), { recursive: true });
+  const filter = (path: string): boolean => !/\.(ts|map)$/.test(path);
+  await cp(inPackage("dist/esm"), cwd, { recursive: true, filter });
   await symlink(inPackage("node_modules"), join(cwd, "node_modules"), "junction");
   const all = { "package.json": '{ "type": "module" }', "main.js": PRELUDE + program, ...files };
   for (const [name, text] of Object.entries(all)) await writeFile(join(cwd, name), text);
@@ -36,7 +36,7 @@ async function run(program: string, files: Record<string, string> = {}, env: Nod
 function faultyWorker(fault: string): Record<string, string> {
   const code = `
 import { parentPort, workerData as port } from "node:worker_threads";
-import { runCompressionJob } from "./job.js";
+import { runCompressionJob } from "../internal/index.js";
 port.on("message", async (job) => {
   if (job.input[0] === 33) { ${fault} }
   port.postMessage(await runCompressionJob(job));

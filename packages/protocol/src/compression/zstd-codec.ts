@@ -2,23 +2,10 @@ import * as zlib from "node:zlib";
 import { ProtocolError } from "../errors.ts";
 import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 import { checkZstdFrames } from "./zstd-frames.ts";
+import type { ZstdModule } from "./zstd-wasm.ts";
 
 const DEFAULT_LEVEL = 3;
-/** Input and output share the WebAssembly module's 2 GiB of memory. */
-const MAX_WASM_BYTES = 2000 * 1024 * 1024;
-const ONE_BYTE_FRAME = Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x20, 1, 9, 0, 0, 0);
-const WASM_CORRUPT_DATA = "Error during decompression";
 const NODE_CORRUPT_DATA = /^(Z_BUF_ERROR|ZSTD_error_(?!memory_allocation|frameParameter_windowTooLarge))/;
-
-/** The module does not check its allocations: when one fails, it may overwrite its own state and trap. */
-let wasmTrap: Error | undefined;
-
-/** The WebAssembly build of the reference library. */
-interface ZstdModule {
-  readonly isLoaded: Promise<unknown>;
-  readonly compress: (buffer: Uint8Array, level?: number) => Uint8Array;
-  readonly decompress: (buffer: Uint8Array, size: number) => Uint8Array;
-}
 
 /** Available since Node 22.15. Declared here because this package uses the types of the oldest supported Node. */
 interface NodeZstd {
@@ -30,13 +17,14 @@ interface NodeZstd {
   readonly constants: Readonly<Record<string, number>>;
 }
 
-/** Loads the WebAssembly build. Falls back to `node:zlib` if that fails, e.g. because a bundler omitted it. */
+/**
+ * Loads the WebAssembly build, which is faster than `node:zlib` for small payloads. Falls back to `node:zlib` where
+ * WebAssembly is unavailable.
+ */
 export async function loadZstdCodec(): Promise<CompressionCodec> {
   try {
-    const loaded: ZstdModule & { readonly default?: ZstdModule } = await import("@foxglove/wasm-zstd");
-    const module = loaded.default ?? loaded;
-    await module.isLoaded;
-    return createWasmZstdCodec(module);
+    const { loadZstdModule } = await import("./zstd-wasm.ts");
+    return createWasmZstdCodec(await loadZstdModule());
   } catch (cause) {
     const codec = createNodeZstdCodec(zlib as unknown as NodeZstd);
     if (codec !== undefined) return codec;
@@ -47,41 +35,13 @@ export async function loadZstdCodec(): Promise<CompressionCodec> {
 function createWasmZstdCodec(module: ZstdModule): CompressionCodec {
   return {
     type: "ZSTD",
-    compress: (input, level = DEFAULT_LEVEL) => callWasm(2 * input.length, () => module.compress(input, level)),
+    compress: (input, level = DEFAULT_LEVEL) => module.compress(input, level),
     decompress: (input, size) => {
       // The module allocates the claimed size up front and never releases memory.
       checkZstdFrames(input, size);
-      return checked(input, size, () => callWasm(input.length + size, () => decompressWasm(module, input, size)));
+      return checked(input, size, () => module.decompress(input, size));
     },
   };
-}
-
-function decompressWasm(module: ZstdModule, input: Uint8Array, size: number): Uint8Array {
-  try {
-    return module.decompress(input, size);
-  } catch (error) {
-    if ((error as Error).message !== WASM_CORRUPT_DATA) throw error;
-    // A failed allocation throws the same error. To tell them apart, try a valid frame with the same allocation.
-    try {
-      module.decompress(ONE_BYTE_FRAME, input.length + size);
-    } catch (cause) {
-      throw new RangeError(`the ZSTD codec cannot allocate ${size} bytes`, { cause });
-    }
-    throw error;
-  }
-}
-
-function callWasm(bytes: number, call: () => Uint8Array): Uint8Array {
-  if (bytes > MAX_WASM_BYTES) throw new RangeError(`the ZSTD codec cannot allocate ${bytes} bytes`);
-  if (wasmTrap === undefined) {
-    try {
-      return call();
-    } catch (error) {
-      if ((error as Error).name !== "RuntimeError") throw error;
-      wasmTrap = error as Error;
-    }
-  }
-  throw new RangeError("the ZSTD codec ran out of memory; restart the process", { cause: wasmTrap });
 }
 
 /** Returns a codec backed by `node:zlib`, or undefined if this Node version lacks ZSTD. */
@@ -97,17 +57,18 @@ export function createNodeZstdCodec(host: NodeZstd): CompressionCodec | undefine
   };
 }
 
-function checked(input: Uint8Array, uncompressedSize: number, decompress: () => Uint8Array): Uint8Array {
+function checked(input: Uint8Array, uncompressedSize: number, decompress: () => Uint8Array | undefined): Uint8Array {
   // The reference library accepts empty input, but a valid frame is never empty.
   if (input.length === 0) throw corruptPayload("ZSTD", "empty input", 0);
-  let output: Uint8Array;
+  let output: Uint8Array | undefined;
   try {
     output = decompress();
   } catch (cause) {
     const { code = "", message } = cause as NodeJS.ErrnoException;
-    const isCorrupt = message === WASM_CORRUPT_DATA || code === "ERR_BUFFER_TOO_LARGE" || NODE_CORRUPT_DATA.test(code);
+    const isCorrupt = code === "ERR_BUFFER_TOO_LARGE" || NODE_CORRUPT_DATA.test(code);
     throw isCorrupt ? corruptPayload("ZSTD", message, undefined, cause) : cause;
   }
+  if (output === undefined) throw corruptPayload("ZSTD", "invalid block data");
   if (output.length !== uncompressedSize) throw wrongSize("ZSTD", uncompressedSize, output.length);
   return output;
 }

@@ -1,5 +1,6 @@
 import type * as Avro from "avsc";
 import { NotSupportedError } from "../../errors.ts";
+import { avsc } from "../../util/on-demand.cjs";
 
 export type AvroLibrary = Pick<typeof Avro, "Type" | "types">;
 
@@ -9,8 +10,7 @@ let loaded: AvroLibrary | undefined;
 export async function loadAvro(): Promise<AvroLibrary> {
   if (loaded !== undefined) return loaded;
   try {
-    const module: AvroLibrary & { readonly default?: AvroLibrary } = await import("avsc");
-    loaded = module.default ?? module;
+    loaded = avsc();
     return loaded;
   } catch (cause) {
     throw new NotSupportedError("Avro schemas require the avsc package: npm install avsc", { cause });

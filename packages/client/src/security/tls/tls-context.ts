@@ -1,10 +1,11 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import { type ConnectionOptions, checkServerIdentity, createSecureContext, type SecureContext } from "node:tls";
+import type { ConnectionOptions, SecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { type Logger, reasonOf, silentLogger, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import { AuthenticationError } from "../../errors.ts";
+import { tls as nodeTls } from "../../util/on-demand.cjs";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
 
@@ -57,7 +58,7 @@ export class TlsContext {
     };
     // SNI does not allow IP addresses.
     if (isIP(servername) === 0) options.servername = servername;
-    else options.checkServerIdentity = (_host, certificate) => checkServerIdentity(servername, certificate);
+    else options.checkServerIdentity = (_host, certificate) => nodeTls().checkServerIdentity(servername, certificate);
     if (hostnameVerification === false) options.checkServerIdentity = () => undefined;
     return options;
   }
@@ -99,7 +100,7 @@ export class TlsContext {
   #create({ ca, cert, key, passphrase }: Material): SecureContext {
     const { minVersion = "TLSv1.2", maxVersion, ciphers } = this.#options;
     if (cert !== undefined && key !== undefined) checkIdentity(cert, key, passphrase);
-    return createSecureContext({
+    return nodeTls().createSecureContext({
       minVersion,
       ...(maxVersion === undefined ? {} : { maxVersion }),
       ...(ciphers === undefined ? {} : { ciphers }),

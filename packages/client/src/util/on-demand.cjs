@@ -1,0 +1,42 @@
+// Modules that most programs never use. Plain CommonJS, because `require` is synchronous, and because an `import` of
+// node:http also loads Node's fetch, which takes as long as loading the client.
+exports.http = () => withRequire(() => require("node:http"));
+exports.https = () => withRequire(() => require("node:https"));
+exports.tls = () => withRequire(() => require("node:tls"));
+exports.socks = () => withRequire(() => require("socks"));
+
+exports.avsc = () =>
+  withRequire(() => {
+    // Bundlers accept a missing package only directly inside a try block.
+    try {
+      return require("avsc");
+    } catch (cause) {
+      throw new Error("cannot load avsc", { cause });
+    }
+  });
+
+/**
+ * In an ES module bundle from esbuild, CommonJS code can require Node's own modules only through a global `require`.
+ * Provides one during the call, which is synchronous, so that the application never sees it.
+ */
+function withRequire(load) {
+  if (canRequire()) return load();
+  globalThis.require = (name) => {
+    const module = process.getBuiltinModule(name);
+    if (module === undefined) throw new Error(`${name} is not in the bundle`);
+    return module;
+  };
+  try {
+    return load();
+  } finally {
+    delete globalThis.require;
+  }
+}
+
+function canRequire() {
+  try {
+    return require("node:path") !== undefined;
+  } catch {
+    return false;
+  }
+}
