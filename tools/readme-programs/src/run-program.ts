@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { PulsarClient } from "@pulsewire/client";
 import { expect, vi } from "vitest";
+import { WebSocket } from "ws";
 import { compiledFolder, compiledName } from "./compile-programs.ts";
 import type { FoundProgram } from "./find-programs.ts";
 import type { Step } from "./steps.ts";
@@ -64,6 +65,9 @@ export async function expectSuccess(program: FoundProgram, broker: BrokerUrls): 
         case "request":
           await request(port, step, print);
           break;
+        case "connect":
+          await openWebSocket(port, step.path, print);
+          break;
         case "prints":
           await vi.waitFor(() => expect(output).toContain(step.text), polling);
           break;
@@ -108,15 +112,28 @@ async function request(
   { method, path, body }: Extract<Step, { kind: "request" }>,
   print: (text: string) => void,
 ): Promise<void> {
-  await vi.waitFor(async () => {
-    const socket = connect(port, "127.0.0.1");
-    await once(socket, "connect");
-    socket.destroy();
-  }, polling);
+  await waitForPort(port);
   const content = body === undefined ? {} : { body, headers: { "Content-Type": "application/json" } };
   const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, ...content });
   print(`\n${response.status} `);
   const text = response.body?.pipeThrough(new TextDecoderStream());
   // Stopping the program may cut off a stream.
   text?.pipeTo(new WritableStream({ write: print })).catch(() => undefined);
+}
+
+/** Prints the messages that arrive. The socket closes when the program ends. */
+async function openWebSocket(port: number, path: string, print: (text: string) => void): Promise<void> {
+  await waitForPort(port);
+  const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`);
+  socket.on("message", (data: Buffer) => print(data.toString()));
+  socket.on("error", ({ message }) => print(message));
+  await once(socket, "open");
+}
+
+async function waitForPort(port: number): Promise<void> {
+  await vi.waitFor(async () => {
+    const socket = connect(port, "127.0.0.1");
+    await once(socket, "connect");
+    socket.destroy();
+  }, polling);
 }

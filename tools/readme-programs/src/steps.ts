@@ -2,6 +2,7 @@
 export type Step =
   | { readonly kind: "send"; readonly topic: string; readonly value: string }
   | { readonly kind: "request"; readonly method: string; readonly path: string; readonly body: string | undefined }
+  | { readonly kind: "connect"; readonly path: string }
   | { readonly kind: "prints"; readonly text: string }
   | { readonly kind: "stop" };
 
@@ -21,6 +22,7 @@ function parseStep(line: string): Step {
   const rest = words.join(" ");
   if (verb === "send" && rest !== "") return { kind: "send", topic: target, value: rest };
   if (verb === "prints" && target !== "") return { kind: "prints", text: line.slice("prints ".length) };
+  if (verb === "connect" && target.startsWith("/")) return { kind: "connect", path: target };
   if (line === "stop") return { kind: "stop" };
   if (/^[A-Z]+$/u.test(verb) && target.startsWith("/")) {
     return { kind: "request", method: verb, path: target, body: rest === "" ? undefined : rest };
