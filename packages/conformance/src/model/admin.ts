@@ -29,7 +29,11 @@ export async function isBacklogEmpty(admin: PulsarAdmin, topic: string, ignoresH
   return cursors[SUBSCRIPTION]?.markDeletePosition === (await maxReadPosition(admin, topic));
 }
 
-/** Whether Apache Pulsar's cursor waits for a new entry although it could read or replay one. */
+/**
+ * Whether Apache Pulsar's cursor waits for a new entry although it could read or replay one. On Failover, that follows a
+ * reconnect during a read, also with `activeConsumerFailoverDelayTimeMillis=0`. On Key_Shared, it follows a full
+ * receiver queue (apache/pulsar#26236).
+ */
 export async function isCursorStalled(admin: PulsarAdmin, topic: string): Promise<boolean> {
   const { cursors } = await admin.topics.getInternalStats(topic);
   const cursor = cursors[SUBSCRIPTION];

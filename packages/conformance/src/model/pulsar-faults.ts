@@ -1,6 +1,6 @@
 import { isScalable, isShared, type Program, type Step, withoutTransactions } from "./program.ts";
 
-/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/pulsar-known-issues.md. */
+/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/reference/pulsar-known-issues.md. */
 export function avoidPulsarFaults(program: Program): Program {
   if (program.broker !== "apache-pulsar") return program;
   let { steps } = program;
@@ -27,7 +27,8 @@ export function avoidPulsarFaults(program: Program): Program {
   // An abort can deadlock the broker when transactions both write to a topic and acknowledge on its Shared subscription.
   const mayDeadlock = isShared(program) && acksInTransactions;
   // Exclusive and Failover can skip entries when they rewind during a read. The client detects that from the entries
-  // of that read, but it never sees transaction markers or aborted messages.
+  // of that read, but it never sees transaction markers or aborted messages. On Exclusive, such a rewind has also
+  // delivered an entry twice and out of order, four times in 36,000 redeliveries.
   const rewinds = !["none", "retry"].includes(safe.onFailure) || (hasChunks && safe.maxPendingChunked === 1);
   if (mayDeadlock || (!isShared(program) && rewinds)) {
     steps = withoutTransactions(steps);

@@ -44,7 +44,8 @@ export const featureSettings: Settings = {
   managedLedgerDefaultAckQuorum: 1,
   acknowledgmentAtBatchIndexLevelEnabled: true,
   transactionCoordinatorEnabled: true,
-  // With more threads, two topics that load concurrently can block for 30 s on one transaction snapshot.
+  // With more threads, two topics that load concurrently can block for 30 s on one transaction snapshot. Creating
+  // topics with 16 partitions beside a few transactions shows that within two minutes.
   numTransactionReplayThreadPoolSize: 1,
   systemTopicEnabled: true,
   topicLevelPoliciesEnabled: true,

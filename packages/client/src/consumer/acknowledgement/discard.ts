@@ -6,7 +6,7 @@ import type { AckableEntry } from "./pending-acks.ts";
 
 /**
  * Why the client acknowledges something that the application has not: no client could read it, or the user asked for
- * it. The client's own limits, flow control and failures are never a reason. Listed in docs/delivery-guarantees.md.
+ * it. The client's own limits, flow control and failures are never a reason. Listed in docs/reference/delivery.md.
  */
 export type DiscardReason =
   // No client could read it.
