@@ -12,7 +12,6 @@ export interface AcknowledgementTarget {
   readonly cursor: Cursor;
   readonly dispatcher: Dispatcher | undefined;
   readonly batchIndexAckEnabled: boolean;
-  /** Creates the pending ack store on first use. */
   readonly pendingAcks: PendingAcks;
 }
 

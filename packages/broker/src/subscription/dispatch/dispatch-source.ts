@@ -14,7 +14,6 @@ export interface DispatchHost {
   readonly topic: ReadableTopic;
   readonly name: string;
   readonly cursor: Cursor;
-  /** Undefined until the first transactional acknowledgement. */
   readonly pendingAcks: PendingAcks;
   /** Notifies consumers if the topic is terminated and the backlog is empty. */
   checkEndOfTopic(): void;
