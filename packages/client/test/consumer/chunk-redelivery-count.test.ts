@@ -50,6 +50,22 @@ describe.each(["Shared", "Key_Shared"] as const)(
       expect(await takeAll(consumer)).toMatchObject([{ value: "abcde", redeliveryCount: 0 }]);
     });
 
+    it("does not end a final delivery when the last chunk arrives twice", async () => {
+      const { broker, consumer, deliver, onDeadLetter } = await setUp();
+      for (let round = 0; round < 2; round++) {
+        await deliver(0, 1, 2);
+        consumer.negativeAcknowledge(await takeAll(consumer));
+        await broker.clock.advance(400);
+      }
+      await deliver(0, 1, 2);
+      const messages = await takeAll(consumer);
+      await deliver(2);
+      expect(onDeadLetter).not.toHaveBeenCalled();
+      consumer.negativeAcknowledge(messages);
+      await broker.clock.advance(400);
+      expect(onDeadLetter).toHaveBeenCalledOnce();
+    });
+
     it("excludes an eviction", async () => {
       const { consumer, deliver, evict } = await setUp();
       await evict();

@@ -1,3 +1,4 @@
+import type { MessageId } from "@pulsewire/protocol";
 import { describe, expect, it } from "vitest";
 import type { ChunksDiscarded } from "../../src/consumer/consumer.ts";
 import { nth } from "../test-kit.ts";
@@ -335,6 +336,56 @@ describe("chunked messages", () => {
 function metadataOf(chunkId: number): object {
   return { uuid: "u", chunkId, numChunksFromMsg: PARTS.length, totalChunkMsgSize: PARTS.join("").length };
 }
+
+describe.each(["Shared", "Key_Shared"] as const)("a partly redelivered message on %s", (subscriptionType) => {
+  const part = (id: number) => chunk(id, "u", id, PARTS);
+
+  /** Delivers other messages for many expiry periods, and returns the requested chunks. */
+  async function runBusyTopic(broker: FakeConsumerBroker): Promise<void> {
+    const { connection, clock } = broker;
+    setPositions(broker, 2);
+    connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 3 }));
+    for (let entry = 3; entry < 15; entry++) {
+      const answered = connection.redeliveries.length;
+      connection.deliver(single(entry, "a"));
+      await clock.advance(60_000);
+      const requested = connection.redeliveries.slice(answered).flatMap(({ messageIds = [] }) => messageIds);
+      for (const { entryId } of requested) connection.deliver(part(Number(entryId)));
+    }
+  }
+
+  it("keeps its ack timeout when its last chunk is repeated", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType, ackTimeoutMs: 120_000 });
+    broker.connection.deliver(...[0, 1, 2, 2].map(part));
+    await consumer.receive();
+    await broker.clock.advance(180_000);
+    const requested = broker.connection.redeliveries.map(({ messageIds }) => messageIds?.map((id) => id.entryId));
+    expect(requested).toEqual([[2], [0, 1, 2]]);
+  });
+
+  it("keeps a repeated first chunk from expiring", async () => {
+    const broker = new FakeConsumerBroker();
+    await broker.subscribe({ subscriptionType });
+    broker.connection.deliver(...[0, 1, 2, 0].map(part));
+    await runBusyTopic(broker);
+    expect(broker.connection.acked).toEqual([]);
+  });
+
+  it("keeps the chunks before an unreadable one until that is acknowledged", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe({ subscriptionType });
+    const unreadable: MessageId[] = [];
+    consumer.on("unreadableMessage", ({ messageId }) => unreadable.push(messageId));
+    const metadata = { encryptionKeys: [{ key: "k", value: new Uint8Array(1) }] };
+    broker.connection.deliver(part(0), chunk(1, "u", 1, PARTS, { metadata }), part(2));
+    await runBusyTopic(broker);
+    expect(broker.connection.acked).toEqual([]);
+    await consumer.acknowledge(unreadable);
+    await broker.clock.advance(100);
+    expect(broker.connection.acked).toEqual(["1:0", "1:1"]);
+  });
+});
 
 describe("a missing first chunk after a rewind", () => {
   it.each([

@@ -91,7 +91,11 @@ export class Redelivery<T> {
   entries(all: readonly EntryPosition[], reason?: RedeliveryReason): void {
     const { options, consumerId, totals, connection, isPersistent } = this.#partition;
     if (connection === undefined || !isPersistent) return;
-    const entries = this.deadLetters?.divertExhausted(all) ?? all;
+    // A repeated chunk is returned on its own, while the application may still be handling its message.
+    const parts = isOrdered(options.subscriptionType) ? [] : this.#receiverQueue().chunks.lastChunksWithoutRest(all);
+    const others = parts.length === 0 ? all : all.filter((position) => !parts.includes(position));
+    const whole = this.deadLetters?.divertExhausted(others) ?? others;
+    const entries = whole.concat(parts);
     if (entries.length === 0) return;
     totals.redeliveriesRequested += entries.length;
     if (reason !== undefined && this.#interception !== undefined) {
@@ -107,10 +111,8 @@ export class Redelivery<T> {
     }
     this.#acks.flush();
     const named: EntryMap<true> = new EntryMap();
-    for (const { ledger, entry } of entries) {
-      named.set(ledger, entry, true);
-      this.unacked?.delete(ledger, entry, -1);
-    }
+    for (const { ledger, entry } of entries) named.set(ledger, entry, true);
+    for (const { ledger, entry } of whole) this.unacked?.delete(ledger, entry, -1);
     this.#receiverQueue().dropEntries(named);
     for (const frame of encodeRedeliver(consumerId, entries)) connection.write(frame);
   }

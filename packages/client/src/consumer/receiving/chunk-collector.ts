@@ -146,8 +146,11 @@ export class ChunkCollector {
   }
 
   /** Stops assembling a message, for example because one chunk cannot be decrypted. It stays on the subscription. */
-  skip(uuid: string): void {
-    this.#release({ uuid, reason: "gap", messageIds: this.#assembler.remove(uuid) });
+  skip(uuid: string, unreadable?: EntryPosition): void {
+    const messageIds = this.#assembler.remove(uuid);
+    // The application knows the message by that chunk's id.
+    if (unreadable !== undefined && messageIds.length > 0) this.#onDelivered([...messageIds, unreadable], unreadable);
+    this.#release({ uuid, reason: "gap", messageIds });
   }
 
   /** Call when no more chunks can be published. Incomplete messages then expire as soon as everything is read. */
@@ -162,6 +165,16 @@ export class ChunkCollector {
   /** Returns the entries of a delivered message, given its last chunk. */
   positionsOf(ledger: Int64, entry: Int64): readonly EntryPosition[] | undefined {
     return this.#delivered.get(ledger, entry);
+  }
+
+  /** Returns the entries that end a delivered message whose other chunks are not all listed. */
+  lastChunksWithoutRest(entries: readonly EntryPosition[]): readonly EntryPosition[] {
+    if (this.#delivered.size === 0) return [];
+    const listed: EntryMap<true> = new EntryMap();
+    for (const { ledger, entry } of entries) listed.set(ledger, entry, true);
+    return entries.filter((last) =>
+      this.positionsOf(last.ledger, last.entry)?.some(({ ledger, entry }) => !listed.has(ledger, entry)),
+    );
   }
 
   /** Forgets an acknowledged message. */
@@ -254,14 +267,19 @@ export class ChunkCollector {
     last: MessageId,
     redeliveryCount: number,
   ): CollectedMessage {
-    const all = ids.map((id) => ({ ledger: id.ledger, entry: id.entry }));
-    if (this.#delivered.size >= MAX_REMEMBERED) this.#delivered.deleteOldest();
-    this.#delivered.set(last.ledger, last.entry, all);
+    const all = this.#onDelivered(ids, last);
     return {
       payload: Buffer.from(payload.buffer, payload.byteOffset, payload.byteLength),
       positions: { firstChunkMessageId: ids[0] ?? last, all },
       redeliveryCount,
     };
+  }
+
+  #onDelivered(chunks: readonly EntryPosition[], last: EntryPosition): readonly EntryPosition[] {
+    const all = chunks.map(({ ledger, entry }) => ({ ledger, entry }));
+    if (this.#delivered.size >= MAX_REMEMBERED) this.#delivered.deleteOldest();
+    this.#delivered.set(last.ledger, last.entry, all);
+    return all;
   }
 
   #onDiscarded(chunks: DiscardedChunks): void {
@@ -409,9 +427,24 @@ export class ChunkCollector {
         if (!isFirstCheck && this.#partition.options.subscriptionType === "Key_Shared") this.#releaseOverdue(uuid);
         continue;
       }
-      if (this.#awaitsRedelivery(uuid, message, MessageId.latest) || this.#releaseKey(uuid, message, 2)) continue;
+      if (this.#awaitsRedelivery(uuid, message, MessageId.latest)) continue;
+      const isNeeded = this.#beginsDelivered(message.first, answer.consumerMarkDeletePosition);
+      if (this.#releaseKey(uuid, message, isNeeded ? Number.POSITIVE_INFINITY : 2) || isNeeded) continue;
       this.#onDiscarded({ uuid, reason: "expired", messageIds: this.#assembler.remove(uuid) });
     }
+  }
+
+  /** Whether the chunk begins a message that the application has yet to acknowledge, and so may need again. */
+  #beginsDelivered(chunk: EntryPosition, acknowledged: MessageIdData | undefined): boolean {
+    // Another consumer may have acknowledged it.
+    if (acknowledged && compareEntries(chunk, { ledger: acknowledged.ledgerId, entry: acknowledged.entryId }) <= 0) {
+      return false;
+    }
+    let isFound = false;
+    this.#delivered.forEach(([first]) => {
+      isFound ||= first !== undefined && compareEntries(first, chunk) === 0;
+    });
+    return isFound;
   }
 
   get #heldChunks(): number {

@@ -141,7 +141,7 @@ export class EntryDecoder<T> {
     if (validationError === undefined) {
       this.#acks.unseen?.add({ ledger, entry });
       const uuid = decoded?.metadata.uuid;
-      if (uuid !== undefined && positions === undefined) this.#chunks.skip(uuid);
+      if (uuid !== undefined && positions === undefined) this.#chunks.skip(uuid, unreadable);
     } else {
       const reason = validationError === ValidationError.DecryptionError ? "undecryptable" : "corrupt";
       for (const chunk of positions?.all.slice(0, -1) ?? []) void this.#discard(reason, chunk);
