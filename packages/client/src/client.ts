@@ -53,6 +53,14 @@ import type { Transaction, TransactionOptions } from "./transaction/transaction.
 import { Transactions } from "./transaction/transactions.ts";
 import { withCallerStack } from "./util/caller-stack.ts";
 import { Limiter } from "./util/limiter.ts";
+import { createWorker } from "./worker/consumer-worker.ts";
+import type { Worker } from "./worker/worker.ts";
+import {
+  type BatchWorkerOptions,
+  planWorker,
+  type WorkerOptions,
+  type WorkerSettings,
+} from "./worker/worker-options.ts";
 
 /** Identifies the connection in a client event. */
 export interface ConnectionEvent {
@@ -99,6 +107,9 @@ interface ClientEnvironment {
  * @inline
  */
 type SchemaOption<T> = { readonly schema?: Schema<T> | undefined };
+
+/** @inline */
+type WorkerValue<T, AllowNull> = NoInfer<true extends AllowNull ? T | null : T>;
 
 type State = { readonly kind: "open" } | { readonly kind: "closing" | "closed"; readonly done: Promise<void> };
 
@@ -221,6 +232,28 @@ export class PulsarClient {
       call,
       this.#closing,
       async (context, signal) => createConsumer(resolveConsumerOptions(options, context.random), context, signal),
+      options?.subscription,
+    );
+  }
+
+  /**
+   * Subscribes and calls the handler for each message. The message is acknowledged when the handler returns. If the
+   * handler throws, the error is reported, and the message is retried with backoff and finally dead-lettered. Resolves
+   * and rejects like {@link subscribe}.
+   */
+  createWorker<T = Uint8Array, AllowNull extends boolean = false>(
+    options: WorkerOptions<T, WorkerValue<T, AllowNull>> & { readonly allowNull?: AllowNull | undefined },
+    call?: CallOptions,
+  ): Promise<Worker>;
+  createWorker<T = Uint8Array, AllowNull extends boolean = false>(
+    options: BatchWorkerOptions<T, WorkerValue<T, AllowNull>> & { readonly allowNull?: AllowNull | undefined },
+    call?: CallOptions,
+  ): Promise<Worker>;
+  createWorker<T>(options: WorkerSettings<T>, call: CallOptions = {}): Promise<Worker> {
+    return this.#create(
+      call,
+      this.#closing,
+      async (context, signal) => createWorker(planWorker(options), context, signal),
       options?.subscription,
     );
   }

@@ -1,3 +1,4 @@
+export type { BatchOptions, DeadLetterOptions, RetryMode, RetryOptions } from "@pulsewire/client";
 export type { PulsarClientProxyOptions } from "./client/client-proxy-options.ts";
 export { PulsarClientProxy, type PulsarReceipt, type PulsarSendError } from "./client/pulsar-client-proxy.ts";
 export { PulsarRecord, type PulsarRecordOptions } from "./client/pulsar-record.ts";
@@ -27,13 +28,9 @@ export {
 export type { ProducerSettings } from "./producers.ts";
 export { PulsarEvent, type PulsarPattern, PulsarRequest } from "./server/decorators.ts";
 export type {
-  BatchOptions,
-  DeadLetterOptions,
   PulsarConsumerOptions,
   PulsarConsumerSettings,
   PulsarHandlerOptions,
-  RetryMode,
-  RetryOptions,
   UnhandledPolicy,
 } from "./server/handler-options.ts";
 export { type PulsarConsumerState, PulsarServer } from "./server/pulsar-server.ts";

@@ -1,11 +1,11 @@
 import { Logger } from "@nestjs/common";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
+import { RunningCall } from "@pulsewire/client/internal";
 import { AsyncManualClock } from "@pulsewire/protocol/internal";
 import { afterAll, beforeAll, expect, it, type TestContext, vi } from "vitest";
 import { StreamControl } from "../src/client/stream-control.ts";
 import { ControlTopic } from "../src/server/control-topic.ts";
-import { RunningCall } from "../src/server/running-calls.ts";
 import { StreamWatchdog } from "../src/server/stream-watchdog.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });

@@ -122,7 +122,14 @@ export abstract class BaseConsumer<T> {
   startListener(this: BaseConsumer<T> & Consumer<T>): void {
     const { messageListener } = this.#options;
     if (messageListener === undefined) return;
-    this.#listener ??= new ListenerLoop(this.incoming, messageListener, this, this.#emitter, this.#options);
+    this.#listener ??= new ListenerLoop(
+      this.incoming,
+      messageListener,
+      this,
+      this.#emitter,
+      this.#options,
+      this.#context.logger,
+    );
     this.#listener.start();
   }
 

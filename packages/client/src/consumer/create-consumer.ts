@@ -1,4 +1,4 @@
-import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
+import { warnOnce } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
 import { findPartitions, parseTopic } from "../lookup/topic-partitions.ts";
@@ -59,8 +59,7 @@ async function createRetryingConsumer<T>(
 function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }: ClientContext): void {
   const { topic, subscription, deadLetterPolicy: policy } = options;
   if (policy === undefined || policy.maxRedeliverCount === UNLIMITED_REDELIVERIES) return;
-  // The topic may have retention, so this is too uncertain for a process warning.
-  if (policy.initialSubscriptionName !== undefined || logger === silentLogger) return;
+  if (policy.initialSubscriptionName !== undefined) return;
   warnOnce(
     logger,
     "PULSEWIRE_DEAD_LETTER_RETENTION",

@@ -4,6 +4,8 @@ export { type CompressionJob, type CompressionResult, runCompressionJob } from "
 export { largePayloads, runOffThread, unfinishedCompressionJobs } from "../compression/off-thread.ts";
 export { parseSniProxy, parseSocks5Proxy, readSocks5Options } from "../connection/proxy-options.ts";
 export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
+export { deadLetterTopicOf, retryLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
+export { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 export { neverCloses } from "../consumer/receiving/message-listener.ts";
 export { readCredentials, readLogger, readServiceUrl } from "../core/client-options.ts";
 export { OptionReader } from "../core/option-reader.ts";
@@ -13,3 +15,10 @@ export { followRedirects, isPermissionDenied, reasonIn } from "../lookup/http-re
 export { topicSchemaOfJson } from "../lookup/schema-json.ts";
 export { ServiceHosts } from "../lookup/service-hosts.ts";
 export type { HttpResponse } from "../util/http-exchange.ts";
+export { type HandlingPlan, sharedDeadLetterTopicOf } from "../worker/consumer-options.ts";
+export { type FailedAttempt, HandlerConsumer, type HandlingReports } from "../worker/handler-consumer.ts";
+export { type HandlingOptions, readBatch, readHandlingOptions } from "../worker/handling-options.ts";
+export { MessageBatches } from "../worker/message-batches.ts";
+export { MessageStatistics } from "../worker/message-statistics.ts";
+export { DONE, type Outcome, UNSETTLED } from "../worker/outcome.ts";
+export { RunningCall, type RunningCalls, StoppingError } from "../worker/running-calls.ts";

@@ -64,7 +64,7 @@ export interface ListenerDiagnostics {
 }
 
 /**
- * Published by frameworks such as `@pulsewire/nestjs` on `pulsewire:handler:start` before a message handler is called.
+ * Published by workers and by frameworks such as `@pulsewire/nestjs` on `pulsewire:handler:start` before a message handler is called.
  * The same object is published on `pulsewire:handler:end` when the handler, and any promise or stream it returns,
  * completes.
  */
@@ -81,7 +81,7 @@ export interface HandlerDiagnostics {
 /** Whether a message was handled, scheduled for redelivery or sent to the dead letter topic. */
 export type MessageOutcome = "handled" | "retried" | "deadLettered";
 
-/** Published by frameworks on `pulsewire:message:settled`. */
+/** Published by workers and frameworks on `pulsewire:message:settled`. */
 export interface SettledDiagnostics extends Pick<HandlerDiagnostics, "topic" | "subscription"> {
   readonly message: Message<unknown>;
   readonly outcome: MessageOutcome;
@@ -125,6 +125,8 @@ export const receiveStart: Channel = channel("pulsewire:receive:start");
 export const receiveEnd: Channel = channel("pulsewire:receive:end");
 export const listenerStart: Channel = channel("pulsewire:listener:start");
 export const listenerEnd: Channel = channel("pulsewire:listener:end");
+export const handlerStart: Channel = channel("pulsewire:handler:start");
+export const handlerEnd: Channel = channel("pulsewire:handler:end");
 export const messageAcknowledged: Channel = channel("pulsewire:message:acknowledged");
 export const messageNegativelyAcknowledged: Channel = channel("pulsewire:message:negatively-acknowledged");
 export const connectionOpened: Channel = channel("pulsewire:connection:opened");

@@ -1,7 +1,7 @@
 import type { Message, MessageId } from "@pulsewire/client";
+import { retryLetterTopicOf } from "@pulsewire/client/internal";
 import { isNonPersistent } from "../wire/topic-of-pattern.ts";
 import type { EventRegistration } from "./plan-consumers.ts";
-import { retryTopicSuffix } from "./retry-topics.ts";
 
 const MAX_MESSAGES = 10_000;
 
@@ -14,7 +14,7 @@ export class CompletedHandlers {
   readonly #retrySuffix: string;
 
   constructor(subscription: string) {
-    this.#retrySuffix = retryTopicSuffix(subscription);
+    this.#retrySuffix = retryLetterTopicOf("", subscription);
   }
 
   /** Returns the handlers that have not completed the message. */

@@ -1,13 +1,12 @@
 import { PulsarError } from "@pulsewire/client";
+import { DONE, type Outcome, type RunningCall, StoppingError } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
 import { controlOf } from "../control-exceptions.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import type { ControlTopic } from "./control-topic.ts";
-import { DONE, type Outcome } from "./outcome.ts";
 import { ReplyWriter } from "./reply-writer.ts";
-import { type RunningCall, StoppingError } from "./running-calls.ts";
 import { CancelledError, StreamWatchdog } from "./stream-watchdog.ts";
 
 export interface RequestCall {

@@ -1,47 +1,14 @@
 import type { Type } from "@nestjs/common";
 import type {
+  BatchOptions,
   ConsumerSettings,
+  DeadLetterOptions,
   PatternConsumerOptions,
+  RetryOptions,
   Schema,
   SubscriptionInitialPosition,
   SubscriptionType,
 } from "@pulsewire/client";
-
-/**
- * How a failed message is retried:
- *
- * - `nack`: the broker redelivers it, out of order. Requires Shared or Key_Shared, which count redeliveries.
- * - `retryTopic`: through `<topic>-<subscription>-RETRY`, like the Java client's `reconsumeLater`.
- * - `inline`: in process, blocking later messages to preserve order. A restart resets the attempt count.
- */
-export type RetryMode = "nack" | "retryTopic" | "inline";
-
-/** Retry policy for failed messages. */
-export interface RetryOptions {
-  /** Default `inline` for Exclusive, Failover and ordered handlers, otherwise `nack`. */
-  readonly mode?: RetryMode | undefined;
-  /** Attempts before the message is dead-lettered. Default 5, minimum 1. */
-  readonly maxAttempts?: number | undefined;
-  /** Milliseconds before the first retry. Default 1000, minimum 1. */
-  readonly minDelayMs?: number | undefined;
-  /** Maximum delay in milliseconds. Default 60 000. */
-  readonly maxDelayMs?: number | undefined;
-  /** Backoff multiplier, a positive integer. Default 2. */
-  readonly multiplier?: number | undefined;
-  /**
-   * Action after the last attempt when `deadLetter` is false: `retry` (default) keeps retrying, and `ack` discards the
-   * message.
-   */
-  readonly onExhausted?: "retry" | "ack" | undefined;
-}
-
-/** Dead letter topic options. */
-export interface DeadLetterOptions {
-  /** Topic name, shared by all partitions. Default `<topic>-<subscription>-DLQ`. */
-  readonly topic?: string | undefined;
-  /** Durable subscription created with the topic to retain dead letters. Defaults to the handler's subscription. */
-  readonly initialSubscriptionName?: string | undefined;
-}
 
 /** Action for a message that matches no handler. */
 export type UnhandledPolicy = "deadLetter" | "ack" | "nack";
@@ -97,14 +64,6 @@ export interface PulsarConsumerOptions {
   readonly consumer?: PulsarConsumerSettings | undefined;
   /** Gives each instance its own subscription, so it gets every message published while it runs. Default false. */
   readonly broadcast?: boolean | undefined;
-}
-
-/** Batch limits for an event handler. */
-export interface BatchOptions {
-  /** Maximum events per batch. Minimum 1. */
-  readonly maxMessages: number;
-  /** Milliseconds to wait for a batch to fill. Counts toward `handlerTimeoutMs`. Default 100, minimum 1. */
-  readonly maxWaitMs?: number | undefined;
 }
 
 /** Options for `@PulsarEvent` and `@PulsarRequest`, or extras for `@EventPattern` and `@MessagePattern`. */

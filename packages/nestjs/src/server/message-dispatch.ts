@@ -1,5 +1,15 @@
 import type { Message } from "@pulsewire/client";
-import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
+import {
+  DONE,
+  MessageBatches,
+  type MessageStatistics,
+  type Outcome,
+  type RunningCall,
+  type RunningCalls,
+  UNSETTLED,
+} from "@pulsewire/client/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
+import { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import { PulsarContext, type PulsarDelivery } from "../context/pulsar-context.ts";
 import type { Producers } from "../producers.ts";
 import { reasonOf } from "../reason-of.ts";
@@ -7,16 +17,13 @@ import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
 import { CompletedHandlers } from "./completed-handlers.ts";
 import type { ControlTopic } from "./control-topic.ts";
-import { EventBatches } from "./event-batches.ts";
 import { handleRequest } from "./handle-request.ts";
-import { DONE, failureOf, type Outcome, outcomeOf, worstOf } from "./outcome.ts";
+import { failureOf, outcomeOf, worstOf } from "./outcome.ts";
 import type { ConsumerPlan, EventRegistration } from "./plan-consumers.ts";
 import type { RequestDeadlines } from "./request-deadlines.ts";
 import { runHandler } from "./run-handler.ts";
-import type { RunningCall, RunningCalls } from "./running-calls.ts";
 import type { ServerReports } from "./server-reports.ts";
 import { HandlerStatistics } from "./statistics/handler-statistics.ts";
-import type { MessageStatistics } from "./statistics/message-statistics.ts";
 
 export interface DispatchServices {
   readonly replies: Producers;
@@ -30,6 +37,12 @@ export interface DispatchServices {
   readonly onEnd: (context: PulsarContext) => void;
 }
 
+interface BatchedEvent {
+  readonly data: unknown;
+  readonly context: PulsarContext;
+  readonly call: RunningCall;
+}
+
 /** Routes messages to their handlers and returns the outcome. Does not settle messages. */
 export class MessageDispatch {
   /** One for each handler. */
@@ -41,7 +54,7 @@ export class MessageDispatch {
   readonly #completed: CompletedHandlers;
   readonly #eventStatistics: Map<EventRegistration, HandlerStatistics>;
   readonly #requestStatistics: HandlerStatistics;
-  readonly #batches: Map<EventRegistration, EventBatches> = new Map();
+  readonly #batches: Map<EventRegistration, MessageBatches<BatchedEvent, Outcome>> = new Map();
 
   constructor(plan: ConsumerPlan, services: DispatchServices, calls: RunningCalls, messages: MessageStatistics) {
     this.#plan = plan;
@@ -60,8 +73,17 @@ export class MessageDispatch {
     ];
     for (const event of plan.events) {
       if (event.batch === undefined) continue;
-      const handle = this.#call.bind(this, event);
-      this.#batches.set(event, new EventBatches(event.batch, handle));
+      const handle = (events: readonly [BatchedEvent, ...BatchedEvent[]]): Promise<Outcome> => {
+        const [first, ...others] = events;
+        const context = new PulsarBatchContext([first.context, ...others.map((other) => other.context)]);
+        return this.#call(
+          event,
+          events.map(({ data }) => data),
+          context,
+          first.call,
+        );
+      };
+      this.#batches.set(event, new MessageBatches(event.batch, systemClock, handle));
     }
   }
 
@@ -164,7 +186,8 @@ export class MessageDispatch {
 
   #handleEvent(handler: EventRegistration, data: unknown, context: PulsarContext, call: RunningCall): Promise<Outcome> {
     const batches = this.#batches.get(handler);
-    const outcome = batches?.add(data, context, call) ?? this.#call(handler, data, context, call);
+    const outcome =
+      batches?.add({ data, context, call }, context.getAttempt()) ?? this.#call(handler, data, context, call);
     const isSimple = this.#plan.events.length === 1 && this.#plan.options.ackMode === "auto";
     return isSimple ? outcome : outcome.then((ended) => this.#conclude(handler, context, ended));
   }
@@ -175,7 +198,7 @@ export class MessageDispatch {
     if (ackMode === "manual") {
       const attempt = { attempt: context.getAttempt(), maxAttempts: retry.maxAttempts };
       if ("reason" in outcome) this.#services.reports.onFailed(context.getMessage(), { ...attempt, ...outcome });
-      return { kind: "unsettled" };
+      return UNSETTLED;
     }
     if (outcome.kind === "done") this.#completed.add(context.getMessage(), handler);
     return outcome;

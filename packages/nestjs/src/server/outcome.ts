@@ -1,18 +1,8 @@
+import { DONE, type Outcome, StoppingError } from "@pulsewire/client/internal";
 import { recordedFailure } from "../context/recorded-failure.ts";
 import { controlOf } from "../control-exceptions.ts";
 import { reasonOf } from "../reason-of.ts";
 import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
-import { StoppingError } from "./running-calls.ts";
-
-/** The result of one attempt to handle a message. */
-export type Outcome =
-  | { readonly kind: "done" }
-  | { readonly kind: "failed"; readonly reason: string; readonly delayMs: number | undefined }
-  /** The handler settles the message itself, possibly later. */
-  | { readonly kind: "unsettled" }
-  | { readonly kind: "fatal"; readonly reason: string };
-
-export const DONE: Outcome = { kind: "done" };
 
 /** Nest's error message when a guard rejects a call. */
 const FORBIDDEN = "Forbidden resource";

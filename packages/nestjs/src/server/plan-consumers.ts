@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { MessageHandler } from "@nestjs/microservices";
 import { InvalidConfigurationError, type OptionProblem } from "@pulsewire/client";
+import { deadLetterTopicOf, readBatch, retryLetterTopicOf } from "@pulsewire/client/internal";
 import { invalidOption, scopedProblem } from "@pulsewire/protocol/internal";
 import { isString, OptionReader } from "../option-reader.ts";
 import { matchesPattern } from "../wire/topics-pattern.ts";
 import { PER_HANDLER_OPTIONS, type PulsarConsumerOptions, type PulsarHandlerOptions } from "./handler-options.ts";
 import { mergeOptions } from "./merge-options.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "./resolve-consumer-options.ts";
-import { isRetryOrDeadLetterTopic } from "./retry-topics.ts";
 
 const SUBJECT = "Pulsar handler options";
 
@@ -74,6 +74,12 @@ function checkPatterns(plans: readonly ConsumerPlan[], problems: OptionProblem[]
   }
 }
 
+/** A pattern consumer skips its own retry and dead letter topics, even if they match. */
+function isRetryOrDeadLetterTopic(topic: string, { deadLetter, subscription }: ResolvedConsumerOptions): boolean {
+  const endings = [deadLetterTopicOf("", subscription), retryLetterTopicOf("", subscription)];
+  return endings.some((ending) => topic.endsWith(ending)) || (deadLetter !== false && deadLetter.topic === topic);
+}
+
 function planConsumer(
   group: readonly Registration[],
   defaults: PulsarConsumerOptions,
@@ -114,7 +120,7 @@ function planConsumer(
   };
 }
 
-function checkHandler(read: OptionReader, isEvent: boolean, { ordering }: ResolvedConsumerOptions): void {
+function checkHandler(read: OptionReader, isEvent: boolean, options: ResolvedConsumerOptions): void {
   read.value("name", undefined, isString, "a string");
   for (const option of ["filter", "batch"]) {
     if (!isEvent && read.has(option)) read.reject(option, "omitted for request handlers");
@@ -125,12 +131,5 @@ function checkHandler(read: OptionReader, isEvent: boolean, { ordering }: Resolv
     filter.required("equals", "", isString, "a string");
     filter.finish();
   }
-  if (read.has("batch")) {
-    const batch = read.nested("batch");
-    if (!batch.has("maxMessages")) batch.reject("maxMessages", "a positive integer");
-    batch.int32("maxMessages", 1);
-    batch.int32("maxWaitMs", 1);
-    batch.finish();
-    if (ordering !== "none") read.reject("batch", "omitted when ordering is set");
-  }
+  readBatch(read, options);
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Logger } from "@nestjs/common";
 import { type CustomTransportStrategy, type MessageHandler, Server } from "@nestjs/microservices";
 import { type Consumer, type Metric, type MetricSource, PulsarError } from "@pulsewire/client";
+import { StoppingError } from "@pulsewire/client/internal";
 import { formatProblem, monotonicNow, systemClock, unknownOption } from "@pulsewire/protocol/internal";
 import { type OpenConnection, openConnection } from "../connection.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
@@ -12,12 +13,12 @@ import { PULSAR_TRANSPORT } from "../transport.ts";
 import { topicOfPattern } from "../wire/topic-of-pattern.ts";
 import { fullPattern } from "../wire/topics-pattern.ts";
 import { ControlTopic } from "./control-topic.ts";
+import { createHandlers, type Handlers } from "./create-handlers.ts";
 import { awaitExceptionFilters } from "./exception-filters.ts";
-import { type ConsumerServices, HandlerConsumer } from "./handler-consumer.ts";
 import { CONSUMER_OPTIONS, PER_HANDLER_OPTIONS, type PulsarConsumerOptions } from "./handler-options.ts";
+import type { DispatchServices } from "./message-dispatch.ts";
 import { planConsumers, type Registration } from "./plan-consumers.ts";
 import { RequestDeadlines } from "./request-deadlines.ts";
-import { StoppingError } from "./running-calls.ts";
 import { type PulsarServerOptions, type ResolvedServerOptions, resolveServerOptions } from "./server-options.ts";
 import { type PulsarServerEvents, ServerReports } from "./server-reports.ts";
 import { toMetrics } from "./statistics/server-metrics.ts";
@@ -52,7 +53,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   readonly #connection: OpenConnection;
   readonly #reports: ServerReports;
   readonly #registrations: Registration[] = [];
-  readonly #consumers: HandlerConsumer[] = [];
+  readonly #consumers: Handlers[] = [];
   readonly #attached: Set<Consumer<unknown>> = new Set();
   readonly #replies: Producers;
   readonly #controlTopic: ControlTopic;
@@ -139,7 +140,9 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
 
   /** Returns handler metrics. Export them with `new PrometheusMetrics(client, server)`. */
   metrics(): readonly Metric[] {
-    return toMetrics(this.#consumers.map(({ statistics }) => statistics));
+    return toMetrics(
+      this.#consumers.map(({ statistics, dispatch }) => ({ messages: statistics, handlers: dispatch.statistics })),
+    );
   }
 
   /** Returns the underlying `PulsarClient`. */
@@ -158,8 +161,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
   }
 
   async #start(): Promise<void> {
-    const services: ConsumerServices = {
-      client: this.#connection.client,
+    const services: DispatchServices = {
       replies: this.#replies,
       controlTopic: this.#controlTopic,
       deadlines: this.#deadlines,
@@ -169,7 +171,7 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
       onEnd: (context) => this.#onProcessingEnd(context),
     };
     const plans = planConsumers(this.#registrations, this.#handlerDefaults, this.#options.namespace);
-    this.#consumers.push(...plans.map((plan) => new HandlerConsumer(plan, services)));
+    this.#consumers.push(...plans.map((plan) => createHandlers(plan, services)));
     const opening = this.#consumers.map((consumer) => this.#open(consumer));
     try {
       await Promise.all(opening);
@@ -182,11 +184,11 @@ export class PulsarServer extends Server implements CustomTransportStrategy, Met
     this.#updateStatus();
   }
 
-  async #open(handlers: HandlerConsumer): Promise<void> {
+  async #open(handlers: Handlers): Promise<void> {
     const { signal } = this.#stopping;
     for (;;) {
       try {
-        const consumer = await handlers.open(signal);
+        const consumer = await handlers.open((options) => this.#connection.client.subscribe(options, { signal }));
         this.#attached.add(consumer);
         this.#watch(consumer);
         return;

@@ -1,8 +1,8 @@
 import type { MessageHandler } from "@nestjs/microservices";
+import type { RunningCall } from "@pulsewire/client/internal";
 import { isObservable, mergeMap, takeWhile } from "rxjs";
 import type { PulsarBatchContext } from "../context/pulsar-batch-context.ts";
 import type { PulsarContext } from "../context/pulsar-context.ts";
-import type { RunningCall } from "./running-calls.ts";
 
 /**
  * Calls a handler and subscribes to its result, since with interceptors nothing runs until then. Resolves when the

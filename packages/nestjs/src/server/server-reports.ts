@@ -1,8 +1,8 @@
 import { EventEmitter } from "node:events";
 import type { LoggerService } from "@nestjs/common";
 import type { Message, MessageId } from "@pulsewire/client";
+import type { FailedAttempt, HandlingReports } from "@pulsewire/client/internal";
 import { reasonOf } from "../reason-of.ts";
-import type { SettlementEvents } from "./message-settlement.ts";
 
 /** Fields common to server events about a message. */
 export interface PulsarMessageEvent {
@@ -26,14 +26,8 @@ export interface PulsarServerEvents {
   readonly consumerFailed: { readonly topic: string; readonly subscription: string; readonly error: unknown };
 }
 
-interface FailedAttempt {
-  readonly attempt: number;
-  readonly maxAttempts: number;
-  readonly reason: string;
-}
-
 /** Logs message outcomes and emits the server's events. */
-export class ServerReports implements SettlementEvents {
+export class ServerReports implements HandlingReports {
   readonly #logger: LoggerService;
   readonly #emitter: EventEmitter = new EventEmitter();
 

@@ -47,10 +47,34 @@ export function warnOnce(logger: Logger, code: `PULSEWIRE_${string}`, message: s
   if (messages.has(message) || messages.size >= MAX_WARNINGS_PER_CODE) return;
   warned.set(logger, byCode.set(code, messages.add(message)));
 
-  // Names in the message must not control the terminal.
-  const text = message.replace(/\p{Cc}/gu, (control) => `\\x${control.charCodeAt(0).toString(16).padStart(2, "0")}`);
+  reportEach(logger, "warn", code, message, fields);
+}
+
+/** Like {@link warnOnce}, but for every occurrence. A process warning includes the stack of `fields.error`. */
+export function reportEach(
+  logger: Logger,
+  level: "warn" | "error",
+  code: `PULSEWIRE_${string}`,
+  message: string,
+  fields?: LogFields,
+): void {
+  const text = printable(message);
   const host: { process?: Partial<Pick<NodeJS.Process, "emitWarning">>; console: Pick<Logger, "warn"> } = globalThis;
-  if (logger !== silentLogger) safeLogger(logger).warn(text, { code, ...fields });
-  else if (host.process?.emitWarning) host.process.emitWarning(text, { type: "PulsewireWarning", code });
-  else host.console.warn(`[${code}] PulsewireWarning: ${text}`);
+  if (logger !== silentLogger) safeLogger(logger)[level](text, { code, ...fields });
+  else if (host.process?.emitWarning) {
+    host.process.emitWarning(text, { type: "PulsewireWarning", code, ...detailOf(fields?.["error"]) });
+  } else host.console.warn(`[${code}] PulsewireWarning: ${text}`);
+}
+
+function detailOf(error: unknown): { readonly detail?: string } {
+  try {
+    return { detail: (error as { stack: string }).stack.split("\n").map(printable).join("\n") };
+  } catch {
+    return {};
+  }
+}
+
+/** Names in a message must not control the terminal. */
+function printable(text: string): string {
+  return text.replace(/\p{Cc}/gu, (control) => `\\x${control.charCodeAt(0).toString(16).padStart(2, "0")}`);
 }

@@ -16,6 +16,7 @@ import { copyMessage, DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "./dead-le
 import { type DeadLetterPolicy, deadLetterTopicOf, retryLetterTopicOf } from "./dead-letter-policy.ts";
 import { DeadLetterProducer } from "./dead-letter-producer.ts";
 import { passthroughSchema, writerSchemaOf } from "./dead-letter-schema.ts";
+import { listenerFailures, reasonProperty } from "./failure-reason.ts";
 
 /** An entry's messages that the application holds on their final delivery, by batch index. */
 type LastDelivery<T> = Map<number, ReceivedMessage<T>>;
@@ -227,7 +228,7 @@ export class DeadLetters<T> {
     const { options, context, signal } = this.#partition;
     const { topic } = options;
     try {
-      await this.sendNow(message, {});
+      await this.sendNow(message, reasonProperty(listenerFailures.get(message)));
     } catch (error) {
       if (signal.aborted || this.#partition.isStale(message)) return;
       context.logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });

@@ -1,4 +1,4 @@
-import { rejected, untilAborted } from "@pulsewire/protocol/internal";
+import { rejected, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError, NotAllowedError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Consumer, ReconsumeLaterOptions } from "../consumer.ts";
@@ -78,6 +78,10 @@ export class ReconsumeLater<T> {
       checkDelay("reconsumeLater", delayMs);
     } catch (error) {
       return rejected(error);
+    }
+    if (delayMs > 0 && isOrdered(options.subscriptionType)) {
+      const text = `the retry delay is ignored on the ${options.subscriptionType} subscription "${options.subscription}": the broker only delays messages for Shared and Key_Shared`;
+      warnOnce(this.#partition.context.logger, "PULSEWIRE_RETRY_DELAY_IGNORED", text, { topic: options.topic });
     }
     const send = async (message: Message<T>): Promise<void> => {
       try {

@@ -1,11 +1,12 @@
-import { AsyncLocalStorage } from "node:async_hooks";
-import { Deferred, type TypedEmitter } from "@pulsewire/protocol/internal";
+import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
+import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
+import { failureReasonOf, listenerFailures } from "../dead-letter/failure-reason.ts";
 import { callListener } from "../diagnostics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { Incoming } from "./incoming.ts";
-import { type MessageListener, mayClose } from "./message-listener.ts";
+import { type MessageListener, mayClose, needsFreshContext } from "./message-listener.ts";
 
 interface Call {
   readonly loop: object;
@@ -14,6 +15,12 @@ interface Call {
 }
 
 const running: AsyncLocalStorage<Call> = new AsyncLocalStorage();
+
+/** The async context from before the application ran. */
+const root: AsyncResource = new AsyncResource("PulsewireRoot");
+
+/** Before Node 24, `enterWith` changes the resource that it runs in, so each call needs its own. */
+const newScope = (): AsyncResource => new AsyncResource("PulsewireMessage");
 
 /**
  * Calls the listener with bounded concurrency, preserving per-key order on Key_Shared subscriptions. Messages stay in
@@ -24,6 +31,7 @@ export class ListenerLoop<T> {
   readonly #listener: MessageListener<T>;
   readonly #consumer: Consumer<T>;
   readonly #emitter: TypedEmitter<ConsumerEvents>;
+  readonly #logger: Logger;
   readonly #stop: AbortController = new AbortController();
   /** Messages queued behind a running call with the same key. */
   readonly #waiting: Map<string, Message<T>[]> = new Map();
@@ -42,7 +50,9 @@ export class ListenerLoop<T> {
     consumer: Consumer<T>,
     emitter: TypedEmitter<ConsumerEvents>,
     { listenerConcurrency, subscriptionType }: ResolvedConsumerOptions<T>,
+    logger: Logger,
   ) {
+    this.#logger = logger;
     this.#incoming = incoming;
     this.#listener = listener;
     this.#consumer = consumer;
@@ -125,8 +135,13 @@ export class ListenerLoop<T> {
     });
   }
 
-  /** Avoids allocating a promise for a synchronous listener. */
   #call(message: Message<T>, then: () => void): void {
+    if (!needsFreshContext(this.#listener)) this.#callHere(message, then);
+    else root.runInAsyncScope(newScope).runInAsyncScope(() => this.#callHere(message, then));
+  }
+
+  /** Avoids allocating a promise for a synchronous listener. */
+  #callHere(message: Message<T>, then: () => void): void {
     const call: Call = { loop: this, isAwaited: true };
     this.#awaited += 1;
     let outcome: void | Promise<void>;
@@ -156,8 +171,18 @@ export class ListenerLoop<T> {
   }
 
   #onError(message: Message<T>, error: unknown): void {
+    const { messageId, topic } = message;
+    const reason = failureReasonOf(error);
+    listenerFailures.set(message, reason);
     this.#consumer.negativeAcknowledge(message);
-    this.#emitter.emit("listenerError", { messageId: message.messageId, topic: message.topic, error });
+    this.#emitter.emit("listenerError", { messageId, topic, error });
+    if (this.#emitter.hasListeners("listenerError")) return;
+    const { subscription } = this.#consumer;
+    const code = "PULSEWIRE_LISTENER_ERROR";
+    const text = `the listener of subscription "${subscription}" on ${topic} threw: ${reason}`;
+    if (this.#logger === silentLogger)
+      warnOnce(this.#logger, code, `${text} (see the listenerError event for repeats)`);
+    else this.#logger.error(text, { code, topic, subscription, messageId: messageId.toString(), error });
   }
 
   #done(call: Call, then: () => void): void {

@@ -1,6 +1,6 @@
 import type { Metric, MetricLabels, MetricSample } from "@pulsewire/client";
+import type { MessageStatistics } from "@pulsewire/client/internal";
 import { DURATION_BOUNDS, type HandlerStatistics } from "./handler-statistics.ts";
-import type { MessageStatistics } from "./message-statistics.ts";
 
 export interface ConsumerStatistics {
   readonly messages: MessageStatistics;

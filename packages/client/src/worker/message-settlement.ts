@@ -1,13 +1,10 @@
-import { type Consumer, type Message, PulsarError } from "@pulsewire/client";
-import type { Settlement } from "../context/pulsar-context.ts";
-import type { ResolvedConsumerOptions } from "./resolve-consumer-options.ts";
-import { deadLetterTopicOf } from "./retry-topics.ts";
-import type { MessageStatistics } from "./statistics/message-statistics.ts";
-
-/** Records why a message was dead-lettered. */
-const REASON_PROPERTY = "pw-reason";
-
-const MAX_REASON_LENGTH = 1000;
+import type { Consumer } from "../consumer/consumer.ts";
+import { deadLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
+import { PulsarError } from "../errors.ts";
+import type { Message } from "../message.ts";
+import type { HandlingOptions } from "./handling-options.ts";
+import type { MessageStatistics } from "./message-statistics.ts";
 
 export interface SettlementEvents {
   onDeadLetter(message: Message<unknown>, topic: string, reason: string): void;
@@ -17,15 +14,15 @@ export interface SettlementEvents {
 
 export interface SettlementServices {
   readonly consumer: Consumer<unknown>;
-  readonly options: Pick<ResolvedConsumerOptions, "deadLetter" | "subscription">;
+  readonly options: Pick<HandlingOptions, "deadLetter" | "subscription">;
   /** Undefined if it depends on the message's topic. */
   readonly deadLetterTopic: string | undefined;
   readonly events: SettlementEvents;
   readonly statistics: MessageStatistics;
 }
 
-/** Settles a message once. The first call wins, whether from the handler or the transport. */
-export class MessageSettlement implements Settlement {
+/** Settles a message once. The first call wins, whether from the handler or from its outcome. */
+export class MessageSettlement {
   readonly #message: Message<unknown>;
   readonly #services: SettlementServices;
   #isSettled = false;
@@ -76,7 +73,7 @@ export class MessageSettlement implements Settlement {
     if (options.deadLetter === false || !this.#settle()) return this.#isSettled;
     const message = this.#message;
     try {
-      await consumer.deadLetter(message, { properties: { [REASON_PROPERTY]: reason.slice(0, MAX_REASON_LENGTH) } });
+      await consumer.deadLetter(message, { properties: reasonProperty(reason) });
     } catch (error) {
       this.#unsettle();
       events.onDeadLetterFailed(message, error);

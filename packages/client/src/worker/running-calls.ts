@@ -1,22 +1,27 @@
-import { monotonicNow } from "@pulsewire/protocol/internal";
+import { type Clock, systemClock, type Timer } from "@pulsewire/protocol/internal";
 
 /** Abort reason for calls that are interrupted by shutdown. */
 export class StoppingError extends Error {
   override readonly name: string = "StoppingError";
 }
 
+type TimeoutClass = new (message: string) => Error;
+
 /** An in-flight call that can be aborted. */
 export class RunningCall {
-  readonly startedAtMs: number = monotonicNow();
+  readonly startedAtMs: number;
   onAbort: ((reason: Error) => void) | undefined;
   #reason: Error | undefined;
   #controller: AbortController | undefined;
-  readonly #timer: NodeJS.Timeout | undefined;
+  readonly #clock: Clock;
+  readonly #timer: Timer | undefined;
 
   /** @param timeoutMs 0 for no timeout */
-  constructor(timeoutMs: number) {
-    const onTimeout = (): void => this.abort(new Error(`timed out after ${timeoutMs} ms waiting for the handler`));
-    this.#timer = timeoutMs === 0 ? undefined : setTimeout(onTimeout, timeoutMs);
+  constructor(timeoutMs: number, clock: Clock = systemClock, Timeout: TimeoutClass = Error) {
+    this.#clock = clock;
+    this.startedAtMs = clock.monotonicNow();
+    const onTimeout = (): void => this.abort(new Timeout(`timed out after ${timeoutMs} ms waiting for the handler`));
+    this.#timer = timeoutMs === 0 ? undefined : clock.setTimeout(onTimeout, timeoutMs, true);
   }
 
   /** The abort reason, if aborted. */
@@ -41,16 +46,21 @@ export class RunningCall {
   }
 
   end(): void {
-    if (this.#timer !== undefined) clearTimeout(this.#timer);
+    this.#clock.clearTimeout(this.#timer);
   }
 }
 
 /** Tracks in-flight calls so that they can be awaited or aborted together. */
 export class RunningCalls {
+  readonly #clock: Clock;
   readonly #calls: Set<RunningCall> = new Set();
   #idle: (() => void)[] = [];
   #held = 0;
   #reason: StoppingError | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   get isAborted(): boolean {
     return this.#reason !== undefined;
@@ -62,14 +72,31 @@ export class RunningCalls {
     try {
       return await work();
     } finally {
-      this.#held -= 1;
-      if (this.#held === 0) for (const resolve of this.#idle.splice(0)) resolve();
+      this.adjust(-1);
     }
   }
 
+  /** Changes the number of messages that {@link idle} waits for. */
+  adjust(count: number): void {
+    this.#held += count;
+    if (this.#held === 0) for (const resolve of this.#idle.splice(0)) resolve();
+  }
+
+  /** Resolves with true after the delay, or with false once aborted. */
+  sleep(delayMs: number): Promise<boolean> {
+    if (this.isAborted) return Promise.resolve(false);
+    const call = this.begin(Math.max(1, delayMs));
+    return new Promise((resolve) => {
+      call.onAbort = () => {
+        this.end(call);
+        resolve(!this.isAborted);
+      };
+    });
+  }
+
   /** Tracks a call until {@link end}. @param timeoutMs 0 for no timeout */
-  begin(timeoutMs: number): RunningCall {
-    const call = new RunningCall(timeoutMs);
+  begin(timeoutMs: number, Timeout?: TimeoutClass): RunningCall {
+    const call = new RunningCall(timeoutMs, this.#clock, Timeout);
     if (this.#reason !== undefined) call.abort(this.#reason);
     this.#calls.add(call);
     return call;

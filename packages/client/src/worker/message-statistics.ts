@@ -1,5 +1,6 @@
 import { type Channel, channel } from "node:diagnostics_channel";
-import type { Message, MessageOutcome, SettledDiagnostics } from "@pulsewire/client";
+import type { Message } from "../message.ts";
+import type { MessageOutcome, SettledDiagnostics } from "../monitoring/channels.ts";
 
 const settled: Channel = channel("pulsewire:message:settled");
 

@@ -1,0 +1,184 @@
+import { Deferred, type Listener, onAbort, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
+import type { Consumer, ConsumerState } from "../consumer/consumer.ts";
+import { createConsumer } from "../consumer/create-consumer.ts";
+import { resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
+import type { ClientContext, Closable } from "../core/client-context.ts";
+import { type CloseClientOptions, resolveCloseOptions } from "../core/close-options.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+import { HandlerConsumer } from "./handler-consumer.ts";
+import { MessageStatistics } from "./message-statistics.ts";
+import { StoppingError } from "./running-calls.ts";
+import type { Worker, WorkerEvents } from "./worker.ts";
+import { WorkerDispatch } from "./worker-dispatch.ts";
+import type { WorkerPlan } from "./worker-options.ts";
+import { WorkerReports } from "./worker-reports.ts";
+
+/** Time to send acknowledgements and disconnect, even if the handlers have used up the timeout. */
+const MIN_CLOSE_MS = 1000;
+
+interface WorkerParts {
+  readonly handlers: HandlerConsumer<WorkerDispatch>;
+  readonly consumer: Consumer<unknown> & Closable;
+  readonly emitter: TypedEmitter<WorkerEvents>;
+  readonly context: ClientContext;
+}
+
+/** Subscribes. Rejects like `client.subscribe`. */
+export async function createWorker(
+  plan: WorkerPlan,
+  context: ClientContext,
+  signal: AbortSignal,
+): Promise<Worker & Closable> {
+  const { clock, logger, random } = context;
+  const { subscription } = plan.options;
+  const emitter = new TypedEmitter<WorkerEvents>(logger);
+  const reports = new WorkerReports(subscription, logger, emitter);
+  const statistics = new MessageStatistics(plan.label, subscription);
+  const handlers = new HandlerConsumer(
+    plan,
+    { clock, reports, statistics },
+    (tools) => new WorkerDispatch(plan, tools, clock),
+  );
+  handlers.flow.pause();
+  let worker: ConsumerWorker | undefined;
+  // The client tracks the worker in place of its consumer.
+  const onClosed = (closed: Closable): void => worker?.onClosed(closed);
+  const consumer = await handlers.open((options) =>
+    createConsumer(resolveConsumerOptions(options, random), { ...context, onClosed }, signal),
+  );
+  reports.watch(consumer);
+  worker = new ConsumerWorker({ handlers, consumer, emitter, context });
+  return worker;
+}
+
+/** Owns a worker's start and shutdown. */
+class ConsumerWorker implements Worker, Closable {
+  readonly topic: string;
+  readonly subscription: string;
+  readonly name: string;
+  readonly #parts: WorkerParts;
+  /** Resolves when running handlers are no longer waited for. */
+  readonly #drained: Deferred<void> = new Deferred();
+  /** Resolves once the worker is closed, or has given up on the broker. */
+  readonly #closed: Deferred<void> = new Deferred();
+  #isPaused = false;
+  #isDraining = false;
+  #isClosing = false;
+
+  constructor(parts: WorkerParts) {
+    const { consumer, handlers, context } = parts;
+    this.topic = consumer.topic;
+    this.subscription = consumer.subscription;
+    this.name = consumer.name;
+    this.#parts = parts;
+    // The caller gets the worker first, to add listeners, pause it, or refer to it in the handler.
+    context.clock.setTimeout(() => this.#isPaused || handlers.flow.resume(), 0, true);
+    void this.#drained.promise.then(() => handlers.abort(new StoppingError("the worker is closed")));
+  }
+
+  get state(): ConsumerState {
+    const { state } = this.#parts.consumer;
+    return this.#isDraining && state !== "closed" && state !== "failed" ? "closing" : state;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  get needsScalableTransactions(): boolean | undefined {
+    return this.#parts.consumer.needsScalableTransactions;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    this.#parts.handlers.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    this.#parts.handlers.resume();
+  }
+
+  statistics(): ConsumerStatistics {
+    return this.#parts.consumer.statistics();
+  }
+
+  restartStatistics(): void {
+    this.#parts.consumer.restartStatistics?.();
+  }
+
+  on<K extends keyof WorkerEvents>(name: K, listener: Listener<WorkerEvents[K]>): () => void {
+    return this.#parts.emitter.on(name, listener);
+  }
+
+  /** Called by the client's `close()`, which cannot wait for a handler that is waiting for it. */
+  stopListener(timeoutMs?: number): Promise<void> {
+    const { handlers, context } = this.#parts;
+    const call = handlers.dispatch.currentCall;
+    // A handler that does not await the close gets a turn of the event loop to return.
+    if (call !== undefined) context.clock.setTimeout(() => call.isRunning && handlers.excuse(call), 0, true);
+    if (context.forceClose?.aborted === true) handlers.flow.stop();
+    this.#drain(timeoutMs);
+    return this.#drained.promise;
+  }
+
+  close(options: CloseClientOptions = {}): Promise<void> {
+    try {
+      const { drain, timeoutMs, signal } = resolveCloseOptions(options);
+      const isForced = !drain || signal?.aborted === true;
+      if (isForced) this.#parts.handlers.flow.stop();
+      this.#drain(timeoutMs);
+      if (isForced) this.#force();
+      else void this.#closed.promise.then(onAbort(signal, () => this.#force()));
+      if (!this.#isClosing) void this.#close();
+      return isForced || this.#parts.handlers.dispatch.currentCall === undefined
+        ? this.#closed.promise
+        : Promise.resolve();
+    } catch (error) {
+      return rejected(error);
+    }
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Called when the consumer, or one of its parts, closes or fails. */
+  onClosed(closed: Closable): void {
+    if (closed !== this.#parts.consumer) return;
+    this.#parts.context.onClosed(this);
+    // A failed consumer can no longer settle messages.
+    if (closed.state === "failed") void this.close({ drain: false });
+  }
+
+  /** The first call sets the default time limit. Later calls can only shorten it. */
+  #drain(timeoutMs: number | undefined): void {
+    const { handlers, context } = this.#parts;
+    if (timeoutMs !== undefined) this.#after(timeoutMs, () => this.#force());
+    if (this.#isDraining) return;
+    this.#isDraining = true;
+    if (timeoutMs === undefined) this.#after(context.operationTimeoutMs, () => this.#drained.resolve());
+    void handlers.drain().then(() => this.#drained.resolve());
+  }
+
+  #force(): void {
+    this.#drained.resolve();
+    this.#after(MIN_CLOSE_MS, () => this.#closed.resolve());
+  }
+
+  #after(delayMs: number, action: () => void): void {
+    const { clock } = this.#parts.context;
+    const timer = clock.setTimeout(action, delayMs, true);
+    void this.#closed.promise.then(() => clock.clearTimeout(timer));
+  }
+
+  async #close(): Promise<void> {
+    const { consumer } = this.#parts;
+    this.#isClosing = true;
+    await this.#drained.promise;
+    // What is still running has had its time.
+    void consumer.stopListener?.(0);
+    await consumer.close();
+    this.#closed.resolve();
+  }
+}

@@ -1,0 +1,89 @@
+import { AsyncResource } from "node:async_hooks";
+import type { Clock, Timer } from "@pulsewire/protocol/internal";
+import { RateLimiter } from "../util/rate-limiter.ts";
+import { RingQueue } from "../util/ring-queue.ts";
+import { type Outcome, UNSETTLED } from "./outcome.ts";
+
+/** Timers fire late, so a high rate is only reached if this much of it may start at once. */
+const BURST_MS = 10;
+
+interface WaitingCall {
+  readonly messages: number;
+  readonly start: () => void;
+  readonly resolve: (outcome: Outcome) => void;
+}
+
+/** Starts handler calls in order, within the concurrency and the rate limit, and not while paused. */
+export class FlowControl {
+  readonly #clock: Clock;
+  readonly #rate: RateLimiter | undefined;
+  readonly #waiting: RingQueue<WaitingCall> = new RingQueue();
+  #freeSlots: number;
+  /** Set while the first call waits for the rate limit. */
+  #timer: Timer | undefined;
+  #isPaused = false;
+  #isStopped = false;
+
+  constructor(clock: Clock, concurrency: number, maxMessagesPerSecond: number | undefined) {
+    this.#clock = clock;
+    this.#freeSlots = concurrency;
+    if (maxMessagesPerSecond === undefined) return;
+    const intervalMs = 1000 / maxMessagesPerSecond;
+    this.#rate = new RateLimiter(clock, { burst: Math.ceil(BURST_MS / intervalMs), intervalMs });
+  }
+
+  /** Runs `call` in the caller's async context. Resolves as unsettled if {@link stop} comes first. */
+  run(messages: number, call: () => Promise<Outcome>): Promise<Outcome> {
+    if (this.#isStopped) return Promise.resolve(UNSETTLED);
+    const scope = new AsyncResource("PulsewireHandler");
+    return new Promise((resolve, reject) => {
+      const start = (): void => void scope.runInAsyncScope(call).then(resolve, reject).then(this.#release);
+      this.#waiting.push({ messages, start, resolve });
+      this.#startWaiting();
+    });
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    this.#startWaiting();
+  }
+
+  /** Starts no more calls. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#clock.clearTimeout(this.#timer);
+    for (const { resolve } of this.#waiting.drain()) resolve(UNSETTLED);
+  }
+
+  readonly #release = (): void => {
+    this.#freeSlots += 1;
+    this.#startWaiting();
+  };
+
+  /** @param hasToken whether the first call has already waited for the rate limit */
+  #startWaiting(hasToken: boolean = false): void {
+    for (let isDue = hasToken; !this.#isPaused && this.#freeSlots > 0 && this.#timer === undefined; isDue = false) {
+      const next = this.#waiting.peek();
+      if (next === undefined) return;
+      const waitMs = isDue ? 0 : (this.#rate?.reserve() ?? 0);
+      if (waitMs > 0) {
+        this.#timer = this.#clock.setTimeout(this.#onToken, waitMs, true);
+        return;
+      }
+      // The call after a batch waits for the rest of the batch's tokens.
+      for (let count = 1; count < next.messages; count++) this.#rate?.reserve();
+      this.#waiting.shift();
+      this.#freeSlots -= 1;
+      next.start();
+    }
+  }
+
+  readonly #onToken = (): void => {
+    this.#timer = undefined;
+    this.#startWaiting(true);
+  };
+}

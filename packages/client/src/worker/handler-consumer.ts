@@ -1,0 +1,245 @@
+import type { Clock } from "@pulsewire/protocol/internal";
+import type { Consumer } from "../consumer/consumer.ts";
+import { reconsumeTimesOf } from "../consumer/dead-letter/dead-letter-message.ts";
+import { retryLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
+import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
+import { inFreshContext } from "../consumer/receiving/message-listener.ts";
+import { ConsumerBusyError, PulsarError } from "../errors.ts";
+import type { Message } from "../message.ts";
+import { consumerOptionsOf, type HandlingPlan } from "./consumer-options.ts";
+import { FlowControl } from "./flow-control.ts";
+import { MessageSettlement, type SettlementEvents, type SettlementServices } from "./message-settlement.ts";
+import type { MessageStatistics } from "./message-statistics.ts";
+import type { Outcome } from "./outcome.ts";
+import { RunningCalls, StoppingError } from "./running-calls.ts";
+
+/** One attempt to handle a message. */
+export interface Delivery {
+  readonly consumer: Consumer<unknown>;
+  readonly settlement: MessageSettlement;
+  /** Starts at 1. */
+  readonly attempt: number;
+  readonly maxAttempts: number;
+}
+
+/** Calls the application's handlers. */
+export interface Dispatch {
+  try(message: Message<unknown>, delivery: Delivery): Outcome | Promise<Outcome>;
+  /** Called once the message will not be redelivered. */
+  forget?(message: Message<unknown>): void;
+  /** Starts the batches that are not yet full. */
+  flush(): void;
+}
+
+export interface DispatchTools {
+  readonly calls: RunningCalls;
+  /** Only the calls that go through it observe `pause()` and the rate limit. */
+  readonly flow: FlowControl;
+}
+
+export interface FailedAttempt extends Pick<Delivery, "attempt" | "maxAttempts"> {
+  readonly reason: string;
+  readonly error?: unknown;
+}
+
+export interface HandlingReports extends SettlementEvents {
+  onFailed(message: Message<unknown>, attempt: FailedAttempt): void;
+  onSettleFailed(topic: string, error: unknown): void;
+  /** The attempts are used up, and dead-lettering is disabled or failed. */
+  onExhausted?(message: Message<unknown>, reason: string): void;
+  /** Called for the first message that is left unsettled. */
+  onUnsettled?(message: Message<unknown>): void;
+}
+
+export interface HandlingServices {
+  readonly clock: Clock;
+  readonly reports: HandlingReports;
+  readonly statistics: MessageStatistics;
+}
+
+/**
+ * Consumes a subscription and settles each message from its handlers' outcome, for workers and NestJS alike. Messages
+ * still unsettled on close stay in the backlog.
+ */
+export class HandlerConsumer<D extends Dispatch> {
+  readonly dispatch: D;
+  readonly flow: FlowControl;
+  readonly statistics: MessageStatistics;
+  readonly #plan: HandlingPlan;
+  readonly #reports: HandlingReports;
+  readonly #calls: RunningCalls;
+  /** Retry delays that pass in process. */
+  readonly #waits: RunningCalls;
+  #consumer: Consumer<unknown> | undefined;
+  #settling: SettlementServices | undefined;
+  #isDraining = false;
+  #hasWarned = false;
+
+  constructor(
+    plan: HandlingPlan,
+    { clock, reports, statistics }: HandlingServices,
+    createDispatch: (tools: DispatchTools) => D,
+  ) {
+    this.#plan = plan;
+    this.#reports = reports;
+    this.#calls = new RunningCalls(clock);
+    this.#waits = new RunningCalls(clock);
+    this.statistics = statistics;
+    this.flow = new FlowControl(clock, plan.options.concurrency, plan.maxMessagesPerSecond);
+    this.dispatch = createDispatch({ calls: this.#calls, flow: this.flow });
+  }
+
+  /** Subscribes and starts dispatching. Rejects like `subscribe`. */
+  async open(subscribe: (options: ConsumerOptions<unknown>) => Promise<Consumer<unknown>>): Promise<Consumer<unknown>> {
+    const listener = inFreshContext<unknown>((message, consumer) => this.#onMessage(message, consumer));
+    const consumer = await subscribe(consumerOptionsOf(this.#plan, listener)).catch((error: unknown) => {
+      throw this.#explain(error);
+    });
+    this.#consumer = consumer;
+    // Shutdown began while subscribing.
+    if (this.#isDraining) await consumer.close();
+    return consumer;
+  }
+
+  pause(): void {
+    this.flow.pause();
+    this.#consumer?.pause();
+  }
+
+  resume(): void {
+    if (this.#isDraining) return;
+    this.#consumer?.resume();
+    this.flow.resume();
+  }
+
+  /** Stops dispatching and resolves when in-flight messages finish. */
+  drain(): Promise<void> {
+    this.#isDraining = true;
+    this.#waits.abort(new StoppingError("retry cancelled by shutdown"));
+    this.#consumer?.pause();
+    this.dispatch.flush();
+    this.flow.stop();
+    return this.#calls.idle();
+  }
+
+  /** Stops {@link drain} from waiting for a call's messages while the call runs. */
+  excuse(call: { messages: number; readonly outcome: Promise<unknown> }): void {
+    const { messages } = call;
+    call.messages = 0;
+    this.#calls.adjust(-messages);
+    void call.outcome.then(() => this.#calls.adjust(messages));
+  }
+
+  /** Aborts in-flight calls. Their messages stay in the backlog. */
+  abort(reason: StoppingError): void {
+    this.#calls.abort(reason);
+  }
+
+  async close(): Promise<void> {
+    await this.#consumer?.close();
+  }
+
+  /** Adds the subscription and topic, which the broker's ConsumerBusy error omits. */
+  #explain(error: unknown): unknown {
+    if (!PulsarError.isPulsarError(error) || error.code !== "CONSUMER_BUSY") return error;
+    const { options } = this.#plan;
+    const place = `subscription ${options.subscription} on ${this.statistics.topic}`;
+    const message = `${place} is in use and cannot be joined as ${options.subscriptionType}: ${error.message}`;
+    return new ConsumerBusyError(message, { topic: error.topic, serverError: error.serverError, cause: error });
+  }
+
+  #onMessage(message: Message<unknown>, consumer: Consumer<unknown>): Promise<void> {
+    return this.#isDraining ? Promise.resolve() : this.#calls.hold(() => this.#handle(message, consumer));
+  }
+
+  async #handle(message: Message<unknown>, consumer: Consumer<unknown>): Promise<void> {
+    this.#settling ??= this.#settlementServices(consumer);
+    const settlement = new MessageSettlement(message, this.#settling);
+    const { maxAttempts } = this.#plan.options.retry;
+    for (let attempt = this.#attemptOf(message); ; attempt++) {
+      let outcome: Outcome;
+      try {
+        outcome = await this.dispatch.try(message, { consumer, settlement, attempt, maxAttempts });
+      } catch (error) {
+        // An instrumentation hook may throw. Count it as an attempt so that retries stay bounded.
+        outcome = { kind: "failed", reason: failureReasonOf(error), error, delayMs: undefined };
+      }
+      if (outcome.kind === "done") {
+        this.dispatch.forget?.(message);
+        await settlement.ack();
+        return;
+      }
+      if (this.#calls.isAborted) return;
+      if (settlement.isSettled || (await this.#settle(message, settlement, outcome, attempt))) return;
+      const delayMs = (outcome.kind === "failed" ? outcome.delayMs : undefined) ?? this.#delayMs(attempt);
+      if (!(await this.#waits.sleep(delayMs))) return;
+    }
+  }
+
+  /** Resolves with false if the message must be retried inline. */
+  async #settle(
+    message: Message<unknown>,
+    settlement: MessageSettlement,
+    outcome: Exclude<Outcome, { readonly kind: "done" }>,
+    attempt: number,
+  ): Promise<boolean> {
+    const reports = this.#reports;
+    const { retry, deadLetter } = this.#plan.options;
+    if (outcome.kind === "unsettled") {
+      if (!this.#hasWarned) reports.onUnsettled?.(message);
+      this.#hasWarned = true;
+      return true;
+    }
+    const { maxAttempts } = retry;
+    reports.onFailed(message, { attempt, maxAttempts, reason: outcome.reason, error: outcome.error });
+    const isExhausted = outcome.kind === "fatal" || attempt >= maxAttempts;
+    if (isExhausted && (await settlement.tryDeadLetter(outcome.reason))) return true;
+    if (isExhausted) reports.onExhausted?.(message, outcome.reason);
+    if (isExhausted && deadLetter === false && retry.onExhausted === "ack") {
+      await settlement.ack();
+      return true;
+    }
+    const delayMs = outcome.kind === "failed" ? outcome.delayMs : undefined;
+    switch (retry.mode) {
+      case "inline":
+        return false;
+      case "nack":
+        settlement.nack(delayMs);
+        return true;
+      case "retryTopic":
+        await this.#retryLater(message, settlement, delayMs ?? this.#delayMs(attempt));
+        return true;
+    }
+  }
+
+  /** Does not wait for a delay that passes in process, which would hold up other messages. */
+  async #retryLater(message: Message<unknown>, settlement: MessageSettlement, delayMs: number): Promise<void> {
+    const publish = (remainingMs: number): Promise<void> =>
+      settlement.retryLater(remainingMs).catch((error: unknown) => {
+        this.#reports.onSettleFailed(message.topic, error);
+        settlement.nack();
+      });
+    if (delayMs > (this.#plan.maxLocalDelayMs ?? -1)) return publish(delayMs);
+    void this.#calls.hold(async () => {
+      const isDue = await this.#waits.sleep(delayMs);
+      if (!this.#calls.isAborted) await publish(isDue ? 0 : delayMs);
+    });
+  }
+
+  #settlementServices(consumer: Consumer<unknown>): SettlementServices {
+    const { options, deadLetterTopic } = this.#plan;
+    return { consumer, options, deadLetterTopic, events: this.#reports, statistics: this.statistics };
+  }
+
+  /** Returns the attempt number at which this delivery starts. */
+  #attemptOf(message: Message<unknown>): number {
+    const isRetried = message.topic.includes(retryLetterTopicOf("", this.#plan.options.subscription));
+    return message.redeliveryCount + (isRetried ? reconsumeTimesOf(message) : 0) + 1;
+  }
+
+  #delayMs(attempt: number): number {
+    return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
+  }
+}

@@ -1,0 +1,12 @@
+/** The result of one attempt to handle a message. */
+export type Outcome =
+  | { readonly kind: "done" }
+  | { readonly kind: "failed"; readonly reason: string; readonly delayMs: number | undefined; readonly error?: unknown }
+  /** The message is left alone: its handler settles it, possibly later, or never ran because of a shutdown. */
+  | { readonly kind: "unsettled" }
+  /** Retrying cannot help. */
+  | { readonly kind: "fatal"; readonly reason: string; readonly error?: unknown };
+
+export const DONE: Outcome = { kind: "done" };
+
+export const UNSETTLED: Outcome = { kind: "unsettled" };

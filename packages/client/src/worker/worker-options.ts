@@ -1,0 +1,180 @@
+import { isRecord } from "@pulsewire/protocol/internal";
+import type {
+  ConsumerSettings,
+  PatternConsumerOptions,
+  SubscriptionInitialPosition,
+  SubscriptionType,
+} from "../consumer/options/consumer-options.ts";
+import { readSchema } from "../consumer/options/resolve-consumer-options.ts";
+import { fullName, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
+import { OptionReader } from "../core/option-reader.ts";
+import type { Schema } from "../schema/schema.ts";
+import { type HandlingPlan, sharedDeadLetterTopicOf } from "./consumer-options.ts";
+import {
+  type BatchOptions,
+  type DeadLetterOptions,
+  type ErrorClass,
+  type RetryOptions,
+  readBatch,
+  readHandlingOptions,
+} from "./handling-options.ts";
+import type { WorkerBatchContext, WorkerContext } from "./worker.ts";
+
+/** Options for `client.createWorker`. `V` is the type of the handler's value. */
+export type WorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
+  /** The message is acknowledged when this returns or resolves, and retried if it throws or rejects. */
+  readonly handler: (value: V, context: WorkerContext<T>) => unknown;
+  readonly batch?: undefined;
+};
+
+/** Options for a worker whose handler takes many messages at a time. */
+export type BatchWorkerOptions<T = Uint8Array, V = T> = WorkerSettings<T> & {
+  /** If it throws or rejects, each message of the batch is retried alone. */
+  readonly handler: (values: V[], context: WorkerBatchContext<T>) => unknown;
+  /** Incompatible with `ordering`. */
+  readonly batch: BatchOptions;
+};
+
+/** Options common to all workers. Set one of `topic`, `topics` and `topicsPattern`. */
+export interface WorkerSettings<T = Uint8Array>
+  extends Pick<PatternConsumerOptions, "regexSubscriptionMode" | "patternAutoDiscoveryPeriodMs"> {
+  /** Topic to consume from, e.g. `orders` or `persistent://tenant/namespace/orders`. */
+  readonly topic?: string | undefined;
+  /** Several topics. The dead letter topic is named after the first. */
+  readonly topics?: readonly string[] | undefined;
+  /** As for `subscribe`. The dead letter topic is `<subscription>-DLQ` in the pattern's namespace. */
+  readonly topicsPattern?: RegExp | string | undefined;
+  /** Workers with the same subscription share its messages. */
+  readonly subscription: string;
+  /** Decodes payloads. Default: raw bytes. A message that it cannot decode is dead-lettered without retries. */
+  readonly schema?: Schema<T> | undefined;
+  /** Passes null values (tombstones) to the handler. Default false, which dead-letters them. */
+  readonly allowNull?: boolean | undefined;
+  /** Maximum concurrent handler calls. Default 1. */
+  readonly concurrency?: number | undefined;
+  /** Preserves order per key or per partition, also across retries and instances. Default `none`. */
+  readonly ordering?: "none" | "key" | "topic" | undefined;
+  /** Default: 5 attempts, with delays of 1, 2, 4 and 8 seconds. */
+  readonly retry?: RetryOptions | undefined;
+  /** False disables dead-lettering, so failed messages are retried forever, backing off to the maximum delay. */
+  readonly deadLetter?: DeadLetterOptions | false | undefined;
+  /** Error classes that dead-letter a message without retries. Default none. */
+  readonly nonRetriable?: readonly ErrorClass[] | undefined;
+  /** Milliseconds until an attempt fails with TimeoutError and its signal aborts. Default 0 (none). */
+  readonly handlerTimeoutMs?: number | undefined;
+  /** Rate limit of this worker, including retries. May be a fraction. Default none. */
+  readonly maxMessagesPerSecond?: number | undefined;
+  /** Default `Earliest`: a new subscription starts with the messages that the topic still has. */
+  readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
+  /** Default `Shared`, or `Key_Shared` for `ordering: "key"` and `Failover` for `ordering: "topic"`. */
+  readonly subscriptionType?: SubscriptionType | undefined;
+  /** Additional consumer options, e.g. `cryptoKeyReader` for encrypted messages. */
+  readonly consumer?: Omit<ConsumerSettings<T>, ManagedOption> | undefined;
+}
+
+const MANAGED_OPTIONS = [
+  "subscription",
+  "subscriptionType",
+  "subscriptionInitialPosition",
+  "schema",
+  "messageListener",
+  "listenerConcurrency",
+  "batchReceivePolicy",
+  "startPaused",
+  "retryEnable",
+  "deadLetterPolicy",
+  "negativeAckRedeliveryDelayMs",
+  "negativeAckRedeliveryBackoff",
+] as const;
+
+/** @inline */
+type ManagedOption = (typeof MANAGED_OPTIONS)[number];
+
+/** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */
+const BROKER_TICK_MS = 1000;
+
+/** Lets other keys continue while messages queue behind a slow or failing key. */
+const MAX_WAITING_FOR_KEY = 100;
+
+export interface WorkerPlan extends HandlingPlan {
+  /** Labels the worker's telemetry. */
+  readonly label: string;
+  readonly handler: (value: unknown, context: object) => unknown;
+  readonly batch: BatchOptions | undefined;
+  readonly allowNull: boolean;
+}
+
+/** Validates the options and applies defaults. @throws InvalidConfigurationError listing every invalid option */
+export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
+  const read = new OptionReader("worker options", given);
+  const selection = readTopicSelection(read);
+  const names = namesOf(selection);
+  const readsNonPersistent =
+    selection.kind === "pattern" ? selection.mode !== "PERSISTENT" : names.some((name) => NON_PERSISTENT.test(name));
+  // A negative acknowledgement can also redeliver the rest of a producer's batch, so a retry topic is better. But with
+  // several topics, handlers rely on `message.topic`, and non-persistent topics cannot redeliver at all.
+  const persistentMode = selection.kind === "topic" ? "retryTopic" : "nack";
+  const options = readHandlingOptions(read, given, {
+    subscriptionInitialPosition: "Earliest",
+    concurrency: 1,
+    nonRetriable: [],
+    retryMode: readsNonPersistent ? "inline" : persistentMode,
+  });
+  const { subscription, concurrency, deadLetter, retry } = options;
+  if (readsNonPersistent && retry.mode !== "inline") {
+    read.problem("retry.mode", retry.mode, "inline for non-persistent topics");
+  } else if (selection.kind === "pattern" && retry.mode === "retryTopic") {
+    read.problem("retry.mode", retry.mode, "nack or inline for a topic pattern");
+  }
+  const consumer = read.value("consumer", {}, isRecord, "an object");
+  for (const [name, value] of Object.entries(consumer)) {
+    const isManaged = value !== undefined && MANAGED_OPTIONS.includes(name as ManagedOption);
+    if (isManaged) read.problem(`consumer.${name}`, value, "omitted, because the worker sets it");
+  }
+  const batch = readBatch(read, options);
+  const handler = read.required("handler", () => {}, isHandler, "a function");
+  const allowNull = read.boolean("allowNull", false);
+  const maxMessagesPerSecond = read.value("maxMessagesPerSecond", undefined, isRate, "a positive number");
+  const schema = readSchema(read);
+  read.finish();
+
+  const { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } = given;
+  const selected = { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs };
+  const spare = options.ordering === "key" ? MAX_WAITING_FOR_KEY : 0;
+  return {
+    options,
+    consumer: { ...consumer, ...selected, schema },
+    deadLetterTopic: (deadLetter || undefined)?.topic ?? defaultDeadLetterTopic(selection, subscription),
+    readsNonPersistent,
+    // One more batch fills while the others run.
+    maxHeldMessages: batch === undefined ? concurrency + spare : (concurrency + 1) * batch.maxMessages,
+    maxMessagesPerSecond,
+    maxLocalDelayMs: BROKER_TICK_MS,
+    label: String(topicsPattern ?? names),
+    handler,
+    batch,
+    allowNull,
+  };
+}
+
+const NON_PERSISTENT = /^non-persistent:/;
+
+function namesOf(selection: TopicSelection): string[] {
+  if (selection.kind === "pattern") return [];
+  return (selection.kind === "topic" ? [selection.topic] : selection.topics).map(fullName);
+}
+
+function defaultDeadLetterTopic(selection: TopicSelection, subscription: string): string {
+  if (selection.kind === "pattern") return `persistent://${selection.pattern.namespace}/${subscription}-DLQ`;
+  const [first = ""] = namesOf(selection);
+  // A non-persistent topic would drop the dead letters.
+  return sharedDeadLetterTopicOf(first.replace(NON_PERSISTENT, "persistent:"), subscription);
+}
+
+function isHandler(value: unknown): value is WorkerPlan["handler"] {
+  return typeof value === "function";
+}
+
+function isRate(value: unknown): value is number {
+  return typeof value === "number" && Number.isFinite(value) && value > 0;
+}

@@ -1,0 +1,69 @@
+import type { MessageId } from "@pulsewire/protocol";
+import type { Listener } from "@pulsewire/protocol/internal";
+import type { ConsumerState, ConsumerStateChange } from "../consumer/consumer.ts";
+import type { CloseClientOptions } from "../core/close-options.ts";
+import type { Message } from "../message.ts";
+import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
+
+/** The second argument of a worker's handler. */
+export interface WorkerContext<T> {
+  /** After a retry through the retry topic this is the copy, whose `REAL_TOPIC` property names the original topic. */
+  readonly message: Message<T>;
+  /** Starts at 1. */
+  readonly attempt: number;
+  /** Aborts when the handler exceeds `handlerTimeoutMs`, or when `close()` stops waiting for it. */
+  readonly signal: AbortSignal;
+}
+
+/** The second argument of a worker's batch handler. */
+export interface WorkerBatchContext<T> extends Omit<WorkerContext<T>, "message"> {
+  /** In the same order as the values. */
+  readonly messages: readonly Message<T>[];
+}
+
+/** Identifies a message that a worker could not handle. */
+export interface WorkerFailure {
+  readonly topic: string;
+  readonly messageId: MessageId;
+  /** The error's message. */
+  readonly reason: string;
+}
+
+/** Events emitted by a worker. */
+export interface WorkerEvents {
+  /** An attempt failed. The message will be retried or dead-lettered. */
+  readonly failed: WorkerFailure & { readonly error: unknown; readonly attempt: number };
+  /** A message was stored on the dead letter topic. */
+  readonly deadLetter: WorkerFailure & { readonly deadLetterTopic: string };
+  /** The `failed` state is permanent, e.g. because the topic was deleted or a permission revoked. */
+  readonly stateChange: ConsumerStateChange;
+}
+
+/** Calls a handler for each message of a subscription, and acknowledges, retries or dead-letters the message. */
+export interface Worker extends AsyncDisposable {
+  readonly subscription: string;
+  /** The state of the connection. Pausing does not change it. */
+  readonly state: ConsumerState;
+  readonly isPaused: boolean;
+
+  /** Starts no more handler calls, including retries. Prefetched messages wait in this worker until {@link resume}. */
+  pause(): void;
+
+  /** Continues after {@link pause}. */
+  resume(): void;
+
+  /** Returns a snapshot of the receive and acknowledgement counts and rates. */
+  statistics(): ConsumerStatistics;
+
+  /**
+   * Waits for running handlers, settles their messages and disconnects. After `timeoutMs` (by default the operation
+   * timeout), or at once with `drain: false`, it aborts the handlers' signals and leaves their messages on the
+   * subscription. A second call can cut the draining short. Only rejects with InvalidConfigurationError.
+   *
+   * Called from one of the worker's handlers, it resolves at once, and the worker closes after that handler returns.
+   */
+  close(options?: CloseClientOptions): Promise<void>;
+
+  /** Adds a listener and returns a function that removes it. */
+  on<K extends keyof WorkerEvents>(name: K, listener: Listener<WorkerEvents[K]>): () => void;
+}

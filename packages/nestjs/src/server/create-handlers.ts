@@ -1,0 +1,51 @@
+import { randomUUID } from "node:crypto";
+import {
+  HandlerConsumer,
+  type HandlingPlan,
+  MessageStatistics,
+  sharedDeadLetterTopicOf,
+} from "@pulsewire/client/internal";
+import { systemClock } from "@pulsewire/protocol/internal";
+import { isNonPersistent } from "../wire/topic-of-pattern.ts";
+import { sourceOf } from "../wire/topics-pattern.ts";
+import { type DispatchServices, MessageDispatch } from "./message-dispatch.ts";
+import type { ConsumerPlan } from "./plan-consumers.ts";
+
+export type Handlers = HandlerConsumer<MessageDispatch>;
+
+/** Connects the handlers of one topic and subscription to the client's retry and settlement code. */
+export function createHandlers(plan: ConsumerPlan, services: DispatchServices): Handlers {
+  const statistics = new MessageStatistics(String(plan.topic), plan.options.subscription);
+  return new HandlerConsumer(
+    handlingPlanOf(plan),
+    { clock: systemClock, reports: services.reports, statistics },
+    ({ calls }) => new MessageDispatch(plan, services, calls, statistics),
+  );
+}
+
+function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
+  const { topic, options } = plan;
+  const { broadcast, subscription, deadLetter, schema } = options;
+  const { regexSubscriptionMode, patternAutoDiscoveryPeriodMs, ...others } = options.consumer;
+  const isPattern = typeof topic !== "string";
+  return {
+    options,
+    consumer: {
+      // A broadcast needs one subscription per instance.
+      ...(broadcast && { subscription: `${subscription}-${randomUUID()}`, subscriptionMode: "NonDurable" }),
+      schema,
+      ...others,
+      ...(isPattern ? { topicsPattern: topic, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } : { topic }),
+    },
+    deadLetterTopic:
+      (deadLetter || undefined)?.topic ?? (isPattern ? undefined : sharedDeadLetterTopicOf(topic, subscription)),
+    readsNonPersistent: readsNonPersistent(plan),
+    maxHeldMessages: options.concurrency,
+  };
+}
+
+function readsNonPersistent({ topic, options }: ConsumerPlan): boolean {
+  if (typeof topic === "string") return isNonPersistent(topic);
+  const mode = options.consumer.regexSubscriptionMode;
+  return mode === undefined ? isNonPersistent(sourceOf(topic)) : mode !== "PersistentOnly";
+}
