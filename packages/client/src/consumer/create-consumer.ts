@@ -63,7 +63,7 @@ function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }
   warnOnce(
     logger,
     "PULSEWIRE_DEAD_LETTER_RETENTION",
-    "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
+    `the dead letters of subscription "${subscription}" are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName`,
     { topic, subscription },
   );
 }

@@ -1,6 +1,9 @@
-import { Deferred } from "@pulsewire/protocol/internal";
-import { expect, it } from "vitest";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
+import { expect, it, vi } from "vitest";
+import { createConsumer } from "../../src/consumer/create-consumer.ts";
+import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
 import { TimeoutError } from "../../src/errors.ts";
+import { TOPIC } from "../test-kit.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
 import { batch, single } from "./entries.ts";
 
@@ -30,6 +33,18 @@ it("withholds a redelivered message while its dead letter is in flight", async (
   deliver(2);
   expect(values(await takeAll(consumer))).toEqual(["b"]);
   expect(connection.permits).toBe(2);
+});
+
+it("warns without a logger if dead letters have no subscription", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const broker = new FakeConsumerBroker();
+  Object.assign(broker.context, { logger: silentLogger });
+  const options = resolveConsumerOptions(
+    { topic: TOPIC, subscription: "unkept", deadLetterPolicy: { maxRedeliverCount: 1 } },
+    () => 0,
+  );
+  await createConsumer(options, broker.context, new AbortController().signal);
+  expect(emit.mock.calls).toMatchObject([[expect.stringMatching(/"unkept".*initialSubscriptionName/), {}]]);
 });
 
 it("rejects useLegacyTopics without retryEnable", async () => {

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
 import { neverCloses } from "../../src/consumer/receiving/message-listener.ts";
 import { outcome } from "../test-kit.ts";
@@ -111,4 +111,17 @@ it("drops a message that waits for its key after a seek", async () => {
   broker.connection.deliver(single(2, "new", { metadata }));
   await broker.clock.advance(0);
   expect(values).toEqual(["a", "new"]);
+});
+
+it("warns once about a listener's error, unless the error event has a listener", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const broker = new FakeConsumerBroker();
+  Object.assign(broker.context, { logger: silentLogger });
+  const consumer = await broker.subscribe({ messageListener: ({ value }) => Promise.reject(new Error(`no ${value}`)) });
+  broker.connection.deliver(single(0, "tea"), single(1, "tea"));
+  await broker.clock.advance(1);
+  consumer.on("listenerError", () => {});
+  broker.connection.deliver(single(2, "milk"));
+  await broker.clock.advance(1);
+  expect(emit.mock.calls).toMatchObject([[expect.stringContaining("no tea"), { code: "PULSEWIRE_LISTENER_ERROR" }]]);
 });

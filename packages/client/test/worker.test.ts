@@ -1,0 +1,229 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
+import { expect, it, vi } from "vitest";
+import { TimeoutError } from "../src/errors.ts";
+import { Schema } from "../src/schema/schema.ts";
+import { createWorker } from "../src/worker/consumer-worker.ts";
+import type { Worker, WorkerEvents } from "../src/worker/worker.ts";
+import { type BatchWorkerOptions, planWorker, type WorkerOptions } from "../src/worker/worker-options.ts";
+import { FakeConsumerBroker } from "./consumer/consumer-fixture.ts";
+import { single } from "./consumer/entries.ts";
+import { outcome, TOPIC } from "./test-kit.ts";
+
+type Options = Partial<WorkerOptions<string, string | null>>;
+
+const base = { topic: TOPIC, subscription: "s", schema: Schema.string };
+
+/** Starts a worker that retries in process, and delivers the values to it. */
+async function start(values: readonly string[], options: Options | Partial<BatchWorkerOptions<string>>) {
+  const broker = new FakeConsumerBroker();
+  Object.assign(broker.context, { logger: silentLogger });
+  const plan = planWorker({ ...base, retry: { mode: "inline" }, ...options });
+  const worker = await createWorker(plan, broker.context, new AbortController().signal);
+  const failures: WorkerEvents["failed"][] = [];
+  const stopListening = worker.on("failed", (failure) => failures.push(failure));
+  const { connection } = broker;
+  connection.deliver(...values.map((value, index) => single(index, value)));
+  const advance = async (ms: number): Promise<void> => {
+    await outcome(Promise.resolve());
+    await broker.clock.advance(ms);
+  };
+  return { worker, connection, advance, failures, stopListening };
+}
+
+it("limits concurrent calls", async () => {
+  const release = new Deferred<void>();
+  const handler = vi.fn(() => release.promise);
+  const { advance } = await start(["a", "b", "c"], { concurrency: 2, handler });
+  await advance(10);
+  expect(handler).toHaveBeenCalledTimes(2);
+  release.resolve();
+  await advance(10);
+  expect(handler).toHaveBeenCalledTimes(3);
+});
+
+it("counts a batch as one call, and starts a partial batch after maxWaitMs", async () => {
+  const release = new Deferred<void>();
+  const batches: string[] = [];
+  const handler = (values: string[]): Promise<void> => {
+    batches.push(values.join());
+    return release.promise;
+  };
+  const { advance } = await start(["a", "b", "c", "d", "e"], { batch: { maxMessages: 2 }, handler });
+  await advance(500);
+  expect(batches).toEqual(["a,b"]);
+  release.resolve();
+  await advance(99);
+  expect(batches).toEqual(["a,b", "c,d"]);
+  await advance(1);
+  expect(batches).toEqual(["a,b", "c,d", "e"]);
+});
+
+it("spaces calls by the rate limit, and saves nothing up during a pause", async () => {
+  const handler = vi.fn();
+  const { worker, advance } = await start([..."abcdefgh"], { concurrency: 8, maxMessagesPerSecond: 2, handler });
+  await advance(999);
+  expect(handler).toHaveBeenCalledTimes(2);
+  worker.pause();
+  await advance(10_000);
+  worker.resume();
+  await advance(499);
+  expect(handler).toHaveBeenCalledTimes(3);
+});
+
+it("counts each message of a batch towards the rate limit", async () => {
+  const handler = vi.fn();
+  const { advance } = await start([..."abcdef"], { batch: { maxMessages: 3 }, maxMessagesPerSecond: 1, handler });
+  await advance(2999);
+  expect(handler).toHaveBeenCalledTimes(1);
+  await advance(1);
+  expect(handler).toHaveBeenCalledTimes(2);
+});
+
+it("starts neither prefetched messages nor retries while paused", async () => {
+  const calls: string[] = [];
+  const { worker, advance } = await start(["a", "b", "c"], {
+    concurrency: 2,
+    handler: (value: string | null) => {
+      if (calls.push(String(value)) > 1) return;
+      worker.pause();
+      throw new Error("not now");
+    },
+  });
+  await advance(60_000);
+  expect([calls, worker.isPaused, worker.state]).toEqual([["a"], true, "ready"]);
+  worker.resume();
+  await advance(0);
+  expect(calls).toEqual(["a", "b", "a", "c"]);
+});
+
+it("fails an attempt that times out, and ignores its late result", async () => {
+  const late = new Deferred<void>();
+  const signals: AbortSignal[] = [];
+  const options: Options = {
+    handlerTimeoutMs: 100,
+    handler: (_, { signal }) => signals.push(signal) > 1 || late.promise,
+  };
+  const { advance, failures, connection } = await start(["a"], options);
+  await advance(100);
+  expect(signals[0]?.reason).toBeInstanceOf(TimeoutError);
+  late.resolve();
+  await advance(999);
+  expect([failures.map(({ error }) => error), connection.acked]).toEqual([[signals[0]?.reason], []]);
+  await advance(500);
+  expect([signals[1]?.aborted, connection.acked]).toEqual([false, ["1:0"]]);
+});
+
+it("runs each message in a fresh async context", async () => {
+  const storage = new AsyncLocalStorage<string>();
+  const seen: (string | undefined)[] = [];
+  const handler = async (value: string | null): Promise<void> => {
+    seen.push(storage.getStore());
+    storage.enterWith(String(value));
+    await Promise.resolve();
+    seen.push(storage.getStore());
+  };
+  await storage.run("startup", async () => {
+    const { advance } = await start(["a", "b"], { handler });
+    await advance(10);
+  });
+  storage.disable();
+  expect(seen).toEqual([undefined, "a", undefined, "b"]);
+});
+
+it("passes a null value to the handler with allowNull", async () => {
+  const handler = vi.fn();
+  const { advance, connection } = await start([], { allowNull: true, handler });
+  connection.deliver(single(0, "", { metadata: { nullValue: true } }));
+  await advance(0);
+  expect(handler.mock.calls).toMatchObject([[null, { attempt: 1 }]]);
+});
+
+it("does not retry a nonRetriable error", async () => {
+  const handler = vi.fn(() => Promise.reject(new RangeError("no such account")));
+  const retry = { mode: "inline", onExhausted: "ack" } as const;
+  const { advance, connection } = await start(["a"], { nonRetriable: [RangeError], deadLetter: false, retry, handler });
+  await advance(5000);
+  expect([handler.mock.calls.length, connection.acked]).toEqual([1, ["1:0"]]);
+});
+
+it("prints every error with its stack if there is no logger and no listener", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const error = new Error("card declined");
+  const { advance, stopListening } = await start(["a"], { handler: () => Promise.reject(error) });
+  await advance(10);
+  expect(emit).not.toHaveBeenCalled();
+  stopListening();
+  await advance(3000);
+  expect(emit.mock.calls).toMatchObject(
+    [2, 3].map((attempt) => [expect.stringMatching(`attempt ${attempt} of 5.*card declined`), { detail: error.stack }]),
+  );
+});
+
+it("close() handles a partial batch and waits for it", async () => {
+  const release = new Deferred<void>();
+  const { worker, advance, connection } = await start(["a"], {
+    batch: { maxMessages: 5 },
+    handler: () => release.promise,
+  });
+  await advance(10);
+  const closed = worker.close();
+  expect([await outcome(closed), worker.state]).toEqual(["pending", "closing"]);
+  release.resolve();
+  await closed;
+  expect([connection.acked, worker.state]).toEqual([["1:0"], "closed"]);
+});
+
+it.each([
+  ["the operation timeout", {}, 30_000],
+  ["timeoutMs", { timeoutMs: 90_000 }, 90_000],
+])("close() aborts a handler after %s and leaves its message", async (_, options, limitMs) => {
+  const signals: AbortSignal[] = [];
+  const handler: Options["handler"] = (_value, { signal }) => new Promise(() => signals.push(signal));
+  const { worker, advance, connection, failures } = await start(["a"], { handler });
+  await advance(0);
+  const closed = worker.close(options);
+  await advance(limitMs - 1);
+  expect(signals[0]?.aborted).toBe(false);
+  await advance(1);
+  await closed;
+  expect([signals[0]?.aborted, connection.acked, failures]).toEqual([true, [], []]);
+});
+
+it("a second close() cuts the draining short", async () => {
+  const { worker, advance } = await start(["a"], { handler: () => new Promise(() => {}) });
+  await advance(0);
+  await Promise.all([worker.close(), worker.close({ drain: false })]);
+  expect(worker.state).toBe("closed");
+});
+
+it("close() during a backoff does not let a later message overtake", async () => {
+  const handler = vi.fn(() => Promise.reject(new Error("not now")));
+  const { worker, advance, connection } = await start(["a", "b"], { ordering: "topic", handler });
+  await advance(10);
+  await worker.close();
+  expect([handler.mock.calls.length, connection.acked]).toEqual([1, []]);
+});
+
+it("acknowledges the message of a handler that awaits close()", async () => {
+  const started: { worker: Worker } & Awaited<ReturnType<typeof start>> = await start(["a", "b"], {
+    handler: () => started.worker.close(),
+  });
+  await started.advance(10);
+  expect([started.connection.acked, started.worker.state]).toEqual([["1:0"], "closed"]);
+});
+
+it.each([
+  [{ handler: undefined }, "handler must be a function"],
+  [{ concurency: 2 }, 'unknown option "concurency"'],
+  [{ ordering: "key", retry: { mode: "nack" } }, "retry.mode must be inline"],
+  [{ ordering: "key", batch: { maxMessages: 2 } }, "batch must be omitted"],
+  [{ maxMessagesPerSecond: 0 }, "maxMessagesPerSecond must be a positive number"],
+  [{ consumer: { retryEnable: true } }, "consumer.retryEnable must be omitted"],
+  [{ topic: "non-persistent://public/default/t", retry: { mode: "nack" } }, "inline for non-persistent"],
+  [{ topic: undefined, topicsPattern: "t.*", retry: { mode: "retryTopic" } }, "nack or inline for a topic pattern"],
+])("rejects %j", (options, text) => {
+  expect(() => planWorker({ ...base, handler: () => {}, ...(options as object) } as WorkerOptions<string>)).toThrow(
+    text,
+  );
+});

@@ -1,0 +1,312 @@
+import { type Message, type PulsarClient, Schema, type Worker, type WorkerEvents } from "@pulsewire/client";
+import { Deferred } from "@pulsewire/protocol/internal";
+import { expect } from "vitest";
+import { backlogOf } from "../../src/suite/backlog.ts";
+import { eventually } from "../../src/suite/eventually.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import { numbered, receive, receiveRest, texts } from "../../src/suite/receiving.ts";
+
+const common = { subscription: "s", schema: Schema.string } as const;
+const retry = { maxAttempts: 3, minDelayMs: 20 } as const;
+const quiet = { logger: { debug() {}, info() {}, warn() {}, error() {} } };
+
+/** Sends the values as one batch per partition. */
+async function send(client: PulsarClient, topic: string, values: readonly (string | null)[]): Promise<void> {
+  const producer = await client.createProducer({ topic, schema: Schema.string, batchingMaxPublishDelayMs: 50 });
+  await Promise.all(values.map((value) => producer.send({ value })));
+}
+
+function events<K extends keyof WorkerEvents>(worker: Worker, name: K, count: number): Promise<WorkerEvents[K][]> {
+  const seen: WorkerEvents[K][] = [];
+  return new Promise((resolve) => worker.on(name, (event) => seen.push(event) === count && resolve(seen)));
+}
+
+/** Subscribes at `Latest`, so it only finds what an existing subscription has retained. */
+async function deadLetters(client: PulsarClient, topic: string, count: number): Promise<Message<Uint8Array>[]> {
+  return receive(await client.subscribe({ topic, subscription: "s", subscriptionType: "Shared" }), count);
+}
+
+function fail(): never {
+  throw new Error("card declined");
+}
+
+onEachBroker("a worker", (behaviour) => {
+  behaviour("handles the messages from before its first start, and acknowledges them", async (context) => {
+    const { connect, topic, admin } = context;
+    const client = connect();
+    await admin.topics.createNonPartitionedTopic(topic);
+    await admin.topics.createSubscription(topic, "other", "earliest");
+    await send(client, topic, numbered(20));
+    const handled: string[] = [];
+    const worker = await client.createWorker({ ...common, topic, handler: (value) => handled.push(value) });
+    await eventually(async () => expect(handled).toEqual(numbered(20)));
+    expect((await client.checkHealth()).isHealthy).toBe(true);
+    await worker.close();
+    expect([worker.state, await backlogOf(context, topic, "s")]).toEqual(["closed", 0]);
+    expect(client.statistics().filter(({ subscription }) => subscription === "s")).toEqual([]);
+  });
+
+  behaviour("backs off, then stores one dead letter, without repeating the rest of the batch", async (context) => {
+    const { connect, topic } = context;
+    const calls: { value: string; attempt: number; atMs: number }[] = [];
+    const start = (client: PulsarClient): Promise<Worker> =>
+      client.createWorker({
+        ...common,
+        topic,
+        retry: { maxAttempts: 3, minDelayMs: 100 },
+        handler: (value, { attempt }) => {
+          calls.push({ value, attempt, atMs: performance.now() });
+          if (value === "bad") fail();
+        },
+      });
+    const client = connect(quiet);
+    const workers = [await start(client), await start(connect(quiet))];
+    const stored = Promise.race(workers.map((worker) => events(worker, "deadLetter", 1)));
+    await send(client, topic, ["a", "bad", "c"]);
+    expect(await stored).toMatchObject([{ reason: "card declined", deadLetterTopic: `${topic}-s-DLQ` }]);
+    expect(calls.map(({ value, attempt }) => value + attempt).sort()).toEqual(["a1", "bad1", "bad2", "bad3", "c1"]);
+    const [first = 0, second = 0, third = 0] = calls.filter(({ value }) => value === "bad").map(({ atMs }) => atMs);
+    expect(second - first).toBeGreaterThan(95);
+    expect(third - second).toBeGreaterThan(195);
+    const [letter] = await deadLetters(client, `${topic}-s-DLQ`, 1);
+    expect(letter?.properties).toMatchObject({ "pw-reason": "card declined", REAL_TOPIC: topic });
+  });
+
+  behaviour("continues the attempt count after a restart", async ({ connect, topic }) => {
+    const attempts: number[] = [];
+    const client = connect(quiet);
+    await send(client, topic, []);
+    for (const expected of [1, 2, 3]) {
+      const own = connect(quiet);
+      const worker: Worker = await own.createWorker({
+        ...common,
+        topic,
+        retry,
+        handler: (_, { attempt }) => {
+          attempts.push(attempt);
+          worker.pause();
+          fail();
+        },
+      });
+      const failed = events(worker, "failed", 1);
+      if (expected === 1) await send(client, topic, ["bad"]);
+      await failed;
+      await own.close();
+    }
+    expect(attempts).toEqual([1, 2, 3]);
+    expect(texts(await deadLetters(client, `${topic}-s-DLQ`, 1))).toEqual(["bad"]);
+  });
+
+  for (const kind of ["partitioned topic", "topic list", "pattern"] as const) {
+    behaviour(`has one dead letter topic for a ${kind}`, async ({ connect, topic, admin }) => {
+      const client = connect(quiet);
+      const [a, b] = [`${topic}-a`, `${topic}-b`];
+      await admin.topics.createPartitionedTopic(a, 2);
+      await admin.topics.createNonPartitionedTopic(b);
+      const subscription = topic.slice(-12);
+      const { selection, sources, deadLetterTopic } = {
+        "partitioned topic": { selection: { topic: a }, sources: [], deadLetterTopic: `${a}-${subscription}-DLQ` },
+        "topic list": { selection: { topics: [a, b] }, sources: [b], deadLetterTopic: `${a}-${subscription}-DLQ` },
+        pattern: {
+          selection: { topicsPattern: `${topic}-.*` },
+          sources: [b],
+          deadLetterTopic: `persistent://public/default/${subscription}-DLQ`,
+        },
+      }[kind];
+      const worker = await client.createWorker({ ...common, ...selection, subscription, retry, handler: fail });
+      const all = [`${a}-partition-0`, `${a}-partition-1`, ...sources];
+      const stored = events(worker, "deadLetter", all.length);
+      for (const source of all) await send(client, source, [source]);
+      await stored;
+      const letters = await receive(await client.subscribe({ topic: deadLetterTopic, subscription }), all.length);
+      expect(texts(letters).sort()).toEqual(all);
+    });
+  }
+
+  behaviour("retries on a non-persistent topic, and keeps the dead letter", async ({ connect, topic }) => {
+    const client = connect(quiet);
+    const source = `non-${topic}`;
+    const worker = await client.createWorker({ ...common, topic: source, retry, handler: fail });
+    const reported = Promise.all([events(worker, "failed", 3), events(worker, "deadLetter", 1)]);
+    await send(client, source, ["bad"]);
+    await reported;
+    expect(texts(await deadLetters(client, `${topic}-s-DLQ`, 1))).toEqual(["bad"]);
+  });
+
+  behaviour("keeps a key's order and attempt count across retries and a reconnect", async (context) => {
+    const { connect, topic } = context;
+    const proxy = await context.startProxy();
+    const calls: string[] = [];
+    const otherKeyHandled = new Deferred<void>();
+    const worker = await connect({ ...quiet, serviceUrl: proxy.serviceUrl }).createWorker({
+      ...common,
+      topic,
+      ordering: "key",
+      concurrency: 2,
+      retry,
+      handler: async (value, { attempt, message }) => {
+        if (message.key === "other") return otherKeyHandled.resolve();
+        calls.push(`${value}/${attempt}`);
+        if (value !== "m-0" || attempt === 3) return;
+        await otherKeyHandled.promise;
+        if (calls.length === 2) {
+          const ready = new Promise((resolve) =>
+            worker.on("stateChange", ({ state }) => state === "ready" && resolve(0)),
+          );
+          proxy.cutAll();
+          await ready;
+        }
+        fail();
+      },
+    });
+    const producer = await connect().createProducer({ topic, schema: Schema.string, batchingEnabled: false });
+    for (const value of numbered(4)) await producer.send({ key: "k", value });
+    await producer.send({ key: "other", value: "x" });
+    const expected = ["m-0/1", "m-0/2", "m-0/3", "m-1/1", "m-2/1", "m-3/1"];
+    await eventually(async () => expect(calls.slice(0, 6)).toEqual(expected));
+    await eventually(async () => expect(await backlogOf(context, topic, "s")).toBe(0));
+  });
+
+  behaviour("dead-letters invalid and null values alone, without calling the handler", async ({ connect, topic }) => {
+    const client = connect(quiet);
+    const handled: number[] = [];
+    const decode = (data: Uint8Array): number => Number(data.toString()) || fail();
+    const worker = await client.createWorker({
+      topic,
+      subscription: "s",
+      schema: { info: Schema.string.info, encode: (value: number) => Buffer.from(String(value)), decode },
+      batch: { maxMessages: 2, maxWaitMs: 10_000 },
+      handler: (values) => handled.push(...values),
+    });
+    const stored = events(worker, "deadLetter", 2);
+    await send(client, topic, ["1", "one", null, "2"]);
+    await stored;
+    await eventually(async () => expect(handled).toEqual([1, 2]));
+    const letters = await deadLetters(client, `${topic}-s-DLQ`, 2);
+    expect(Object.fromEntries(letters.map(({ isNull, properties }) => [isNull, properties["pw-reason"]]))).toEqual({
+      false: expect.stringContaining("failed to decode"),
+      true: expect.stringContaining("allowNull"),
+    });
+  });
+
+  for (const maxAttempts of [1, 2]) {
+    behaviour(`dead-letters only the bad message of a batch, with ${maxAttempts} attempts`, async (context) => {
+      const { connect, topic } = context;
+      const client = connect(quiet);
+      const handled: string[] = [];
+      await client.createWorker({
+        ...common,
+        topic,
+        batch: { maxMessages: 3, maxWaitMs: 10_000 },
+        retry: { ...retry, maxAttempts },
+        handler: (values) => (values.includes("bad") ? fail() : handled.push(...values)),
+      });
+      const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "test" });
+      await send(client, topic, ["a", "bad", "c"]);
+      await eventually(async () => expect(handled.sort()).toEqual(["a", "c"]));
+      expect(texts([...(await receive(dead, 1)), ...(await receiveRest(dead))])).toEqual(["bad"]);
+    });
+  }
+
+  behaviour("lets a handler finish and send while the client closes", async (context) => {
+    const { connect, topic, newTopic } = context;
+    const client = connect();
+    const [started, release] = [new Deferred<void>(), new Deferred<void>()];
+    const sent: string[] = [];
+    await client.createWorker({
+      ...common,
+      topic,
+      handler: async (value) => {
+        started.resolve();
+        await release.promise;
+        await send(client, newTopic(), [value]);
+        sent.push(value);
+      },
+    });
+    const producer = await connect().createProducer({ topic, schema: Schema.string, batchingEnabled: false });
+    for (const value of ["a", "b"]) await producer.send({ value });
+    await started.promise;
+    const closed = client.close();
+    release.resolve();
+    await closed;
+    expect([sent, await backlogOf(context, topic, "s")]).toEqual([["a"], 1]);
+  });
+
+  for (const options of [{ drain: false }, { timeoutMs: 50 }]) {
+    behaviour(`aborts a handler on client.close(${JSON.stringify(options)})`, async (context) => {
+      const { connect, topic } = context;
+      const client = connect();
+      const started = new Deferred<AbortSignal>();
+      await client.createWorker({
+        ...common,
+        topic,
+        handler: (_, { signal }) => new Promise(() => started.resolve(signal)),
+      });
+      await send(client, topic, ["a"]);
+      const signal = await started.promise;
+      await client.close(options);
+      expect([signal.aborted, await backlogOf(context, topic, "s")]).toEqual([true, 1]);
+    });
+  }
+
+  behaviour("does not deadlock if a handler closes the client", async (context) => {
+    const { connect, topic, newTopic } = context;
+    for (const [source, isAwaited] of [
+      [topic, true],
+      [newTopic(), false],
+    ] as const) {
+      const client = connect({ operationTimeoutMs: 600_000 });
+      const closed = new Deferred<void>();
+      await client.createWorker({
+        ...common,
+        topic: source,
+        handler: async () => {
+          const closing = client.close().then(() => closed.resolve());
+          if (isAwaited) await closing;
+        },
+      });
+      await send(connect(), source, ["a"]);
+      await closed.promise;
+      expect(await backlogOf(context, source, "s")).toBe(isAwaited ? 1 : 0);
+    }
+  });
+});
+
+onEachBroker("a plain consumer's failures", (behaviour) => {
+  behaviour("records the listener's error on the dead letter", async ({ connect, topic }) => {
+    const client = connect(quiet);
+    const dead = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "s" });
+    const deadLetterPolicy = { maxRedeliverCount: 1 };
+    await client.subscribe({
+      ...common,
+      topic,
+      deadLetterPolicy,
+      negativeAckRedeliveryDelayMs: 100,
+      messageListener: fail,
+    });
+    await send(client, topic, ["bad"]);
+    expect((await receive(dead, 1))[0]?.properties["pw-reason"]).toBe("card declined");
+  });
+
+  for (const subscriptionType of ["Exclusive", "Failover", "Shared"] as const) {
+    behaviour(`warns if the broker ignores a retry delay on ${subscriptionType}`, async ({ connect, topic }) => {
+      const codes: unknown[] = [];
+      const client = connect({ logger: { ...quiet.logger, warn: (_, fields) => void codes.push(fields?.["code"]) } });
+      const deadLetterPolicy = { maxRedeliverCount: 3, initialSubscriptionName: "s" };
+      const consumer = await client.subscribe({
+        ...common,
+        topic,
+        subscriptionType,
+        retryEnable: true,
+        deadLetterPolicy,
+      });
+      await send(client, topic, ["a", "b"]);
+      await consumer.reconsumeLater(await receive(consumer, 2), 60_000);
+      const isIgnored = subscriptionType !== "Shared";
+      expect(texts(await (isIgnored ? receive(consumer, 2) : receiveRest(consumer)))).toEqual(
+        isIgnored ? ["a", "b"] : [],
+      );
+      expect(codes).toEqual(isIgnored ? ["PULSEWIRE_RETRY_DELAY_IGNORED"] : []);
+    });
+  }
+});
