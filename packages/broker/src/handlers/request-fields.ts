@@ -1,4 +1,5 @@
 import { type KeyValue, type SchemaInfo, schemaTypeFromWire, type WireSchema } from "@pulsewire/protocol";
+import { unpooledCopy } from "../storage/owned-bytes.ts";
 
 /** Converts key-value pairs to a record. The last duplicate key wins. */
 export function propertiesOf(pairs: readonly KeyValue[] | undefined): Readonly<Record<string, string>> {
@@ -22,7 +23,7 @@ export function schemaOf(schema: WireSchema | undefined): SchemaInfo | undefined
   return {
     name: schema.name,
     type,
-    schemaData: Buffer.from(schema.schemaData),
+    schemaData: unpooledCopy(schema.schemaData),
     properties: propertiesOf(schema.properties),
   };
 }

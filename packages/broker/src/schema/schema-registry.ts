@@ -2,6 +2,7 @@ import { type SchemaInfo, ServerError } from "@pulsewire/protocol";
 import { AvroSchemaError, avroIdentity, findInvalidDefault, formatJson } from "@pulsewire/protocol/internal";
 import type { BrokerContext } from "../core/broker-context.ts";
 import { ServerFailure } from "../server-failure.ts";
+import { unpooledCopy } from "../storage/owned-bytes.ts";
 import { parsedAvroSchema } from "./avro/parsed-avro-schema.ts";
 import type { SchemaCompatibilityStrategy } from "./compatibility-strategy.ts";
 import { checkCompatible } from "./schema-compatibility.ts";
@@ -126,7 +127,7 @@ export class SchemaRegistry {
     const stored: StoredSchema = {
       version: (versions.at(-1)?.version ?? -1) + 1,
       // Copy the bytes, which may be a view into a frame.
-      schema: { name: schemaId, type, schemaData: Buffer.from(schemaData), properties: { ...properties } },
+      schema: { name: schemaId, type, schemaData: unpooledCopy(schemaData), properties: { ...properties } },
       timestampMs: this.#core.clock.now(),
       isDeleted,
       user,

@@ -1,4 +1,4 @@
-import { isOwned, ownedEntry, SMALL_BACKING_BYTES } from "./owned-bytes.ts";
+import { isOwned, ownedBytes, ownedEntry, SMALL_BACKING_BYTES } from "./owned-bytes.ts";
 import type { NewEntry } from "./storage.ts";
 
 const FIRST_BLOCK_BYTES = 1024;
@@ -16,10 +16,11 @@ export class EntryBlocks {
 
   /** Returns an entry that is safe to retain, copying only if necessary. */
   own(entry: NewEntry): NewEntry {
-    const { bytes, brokerEntryMetadata } = entry;
-    if (isOwned(bytes) || bytes.length > MAX_COPIED_BYTES) return ownedEntry(entry);
-    return { bytes: this.#copy(bytes), brokerEntryMetadata: brokerEntryMetadata && this.#copy(brokerEntryMetadata) };
+    return ownedEntry(entry, this.#ownBytes);
   }
+
+  readonly #ownBytes = (bytes: Buffer): Buffer =>
+    bytes.length > MAX_COPIED_BYTES || isOwned(bytes) ? ownedBytes(bytes) : this.#copy(bytes);
 
   #copy(bytes: Buffer): Buffer {
     if (this.#used + bytes.length > this.#block.length) this.#startBlock(bytes.length);
