@@ -6,6 +6,9 @@ const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.me
 /** Node loads the built workspace packages several times faster than Vite transforms them. */
 export const server = { deps: { external: [/\/dist\/(esm|cjs)\//] } };
 
+/** `npm test` leaves the tests with this tag to the full run. */
+export const tags = [{ name: "slow" }];
+
 /** These mock or reload modules, change process-wide state or measure the heap, so each gets a new process. */
 const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
@@ -23,6 +26,7 @@ export default defineConfig({
       "tools/package-check/**",
     ],
     server,
+    tags,
     setupFiles: fromRoot("scripts/test-seed.mjs"),
     // Many tests wait on sockets and child processes.
     maxWorkers: 3,

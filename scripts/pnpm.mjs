@@ -1,12 +1,13 @@
 // Installs the pinned pnpm into .pulsewire/pnpm with npm, without Corepack or a global install.
 // `node scripts/pnpm.mjs --print-path` prints the directory to add to PATH.
 import "./check-node.cjs";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { childEnvironment } from "./child-environment.mjs";
-import { CommandError, explainInstallFailure } from "./command-error.mjs";
+import { CommandError } from "./command-error.mjs";
+import { installTool } from "./install-tool.mjs";
 import { interruptedCode, runCommand } from "./run-command.mjs";
 
 export const repository = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -37,7 +38,9 @@ export async function ensurePnpm(onProgress) {
   const onPath = await findOnPath(version);
   if (onPath !== undefined) return onPath;
   onProgress(`downloading pnpm ${version} (first run only)`);
-  await install(version);
+  const env = childEnvironment(process.env, undefined);
+  const runs = async (project) => (await versionOf(join(project, "node_modules", ".bin"), env)) === version;
+  await installTool({ name: `pnpm ${version}`, specifier: `pnpm@${version}`, home, runs });
   return own;
 }
 
@@ -72,47 +75,6 @@ async function versionOf(folder, env) {
   } catch {
     return undefined;
   }
-}
-
-async function install(version) {
-  // Use a staging directory, so that an interrupted download is never mistaken for a complete one.
-  const staging = `${home}-${process.pid}`;
-  const env = childEnvironment(process.env, undefined);
-  try {
-    mkdirSync(staging, { recursive: true });
-    writeFileSync(join(staging, "package.json"), `${JSON.stringify({ private: true })}\n`);
-    const args = ["install", `pnpm@${version}`, "--prefix", staging, "--include=optional", "--no-audit", "--no-fund"];
-    const [file, ...first] = npmCommand();
-    const options = { cwd: staging, env, output: "capture" };
-    const { code, output } = await runCommand(
-      file,
-      [...first, ...args, "--no-update-notifier", "--no-workspaces"],
-      options,
-    );
-    if (interruptedCode() !== undefined) throw new CommandError("interrupted");
-    if (code !== 0) throw explainInstallFailure(`failed to download pnpm ${version} with npm`, output);
-    const found = await versionOf(join(staging, "node_modules", ".bin"), env);
-    if (found !== version) throw new CommandError(`downloaded pnpm ${version}, but it does not run on this machine`);
-    rmSync(home, { recursive: true, force: true });
-    renameSync(staging, home);
-  } catch (error) {
-    if (error instanceof CommandError) throw error;
-    throw explainInstallFailure(`failed to install pnpm ${version}`, String(error));
-  } finally {
-    rmSync(staging, { recursive: true, force: true });
-  }
-}
-
-/** Prefers running npm's script with the current Node, because the `npm` command needs a shell on Windows. */
-function npmCommand() {
-  const nodeDir = dirname(process.execPath);
-  const scripts = [
-    process.env.npm_execpath,
-    join(nodeDir, "node_modules", "npm", "bin", "npm-cli.js"),
-    join(nodeDir, "..", "lib", "node_modules", "npm", "bin", "npm-cli.js"),
-  ];
-  const script = scripts.find((path) => path?.endsWith("npm-cli.js") && existsSync(path));
-  return script === undefined ? ["npm"] : [process.execPath, script];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -1,4 +1,5 @@
 // The steps of `npm test`, in order.
+import { otherVersions } from "./node-versions.mjs";
 
 /**
  * @typedef {object} TestStep
@@ -7,35 +8,89 @@
  * @property {string} [task] a turbo task, counted as one check
  * @property {string} [folder] without a task: where to run vitest
  * @property {readonly string[]} [args] arguments for vitest
+ * @property {readonly string[]} [files] runs only these test files and folders
+ * @property {boolean} [isQuick] leaves out the tests with the tag `slow`
+ * @property {string} [node] the version of Node, by default the current one
  * @property {Readonly<Record<string, string>>} [env]
  */
 
 const conformance = ["--config", "vitest.conformance.config.ts"];
 
 /** @type {readonly TestStep[]} */
-const commonSteps = [
+const checks = [
   { name: "build", title: "build", task: "build" },
   { name: "typecheck", title: "types", task: "typecheck" },
   { name: "lint", title: "format and lint", task: "lint" },
-  { name: "unused", title: "unused code", task: "lint:unused" },
-  { name: "unit", title: "unit and compatibility tests", folder: "." },
 ];
 
+/** @type {TestStep} */
+const unit = { name: "unit", title: "unit and compatibility tests", folder: "." };
+
+/** @type {TestStep} */
+const behaviours = {
+  name: "behaviours",
+  title: "behaviour suite on the embedded broker",
+  folder: "packages/conformance",
+  args: conformance,
+  files: ["test/behaviours/", "test/model/"],
+  env: { PULSEWIRE_BROKERS: "embedded", PULSEWIRE_PEERS: "0" },
+};
+
 /** These need only Node and npm. @type {readonly TestStep[]} */
-export const quickSteps = [
-  ...commonSteps,
+export const quickSteps = [...checks, { ...unit, isQuick: true }, { ...behaviours, isQuick: true }];
+
+/** Covers what differs between versions of Node. @type {readonly TestStep[]} */
+const nodeSelection = [
   {
-    name: "behaviours",
-    title: "behaviour suite on the embedded broker",
-    folder: "packages/conformance",
-    args: [...conformance, "test/behaviours", "test/model"],
-    env: { PULSEWIRE_BROKERS: "embedded", PULSEWIRE_PEERS: "0" },
+    ...unit,
+    files: [
+      // Built-in ZSTD, WebAssembly, worker threads, signals and the buffer pool
+      "packages/protocol/test/compression/",
+      "packages/protocol/test/checksum/",
+      "packages/protocol/test/internal/any-signal.test.ts",
+      "packages/client/test/compression/",
+      "packages/broker/test/storage/entry-blocks.test.ts",
+      // Async context
+      "packages/client/test/consumer/listener.test.ts",
+      "packages/client/test/opentelemetry/",
+      // Closing an HTTP server
+      "packages/express/test/shutdown/",
+      // The commands, and `require` of ES modules such as NestJS 12
+      "packages/broker/test/cli/command.test.ts",
+      "packages/cli/test/command.test.ts",
+      "tools/compatibility/test/api.test.ts",
+    ],
+  },
+  {
+    ...behaviours,
+    files: [
+      "test/behaviours/admin-client.test.ts",
+      "test/behaviours/encryption.test.ts",
+      "test/behaviours/nestjs/requests.test.ts",
+      "test/behaviours/produce-consume.test.ts",
+      "test/behaviours/websocket-client/producer.test.ts",
+      "test/behaviours/websocket-client/security.test.ts",
+    ],
   },
 ];
 
+/** @type {readonly TestStep[]} */
+const otherNodeSteps = otherVersions.flatMap((node) =>
+  nodeSelection.map((step) => ({
+    ...step,
+    name: `${step.name}-node-${node.split(".")[0]}`,
+    title: `${step.title}: a selection on Node ${node}`,
+    isQuick: true,
+    node,
+  })),
+);
+
 /** `conformance` includes `behaviours`. @type {readonly TestStep[]} */
 const defaultVersionSteps = [
-  ...commonSteps,
+  ...checks,
+  { name: "unused", title: "unused code", task: "lint:unused" },
+  unit,
+  ...otherNodeSteps,
   { name: "packages", title: "package manifests and the API reference", task: "check:package" },
   { name: "outside", title: "installs from git and tarballs, bundlers and browsers", folder: "tools/package-check" },
   { name: "launcher", title: "the Apache Pulsar launcher", folder: "tools/apache-pulsar", args: conformance },
@@ -78,7 +133,8 @@ export const allSteps = [
     name: `pulsar-${version}`,
     title: `a selection of the behaviour suite on Apache Pulsar ${version}`,
     folder: "packages/conformance",
-    args: [...conformance, ...selection],
+    args: conformance,
+    files: selection,
     env: versionEnv(version),
   })),
 ];

@@ -16,15 +16,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: ["20.19", "22", "24"]
     steps:
       - uses: actions/checkout@v4
+      # Provides npm. .ci/run installs the versions in scripts/node-versions.mjs and tests on those.
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
+          node-version: "24"
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -40,5 +37,5 @@ jobs:
           path: |
             ~/.cache/pulsewire
             .turbo
-          key: pulsewire-${{ matrix.node }}-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
+          key: pulsewire-${{ hashFiles('tools/apache-pulsar/pom*.xml', 'packages/conformance/interop/**') }}
       - run: .ci/run

@@ -22,7 +22,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: "22"
+          node-version: "24"
       - name: Install the pinned pnpm
         run: node scripts/pnpm.mjs --print-path >> "$GITHUB_PATH"
       - run: pnpm install --frozen-lockfile

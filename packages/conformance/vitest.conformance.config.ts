@@ -1,6 +1,6 @@
 import { chooseVersion, isAtLeast } from "@pulsewire/apache-pulsar";
 import { configDefaults, defineConfig } from "vitest/config";
-import { server } from "../../vitest.config.ts";
+import { server, tags } from "../../vitest.config.ts";
 import { hasPeers } from "./src/run/environment.ts";
 
 // An external broker's version is unknown until the global setup asks for it.
@@ -13,6 +13,7 @@ const common = {
     ...(mayBePulsar5 ? [] : ["test/scalable/**"]),
   ],
   server,
+  tags,
   isolate: false,
   maxConcurrency: 12,
   testTimeout: 60_000,
@@ -24,6 +25,7 @@ const common = {
  */
 export default defineConfig({
   test: {
+    tags,
     globalSetup: ["src/run/global-setup.ts"],
     projects: [
       {

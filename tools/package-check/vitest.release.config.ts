@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 
-/** Checks too slow for every commit: `pnpm check:node-versions` (downloads 200 MB) and `pnpm check:git-installs`. */
+/** Checks too slow for every commit: `pnpm check:git-installs`. */
 export default defineConfig({
   test: {
     include: ["test/before-release/*.test.ts"],

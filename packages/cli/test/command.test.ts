@@ -51,7 +51,7 @@ it("says when the host does not resolve", () => {
   expect([status, JSON.parse(stdout)]).toMatchObject([3, { check: "DNS", status: "fail" }]);
 });
 
-it("runs a broker until Ctrl-C, and then reports that nothing listens", async () => {
+it("runs a broker until Ctrl-C, and then reports that nothing listens", { tags: "slow" }, async () => {
   const broker = spawn(process.execPath, [BIN, "broker", "--port", "0", "--web-service-port", "0"]);
   onTestFinished(() => void broker.kill("SIGKILL"));
   let url = "";

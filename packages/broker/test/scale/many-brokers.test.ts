@@ -1,3 +1,4 @@
+// @module-tag slow
 import { TopicName } from "@pulsewire/protocol";
 import { expect, it } from "vitest";
 import { EmbeddedBroker } from "../../src/embedded-broker.ts";

@@ -176,7 +176,7 @@ it("applies backpressure and disconnects a stalled client", async () => {
   expect(map.mock.calls.length).toBeLessThan(300);
 });
 
-it("bounds memory for a stalled client regardless of the backlog", async () => {
+it("bounds memory for a stalled client regardless of the backlog", { tags: "slow" }, async () => {
   const topic = broker.topic();
   const { server, pulsar } = await serveStream({ topic, from: "earliest", maxStalledMs: 1000 });
   const producer = await pulsar.client.createProducer({ topic });

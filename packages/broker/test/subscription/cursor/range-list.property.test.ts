@@ -59,7 +59,7 @@ describe(`a list of ranges (seed ${FUZZ_SEED})`, () => {
     }
   });
 
-  it("adds and removes a million ranges", { timeout: 60_000 }, () => {
+  it("adds and removes a million ranges", { tags: "slow", timeout: 60_000 }, () => {
     const list = new RangeList();
     const count = 1_000_000;
     for (let i = count - 1; i >= 0; i--) list.add(2 * i + 1);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { randomBytes } from "node:crypto";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { MemoryCryptoKeyReader, Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { type CliContext, cliJson, runCli, startCli } from "../../../src/cli/run-cli.ts";

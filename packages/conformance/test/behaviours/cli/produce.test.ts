@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from "node:events";
 import { type Message, Schema } from "@pulsewire/client";
 import { expect } from "vitest";

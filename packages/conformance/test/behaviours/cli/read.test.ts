@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from "node:events";
 import { expect } from "vitest";
 import { type CliContext, cliJson, jsonLines, runCli, startCli } from "../../../src/cli/run-cli.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from "node:events";
 import { encodeCommand, LookupType } from "@pulsewire/protocol";
 import { expect } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { firstValueFrom } from "rxjs";
