@@ -921,6 +921,9 @@ importers:
       '@pulsewire/websocket':
         specifier: workspace:*
         version: link:../../packages/websocket
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
       typescript-5.9:
         specifier: npm:typescript@5.9.3
         version: typescript@5.9.3
