@@ -3,6 +3,7 @@
 import { execFileSync, execSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
+import { buildTarballs } from "./build-tarballs.mjs";
 import { repository } from "./pnpm.mjs";
 import { combinedPath, publishedPackages } from "./published-packages.mjs";
 
@@ -18,6 +19,8 @@ const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
 if (isNeeded(process.env)) {
   rmSync("dist", { recursive: true, force: true });
   for (const each of publishedPackages()) build(each);
+  // Before the rewrite, since the tarballs import each other by name.
+  buildTarballs("dist/tarballs", (each) => combinedPath(each, ""));
   for (const file of readdirSync("dist", { recursive: true })) {
     if (/\.[cm]?[jt]s$/.test(file)) rewriteImports(`dist/${file.replaceAll("\\", "/")}`);
   }

@@ -19,6 +19,7 @@ import { workspacePackages } from "./workspace.mjs";
  * @property {Record<string, string>} [bin]
  * @property {Record<string, string>} [dependencies]
  * @property {Record<string, string>} [peerDependencies]
+ * @property {Record<string, { optional?: boolean }>} [peerDependenciesMeta]
  */
 
 /** @returns {PublishedPackage[]} */

@@ -15,7 +15,9 @@ const exports = Object.fromEntries(entries);
 const peerDependencies = externalRanges("peerDependencies");
 const derived = {
   version: client.version,
-  bin: Object.assign({}, ...packages.map((each) => relocate(each, each.bin ?? {}))),
+  bin: Object.assign({}, ...packages.map((each) => relocate(each, each.bin ?? {})), {
+    pulsewire: "./scripts/add/pulsewire.mjs",
+  }),
   main: exports["."].require,
   types: declarationsOf(exports["."].require),
   // TypeScript's node10 resolution ignores `exports`.

@@ -1,0 +1,80 @@
+// Writes the tarballs and manifests and installs them, or leaves the project as it was.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { CommandError } from "../command-error.mjs";
+import { interruptedCode } from "../run-command.mjs";
+import { install, packageManagers } from "./package-manager.mjs";
+import { ancestors, vendorPath } from "./project.mjs";
+
+/**
+ * @import { Dependency } from "./dependencies.mjs"
+ * @import { Manifest } from "./manifest.mjs"
+ * @import { Project } from "./project.mjs"
+ */
+
+/**
+ * @param {Project} project
+ * @param {ReadonlyMap<Manifest, readonly Dependency[]>} changes
+ * @param {string} source the directory with the tarballs
+ */
+export async function apply({ root, target, packageManager }, changes, source) {
+  const vendor = join(root.folder, vendorPath);
+  // Most .gitignore files of Node projects list *.tgz.
+  const files = new Map([[join(vendor, ".gitignore"), "!*.tgz\n"]]);
+  for (const [manifest, dependencies] of changes) {
+    if (dependencies.length > 0) files.set(manifest.file, manifest.print());
+    for (const { tarball } of dependencies)
+      files.set(join(vendor, tarball.file), readFileSync(join(source, tarball.file)));
+  }
+  const stateFiles = packageManagers[packageManager].files.map((file) => join(root.folder, file));
+  const modules = [...changes.keys()].map(({ folder }) => join(folder, "node_modules"));
+  const created = [dirname(vendor), vendor, join(root.folder, ".yarn"), ...modules].filter((each) => !existsSync(each));
+  const restore = snapshot([...files.keys(), ...stateFiles], created);
+  const installed = () => changes.get(target).map(({ key }) => installedAt(target.folder, key));
+  const before = installed();
+  try {
+    write(files);
+    await install(packageManager, root.folder, "inherit");
+    // Package managers may reformat package.json.
+    write(files);
+    const isPlugAndPlay = existsSync(join(root.folder, ".pnp.cjs"));
+    if (!isPlugAndPlay && installed().includes(undefined))
+      throw new CommandError(`${packageManager} did not install the packages for ${target.file}; check its settings`);
+  } catch (error) {
+    restore();
+    // A script that fails runs after node_modules has changed.
+    if (String(installed()) !== String(before) && interruptedCode() === undefined) {
+      await install(packageManager, root.folder, "capture").catch(() => {});
+      restore();
+    }
+    throw error instanceof CommandError ? new CommandError(`${error.message}. Nothing was added.`) : error;
+  }
+  for (const file of readdirSync(vendor)) {
+    if (/-[0-9a-f]{10}\.tgz$/.test(file) && !files.has(join(vendor, file))) rmSync(join(vendor, file));
+  }
+}
+
+/** Returns a function that restores the files' current contents and removes `folders`. */
+function snapshot(files, folders) {
+  const contents = new Map(files.filter(existsSync).map((file) => [file, readFileSync(file)]));
+  return () => {
+    for (const path of [...files, ...folders]) if (!contents.has(path)) rmSync(path, { recursive: true, force: true });
+    write(contents);
+  };
+}
+
+function write(files) {
+  for (const [file, contents] of files) {
+    if (existsSync(file) && readFileSync(file).equals(Buffer.from(contents))) continue;
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, contents);
+  }
+}
+
+/** Returns when the package that `folder` would import was installed, or undefined if it is missing. */
+function installedAt(folder, name) {
+  const path = ancestors(folder)
+    .map((parent) => join(parent, "node_modules", name))
+    .find(existsSync);
+  return path === undefined ? undefined : statSync(path).ctimeMs;
+}

@@ -1,0 +1,85 @@
+// `npx <git URL> add client --dev broker` copies prebuilt scoped packages into a project and installs them.
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { CommandError } from "../command-error.mjs";
+import { interruptedCode } from "../run-command.mjs";
+import { apply } from "./apply.mjs";
+import { checkOverrides, officialClient, updateDependencies } from "./dependencies.mjs";
+import { packageManagers } from "./package-manager.mjs";
+import { findProject, vendorPath } from "./project.mjs";
+
+const source = fileURLToPath(new URL("../../dist/tarballs", import.meta.url));
+/** @type {import("../build-tarballs.mjs").Tarball[]} */
+const tarballs = JSON.parse(readFileSync(join(source, "index.json"), "utf8"));
+const names = tarballs.map(({ shortNames }) => shortNames[0]).join(", ");
+
+const usage = `Usage: npx <git URL> add [packages] [--dev packages]
+
+Copies prebuilt @pulsewire packages to ${vendorPath} and installs them.
+Also upgrades the ones that the project already has.
+
+Packages: ${names}
+
+  -D, --dev                 the packages after this flag are dev dependencies; as the last argument, all are
+  --replace-pulsar-client   install @pulsewire/pulsar-client under the name ${officialClient}
+  --package-manager <name>  npm, pnpm or yarn (default: the project's, or npm)`;
+
+/** Returns the exit code. @param {string[]} args */
+export async function main(args) {
+  try {
+    const { help, packageManager, chosen } = parse(args);
+    if (help) console.log(usage);
+    else await add(await findProject(process.cwd(), packageManager), chosen);
+    return 0;
+  } catch (error) {
+    // Errors with a code come from parseArgs and the file system.
+    const isExpected = error instanceof CommandError || error.code !== undefined;
+    console.error(`pulsewire add: ${isExpected ? error.message : error.stack}`);
+    return interruptedCode() ?? 1;
+  }
+}
+
+function parse(args) {
+  const options = {
+    dev: { type: "boolean", short: "D" },
+    "save-dev": { type: "boolean" },
+    "replace-pulsar-client": { type: "boolean" },
+    "package-manager": { type: "string" },
+    help: { type: "boolean", short: "h" },
+  };
+  const { values, tokens } = parseArgs({ args, options, allowPositionals: true, tokens: true });
+  const packageManager = values["package-manager"];
+  if (packageManager !== undefined && !Object.hasOwn(packageManagers, packageManager))
+    throw new CommandError(`--package-manager must be npm, pnpm or yarn, was "${packageManager}"`);
+  const packages = tokens.filter(({ kind, name }) => kind === "positional" || name === "replace-pulsar-client");
+  const dev = tokens.find(({ name }) => name === "dev" || name === "save-dev")?.index;
+  const isAllDev = packages.every(({ index }) => index < dev);
+  const chosen = packages.map(({ kind, value = officialClient, index }) => {
+    const tarball = tarballs.find(({ name, shortNames }) => name === value || shortNames.includes(value));
+    if (tarball === undefined) throw new CommandError(`unknown package "${value}"; expected one of ${names}`);
+    const section = isAllDev || index > dev ? "devDependencies" : "dependencies";
+    return { key: kind === "positional" ? tarball.name : officialClient, tarball, section };
+  });
+  return { help: values.help, packageManager, chosen };
+}
+
+async function add(project, chosen) {
+  const { root, target, manifests } = project;
+  const update = (manifest) => updateDependencies(manifest, root, tarballs, manifest === target ? chosen : []);
+  const changes = new Map(manifests.map((manifest) => [manifest, update(manifest)]));
+  const dependencies = [...changes.values()].flat();
+  if (dependencies.length === 0) throw new CommandError(`name at least one package: ${names}`);
+  checkOverrides(project, dependencies);
+  await apply(project, changes, source);
+
+  const vendor = relative(process.cwd(), join(root.folder, vendorPath));
+  console.log(`\nInstalled ${[...new Set(dependencies.map(({ key }) => key))].sort().join(", ")}.`);
+  console.log(`Commit ${vendor} with package.json and the lockfile.`);
+  if (spawnSync("git", ["check-ignore", "--quiet", join(vendor, dependencies[0].tarball.file)]).status === 0)
+    console.error(
+      `Warning: git ignores ${vendor}. Add it with \`git add --force\`, or other checkouts cannot install.`,
+    );
+}

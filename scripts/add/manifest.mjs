@@ -1,0 +1,40 @@
+// Reads and writes a project's package.json in the format that the user saved it in.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { CommandError } from "../command-error.mjs";
+
+/**
+ * @typedef {object} Manifest
+ * @property {string} folder
+ * @property {string} file
+ * @property {Record<string, any>} data
+ * @property {() => string} print returns `data` with the file's byte order mark, indentation and line endings
+ */
+
+/**
+ * @param {string} folder
+ * @param {object} [initial] the contents if the file does not exist
+ * @returns {Manifest}
+ */
+export function readManifest(folder, initial = {}) {
+  const file = join(folder, "package.json");
+  const text = existsSync(file) ? readFileSync(file, "utf8") : `${JSON.stringify(initial, undefined, 2)}\n`;
+  const data = parse(file, text.replace(/^\uFEFF/, ""));
+  const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? "  ";
+  const newline = text.includes("\r\n") ? "\r\n" : "\n";
+  const start = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+  const end = text.slice(text.trimEnd().length);
+  const print = () => `${start}${JSON.stringify(data, undefined, indent).replaceAll("\n", newline)}${end}`;
+  return { folder, file, data, print };
+}
+
+function parse(file, text) {
+  if (text.includes("\0")) throw new CommandError(`${file} is not UTF-8; save it as UTF-8`);
+  try {
+    const data = JSON.parse(text);
+    if (data?.constructor !== Object) throw new Error("expected an object");
+    return data;
+  } catch (error) {
+    throw new CommandError(`${file} is invalid: ${error.message}`);
+  }
+}

@@ -1,0 +1,83 @@
+// Packs the scoped packages for `pulsewire add`, which copies the tarballs into a project.
+import { createHash } from "node:crypto";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { create } from "tar";
+import { repository } from "./pnpm.mjs";
+import { publishedPackages } from "./published-packages.mjs";
+
+/** @import { PublishedPackage } from "./published-packages.mjs" */
+
+/**
+ * @typedef {object} Tarball an entry of index.json
+ * @property {string} name
+ * @property {string[]} shortNames the name without its scope, and the package's directory
+ * @property {string} file
+ * @property {string[]} needs the Pulsewire packages it depends on
+ * @property {Record<string, string>} peers the other packages that the project must provide
+ */
+
+/**
+ * Writes one tarball per published package, and index.json, to `target`.
+ * @param {string} target
+ * @param {(source: PublishedPackage) => string} builtFolder returns the directory with the package's `files`
+ */
+export function buildTarballs(target, builtFolder) {
+  mkdirSync(target, { recursive: true });
+  const index = publishedPackages().map((source) => {
+    const { name, subpath, folder, version, dependencies = {}, peerDependencies = {}, peerDependenciesMeta } = source;
+    const bytes = pack(source, builtFolder(source));
+    // Lockfiles and Yarn's cache identify a tarball by its path, so other contents need another name.
+    const file = `${subpath}-${version}-${createHash("sha256").update(bytes).digest("hex").slice(0, 10)}.tgz`;
+    writeFileSync(join(target, file), bytes);
+    const peers = Object.entries(peerDependencies).filter(([peer]) => !peerDependenciesMeta?.[peer]?.optional);
+    const needs = Object.keys(dependencies).filter(isOurs);
+    return { name, shortNames: [subpath, basename(folder)], file, needs, peers: Object.fromEntries(peers) };
+  });
+  writeFileSync(join(target, "index.json"), JSON.stringify(index));
+}
+
+/**
+ * @param {PublishedPackage} source
+ * @param {string} built
+ */
+function pack(source, built) {
+  const staging = mkdtempSync(join(tmpdir(), "pulsewire-tarball-"));
+  try {
+    const contents = join(staging, "package");
+    for (const file of source.files) cpSync(join(built, file), join(contents, file), { recursive: true });
+    cpSync(join(source.folder, "README.md"), join(contents, "README.md"));
+    cpSync(join(repository, "LICENSE"), join(contents, "LICENSE"));
+    writeFileSync(join(contents, "package.json"), `${JSON.stringify(manifestOf(source), undefined, 2)}\n`);
+    // A fixed order and time give the same bytes for the same commit.
+    const paths = readdirSync(staging, { recursive: true, encoding: "utf8" }).sort();
+    const file = join(staging, "package.tgz");
+    const mtime = new Date("2000-01-01T00:00:00Z");
+    create({ file, cwd: staging, sync: true, gzip: true, portable: true, noDirRecurse: true, mtime }, paths);
+    return readFileSync(file);
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Turns dependencies on other Pulsewire packages into optional peers. Package managers take those from the project
+ * and never from a registry, so the project needs no overrides.
+ * @param {PublishedPackage} source
+ */
+function manifestOf({ folder, subpath, scripts, devDependencies, dependencies = {}, ...manifest }) {
+  const ours = Object.keys({ ...dependencies, ...manifest.peerDependencies }).filter(isOurs);
+  const forOurs = (value) => Object.fromEntries(ours.map((name) => [name, value]));
+  return {
+    ...manifest,
+    dependencies: Object.fromEntries(Object.entries(dependencies).filter(([name]) => !isOurs(name))),
+    peerDependencies: { ...manifest.peerDependencies, ...forOurs(manifest.version) },
+    peerDependenciesMeta: { ...manifest.peerDependenciesMeta, ...forOurs({ optional: true }) },
+  };
+}
+
+/** @param {string} name */
+function isOurs(name) {
+  return name.startsWith("@pulsewire/");
+}
