@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect } from "vitest";
 import { createOutsideFolder, type ProgramFiles } from "./outside-folder.ts";
-import { runReadmeProgram } from "./readme.ts";
 import { publishedPackages } from "./repository.ts";
 import { roundTripFiles, roundTripOutput } from "./round-trip.ts";
 import { runProgram } from "./run-program.ts";
@@ -15,16 +14,15 @@ export function useEmptyFolder(): string {
   return folder;
 }
 
-/** Drops the `@` from the imports, as the READMEs say. */
+/** Drops the `@` from the imports, as docs/install.md says. */
 export function unscoped(files: ProgramFiles): ProgramFiles {
   return Object.fromEntries(
     Object.entries(files).map(([name, text]) => [name, text.replaceAll('"@pulsewire/', '"pulsewire/')]),
   );
 }
 
-/** Runs the README's program, a round trip in both module formats and every command in a project with `pulsewire`. */
+/** Runs a round trip in both module formats and every command in a project with `pulsewire`. */
 export async function expectWorkingInstall(project: string): Promise<void> {
-  expect(await runReadmeProgram("README.md", project)).toMatch(/: hello\n$/u);
   const folder = createOutsideFolder(unscoped(roundTripFiles), project);
   for (const file of Object.keys(roundTripFiles)) {
     expect(runProgram(process.execPath, [file], folder)).toEqual({ code: 0, output: roundTripOutput });

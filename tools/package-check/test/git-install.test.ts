@@ -21,20 +21,22 @@ const project = createOutsideFolder({ "package.json": "{}" }, root);
 const installed = join(project, "node_modules", "pulsewire");
 /** npm 12 needs this for git dependencies. */
 const allowGit = { npm_config_allow_git: "root" };
-let url = "";
 
 function lockedPackages(folder: string): Lockfile["packages"] {
   return (JSON.parse(readFileSync(join(folder, "package-lock.json"), "utf8")) as Lockfile).packages;
 }
 
 beforeAll(() => {
-  url = snapshotWorkingTree(join(root, "repository"));
+  const url = snapshotWorkingTree(join(root, "repository"));
   // A production install must still get the build tools.
-  npm(documentedArguments("README.md", /^npm install .*/mu, url), project, { ...allowGit, NODE_ENV: "production" });
+  npm(documentedArguments("docs/install.md", /^npm install .*/mu, url), project, {
+    ...allowGit,
+    NODE_ENV: "production",
+  });
 });
 
 describe("in an empty project", () => {
-  it("runs the README's program, both module formats and the commands", () => expectWorkingInstall(project));
+  it("runs both module formats and the commands", () => expectWorkingInstall(project));
 
   it("runs every pulsewire command", () => expectWorkingCommands(project));
 
@@ -54,7 +56,7 @@ describe("in an empty project", () => {
     ];
     expect(Object.keys(locked)).toEqual(["", ...names.map((name) => `node_modules/${name}`)]);
     expect(Object.values(locked).filter(({ hasInstallScript }) => hasInstallScript)).toEqual([]);
-    expect(readdirSync(installed).sort()).toEqual(["LICENSE", "README.md", "dist", "package.json"]);
+    expect(readdirSync(installed).sort()).toEqual(["LICENSE", "README.md", "dist", "package.json", "scripts"]);
   });
 
   // The git install compiles without type checking. This shows that the tests of the scoped packages also cover its output.
@@ -125,17 +127,4 @@ describe("with the optional peers", () => {
     const tsc = join(modules, "typescript-5.9", "bin", "tsc");
     expect(runProgram(process.execPath, [tsc, "-p", "."], folder)).toEqual({ code: 0, output: "" });
   });
-});
-
-it.each(["11", "12"])("resolves the NestJS README's install command in a NestJS %s project", (major) => {
-  const dependencies = { "@nestjs/common": major, "@nestjs/core": major };
-  const folder = createOutsideFolder({ "package.json": JSON.stringify({ dependencies }) }, root);
-  // Without a lockfile, npm would avoid the conflict that an existing project has.
-  npm(["install", "--package-lock-only"], folder);
-  const command = new RegExp(`^npm install .*NestJS ${major}.*`, "mu");
-  // Peer conflicts show up during resolution, so this needs no second build.
-  npm([...documentedArguments("packages/nestjs/README.md", command, url), "--package-lock-only"], folder, allowGit);
-  const locked = lockedPackages(folder);
-  expect(locked["node_modules/pulsewire"]).toBeDefined();
-  expect(locked["node_modules/@nestjs/microservices"]?.version.split(".")[0]).toBe(major);
 });

@@ -1,0 +1,211 @@
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, delimiter, join } from "node:path";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { useEmptyFolder } from "../src/combined-package.ts";
+import { createInstaller } from "../src/installer.ts";
+import { createOutsideFolder, type ProgramFiles } from "../src/outside-folder.ts";
+import { type WatchedRegistry, watchRegistry } from "../src/registry.ts";
+import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
+import { ShellCommand, shell } from "../src/shell.ts";
+
+type Manifest = Readonly<Record<"dependencies" | "devDependencies", Readonly<Record<string, string>>>>;
+
+const root = useEmptyFolder();
+const projects = join(root, "my projects");
+let registry: WatchedRegistry;
+let add = "";
+let addNewer = "";
+
+beforeAll(async () => {
+  mkdirSync(projects);
+  registry = await watchRegistry();
+  add = createInstaller(join(root, "first"), "first");
+  addNewer = createInstaller(join(root, "second"), "second");
+});
+afterEach(() => expect(registry.requestsForUs).toEqual([]));
+afterAll(() => registry[Symbol.asyncDispose]());
+
+/** Returns settings with the given Yarn on the PATH, and a new cache for it. */
+function settingsFor(yarn = "yarn"): Readonly<Record<string, string>> {
+  const home = createOutsideFolder({}, root);
+  symlinkSync(createRequire(import.meta.url).resolve(`${yarn}/bin/yarn.js`), join(home, "yarn"));
+  const PATH = `${home}${delimiter}${process.env["PATH"]}`;
+  const cache = yarn === "yarn" ? "YARN_CACHE_FOLDER" : "YARN_GLOBAL_FOLDER";
+  const { YARN_REGISTRY, ...others } = registry.settings;
+  // Yarn 2 and newer reject the settings of Yarn 1. CI makes pnpm and Yarn refuse to change a lockfile.
+  return { ...(yarn === "yarn" ? registry.settings : others), PATH, [cache]: join(home, "cache"), CI: "true" };
+}
+
+const create = (files: ProgramFiles): string => createOutsideFolder(files, projects);
+const read = (...path: readonly string[]): string => readFileSync(join(...path), "utf8");
+const manifestIn = (folder: string): Manifest =>
+  JSON.parse(read(folder, "package.json").replace("\uFEFF", "")) as Manifest;
+const namesIn = (section: object): string => Object.keys(section).join(" ").replaceAll("@pulsewire/", "");
+
+/** Returns every path outside node_modules, with the contents of the files. */
+function contentsOf(folder: string): unknown {
+  return readdirSync(folder, { withFileTypes: true }).map((entry) => {
+    if (entry.name === "node_modules") return entry.name;
+    return [entry.name, entry.isDirectory() ? contentsOf(join(folder, entry.name)) : read(folder, entry.name)];
+  });
+}
+
+/** Prints the edition of the protocol package that the client loads. */
+const editionProgram = `
+  const fromClient = require("node:module").createRequire(require.resolve("@pulsewire/client"));
+  const manifest = fromClient.resolve("@pulsewire/protocol/package.json");
+  console.log(require("node:fs").readFileSync(manifest.replace(/package.json$/, "dist/edition"), "utf8"));`;
+
+const workspaces = '{ "private": true, "workspaces": ["apps/*"] }';
+
+describe.each([
+  { name: "npm", files: { "package.json": workspaces }, node: "node", ci: "npm ci" },
+  {
+    name: "pnpm",
+    files: { "package.json": "{}", "pnpm-workspace.yaml": "packages: [apps/*]\n" },
+    node: "node",
+    ci: "pnpm install --frozen-lockfile",
+  },
+  { name: "yarn", files: { "package.json": workspaces, "yarn.lock": "" }, node: "node", ci: "yarn --frozen-lockfile" },
+  {
+    name: "yarn-berry",
+    files: { "package.json": workspaces, "yarn.lock": "" },
+    node: "yarn node",
+    ci: "yarn --immutable",
+  },
+])("with $name", ({ name, files, node, ci }) => {
+  it("adds to a workspace, upgrades all of it, and installs from a copy", async () => {
+    const settings = settingsFor(name.startsWith("yarn") ? name : undefined);
+    const project = create({
+      ...files,
+      "apps/api/package.json": '{ "name": "api", "version": "1.0.0" }',
+      "apps/api/edition.cjs": editionProgram,
+      "apps/api/main.mjs": roundTripFiles["main.mjs"],
+      "apps/api/main.cjs": roundTripFiles["main.cjs"],
+      "apps/job/package.json": '{ "name": "job", "version": "1.0.0" }',
+      "apps/job/src/index.js": "",
+    });
+    const api = join(project, "apps", "api");
+    await shell(`${add} client websocket --dev broker`, api, settings);
+    expect(await shell(`${node} edition.cjs`, api, settings)).toBe("first\n");
+    await shell(`${addNewer} @pulsewire/admin`, join(project, "apps", "job", "src"), settings);
+    expect(await shell(`${node} edition.cjs`, api, settings)).toBe("second\n");
+    expect(namesIn(manifestIn(api).dependencies)).toBe("client protocol websocket");
+    expect(namesIn(manifestIn(api).devDependencies)).toBe("broker gateway");
+    expect(readdirSync(join(project, "vendor", "pulsewire")).filter((file) => /^protocol/u.test(file))).toHaveLength(1);
+
+    const copy = create({});
+    cpSync(project, copy, {
+      recursive: true,
+      filter: (path) => !/^(node_modules|\.pnp\..*|\.yarn)$/u.test(basename(path)),
+    });
+    rmSync(project, { recursive: true });
+    await shell(ci, copy, settings);
+    expect(await shell(`${node} edition.cjs`, join(copy, "apps", "api"), settings)).toBe("second\n");
+    for (const program of Object.keys(roundTripFiles))
+      expect(await shell(`${node} ${program}`, join(copy, "apps", "api"), settings)).toContain(roundTripOutput);
+  });
+});
+
+it("starts a project in an empty directory, and moves a dev dependency that is added again", async () => {
+  const project = join(create({ "package.json": "{}" }), "new");
+  mkdirSync(project);
+  await shell(`${add} broker -D --package-manager pnpm`, project, settingsFor());
+  expect(manifestIn(project)).toMatchObject({ private: true, type: "module" });
+  expect(manifestIn(project).dependencies).toBeUndefined();
+  await shell(`${add} client`, project, { ...settingsFor(), NODE_ENV: "production" });
+  expect(namesIn(manifestIn(project).dependencies)).toBe("client protocol");
+  expect(namesIn(manifestIn(project).devDependencies)).toBe("broker gateway");
+  expect(existsSync(join(project, "package-lock.json"))).toBe(false);
+  expect(await shell("node_modules/.bin/pulsewire-broker --version", project)).toMatch(/^\d+\.\d+/u);
+});
+
+it("keeps the format and the overrides of package.json, and warns if git ignores the tarballs", async () => {
+  const format = (data: object): string => `\uFEFF${JSON.stringify(data, undefined, "\t").replaceAll("\n", "\r\n")}`;
+  const original = { name: "shop", overrides: { long: "5.3.2" }, license: "MIT" };
+  const project = create({ "package.json": format(original), ".gitignore": "*.tgz\n" });
+  expect(await shell(`git init --quiet && ${add} protocol`, project, settingsFor())).not.toContain("git ignores");
+  const expected = format({ ...original, dependencies: manifestIn(project).dependencies });
+  expect(read(project, "package.json")).toBe(expected);
+  writeFileSync(join(project, ".gitignore"), "/vendor\n");
+  expect(await shell(add, project, settingsFor())).toContain("git ignores vendor/pulsewire");
+  expect(read(project, "package.json")).toBe(expected);
+});
+
+it.each(["npm", "pnpm", "yarn"])("replaces pulsar-client with %s, also after an upgrade", async (name) => {
+  const project = create({ "package.json": '{ "dependencies": { "pulsar-client": "^1.18.0" } }' });
+  const settings = settingsFor();
+  await shell(`${add} --replace-pulsar-client --package-manager ${name}`, project, settings);
+  await shell(`${addNewer} compat`, project, settings);
+  expect(namesIn(manifestIn(project).dependencies)).toBe("client protocol pulsar-client pulsar-client");
+  const program = '["pulsar-client", "@pulsewire/pulsar-client"].map((name) => typeof require(name).Client).join()';
+  expect(await shell(`node --print '${program}'`, project)).toBe("function,function\n");
+});
+
+it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (major) => {
+  const dependencies = { "@nestjs/common": `^${major}.0.0`, "@nestjs/core": `^${major}.0.0` };
+  const project = create({ "package.json": JSON.stringify({ dependencies }) });
+  await shell(`${add} nestjs`, project, settingsFor());
+  expect(read(project, "node_modules", "@nestjs", "microservices", "package.json")).toContain(`"version": "${major}.`);
+  expect(readdirSync(join(project, "node_modules", "@pulsewire"))).toEqual(["client", "nestjs", "protocol"]);
+  await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
+});
+
+describe("after a failure", () => {
+  const failing = { scripts: { postinstall: "test ! -e fail" } };
+
+  it("leaves a new project as it was", async () => {
+    const project = create({ "package.json": JSON.stringify(failing), fail: "" });
+    const before = contentsOf(project);
+    const { code, output } = await new ShellCommand(`${add} protocol`, project, settingsFor()).result;
+    expect([code, output]).toEqual([1, expect.stringContaining("npm install failed")]);
+    expect(contentsOf(project)).toEqual(before);
+  });
+
+  it("keeps the installed packages", async () => {
+    const project = create({ "package.json": JSON.stringify(failing) });
+    await shell(`${add} protocol && touch fail`, project, settingsFor());
+    const before = contentsOf(project);
+    expect((await new ShellCommand(`${addNewer} client`, project, settingsFor()).result).code).toBe(1);
+    expect(contentsOf(project)).toEqual(before);
+    expect(readdirSync(join(project, "node_modules", "@pulsewire"))).toEqual(["protocol"]);
+    expect(read(project, "node_modules", "@pulsewire", "protocol", "dist", "edition")).toBe("first");
+  });
+
+  it("leaves the project as it was on Ctrl-C", async () => {
+    const scripts = { postinstall: "echo is-$((1 + 1)) && sleep 100" };
+    const project = create({ "package.json": JSON.stringify({ scripts }) });
+    const before = contentsOf(project);
+    using command = new ShellCommand(`exec ${add} protocol`, project, settingsFor());
+    await command.waitFor("is-2");
+    command.interrupt();
+    expect((await command.result).code).toBe(130);
+    expect(contentsOf(project)).toEqual(before);
+  });
+});
+
+it.each<[string, string, ProgramFiles]>([
+  ['unknown package "clients"', "clients", {}],
+  ["name at least one package", "", {}],
+  ["Unknown option '--global'", "client --global", {}],
+  ["--package-manager must be npm, pnpm or yarn", "client --package-manager bun", {}],
+  ["the project uses npm and yarn", "client", { "package-lock.json": "{}", "yarn.lock": "" }],
+  ["package.json is invalid", "client", { "package.json": "{,}" }],
+  [
+    "package.json overrides @pulsewire/protocol",
+    "client",
+    { "package.json": '{ "resolutions": { "**/@pulsewire/protocol": "file:old.tgz" } }' },
+  ],
+  [
+    "pnpm-workspace.yaml overrides @pulsewire/client",
+    "client",
+    { "pnpm-workspace.yaml": "overrides:\r\n  long: 5.3.2\r\n  '@pulsewire/client': file:old.tgz\r\n" },
+  ],
+])("changes nothing and reports: %s", async (message, args, files) => {
+  const project = create(files);
+  const before = contentsOf(project);
+  const result = await new ShellCommand(`${add} ${args}`, project, settingsFor()).result;
+  expect(result).toEqual({ code: 1, output: expect.stringContaining(message) });
+  expect(contentsOf(project)).toEqual(before);
+});
