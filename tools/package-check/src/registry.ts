@@ -9,13 +9,17 @@ export interface WatchedRegistry extends AsyncDisposable {
   readonly settings: Readonly<Record<string, string>>;
   /** The requests for a Pulsewire package, which were all refused. */
   readonly requestsForUs: readonly string[];
+  /** Counts all requests, which shows that a package manager uses this registry. */
+  requestCount(): number;
 }
 
 /** Starts a registry that redirects to the machine's own, except for Pulsewire's names. */
 export async function watchRegistry(): Promise<WatchedRegistry> {
   const upstream = npm(["config", "get", "registry", "--loglevel=error"], tmpdir()).trim().replace(/\/$/u, "");
   const requestsForUs: string[] = [];
+  let count = 0;
   const server = createServer(({ method, url = "" }, response) => {
+    count++;
     const isOurs = /pulsewire|pulsar-client/u.test(url);
     if (isOurs) requestsForUs.push(url);
     // Audits are POST requests. They list everything that is installed, so they stay here too.
@@ -27,6 +31,9 @@ export async function watchRegistry(): Promise<WatchedRegistry> {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   const settings = {
     npm_config_registry: url,
+    // These two let npm use its cache behind the redirect.
+    npm_config_prefer_offline: "true",
+    npm_config_replace_registry_host: "never",
     pnpm_config_registry: url,
     YARN_REGISTRY: url,
     YARN_NPM_REGISTRY_SERVER: url,
@@ -36,5 +43,5 @@ export async function watchRegistry(): Promise<WatchedRegistry> {
     server.close().closeAllConnections();
     await once(server, "close");
   };
-  return { settings, requestsForUs, [Symbol.asyncDispose]: close };
+  return { settings, requestsForUs, requestCount: () => count, [Symbol.asyncDispose]: close };
 }

@@ -87,7 +87,9 @@ describe.each([
       "apps/job/src/index.js": "",
     });
     const api = join(project, "apps", "api");
+    const earlierRequests = registry.requestCount();
     await shell(`${add} client websocket --dev broker`, api, settings);
+    expect(registry.requestCount()).toBeGreaterThan(earlierRequests);
     expect(await shell(`${node} edition.cjs`, api, settings)).toBe("first\n");
     await shell(`${addNewer} @pulsewire/admin`, join(project, "apps", "job", "src"), settings);
     expect(await shell(`${node} edition.cjs`, api, settings)).toBe("second\n");
