@@ -28,7 +28,7 @@ async function start(values: readonly string[], options: Options | Partial<Batch
     await outcome(Promise.resolve());
     await broker.clock.advance(ms);
   };
-  return { worker, connection, advance, failures, stopListening };
+  return { worker, broker, connection, advance, failures, stopListening };
 }
 
 it("limits concurrent calls", async () => {
@@ -131,6 +131,24 @@ it("runs each message in a fresh async context", async () => {
   expect(seen).toEqual([undefined, "a", undefined, "b"]);
 });
 
+it("drops held messages after a reconnect in favour of their redelivery, and keeps the attempt count", async () => {
+  const calls: string[] = [];
+  const { broker, advance } = await start([], {
+    ordering: "key",
+    retry: { minDelayMs: 100_000 },
+    handler: (value: string | null, { attempt }: { attempt: number }) => {
+      if (calls.push(`${value}/${attempt}`) === 1) throw new Error("not now");
+    },
+  });
+  const entries = ["a", "b"].map((value, index) => single(index, value, { metadata: { partitionKey: "k" } }));
+  broker.connection.deliver(...entries);
+  await advance(0);
+  broker.connection.close();
+  (await broker.reconnect()).deliver(...entries);
+  await advance(100_000);
+  expect(calls).toEqual(["a/1", "a/2", "b/1"]);
+});
+
 it("passes a null value to the handler with allowNull", async () => {
   const handler = vi.fn();
   const { advance, connection } = await start([], { allowNull: true, handler });
@@ -218,6 +236,8 @@ it.each([
   [{ concurency: 2 }, 'unknown option "concurency"'],
   [{ ordering: "key", retry: { mode: "nack" } }, "retry.mode must be inline"],
   [{ ordering: "key", batch: { maxMessages: 2 } }, "batch must be omitted"],
+  [{ deadLetter: { topic: TOPIC } }, "deadLetter.topic must be a topic that the worker does not consume"],
+  [{ deadLetter: { topic: "a/b" } }, "a/b"],
   [{ maxMessagesPerSecond: 0 }, "maxMessagesPerSecond must be a positive number"],
   [{ consumer: { retryEnable: true } }, "consumer.retryEnable must be omitted"],
   [{ topic: "non-persistent://public/default/t", retry: { mode: "nack" } }, "inline for non-persistent"],

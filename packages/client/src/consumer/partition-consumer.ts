@@ -438,6 +438,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     // The consumer may move to another broker, so stop listening on this connection.
     if (this.#attachedTo !== undefined) this.#unlink(this.#attachedTo);
     this.#partition.connection = undefined;
+    if (this.#partition.isPersistent && this.#partition.isDurable) this.#partition.source.disconnects += 1;
     this.#position.onDisconnected(this.#seeker.isSeeking);
     this.#receiverQueue.detach();
     this.#acks.onDisconnected();

@@ -75,7 +75,7 @@ export class PartitionContext<T> {
     this.consumerId = context.nextConsumerId();
     this.session = new Session({ ...context, kind: "consumer", topic, attachment });
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.signal });
-    this.source = { topic, partitionIndex, schema, writers, positionEpoch: {} };
+    this.source = { topic, partitionIndex, schema, writers, positionEpoch: {}, disconnects: 0 };
     this.emitter = emitter;
     this.totals = totals;
     this.errorContext = { topic, subscription: options.subscription, consumerName };

@@ -15,6 +15,9 @@ import type { MessageStatistics } from "./message-statistics.ts";
 import type { Outcome } from "./outcome.ts";
 import { RunningCalls, StoppingError } from "./running-calls.ts";
 
+/** Entries are left behind if the redelivery goes to another instance. */
+const MAX_INTERRUPTED = 1000;
+
 /** One attempt to handle a message. */
 export interface Delivery {
   readonly consumer: Consumer<unknown>;
@@ -72,6 +75,8 @@ export class HandlerConsumer<D extends Dispatch> {
   readonly #calls: RunningCalls;
   /** Retry delays that pass in process. */
   readonly #waits: RunningCalls;
+  /** The next attempt of messages whose inline retries a reconnect has interrupted. */
+  readonly #interrupted: Map<string, number> = new Map();
   #consumer: Consumer<unknown> | undefined;
   #settling: SettlementServices | undefined;
   #isDraining = false;
@@ -158,7 +163,8 @@ export class HandlerConsumer<D extends Dispatch> {
     this.#settling ??= this.#settlementServices(consumer);
     const settlement = new MessageSettlement(message, this.#settling);
     const { maxAttempts } = this.#plan.options.retry;
-    for (let attempt = this.#attemptOf(message); ; attempt++) {
+    const delivered = this.#attemptOf(message);
+    for (let attempt = this.#resumedAttemptOf(message) ?? delivered; ; attempt++) {
       let outcome: Outcome;
       try {
         outcome = await this.dispatch.try(message, { consumer, settlement, attempt, maxAttempts });
@@ -172,6 +178,7 @@ export class HandlerConsumer<D extends Dispatch> {
         return;
       }
       if (this.#calls.isAborted) return;
+      if (outcome.kind === "unsettled" && attempt > delivered) this.#remember(message, attempt);
       if (settlement.isSettled || (await this.#settle(message, settlement, outcome, attempt))) return;
       const delayMs = (outcome.kind === "failed" ? outcome.delayMs : undefined) ?? this.#delayMs(attempt);
       if (!(await this.#waits.sleep(delayMs))) return;
@@ -233,6 +240,18 @@ export class HandlerConsumer<D extends Dispatch> {
     return { consumer, options, deadLetterTopic, events: this.#reports, statistics: this.statistics };
   }
 
+  #remember(message: Message<unknown>, attempt: number): void {
+    const [oldest] = this.#interrupted.set(idOf(message), attempt).keys();
+    if (this.#interrupted.size > MAX_INTERRUPTED && oldest !== undefined) this.#interrupted.delete(oldest);
+  }
+
+  #resumedAttemptOf(message: Message<unknown>): number | undefined {
+    if (this.#interrupted.size === 0) return undefined;
+    const attempt = this.#interrupted.get(idOf(message));
+    this.#interrupted.delete(idOf(message));
+    return attempt;
+  }
+
   /** Returns the attempt number at which this delivery starts. */
   #attemptOf(message: Message<unknown>): number {
     const isRetried = message.topic.includes(retryLetterTopicOf("", this.#plan.options.subscription));
@@ -242,4 +261,8 @@ export class HandlerConsumer<D extends Dispatch> {
   #delayMs(attempt: number): number {
     return redeliveryDelayMs(this.#plan.options.retry, attempt - 1);
   }
+}
+
+function idOf({ topic, messageId }: Message<unknown>): string {
+  return `${topic} ${messageId.toString()}`;
 }

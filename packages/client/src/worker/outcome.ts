@@ -2,7 +2,7 @@
 export type Outcome =
   | { readonly kind: "done" }
   | { readonly kind: "failed"; readonly reason: string; readonly delayMs: number | undefined; readonly error?: unknown }
-  /** The message is left alone: its handler settles it, possibly later, or never ran because of a shutdown. */
+  /** The message is left alone: its handler settles it, possibly later, or it was skipped for a shutdown or reconnect. */
   | { readonly kind: "unsettled" }
   /** Retrying cannot help. */
   | { readonly kind: "fatal"; readonly reason: string; readonly error?: unknown };

@@ -1,13 +1,14 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, Deferred } from "@pulsewire/protocol/internal";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
+import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { InvalidMessageError, TimeoutError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { type HandlerDiagnostics, handlerEnd, handlerStart } from "../monitoring/channels.ts";
 import type { FlowControl } from "./flow-control.ts";
 import type { Delivery, Dispatch, DispatchTools } from "./handler-consumer.ts";
 import { MessageBatches } from "./message-batches.ts";
-import { DONE, type Outcome } from "./outcome.ts";
+import { DONE, type Outcome, UNSETTLED } from "./outcome.ts";
 import { type RunningCalls, StoppingError } from "./running-calls.ts";
 import type { WorkerPlan } from "./worker-options.ts";
 
@@ -68,7 +69,12 @@ export class WorkerDispatch implements Dispatch {
   }
 
   #run(messages: Messages, attempt: number): Promise<Outcome> {
-    return this.#flow.run(messages.length, () => this.#call(messages, attempt));
+    return this.#flow.run(messages.length, () =>
+      // After a reconnect, another instance may have the message, or already a later one of its key.
+      messages.every((message) => ReceivedMessage.isSuperseded(message))
+        ? Promise.resolve(UNSETTLED)
+        : this.#call(messages, attempt),
+    );
   }
 
   /** Ends when the call is aborted, even if the handler ignores its signal. */

@@ -8,6 +8,8 @@ import type {
 import { readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { fullName, readTopicSelection, type TopicSelection } from "../consumer/options/topic-selection.ts";
 import { OptionReader } from "../core/option-reader.ts";
+import { parseTopic } from "../lookup/topic-partitions.ts";
+import { checkScalableName, isScalable } from "../scalable/names.ts";
 import type { Schema } from "../schema/schema.ts";
 import { type HandlingPlan, sharedDeadLetterTopicOf } from "./consumer-options.ts";
 import {
@@ -52,7 +54,7 @@ export interface WorkerSettings<T = Uint8Array>
   readonly allowNull?: boolean | undefined;
   /** Maximum concurrent handler calls. Default 1. */
   readonly concurrency?: number | undefined;
-  /** Preserves order per key or per partition, also across retries and instances. Default `none`. */
+  /** Preserves order per key or per partition, also across retries. Default `none`. */
   readonly ordering?: "none" | "key" | "topic" | undefined;
   /** Default: 5 attempts, with delays of 1, 2, 4 and 8 seconds. */
   readonly retry?: RetryOptions | undefined;
@@ -136,7 +138,13 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
   const allowNull = read.boolean("allowNull", false);
   const maxMessagesPerSecond = read.value("maxMessagesPerSecond", undefined, isRate, "a positive number");
   const schema = readSchema(read);
+  const deadLetterTopic = (deadLetter || undefined)?.topic;
+  if (deadLetterTopic !== undefined && names.includes(fullName(deadLetterTopic))) {
+    read.problem("deadLetter.topic", deadLetterTopic, "a topic that the worker does not consume");
+  }
   read.finish();
+  // Otherwise an invalid name would only show with the first dead letter.
+  if (deadLetterTopic !== undefined) (isScalable(deadLetterTopic) ? checkScalableName : parseTopic)(deadLetterTopic);
 
   const { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } = given;
   const selected = { topic, topics, topicsPattern, regexSubscriptionMode, patternAutoDiscoveryPeriodMs };
@@ -144,7 +152,7 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
   return {
     options,
     consumer: { ...consumer, ...selected, schema },
-    deadLetterTopic: (deadLetter || undefined)?.topic ?? defaultDeadLetterTopic(selection, subscription),
+    deadLetterTopic: deadLetterTopic ?? defaultDeadLetterTopic(selection, subscription),
     readsNonPersistent,
     // One more batch fills while the others run.
     maxHeldMessages: batch === undefined ? concurrency + spare : (concurrency + 1) * batch.maxMessages,

@@ -3,7 +3,6 @@ import {
   type Listener,
   readCallOptions,
   rejected,
-  silentLogger,
   TypedEmitter,
   warnOnce,
 } from "@pulsewire/protocol/internal";
@@ -37,16 +36,11 @@ export async function openConsumer<T>(
   const { deadLetterPolicy, deadLetterWarning, subscription, topic } = options;
   const { logger } = environment.options;
   if (deadLetterWarning !== undefined) warnOnce(logger, "PULSEWIRE_DEAD_LETTER_LOOP", deadLetterWarning);
-  // The topic may have retention, so this is too uncertain for a process warning.
-  if (
-    deadLetterPolicy !== undefined &&
-    deadLetterPolicy.initialSubscriptionName === undefined &&
-    logger !== silentLogger
-  ) {
+  if (deadLetterPolicy !== undefined && deadLetterPolicy.initialSubscriptionName === undefined) {
     warnOnce(
       logger,
       "PULSEWIRE_DEAD_LETTER_RETENTION",
-      "dead letters are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName",
+      `the dead letters of subscription "${subscription}" are lost unless their topic has a subscription or retention: set deadLetterPolicy.initialSubscriptionName`,
       { topic: topic?.name, subscription },
     );
   }

@@ -70,6 +70,14 @@ it.each([
   expect(warn.mock.calls[0]?.[0]).toEqual(warning && expect.stringContaining(warning));
 });
 
+it("warns without a logger if dead letters have no subscription", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const service = new FakeService();
+  const options = { topic: "t", subscription: "unkept", deadLetterPolicy: { maxRedeliverCount: 1 } };
+  await service.accepted(service.client({ logger: undefined }).subscribe(options));
+  expect(emit.mock.calls).toMatchObject([[expect.stringMatching(/"unkept".*initialSubscriptionName/), {}]]);
+});
+
 it("blames a misspelled option instead of the schema, also at compile time", async () => {
   const subscribing = new FakeService().client().subscribe({
     topic: "t",

@@ -28,6 +28,8 @@ export interface EntrySource<T> {
   readonly writers: WriterSchemas<T> | undefined;
   /** Replaced by each seek and cluster switch, after which earlier messages must not be acknowledged. */
   positionEpoch: object;
+  /** Counts the lost connections after which the broker redelivers everything unacknowledged. */
+  disconnects: number;
 }
 
 /** The entries that make up a chunked message. */
@@ -40,6 +42,7 @@ export interface ChunkPositions {
 export interface ReceivedEntry<T> extends AckableEntry {
   readonly source: EntrySource<T>;
   readonly positionEpoch: object;
+  readonly disconnects: number;
   readonly ackSet: readonly Int64[] | undefined;
   readonly redeliveryCount: number;
   readonly metadata: MessageMetadata;
@@ -95,6 +98,12 @@ export class ReceivedMessage<T> implements Message<T> {
   /** False for messages from another copy of the package. */
   static isReceived<T>(message: Message<T>): message is ReceivedMessage<T> {
     return #entry in message;
+  }
+
+  /** Whether the message arrived on a connection that is now lost, so the broker redelivers it unless acknowledged. */
+  static isSuperseded<T>(message: Message<T>): boolean {
+    const entry = ReceivedMessage.entryOf(message);
+    return entry !== undefined && entry.disconnects !== entry.source.disconnects;
   }
 
   /** Returns -1 if the message is not part of a batch. */
