@@ -1080,9 +1080,6 @@ importers:
       jest:
         specifier: 30.2.0
         version: 30.2.0(@types/node@20.19.43)(supports-color@8.1.1)
-      pulsewire:
-        specifier: workspace:@pulsewire/client@*
-        version: link:../../packages/client
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2

@@ -78,6 +78,8 @@ async function add(project, chosen) {
   const vendor = relative(process.cwd(), join(root.folder, vendorPath));
   console.log(`\nInstalled ${[...new Set(dependencies.map(({ key }) => key))].sort().join(", ")}.`);
   console.log(`Commit ${vendor} with package.json and the lockfile.`);
+  if (target.data.dependencies?.pulsewire ?? target.data.devDependencies?.pulsewire)
+    console.error('Warning: remove the dependency "pulsewire" and import the scoped names, or each class loads twice.');
   if (spawnSync("git", ["check-ignore", "--quiet", join(vendor, dependencies[0].tarball.file)]).status === 0)
     console.error(
       `Warning: git ignores ${vendor}. Add it with \`git add --force\`, or other checkouts cannot install.`,

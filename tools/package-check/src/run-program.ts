@@ -5,14 +5,9 @@ export interface ProgramResult {
   readonly output: string;
 }
 
-/** Runs a program to completion with `settings` in its environment, and without the test runner's variables. */
-export function runProgram(
-  file: string,
-  args: readonly string[],
-  cwd: string,
-  settings: Readonly<Record<string, string>> = {},
-): ProgramResult {
-  const inherited = Object.fromEntries(
+/** Returns the environment without the test runner's variables. */
+export function inheritedEnvironment(): NodeJS.ProcessEnv {
+  return Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) =>
         !/^(VITEST|NODE_ENV|NODE_OPTIONS|NODE_PATH|GIT_(DIR|INDEX_FILE|WORK_TREE)$|TEST$|npm_package_|npm_lifecycle_)/u.test(
@@ -20,9 +15,18 @@ export function runProgram(
         ),
     ),
   );
+}
+
+/** Runs a program to completion with `settings` in its environment. */
+export function runProgram(
+  file: string,
+  args: readonly string[],
+  cwd: string,
+  settings: Readonly<Record<string, string>> = {},
+): ProgramResult {
   const { status, stdout, stderr, error } = spawnSync(file, args, {
     cwd,
-    env: { ...inherited, ...settings },
+    env: { ...inheritedEnvironment(), ...settings },
     encoding: "utf8",
   });
   return { code: status, output: error === undefined ? `${stdout}${stderr}` : String(error) };

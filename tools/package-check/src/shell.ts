@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import type { ProgramResult } from "./run-program.ts";
+import { inheritedEnvironment, type ProgramResult } from "./run-program.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -11,15 +11,8 @@ export class ShellCommand implements Disposable {
   readonly #child: ChildProcess;
   #output = "";
 
-  /** Starts `line` without the variables that the test runner and its package manager have set. */
   constructor(line: string, cwd: string, settings: Settings = {}) {
-    const inherited = Object.entries(process.env).filter(
-      ([name]) =>
-        !/^(VITEST|NODE_(ENV|OPTIONS|PATH)$|GIT_|TEST$|PULSAR_|INIT_CWD$|p?npm_(?!config_(cache|userconfig)))/u.test(
-          name,
-        ),
-    );
-    const env = { ...Object.fromEntries(inherited), npm_config_update_notifier: "false", ...settings };
+    const env = { ...inheritedEnvironment(), npm_config_update_notifier: "false", ...settings };
     // Its own process group lets `interrupt` reach every process, as Ctrl-C does.
     this.#child = spawn("bash", ["-c", line], { cwd, env, detached: true, stdio: ["ignore", "pipe", "pipe"] });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {

@@ -6,7 +6,9 @@ import { useEmptyFolder } from "../src/combined-package.ts";
 import { createInstaller } from "../src/installer.ts";
 import { createOutsideFolder, type ProgramFiles } from "../src/outside-folder.ts";
 import { type WatchedRegistry, watchRegistry } from "../src/registry.ts";
+import { repository } from "../src/repository.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
+import { runOrThrow } from "../src/run-program.ts";
 import { ShellCommand, shell } from "../src/shell.ts";
 
 type Manifest = Readonly<Record<"dependencies" | "devDependencies", Readonly<Record<string, string>>>>;
@@ -152,6 +154,20 @@ it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (ma
   expect(read(project, "node_modules", "@nestjs", "microservices", "package.json")).toContain(`"version": "${major}.`);
   expect(readdirSync(join(project, "node_modules", "@pulsewire"))).toEqual(["client", "nestjs", "protocol"]);
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
+});
+
+it("accepts every `add` command in the docs", async () => {
+  const pages = runOrThrow("git", ["ls-files", "README.md", "docs/*.md", "packages/*/README.md"], repository);
+  const text = pages
+    .trim()
+    .split("\n")
+    .map((page) => read(repository, page))
+    .join("\n");
+  const commands = new Set(text.match(/(?<=^npx -y git\+\S+ add)[^#\n]*/gmu));
+  expect(commands.size).toBeGreaterThan(2);
+  expect(text).not.toMatch(/^npx git|(from |require\()"pulsewire[/"]/mu);
+  // The arguments are checked before the help is printed.
+  for (const args of commands) expect(await shell(`${add} ${args} --help`, projects)).toContain("Usage:");
 });
 
 describe("after a failure", () => {
