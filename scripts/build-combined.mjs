@@ -10,7 +10,7 @@ import { combinedPath, publishedPackages } from "./published-packages.mjs";
 /** @import { PublishedPackage } from "./published-packages.mjs" */
 
 // Type checking would need every package's dev dependencies, and with isolatedDeclarations it does not affect the output.
-// Source maps would double the number of files to install, and point to sources that are not shipped.
+// Only bundles get source maps: one per module would double the number of files to install.
 const compilerFlags = ["--noCheck", "--sourceMap", "false", "--declarationMap", "false"];
 const internalImport = /(?<=\b(?:from |import |import\(|require\()")@pulsewire\/([^"]+)/g;
 

@@ -45,8 +45,9 @@ function compileModules() {
 async function compileBundles(entries) {
   compile("tsconfig.build.json", "esm", "--emitDeclarationOnly");
   if (!flags["esm-only"]) cpSync(`${building}/esm`, `${building}/cjs`, { recursive: true });
-  const sourcemap = !compilerFlags.join(" ").includes("--sourceMap false");
-  await Promise.all(formats.map((format) => bundle(entries, { format, dir: `${building}/${format}`, sourcemap })));
+  await Promise.all(
+    formats.map((format) => bundle(entries, { format, dir: `${building}/${format}`, sourcemap: true })),
+  );
 }
 
 /** Retries if a concurrent build creates dist/ between the two renames. */

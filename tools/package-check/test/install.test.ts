@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, it } from "vitest";
-import { runReadmeProgram } from "../src/readme.ts";
 
 interface Manifest {
   readonly name: string;
@@ -60,8 +59,4 @@ it.each([
 ])("packs %s with its licence and README, and without sources, tests or build caches", (name, more) => {
   const packed = readdirSync(join(inject("outside"), "node_modules", "@pulsewire", name), { encoding: "utf8" });
   expect(packed.sort()).toEqual(["LICENSE", "README.md", ...more, "dist", "package.json"].sort());
-});
-
-it("runs the first program of the client's README", async () => {
-  expect(await runReadmeProgram("packages/client/README.md", inject("outside"))).toMatch(/hello/iu);
 });

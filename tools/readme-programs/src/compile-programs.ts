@@ -20,15 +20,11 @@ export function compiledName({ name, runner }: FoundProgram): string {
 
 /** Points a program at the test's broker and a free port, which `expectSuccess` passes in the environment. */
 function redirect(source: string): string {
-  return (
-    source
-      .replaceAll('"pulsar://localhost:6650"', "String(process.env.PULSAR_SERVICE_URL)")
-      .replaceAll('"http://localhost:8080"', "String(process.env.PULSAR_ADMIN_URL)")
-      .replaceAll('"ws://localhost:8080"', "String(process.env.PULSAR_WEBSOCKET_URL)")
-      .replaceAll(/(?<=\.listen\()3000\b/gu, "Number(process.env.PORT)")
-      // The workspace does not build the combined package.
-      .replaceAll('from "pulsewire/', 'from "@pulsewire/')
-  );
+  return source
+    .replaceAll('"pulsar://localhost:6650"', "String(process.env.PULSAR_SERVICE_URL)")
+    .replaceAll('"http://localhost:8080"', "String(process.env.PULSAR_ADMIN_URL)")
+    .replaceAll('"ws://localhost:8080"', "String(process.env.PULSAR_WEBSOCKET_URL)")
+    .replaceAll(/(?<=\.listen\()3000\b/gu, "Number(process.env.PORT)");
 }
 
 /** Compiles all programs in one run. Returns the compiler's errors by program name. */
