@@ -1,4 +1,4 @@
-import { parseJson } from "@pulsewire/protocol/internal";
+import { parseJson, printAs } from "@pulsewire/protocol/internal";
 import { Brokers, Clusters, Lookups } from "./cluster.ts";
 import { Namespaces } from "./namespaces.ts";
 import { type PulsarAdminOptions, type RequestOptions, resolveOptions } from "./options.ts";
@@ -14,6 +14,10 @@ import { type HttpMethod, WebService } from "./web-service.ts";
  * Every method accepts a `signal` in its last argument, and rejects with {@link PulsarAdminError} if the broker does.
  */
 export class PulsarAdmin {
+  static {
+    printAs(PulsarAdmin, "PulsarAdmin", [["serviceUrl", (admin) => admin.#service.serviceUrl]]);
+  }
+
   /** Manages tenants. */
   readonly tenants: Tenants;
   /** Manages namespaces, their policies and their permissions. */

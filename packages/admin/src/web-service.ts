@@ -7,7 +7,7 @@ import {
   ServiceHosts,
   tlsContextOf,
 } from "@pulsewire/client/internal";
-import { formatServiceHost } from "@pulsewire/protocol";
+import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
 import { anySignal, formatJson, parseJson, readCallOptions } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import { checkNumbers } from "./numbers.ts";
@@ -47,6 +47,11 @@ export class WebService {
       tls: tlsContextOf(target, logger),
       route,
     });
+  }
+
+  /** Without credentials. */
+  get serviceUrl(): string {
+    return formatServiceUrl(this.#options.target);
   }
 
   get usesTls(): boolean {

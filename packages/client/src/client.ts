@@ -5,6 +5,7 @@ import {
   type Clock,
   type Listener,
   onAbort,
+  printAs,
   type Random,
   systemClock,
   type Timer,
@@ -119,6 +120,10 @@ type State = { readonly kind: "open" } | { readonly kind: "closing" | "closed"; 
  * The client connects on first use and reconnects automatically. Closing it closes everything it created.
  */
 export class PulsarClient {
+  static {
+    printAs(PulsarClient, "PulsarClient", [["serviceUrl", (client) => client.#clusters.serviceUrl], "state"]);
+  }
+
   readonly #options: ResolvedClientOptions;
   readonly #clusters: ClusterSwitch;
   readonly #context: ClientContext;

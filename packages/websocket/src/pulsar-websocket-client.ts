@@ -1,5 +1,9 @@
+import { printAs } from "@pulsewire/protocol/internal";
 import { WebSocketClient } from "./client.ts";
 import type { ClientOptions } from "./options/client-options.ts";
+import { OptionReader } from "./options/option-reader.ts";
+import { readServiceUrls } from "./options/service-urls.ts";
+import { installPrinting } from "./printing.ts";
 import { nodeSockets } from "./socket/node-socket.ts";
 
 /**
@@ -7,8 +11,18 @@ import { nodeSockets } from "./socket/node-socket.ts";
  * reconnects automatically. Closing the client closes them all.
  */
 export class PulsarWebSocketClient extends WebSocketClient {
+  static {
+    printAs(PulsarWebSocketClient, "PulsarWebSocketClient", [["serviceUrl", (client) => client.#serviceUrl], "state"]);
+    installPrinting();
+  }
+
+  /** Without credentials and path, which may hold a secret too. */
+  readonly #serviceUrl: string;
+
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ClientOptions) {
     super(options, nodeSockets);
+    const urls = readServiceUrls(new OptionReader("client options", options));
+    this.#serviceUrl = urls.map((url) => new URL(url).origin).join();
   }
 }

@@ -1,7 +1,8 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { untilAborted } from "@pulsewire/protocol/internal";
+import { printAs, untilAborted } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import type { CallOptions } from "../core/call-options.ts";
+import { READER_FIELDS } from "../core/printed-fields.ts";
 import { AlreadyClosedError, NotConnectedError, type PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { messageAcknowledged, messageNegativelyAcknowledged } from "../monitoring/channels.ts";
@@ -48,6 +49,10 @@ import { toList } from "./to-list.ts";
  * {@link Acknowledger}. This class keeps both consistent across reconnects, seeks and close.
  */
 export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T> {
+  static {
+    printAs(PartitionConsumer, "Consumer", ["subscription", ...READER_FIELDS]);
+  }
+
   readonly #partition: PartitionContext<T>;
   readonly #interception: ConsumerInterception<T> | undefined;
   readonly #receiverQueue: ReceiverQueue<T>;

@@ -1,5 +1,6 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { Listener, Logger } from "@pulsewire/protocol/internal";
+import { type Listener, type Logger, printAs } from "@pulsewire/protocol/internal";
+import { PRODUCER_FIELDS } from "../core/printed-fields.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
 import { guarded } from "../util/guarded.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
@@ -14,6 +15,10 @@ export interface MeasuredProducer<T> extends Producer<T> {
 
 /** Wraps a producer to run its interceptors. */
 export class InterceptedProducer<T> implements Producer<T> {
+  static {
+    printAs(InterceptedProducer, "Producer", PRODUCER_FIELDS);
+  }
+
   readonly #producer: MeasuredProducer<T>;
   readonly #interceptors: readonly ProducerInterceptor<T>[];
   readonly #logger: Logger;

@@ -7,10 +7,11 @@ import {
   schemaInfoToWire,
   toBigInt,
 } from "@pulsewire/protocol";
-import { Deferred, type Listener, onAbort, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, onAbort, printAs, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
+import { PRODUCER_FIELDS } from "../core/printed-fields.ts";
 import { AlreadyClosedError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { LatencyHistogram } from "../monitoring/statistics/latency-histogram.ts";
 import type { ProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
@@ -44,6 +45,10 @@ type Lifecycle =
  * whenever its {@link Session} connects, and owns the close sequence.
  */
 export class PartitionProducer<T> implements Producer<T>, Attachment {
+  static {
+    printAs(PartitionProducer, "Producer", PRODUCER_FIELDS);
+  }
+
   readonly topic: string;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #context: ClientContext;

@@ -1,7 +1,8 @@
 import { type CompressionCodec, type MessageId, TopicName } from "@pulsewire/protocol";
-import { type Listener, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { type Listener, printAs, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
+import { PRODUCER_FIELDS } from "../core/printed-fields.ts";
 import { AlreadyClosedError, InvalidMessageError, type PulsarError } from "../errors.ts";
 import { PartitionUpdates } from "../lookup/partition-updates.ts";
 import { type ProducerStatistics, sumProducerStatistics } from "../monitoring/statistics/producer-statistics.ts";
@@ -25,6 +26,10 @@ type Lifecycle =
  * buffers nothing, so each partition publishes in call order.
  */
 export class PartitionedProducer<T> implements Producer<T> {
+  static {
+    printAs(PartitionedProducer, "Producer", PRODUCER_FIELDS);
+  }
+
   readonly topic: string;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #context: ClientContext;

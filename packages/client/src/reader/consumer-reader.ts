@@ -1,7 +1,8 @@
 import type { MessageId } from "@pulsewire/protocol";
-import type { Listener } from "@pulsewire/protocol/internal";
+import { type Listener, printAs } from "@pulsewire/protocol/internal";
 import type { Consumer, ReceiveOptions, SeekFunction, SeekTarget } from "../consumer/consumer.ts";
 import type { CallOptions } from "../core/call-options.ts";
+import { READER_FIELDS } from "../core/printed-fields.ts";
 import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
@@ -17,6 +18,10 @@ export interface ReadingConsumer<T> extends Consumer<T> {
 
 /** A reader backed by a non-durable consumer, which acknowledges cumulatively to report its position to the broker. */
 export class ConsumerReader<T> implements Reader<T> {
+  static {
+    printAs(ConsumerReader, "Reader", READER_FIELDS);
+  }
+
   readonly topic: string;
   readonly name: string;
   readonly #consumer: ReadingConsumer<T>;

@@ -1,7 +1,8 @@
 import type { CompressionCodec, Int64, MessageId } from "@pulsewire/protocol";
-import { Deferred, type Listener, onAbort, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, onAbort, printAs, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import { callOptions } from "../core/call-options.ts";
 import type { ClientContext } from "../core/client-context.ts";
+import { PRODUCER_FIELDS } from "../core/printed-fields.ts";
 import {
   AlreadyClosedError,
   InvalidMessageError,
@@ -58,6 +59,10 @@ const LAYOUT_WAIT_MS = 1000;
  * needs a copy of each pending message, so flow control is here instead of in the segments' producers.
  */
 export class ScalableProducer<T> implements Producer<T> {
+  static {
+    printAs(ScalableProducer, "Producer", PRODUCER_FIELDS);
+  }
+
   readonly topic: string;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #context: ClientContext;

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, reasonOf, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, type Logger, printAs, reasonOf, type Timer } from "@pulsewire/protocol/internal";
 import {
   InvalidTransactionStatusError,
   type PulsarError,
@@ -49,6 +49,10 @@ const ABORT_RETRY_MS = 100;
  * abort. On timeout it sends its own abort to learn when the rollback is complete.
  */
 export class ClientTransaction implements Transaction, TransactionWork {
+  static {
+    printAs(ClientTransaction, "Transaction", [["id", ({ id }) => id.toString()], "state"]);
+  }
+
   readonly id: TransactionId;
   readonly bits: TxnIdBits;
   isAbortedByCaller = false;

@@ -1,4 +1,5 @@
 import { type Int64, toBigInt } from "@pulsewire/protocol";
+import { printAs } from "@pulsewire/protocol/internal";
 
 /** A transaction id in wire format. */
 export interface TxnIdBits {
@@ -8,6 +9,10 @@ export interface TxnIdBits {
 
 /** Identifies a transaction within its cluster. */
 export class TransactionId {
+  static {
+    printAs(TransactionId, "TransactionId", ["mostSigBits", "leastSigBits"]);
+  }
+
   /** The coordinator's id. */
   readonly mostSigBits: bigint;
   /** The transaction's sequence number on that coordinator. */

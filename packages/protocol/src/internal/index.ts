@@ -18,6 +18,7 @@ export * from "./on-abort.ts";
 export * from "./option-problems.ts";
 export * from "./option-reader.ts";
 export * from "./pem.ts";
+export * from "./printing.ts";
 export * from "./reason-of.ts";
 export * from "./timers.ts";
 export * from "./typed-emitter.ts";

@@ -1,3 +1,4 @@
+import { type PrintedFields, printedValue, readFields, toJsonValue } from "@pulsewire/protocol/internal";
 import {
   type DeliveryJson,
   type EncryptionContextJson,
@@ -69,6 +70,17 @@ export class Arrival {
   }
 }
 
+export const PRINTED_FIELDS: PrintedFields<Message<unknown>> = [
+  "topic",
+  "messageId",
+  "key",
+  ["value", printedValue],
+  "properties",
+  "publishTime",
+  "eventTime",
+  "redeliveryCount",
+];
+
 export class ReceivedMessage<T> implements Message<T> {
   readonly topic: string | undefined;
   readonly arrival: Arrival;
@@ -132,6 +144,10 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get encryptionContext(): EncryptionContextJson | undefined {
     return this.#decrypted === undefined ? this.arrival.delivery.encryptionContext : undefined;
+  }
+
+  toJSON(): object {
+    return readFields<Message<unknown>>(this, PRINTED_FIELDS, toJsonValue);
   }
 
   #decode(): T {

@@ -49,7 +49,7 @@ export async function openConsumer<T>(
   return consumer;
 }
 
-class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
+export class WebSocketConsumer<T> implements Consumer<T>, SessionLink {
   readonly kind = "consumer";
   readonly topic: string | undefined;
   readonly subscription: string;

@@ -53,7 +53,7 @@ export async function openProducer<T>(
 
 type Refusal = Extract<Receipt, { readonly kind: "error" }>;
 
-class WebSocketProducer<T> implements Producer<T>, SessionLink {
+export class WebSocketProducer<T> implements Producer<T>, SessionLink {
   readonly kind = "producer";
   readonly topic: string;
   readonly name: string | undefined;

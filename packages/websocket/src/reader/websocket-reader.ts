@@ -22,7 +22,7 @@ export async function openReader<T>(
   return reader;
 }
 
-class WebSocketReader<T> implements Reader<T>, SessionLink {
+export class WebSocketReader<T> implements Reader<T>, SessionLink {
   readonly kind = "reader";
   readonly topic: string;
   readonly name: string | undefined;

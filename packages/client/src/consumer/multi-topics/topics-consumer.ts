@@ -1,7 +1,8 @@
 import { MessageId } from "@pulsewire/protocol";
-import { rejected, untilAborted } from "@pulsewire/protocol/internal";
+import { printAs, rejected, untilAborted } from "@pulsewire/protocol/internal";
 import type { CallOptions } from "../../core/call-options.ts";
 import type { ClientContext } from "../../core/client-context.ts";
+import { READER_FIELDS } from "../../core/printed-fields.ts";
 import { AlreadyClosedError, NotSupportedError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../monitoring/statistics/consumer-statistics.ts";
@@ -44,6 +45,10 @@ export interface TopicUpdates {
  * manages the set of topics.
  */
 export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsConsumer<T> {
+  static {
+    printAs(TopicsConsumer, "Consumer", ["subscription", ...READER_FIELDS]);
+  }
+
   /** Not part of the public API. */
   readonly attachments: TopicAttachments<T>;
   readonly #context: ClientContext;

@@ -7,7 +7,7 @@ import {
   type SingleMessageMetadata,
   toBigInt,
 } from "@pulsewire/protocol";
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { printAs, printedValue, reasonOf } from "@pulsewire/protocol/internal";
 import { SchemaSerializationError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { Schema } from "../../schema/schema.ts";
@@ -62,6 +62,23 @@ const NOT_DECODED: unique symbol = Symbol("not decoded");
 
 /** A view of one message's payload and metadata within a received entry. */
 export class ReceivedMessage<T> implements Message<T> {
+  static {
+    printAs(ReceivedMessage, "Message", [
+      "topic",
+      ["messageId", ({ messageId }) => messageId.toString()],
+      "key",
+      "orderingKey",
+      ["value", printedValue],
+      "properties",
+      "publishTime",
+      "eventTime",
+      "redeliveryCount",
+      "producerName",
+      "sequenceId",
+      "replicatedFrom",
+    ]);
+  }
+
   readonly #entry: ReceivedEntry<T>;
   readonly #batchIndex: number;
   /** The metadata of a message in a batch, or the entry's. */

@@ -1,3 +1,4 @@
+import { formatServiceUrl } from "@pulsewire/protocol";
 import type { BrokerUrls } from "../../connection/connection.ts";
 import {
   AlreadyClosedError,
@@ -50,6 +51,11 @@ export class ClusterSwitch {
   }
 
   /** Connects to any broker. Undefined while the service URL is HTTP. */
+  /** The current service URL, without credentials. */
+  get serviceUrl(): string {
+    return formatServiceUrl(this.#target);
+  }
+
   get serviceConnector(): TopicConnector | undefined {
     return this.#current.isHttp ? undefined : this.#serviceConnector;
   }

@@ -1,4 +1,4 @@
-import { isPromise, type Listener, onAbort, TypedEmitter } from "@pulsewire/protocol/internal";
+import { isPromise, type Listener, onAbort, printAs, TypedEmitter } from "@pulsewire/protocol/internal";
 import { callOptions } from "../../core/call-options.ts";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
 import { AlreadyClosedError, PulsarError, SchemaSerializationError } from "../../errors.ts";
@@ -13,6 +13,10 @@ type TableReader<T> = Reader<T> & Pick<Closable, "restartStatistics">;
 
 /** Applies a reader's messages to a map in order, notifying listeners after each change. */
 export class ReaderTableView<T> implements TableView<T> {
+  static {
+    printAs(ReaderTableView, "TableView", ["topic", "name", "state", "size"]);
+  }
+
   readonly topic: string;
   readonly name: string;
   readonly #reader: TableReader<T>;
