@@ -47,7 +47,7 @@ import { fetchLayout } from "./scalable/layout-watch.ts";
 import { addMigrationHint } from "./scalable/migration-hint.ts";
 import { isScalable } from "./scalable/names.ts";
 import { withConflictingVersion } from "./schema/conflicting-version.ts";
-import type { Schema } from "./schema/schema.ts";
+import type { Schema, SchemaInput } from "./schema/schema.ts";
 import { createReconnectLimiter } from "./session/reconnect-limiter.ts";
 import { runInTransaction } from "./transaction/run-in-transaction.ts";
 import type { Transaction, TransactionOptions } from "./transaction/transaction.ts";
@@ -207,10 +207,11 @@ export class PulsarClient {
    * On a partitioned topic the producer publishes to all partitions. If one fails to connect, the others are closed and
    * the call rejects.
    */
-  createProducer<T = Uint8Array>(
-    options: ProducerOptions<T> & SchemaOption<T>,
-    call: CallOptions = {},
-  ): Promise<Producer<T>> {
+  createProducer<T = Uint8Array, Input = T>(
+    options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
+    call?: CallOptions,
+  ): Promise<Producer<T | Input>>;
+  createProducer<T>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#create(call, this.#listenersDone, async (context, signal) =>
       createProducer(resolveProducerOptions(options), context, signal),
     );

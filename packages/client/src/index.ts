@@ -163,14 +163,20 @@ export type {
 export type { TableViewOptions } from "./reader/table-view/table-view-options.ts";
 export type { Checkpoint } from "./scalable/checkpoint.ts";
 export type { GenericRecord } from "./schema/auto/generic-record.ts";
-export type { AvroDefinition, AvroJsonValue, AvroTypeDefinition, AvroValue } from "./schema/avro/avro-definition.ts";
+export type {
+  AvroDefinition,
+  AvroInput,
+  AvroJsonValue,
+  AvroTypeDefinition,
+  AvroValue,
+} from "./schema/avro/avro-definition.ts";
 export type { LoadableSchema } from "./schema/avro/avro-schema.ts";
 export type { JsonSchemaOptions } from "./schema/json/json-schema.ts";
 export type { StandardValidator } from "./schema/json/standard-schema.ts";
 export type { KeyValue } from "./schema/key-value-schema.ts";
 export type { ProtobufCodec, ProtobufNativeOptions, ProtobufOptions } from "./schema/protobuf/protobuf-schema.ts";
 export type { BuiltInSchemas } from "./schema/schema.ts";
-export { Schema } from "./schema/schema.ts";
+export { Schema, type SchemaInput } from "./schema/schema.ts";
 // Authentication
 export type { Authentication, AuthenticationRequest } from "./security/auth/authentication.ts";
 export { BasicAuthentication, type BasicAuthenticationOptions } from "./security/auth/basic-authentication.ts";

@@ -2,6 +2,7 @@ import { COMPRESSION_TYPES, type CompressionType, toInt64 } from "@pulsewire/pro
 import { MAX_TIMER_MS, type Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../core/option-reader.ts";
 import { checkScalableProducer } from "../scalable/options.ts";
+import { readSchemaOption } from "../schema/is-schema.ts";
 import { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
 import { readProducerEncryption } from "../security/crypto/crypto-options.ts";
@@ -186,7 +187,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
     topic: reader.requiredText("topic"),
     name: reader.text("name"),
     // Without a schema, T defaults to Uint8Array, which matches `Schema.bytes`.
-    schema: reader.value("schema", Schema.bytes, isSchema, "a schema") as Schema<T>,
+    schema: readSchemaOption<unknown>(reader, Schema.bytes) as Schema<T>,
     sendTimeoutMs: reader.integer("sendTimeoutMs", { default: 30_000, min: 0, max: MAX_TIMER_MS }),
     batchingEnabled: reader.boolean("batchingEnabled", true),
     batchingType: reader.oneOf("batchingType", BATCHING_TYPES, "Default"),
@@ -280,10 +281,4 @@ function isBatcher<T>(value: unknown): value is MessageBatcher<T> {
 
 function isInterceptors<T>(value: unknown): value is readonly ProducerInterceptor<T>[] {
   return Array.isArray(value) && value.every((item) => typeof item === "object" && item !== null);
-}
-
-function isSchema(value: unknown): value is Schema<unknown> {
-  if (typeof value !== "object" || value === null) return false;
-  const { encode, decode } = value as Partial<Schema<unknown>>;
-  return typeof encode === "function" && typeof decode === "function";
 }

@@ -7,7 +7,10 @@ import {
   unpackKeyValue,
   unpackKeyValueSchema,
 } from "@pulsewire/protocol";
+import { invalidOption } from "@pulsewire/protocol/internal";
+import { InvalidConfigurationError } from "../errors.ts";
 import { InvalidValueError } from "./invalid-value.ts";
+import { expectedSchema, isSchema } from "./is-schema.ts";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import type { InfoWithFallback } from "./register-schema.ts";
 import type { Schema } from "./schema.ts";
@@ -35,6 +38,10 @@ export function keyValueSchema<K, V>(
   value: Schema<V>,
   encodingType: KeyValueEncodingType = "INLINE",
 ): Schema<KeyValue<K, V>> {
+  for (const [option, part] of Object.entries({ key, value })) {
+    if (isSchema(part)) continue;
+    throw new InvalidConfigurationError("key/value schema", [invalidOption(option, part, expectedSchema(part))]);
+  }
   const info = infoOf(key.info ?? BYTES, value.info ?? BYTES, encodingType);
   const split = (pair: KeyValue<K, V>): { key: Uint8Array | null; value: Uint8Array | null } => {
     if (typeof pair !== "object" || pair === null) throw new TypeError("expected an object with key and value");

@@ -2,7 +2,13 @@ import type { KeyValueEncodingType, Schema as SchemaOf } from "@pulsewire/protoc
 import { autoConsume } from "./auto/auto-consume.ts";
 import { autoProduceBytes } from "./auto/auto-produce.ts";
 import type { GenericRecord } from "./auto/generic-record.ts";
-import type { AvroDefinition, AvroJsonValue, AvroTypeDefinition, AvroValue } from "./avro/avro-definition.ts";
+import type {
+  AvroDefinition,
+  AvroInput,
+  AvroJsonValue,
+  AvroTypeDefinition,
+  AvroValue,
+} from "./avro/avro-definition.ts";
 import { avroSchema, type LoadableSchema } from "./avro/avro-schema.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
 import type { InputOf, OutputOf, StandardValidator } from "./json/standard-schema.ts";
@@ -24,6 +30,11 @@ import {
  */
 export type Schema<T> = SchemaOf<T>;
 
+/** Marks a schema whose producers accept more values than its consumers receive. Exists only in the types. */
+export interface SchemaInput<Input> {
+  readonly "~input"?: Input | undefined;
+}
+
 /** Values are validated on both send and receive, so a validator must accept its own output. */
 type Repeatable<V extends StandardValidator> = OutputOf<V> extends InputOf<V> ? V : never;
 
@@ -41,7 +52,8 @@ export interface BuiltInSchemas {
   readonly int8: Schema<number>;
   readonly int16: Schema<number>;
   readonly int32: Schema<number>;
-  readonly int64: Schema<bigint>;
+  /** Producers also accept a safe integer. */
+  readonly int64: Schema<bigint> & SchemaInput<bigint | number>;
   /** 32-bit floats, with about seven significant digits. */
   readonly float: Schema<number>;
   readonly double: Schema<number>;
@@ -82,13 +94,16 @@ export interface BuiltInSchemas {
 
   /**
    * Creates a binary Avro schema. Requires the `avsc` package. Messages written with another schema version are
-   * resolved against it. A `long` is a bigint, a `timestamp-millis` a Date, and a `decimal` a string.
+   * resolved against it. A `long` is a bigint, a `timestamp-millis` a Date, and a `decimal` a string. Producers
+   * also accept a safe integer for the first two.
    *
    * @throws InvalidConfigurationError for invalid JSON
    */
-  avro<const D extends AvroTypeDefinition>(definition: D): LoadableSchema<AvroValue<D>>;
+  avro<const D extends AvroTypeDefinition>(definition: D): LoadableSchema<AvroValue<D>> & SchemaInput<AvroInput<D>>;
   /** Takes the definition as an option, like `Schema.json`. */
-  avro<const D extends AvroTypeDefinition>(options: { readonly definition: D }): LoadableSchema<AvroValue<D>>;
+  avro<const D extends AvroTypeDefinition>(options: {
+    readonly definition: D;
+  }): LoadableSchema<AvroValue<D>> & SchemaInput<AvroInput<D>>;
   /** Takes the definition as an option, with an explicit type. */
   avro<T>(options: { readonly definition: AvroDefinition }): LoadableSchema<T>;
   /** Creates an Avro schema with an explicit type, for a definition loaded at run time: `Schema.avro<Order>(text)`. */

@@ -47,16 +47,16 @@ describe("an Avro schema", () => {
     await expect(Schema.avro({ type: "recrod" }).load()).rejects.toThrow("recrod");
   });
 
-  it("preserves all 64 bits of a long and requires a bigint", async () => {
+  it("preserves all 64 bits of a long and rejects an unsafe number", async () => {
     const schema = await loaded<{ id: bigint; other: bigint | null }>(
       record("Ids", ["id", "long"], ["other", ["null", "long"], { default: null }]),
     );
     for (const id of [-(2n ** 63n), 2n ** 53n + 1n, 2n ** 63n - 1n, 0n]) {
       expect({ ...schema.decode(schema.encode({ id, other: id })) }).toEqual({ id, other: id });
     }
-    const wrong = { id: 5, other: "6" } as unknown as { id: bigint; other: bigint };
+    const wrong = { id: 2 ** 53, other: "6" } as unknown as { id: bigint; other: bigint };
     expect(() => schema.encode(wrong)).toThrow(
-      'id must be a bigint (long), got 5; other must be ["null","long"], got "6"',
+      'id must be a bigint (long) or a safe integer, got 9007199254740992; other must be ["null","long"], got "6"',
     );
   });
 

@@ -122,9 +122,7 @@ describe("a JSON schema with a validator", () => {
   it("requires a definition if none can be derived", () => {
     const User = v.object({ name: v.string() });
     expect(() => Schema.json({ validator: User })).toThrow("got a valibot validator without JSON Schema support");
-    expect(() => Schema.json({ validator: z.object({ any: z.any() }) })).toThrow(
-      "cannot represent an untyped value at #/properties/any",
-    );
+    expect(() => Schema.json({ validator: z.object({ tags: z.set(z.string()) }) })).toThrow('field "tags" is a Set');
     const schema = Schema.json({ validator: User, definition: USER });
     expect(schema.decode(Buffer.from('{"name":"a","age":1}'))).toEqual({ name: "a" });
     expect(registered(schema as Schema<never>)).toEqual(USER);
@@ -170,10 +168,10 @@ describe("a validator's transform", () => {
     ],
     ["a default Date", z.object({ at: z.date().default(new Date(0)) }), {}, '{"at":"1970-01-01T00:00:00.000Z"}'],
     ["a large integer", z.coerce.bigint(), "9007199254740993", "9007199254740993"],
-    ["another type", z.object({ on: z.stringbool() }), { on: "yes" }, '{"on":true}'],
+    ["another type", z.object({ on: z.stringbool().or(z.boolean()) }), { on: "yes" }, '{"on":true}'],
     [
       "a removed field",
-      z.object({ id: z.int(), password: z.string() }).transform(({ id }) => ({ id })),
+      z.object({ id: z.int(), password: z.string().optional() }).transform(({ id }) => ({ id })),
       { id: 1, password: "secret" },
       '{"id":1}',
     ],

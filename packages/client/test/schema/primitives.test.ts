@@ -81,7 +81,7 @@ const refused: readonly [name: string, schema: Schema<never>, values: readonly u
   ["int8", Schema.int8 as Schema<never>, [128, -129, 1.5, "5", 5n, Number.NaN]],
   ["int16", Schema.int16 as Schema<never>, [32_768, -32_769]],
   ["int32", Schema.int32 as Schema<never>, [2 ** 31, -(2 ** 31) - 1, null]],
-  ["int64", Schema.int64 as Schema<never>, [2n ** 63n, -(2n ** 63n) - 1n, 5]],
+  ["int64", Schema.int64 as Schema<never>, [2n ** 63n, -(2n ** 63n) - 1n, 2 ** 53, 0.5]],
   ["float", Schema.float as Schema<never>, [1e39, "1"]],
   ["double", Schema.double as Schema<never>, [1n, undefined]],
   ["boolean", Schema.boolean as Schema<never>, [1, "true"]],

@@ -80,7 +80,18 @@ const named = () => Schema.avro<Named>({ type: "record", name: "Named", fields: 
 
 export async function typesGoFromSendToValue(): Promise<void> {
   const producer = await client.createProducer({ topic: "t", schema: reading });
-  same<typeof producer, Producer<Reading>>(true);
+  const asReceived: Producer<Reading> = producer;
+  const send = async <T>(to: Producer<T>, value: T) => to.send({ value });
+  const received = {} as Reading;
+  await send(asReceived, received);
+  await producer.send({ value: { ...received, value: 5, at: Date.now() } });
+  // @ts-expect-error a long is not a string
+  await producer.send({ value: { ...received, value: "5" } });
+  await (await client.createProducer({ topic: "t", schema: Schema.int64 })).send({ value: 5 });
+  const explicit = await client.createProducer<Reading>({ topic: "t", schema: reading });
+  same<typeof explicit, Producer<Reading>>(true);
+  const plain = await client.createProducer({ topic: "t" });
+  same<typeof plain, Producer<Uint8Array>>(true);
   const consumer = await client.subscribe({ topic: "t", subscription: "s", schema: reading });
   same<typeof consumer, Consumer<Reading> & Seekable>(true);
   const message = await consumer.receive();
@@ -100,6 +111,7 @@ export async function typesGoFromSendToValue(): Promise<void> {
   same<typeof any, Consumer<GenericRecord> & Seekable>(true);
 
   const texts = await client.createProducer({ topic: "t", schema: Schema.string });
+  same<typeof texts, Producer<string>>(true);
   await texts.send({ value: "text" });
   await texts.send({ value: 5n, schema: Schema.int64 });
   // @ts-expect-error the value must be a string

@@ -3,8 +3,6 @@ import { MAX_TIMER_MS } from "./timers.ts";
 
 type Options = Readonly<Record<string, unknown>>;
 
-const NONE: Options = Object.freeze({});
-
 /**
  * Returns the options of a call, which JavaScript callers may have got wrong. Accepts `timeout` for `timeoutMs`, and a
  * bare duration, signal or transaction. Drops anything else with a warning, because released programs may pass it.
@@ -20,7 +18,7 @@ export function readCallOptions<O extends object>(
   logger: Logger,
   isStrict = false,
 ): Partial<O> {
-  if (given === undefined || given === null) return NONE as Partial<O>;
+  if (given === undefined || given === null) return {};
   const bare = bareName(given, names);
   if (bare === undefined && hasOnly(given, names)) return given;
 

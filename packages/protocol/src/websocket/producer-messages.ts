@@ -22,7 +22,7 @@ const FIELDS: readonly string[] = [
 ] satisfies (keyof PublishJson)[];
 /** A number that `String()` may print differently. */
 const INEXACT_NUMBER = /:\s*(?:-0|-?\d{16}|-?\d+[.eE])/;
-const NO_PROPERTIES: Readonly<Record<string, string>> = Object.freeze({});
+const NO_PROPERTIES: Readonly<Record<string, string>> = /* @__PURE__ */ Object.freeze({});
 
 /** A publish request. */
 export interface PublishJson {

@@ -1,4 +1,4 @@
-import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+import { formatJson, parseJson, silentLogger, warnOnce } from "@pulsewire/protocol/internal";
 import type { Schema as SchemaOf } from "@pulsewire/protocol/websocket";
 import type { OptionReader } from "../options/option-reader.ts";
 
@@ -39,7 +39,9 @@ const string: Schema<string> = {
   decode: (data) => decoder.decode(data),
 };
 
-function json<T>(): Schema<T> {
+function json<T>(options?: unknown): Schema<T> {
+  if (options)
+    warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", "Schema.json() ignores options: use the binary client's Schema");
   return {
     info: undefined,
     encode: (value) => string.encode(formatJson(value)),
@@ -51,12 +53,13 @@ function json<T>(): Schema<T> {
 export const Schema: BuiltInSchemas = { bytes, string, json };
 
 export function readSchema<T>(options: OptionReader): Schema<T> {
-  const expected = "a Schema that does not use the message key";
+  const expected = "a Schema, such as Schema.json(), that does not use the message key";
   return options.value("schema", Schema.bytes as Schema<never> as Schema<T>, isSchema<T>, expected);
 }
 
 function isSchema<T>(value: unknown): value is Schema<T> {
   if (typeof value !== "object" || value === null) return false;
-  const { encode, decode, split } = value as Partial<Record<keyof Schema<T>, unknown>>;
-  return typeof encode === "function" && typeof decode === "function" && split === undefined;
+  const { encode, decode, split, shape } = value as Readonly<Record<string, unknown>>;
+  // A Zod object has `encode` and `decode` too.
+  return typeof encode === "function" && typeof decode === "function" && (split ?? shape) === undefined;
 }

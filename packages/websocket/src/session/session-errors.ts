@@ -34,7 +34,6 @@ const BY_EXCEPTION: readonly (readonly [pattern: RegExp, error: ErrorClass])[] =
   [/InvalidMessageException|MessageTooLarge/, MessageTooBigError],
   [/PulsarClientException\$TimeoutException/, TimeoutError],
   [/Namespace not found|Topic (does not exist|not found)|TopicDoesNotExist/, TopicNotFoundError],
-  [/Exclusive consumer is already connected|ConsumerBusyException/, ConsumerBusyError],
 ];
 
 const BY_STATUS: Readonly<Record<number, ErrorClass>> = {
@@ -85,7 +84,9 @@ export function refused(status: number, reason: string): SocketEnd {
 
 function errorOfRefusal(status: number, reason: string, kind: SessionKind, context: PulsarErrorContext): PulsarError {
   const busy = kind === "producer" ? ProducerBusyError : ConsumerBusyError;
-  const known = status === 401 || status === 403 ? undefined : errorClassOf(reason);
+  const isTaken = /Exclusive consumer is already connected|ConsumerBusyException/.test(reason);
+  const named = errorClassOf(reason) ?? (isTaken ? ConsumerBusyError : undefined);
+  const known = status === 401 || status === 403 ? undefined : named;
   const Refusal = known ?? (status === 409 ? busy : (BY_STATUS[status] ?? UnknownServerError));
   const isUnknownPath = status === 404 && /^(?:not found|unknown endpoint)$/i.test(reason);
   const hint = isUnknownPath ? ". Check that serviceUrl ends before /ws, and webSocketServiceEnabled is true" : "";

@@ -1,6 +1,7 @@
 import type { Random, Resolved } from "@pulsewire/protocol/internal";
 import { OptionReader } from "../../core/option-reader.ts";
 import { checkScalableConsumer } from "../../scalable/options.ts";
+import { readSchemaOption } from "../../schema/is-schema.ts";
 import { Schema } from "../../schema/schema.ts";
 import { readDecryption } from "../../security/crypto/crypto-options.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
@@ -105,7 +106,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
 /** Defaults to raw bytes, in which case T is Uint8Array. */
 export function readSchema<T>(read: OptionReader): Schema<T> {
   const fallback = Schema.bytes as Schema<unknown> as Schema<T>;
-  return read.value("schema", fallback, isSchema<T>, "a Schema");
+  return readSchemaOption(read, fallback);
 }
 
 /** Returns a short random name, as the Java client does. */
@@ -119,12 +120,6 @@ function isListener<T>(value: unknown): value is MessageListener<T> {
 
 function isInterceptors<T>(value: unknown): value is readonly ConsumerInterceptor<T>[] {
   return Array.isArray(value) && value.every((item) => typeof item === "object" && item !== null);
-}
-
-function isSchema<T>(value: unknown): value is Schema<T> {
-  if (typeof value !== "object" || value === null) return false;
-  const { encode, decode } = value as Readonly<Record<string, unknown>>;
-  return typeof encode === "function" && typeof decode === "function";
 }
 
 function checkCombinations<T>(read: OptionReader, options: ResolvedConsumerOptions<T>): void {

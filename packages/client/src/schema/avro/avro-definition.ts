@@ -27,6 +27,12 @@ interface BinaryScalars {
   readonly decimal: string;
 }
 
+/** What a producer accepts for those types. */
+interface InputScalars extends Omit<BinaryScalars, "long" | "timestamp-millis"> {
+  readonly long: bigint | number;
+  readonly "timestamp-millis": Date | number;
+}
+
 /** JavaScript types for JSON-encoded scalars. A long is a number unless it would lose precision. */
 interface JsonScalars {
   readonly null: null;
@@ -45,6 +51,9 @@ interface JsonScalars {
  * that case pass the type explicitly, e.g. `Schema.avro<Order>(definition)`.
  */
 export type AvroValue<D> = ValueOf<D, BinaryScalars>;
+
+/** Like {@link AvroValue}, but a long or a timestamp may also be a number. */
+export type AvroInput<D> = ValueOf<D, InputScalars>;
 
 /** Infers the JSON value type of an Avro definition, with the same limits as {@link AvroValue}. */
 export type AvroJsonValue<D> = ValueOf<D, JsonScalars>;
@@ -88,7 +97,7 @@ type NameOf<F> = F extends { readonly name: infer N extends string } ? N : never
 type FieldValue<F, N, S> = F extends { readonly name: N; readonly type: infer T } ? ValueOf<T, S> : never;
 
 /** Nullable fields are optional in JSON because the Java client omits nulls. */
-type RecordValue<F, S> = S extends BinaryScalars
+type RecordValue<F, S> = S extends InputScalars
   ? { [N in NameOf<F>]: FieldValue<F, N, S> }
   : { [N in NameOf<Required_<F, S>>]: FieldValue<F, N, S> } & { [N in NameOf<Optional_<F, S>>]?: FieldValue<F, N, S> };
 type Optional_<F, S> = F extends { readonly type: infer T } ? (null extends ValueOf<T, S> ? F : never) : never;

@@ -1,6 +1,7 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { type AvroSchema, formatJson, parseAvroSchema, parseLenientJson } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
+import { isValidator } from "../json/standard-schema.ts";
 import { textOf } from "../primitive/text-schemas.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
 
@@ -17,6 +18,10 @@ const JAVA_PROPERTIES: SchemaInfo["properties"] = Object.freeze({
  * @throws InvalidConfigurationError for invalid JSON
  */
 export function avroInfo(type: "AVRO" | "JSON" | "PROTOBUF", definition: AvroDefinition): SchemaInfo {
+  if (isValidator(definition)) {
+    const expected = "an Avro schema; a validator belongs in Schema.json({ validator })";
+    throw new InvalidConfigurationError("schema", [{ option: "definition", given: "a validator", expected }]);
+  }
   const text = checked(() =>
     typeof definition === "string" ? definition.replace(/^\uFEFF/, "") : formatJson(definition),
   );

@@ -30,8 +30,9 @@ const timestampMillis: Conversion<Date, bigint> = {
     return value;
   },
   fromValue: (value) => {
-    if (value instanceof Date && !Number.isNaN(value.getTime())) return BigInt(value.getTime());
-    throw new TypeError(`expected a valid Date, got ${shown(value)}`);
+    const date = Number.isSafeInteger(value) ? new Date(value) : value;
+    if (date instanceof Date && !Number.isNaN(date.getTime())) return BigInt(date.getTime());
+    throw new TypeError(`expected a valid Date or epoch milliseconds, got ${shown(value)}`);
   },
 };
 const localTimestamp = (nanosPerUnit: bigint, unit: string): Conversion<string, bigint> => ({

@@ -1,7 +1,9 @@
 // Builds avsc types from parsed definitions. avsc only reads and writes the bytes, because its rules for names,
 // defaults and schema resolution differ from Java's.
+
 import type { AvroEnum, AvroFixed, AvroPrimitive, AvroRecord } from "@pulsewire/protocol/internal";
 import type { Type } from "avsc";
+import { isLong } from "../primitive/primitive-schema.ts";
 import type { AvroLibrary } from "./avro-library.ts";
 import type { Fields } from "./avro-values.ts";
 
@@ -10,17 +12,17 @@ type LongMethods = Parameters<AvroLibrary["types"]["LongType"]["__with"]>[0];
 // avsc compiles code for each type and field.
 const MAX_DECLARATIONS = 30_000;
 
-/** Represents longs as bigints. */
+/** Reads longs as bigints, and writes safe integers too. */
 const LONG: LongMethods = {
   fromBuffer: (buffer: Buffer) => buffer.readBigInt64LE(),
-  toBuffer: (value: bigint) => {
+  toBuffer: (value: bigint | number) => {
     const buffer = Buffer.allocUnsafe(8);
-    buffer.writeBigInt64LE(value);
+    buffer.writeBigInt64LE(BigInt(value));
     return buffer;
   },
   fromJSON: (value: number | string) => BigInt(value),
   toJSON: (value: bigint) => Number(value),
-  isValid: (value: unknown) => typeof value === "bigint" && BigInt.asIntN(64, value) === value,
+  isValid: isLong,
   compare: (a: bigint, b: bigint) => (a < b ? -1 : a > b ? 1 : 0),
 };
 

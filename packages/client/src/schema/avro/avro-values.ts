@@ -1,8 +1,10 @@
 // The JavaScript values that represent Avro types.
-import { type AvroSchema, type AvroUnion, avroTypeName } from "@pulsewire/protocol/internal";
-import { conversionOf } from "./avro-logical-types.ts";
 
-/** JSON has no logical types or wrapped unions, has strings for bytes, and allows a number for a long. */
+import { type AvroSchema, type AvroUnion, avroTypeName } from "@pulsewire/protocol/internal";
+import { isLong } from "../primitive/primitive-schema.ts";
+import { conversionOf, logicalTypeOf } from "./avro-logical-types.ts";
+
+/** JSON has no logical types or wrapped unions, and has strings for bytes. */
 export type Encoding = "binary" | "json";
 
 export type Fields = Record<string, unknown>;
@@ -63,7 +65,9 @@ export function hasType(schema: AvroSchema, value: unknown, encoding: Encoding):
   if (conversion === undefined) return hasUnderlyingType(schema, value, encoding);
   try {
     return (
-      (typeof value === "string" || value instanceof Date) &&
+      (typeof value === "string" ||
+        value instanceof Date ||
+        (typeof value === "number" && logicalTypeOf(schema) === "timestamp-millis")) &&
       hasUnderlyingType(schema, conversion.fromValue(value), encoding)
     );
   } catch {
@@ -81,9 +85,7 @@ function hasUnderlyingType(schema: AvroSchema, value: unknown, encoding: Encodin
     case "int":
       return typeof value === "number" && (value | 0) === value;
     case "long":
-      return typeof value === "bigint"
-        ? BigInt.asIntN(64, value) === value
-        : encoding === "json" && Number.isSafeInteger(value);
+      return isLong(value);
     case "float":
     case "double":
       return typeof value === "number" || (encoding === "json" && typeof value === "bigint");

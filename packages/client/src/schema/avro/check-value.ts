@@ -127,5 +127,5 @@ function describe(schema: AvroSchema, encoding: Encoding): string {
     return `${logicalType === "timestamp-millis" ? "a Date" : "a string"} that fits ${formatJson({ logicalType, precision, scale })}`;
   }
   if (isBinary && schema.type === "fixed") return `a Buffer of ${schema.size} bytes`;
-  return isBinary && schema.type === "long" ? "a bigint (long)" : `"${avroTypeName(schema)}"`;
+  return isBinary && schema.type === "long" ? "a bigint (long) or a safe integer" : `"${avroTypeName(schema)}"`;
 }

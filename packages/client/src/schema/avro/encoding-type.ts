@@ -64,7 +64,8 @@ class Compiler {
     const isSimple = parts.every(
       ({ convert }, index) => convert === undefined || (isNullable && types[index]?.type !== "record"),
     );
-    if (!wrapped && isSimple) return this.#types.union(parts, false);
+    const isAmbiguous = !isNullable && types.some(({ type }) => type === "long");
+    if (!wrapped && isSimple && !isAmbiguous) return this.#types.union(parts, false);
 
     const names = types.map(branchName);
     const keys = parts.map(({ type }) => type.branchName);
@@ -78,11 +79,16 @@ class Compiler {
   }
 }
 
+/** A number is written as a long only if no other branch takes it, because it would be read as a bigint. */
 function indexOfBranch(branches: readonly AvroSchema[], value: unknown): number {
+  let long = -1;
   for (let index = 0; index < branches.length; index++) {
-    if (hasType(branches[index] as AvroSchema, value, "binary")) return index;
+    const branch = branches[index] as AvroSchema;
+    if (!hasType(branch, value, "binary")) continue;
+    if (branch.type !== "long" || typeof value !== "number") return index;
+    long = index;
   }
-  return -1;
+  return long;
 }
 
 function toStandIn({ symbols }: AvroEnum): Convert {

@@ -19,9 +19,10 @@ const AVRO_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const DEFINITION = /^#\/(?:\$defs|definitions)\/(.+)$/;
 
 /**
- * Converts a JSON Schema to an Avro definition. Drops constraints on lengths, ranges, patterns and enum values.
+ * Converts a JSON Schema to an Avro definition. Drops constraints on lengths, ranges, patterns and enum values, and
+ * the fields whose names Avro does not allow. Consumers of JSON ignore or keep extra fields.
  *
- * @throws TypeError with the location of any type that Avro cannot represent
+ * @throws TypeError naming a field that JSON cannot store
  */
 export function avroOfJsonSchema(schema: JsonSchema): Translated {
   return new Translation(schema).root();
@@ -31,6 +32,8 @@ class Translation {
   readonly #root: JsonSchema;
   /** Record names by JSON reference. */
   readonly #named: Map<string, string> = new Map();
+  /** References that are being translated. */
+  readonly #open: Set<string> = new Set(["#"]);
   readonly #names: Set<string> = new Set();
   readonly #defaults: Translated["defaults"] = [];
 
@@ -45,9 +48,9 @@ class Translation {
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {
-    if (typeof schema !== "object" || schema === null) throw unsupported(at, "an untyped value");
-    const { $ref: reference, anyOf, oneOf, type, const: constant, enum: values } = schema as JsonSchema;
-    if (typeof reference === "string") return this.#refer(reference, at);
+    if (typeof schema !== "object" || schema === null) return this.#any(name);
+    const { $ref: reference, anyOf, oneOf, allOf, type, const: constant, enum: values } = schema as JsonSchema;
+    if (typeof reference === "string") return this.#refer(reference, name, at);
     const choices = anyOf ?? oneOf;
     if (Array.isArray(choices)) {
       return union(choices.map((choice, index) => this.#translate(choice, `${name}_${index}`, `${at}/anyOf/${index}`)));
@@ -55,8 +58,10 @@ class Translation {
     if (Array.isArray(type)) {
       return union(type.map((single) => this.#translate({ ...schema, type: single }, name, at)));
     }
-    if (type === undefined && constant !== undefined) return literal(constant, at);
-    if (type === undefined && Array.isArray(values)) return union(values.map((value) => literal(value, at)));
+    if (type === undefined && constant !== undefined) return literal(constant) ?? this.#any(name);
+    if (type === undefined && Array.isArray(values))
+      return union(values.map((value) => literal(value) ?? this.#any(name)));
+    if (type === undefined && Array.isArray(allOf)) return this.#translate(intersection(allOf), name, at);
     return this.#typed(schema as JsonSchema, name, at);
   }
 
@@ -70,13 +75,31 @@ class Translation {
         return "long";
       case "number":
         return "double";
-      case "array":
-        return { type: "array", items: this.#translate(schema["items"], `${name}_item`, `${at}/items`) };
+      case "array": {
+        const { items, prefixItems } = schema;
+        const isTuple = Array.isArray(prefixItems) && prefixItems.length > 0 && !items;
+        return {
+          type: "array",
+          items: this.#translate(isTuple ? { anyOf: prefixItems } : items, `${name}_item`, `${at}/items`),
+        };
+      }
       case "object":
         return this.#object(schema, name, at);
       default:
-        throw unsupported(at, "an untyped value");
+        if (typeof schema["unsupported"] === "string") throw unsupported(at, schema["unsupported"]);
+        return this.#any(name);
     }
+  }
+
+  /** Avro has no type for any value. As in Java, a record without fields stands for any object. */
+  #any(wantedName: string): AvroDefinition {
+    const name = this.#unique(`${wantedName}_object`);
+    const scalars = ["null", "boolean", "double", "string"];
+    const array = (...more: AvroDefinition[]): AvroDefinition => ({
+      type: "array",
+      items: [...scalars, name, ...more],
+    });
+    return [...scalars, { type: "record", name, fields: [] }, array(array(array()))];
   }
 
   #object(schema: JsonSchema, wantedName: string, at: string): AvroDefinition {
@@ -87,32 +110,38 @@ class Translation {
     const name = this.#unique(wantedName);
     this.#named.set(at, name);
     const isRequired = new Set(Array.isArray(required) ? required : []);
-    const fields = Object.entries(properties).map(([key, property]) => {
-      if (!AVRO_NAME.test(key)) throw unsupported(`${at}/properties/${key}`, "the property name");
-      const type = this.#translate(property, `${name}_${key}`, `${at}/properties/${key}`);
-      if (isRequired.has(key)) {
-        const field = { name: key, type };
-        const value = this.#defaultOf(property);
-        if (value !== undefined) this.#defaults.push({ record: name, field, value });
-        return field;
-      }
-      // Null must be the first branch to be the field's default.
-      const kinds = (Array.isArray(type) ? (type as readonly AvroDefinition[]) : [type]).filter(
-        (kind) => kind !== "null",
-      );
-      return { name: key, type: ["null", ...kinds], default: null };
-    });
+    const fields = Object.entries(properties)
+      .filter(([key]) => AVRO_NAME.test(key))
+      .map(([key, property]) => {
+        const type = this.#translate(property, `${name}_${key}`, `${at}/properties/${key}`);
+        if (isRequired.has(key)) {
+          const field = { name: key, type };
+          const value = this.#defaultOf(property);
+          if (value !== undefined) this.#defaults.push({ record: name, field, value });
+          return field;
+        }
+        // Null must be the first branch to be the field's default.
+        const kinds = (Array.isArray(type) ? (type as readonly AvroDefinition[]) : [type]).filter(
+          (kind) => kind !== "null",
+        );
+        return { name: key, type: ["null", ...kinds], default: null };
+      });
     return { type: "record", name, fields };
   }
 
   /** Defines a referenced type on first use and refers to it by name afterwards, which allows recursion. */
-  #refer(reference: string, at: string): AvroDefinition {
+  #refer(reference: string, name: string, at: string): AvroDefinition {
     const known = this.#named.get(reference);
     if (known !== undefined) return known;
+    // Only a record can contain itself.
+    if (this.#open.has(reference)) return this.#any(name);
     const key = DEFINITION.exec(reference)?.[1];
     const definitions = (this.#root["$defs"] ?? this.#root["definitions"]) as JsonSchema | undefined;
     if (key === undefined || definitions?.[key] === undefined) throw unsupported(at, `a reference to ${reference}`);
-    return this.#translate(definitions[key], AVRO_NAME.test(key) ? key : "Value", reference);
+    this.#open.add(reference);
+    const type = this.#translate(definitions[key], AVRO_NAME.test(key) ? key : "Value", reference);
+    this.#open.delete(reference);
+    return type;
   }
 
   /** `.default().nullable()` puts the default on a choice, and a type with an id has it in its definition. */
@@ -135,19 +164,36 @@ class Translation {
 function union(kinds: readonly AvroDefinition[]): AvroDefinition {
   const flat = kinds.flatMap((kind) => (Array.isArray(kind) ? (kind as readonly AvroDefinition[]) : [kind]));
   // Several string types or literals can map to the same Avro type.
-  const distinct = [...new Map(flat.map((kind) => [JSON.stringify(kind), kind])).values()];
+  const unique = [...new Map(flat.map((kind) => [JSON.stringify(kind), kind])).values()];
+  const distinct = merged(merged(unique, "array", "items"), "map", "values");
   const [only] = distinct;
   return distinct.length === 1 && only !== undefined ? only : distinct;
 }
 
-function literal(value: unknown, at: string): AvroDefinition {
+/** A union can have only one array and one map. It goes last, after the records that it may refer to. */
+function merged(kinds: readonly AvroDefinition[], type: string, part: string): readonly AvroDefinition[] {
+  const same = kinds.filter((kind) => Object(kind).type === type);
+  if (same.length < 2) return kinds;
+  const others = kinds.filter((kind) => !same.includes(kind));
+  return [...others, { type, [part]: union(same.map((kind) => Object(kind)[part])) }];
+}
+
+/** Merges objects. Any other intersection is untyped. */
+function intersection(parts: readonly JsonSchema[]): JsonSchema {
+  if (!parts.every((part) => part["properties"] !== undefined)) return {};
+  const properties = Object.assign({}, ...parts.map((part) => part["properties"]));
+  return { type: "object", properties, required: parts.flatMap((part) => part["required"] ?? []) };
+}
+
+function literal(value: unknown): AvroDefinition | undefined {
   if (value === null) return "null";
   if (typeof value === "string") return "string";
   if (typeof value === "boolean") return "boolean";
   if (typeof value === "number") return Number.isSafeInteger(value) ? "long" : "double";
-  throw unsupported(at, "an object or array literal");
+  return undefined;
 }
 
 function unsupported(at: string, what: string): TypeError {
-  return new TypeError(`Avro cannot represent ${what} at ${at} in the JSON Schema`);
+  const fields = Array.from(at.matchAll(/\/properties\/(\w+)/g), ([, field]) => field);
+  return new TypeError(`${fields.length === 0 ? "the value" : `field "${fields.join(".")}"`} is ${what}`);
 }

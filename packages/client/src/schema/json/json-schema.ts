@@ -1,4 +1,12 @@
-import { type AvroSchema, formatJson, parseJson, parseLenientJson } from "@pulsewire/protocol/internal";
+import {
+  type AvroSchema,
+  formatJson,
+  parseJson,
+  parseLenientJson,
+  showValue,
+  silentLogger,
+  warnOnce,
+} from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
 import type { AvroDefinition } from "../avro/avro-definition.ts";
 import { avroInfo, parseOwnDefinition } from "../avro/avro-info.ts";
@@ -8,10 +16,20 @@ import type { InfoWithFallback } from "../register-schema.ts";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import { avroOfJsonSchema } from "./avro-of-json-schema.ts";
+import { describerOf } from "./describe-validator.ts";
 import { JsonDefaults } from "./json-defaults.ts";
-import { type StandardValidator, validate } from "./standard-schema.ts";
+import { reviveValues } from "./revive-values.ts";
+import { isValidator, type StandardValidator, toIssue, type ValidationIssue, validate } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 import { withValidatorDefaults } from "./validator-defaults.ts";
+
+const ADVICE: Readonly<Record<string, string>> = {
+  zod: ' (only "zod" 4.2 and newer have it, not "zod/mini" or "zod/v3")',
+  valibot: " (add it with toStandardJsonSchema() from @valibot/to-json-schema)",
+};
+
+/** A repair can expose the next issue, such as a date inside a default. */
+const MAX_REPAIRS = 3;
 
 /** Options for a JSON schema. Provide a definition, a validator or both. */
 export interface JsonSchemaOptions {
@@ -22,7 +40,8 @@ export interface JsonSchemaOptions {
   readonly definition?: AvroDefinition | false | undefined;
   /**
    * Validates values on send and receive, and provides their type. Accepts any synchronous https://standardschema.dev
-   * implementation, such as Zod, Valibot or ArkType. A send rejects if the validator would change its own output.
+   * implementation, such as Zod, Valibot or ArkType. A send rejects if a consumer with the same validator would
+   * reject or change the value. Dates and bigints are restored on receive.
    */
   readonly validator?: StandardValidator | undefined;
   /** Whether to reject a value on send if it does not match the definition. Default false. */
@@ -37,6 +56,7 @@ export interface JsonSchemaOptions {
  * @throws InvalidConfigurationError if there is no definition and none can be derived from the validator
  */
 export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }): Schema<T> {
+  checkValidatorPlace(options);
   const { definition, validator, bigints = true, validate: isChecked = false } = options;
   const info = infoOf(definition ?? undefined, validator);
   if (isChecked && info === undefined) {
@@ -53,10 +73,17 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
       defaults?.fill(value);
       return value;
     }
+    const repairs: (readonly ValidationIssue[])[] = [];
     return validate(validator, value, (issues) => {
-      // The first run may have transformed the value in place.
-      const fresh = defaults && parseJson(json, integers);
-      return defaults?.repair(fresh, issues) ? fresh : undefined;
+      if (repairs.push(issues) > MAX_REPAIRS) return undefined;
+      // Starts again, because each run may have transformed the value in place.
+      const root = { value: parseJson(json, integers) };
+      let hasChanged = false;
+      for (const found of repairs) {
+        const hasDefaults = defaults?.repair(root.value, Array.from(found, toIssue)) === true;
+        hasChanged = reviveValues(root, found) || hasDefaults;
+      }
+      return hasChanged ? root.value : undefined;
     });
   };
   const isInvalid = info !== undefined && schema === undefined && isAvroRecord(info);
@@ -78,6 +105,25 @@ export function jsonSchema<T>(options: JsonSchemaOptions = { definition: false }
       }
     },
   };
+}
+
+/** @throws InvalidConfigurationError */
+function checkValidatorPlace(options: JsonSchemaOptions): void {
+  const invalid = (option: string, given: string, expected: string): InvalidConfigurationError =>
+    new InvalidConfigurationError("JSON schema", [{ option, given, expected }]);
+  if (isValidator(options)) throw invalid("options", "a validator", "an object, as in Schema.json({ validator })");
+  const { definition, validator } = options;
+  if (validator !== undefined) {
+    if (isValidator(validator)) return;
+    const expected = "a Standard Schema validator, such as z.object({ … }) from Zod 3.24 or newer";
+    throw invalid("validator", showValue(validator), expected);
+  }
+  const [name] = Object.entries(options).find(([name, value]) => name !== "definition" && isValidator(value)) ?? [];
+  if (name === undefined) return;
+  if (definition === undefined) throw invalid(name, "a validator", 'passed as "validator"');
+  // Released programs run with this mistake.
+  const message = `Schema.json() ignores the validator in "${name}"; pass it as "validator"`;
+  warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", message);
 }
 
 function parse(info: InfoWithFallback, isRequired: boolean): AvroSchema | undefined {
@@ -104,10 +150,10 @@ function infoOf(
       { option: "definition", given, expected: "an Avro definition, or false to skip registration" },
     ]);
   if (validator === undefined) throw invalid("nothing");
-  const { jsonSchema: description, vendor } = validator["~standard"];
-  if (description === undefined) throw invalid(`a ${vendor} validator without JSON Schema support`);
+  const { vendor } = validator["~standard"];
+  const describe = describerOf(validator);
+  if (describe === undefined) throw invalid(`a ${vendor} validator without JSON Schema support${ADVICE[vendor] ?? ""}`);
   try {
-    const describe = () => description.output({ target: "draft-2020-12" });
     const fallback = avroInfo("JSON", avroOfJsonSchema(describe()).definition);
     const definition = withValidatorDefaults(describe);
     return definition === undefined ? fallback : { ...avroInfo("JSON", definition), fallback };

@@ -21,9 +21,14 @@ type ValidationResult<Output> =
   | { readonly value: Output; readonly issues?: undefined }
   | { readonly issues: readonly ValidationIssue[] };
 
-interface ValidationIssue {
+export interface ValidationIssue {
   readonly message: string;
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+}
+
+/** ArkType's validators are functions. */
+export function isValidator(value: unknown): boolean {
+  return typeof Object(value)["~standard"]?.validate === "function";
 }
 
 /** A validator's output type. */
@@ -35,13 +40,13 @@ export type InputOf<V extends StandardValidator> = NonNullable<V["~standard"]["t
 /**
  * Validates a value and returns the validator's output, e.g. with defaults applied.
  *
- * @param repair returns a value without these issues, or undefined if it cannot
+ * @param repair returns a value without some of these issues, or undefined if it cannot
  * @throws TypeError listing every issue, or if the validator is asynchronous (`message.value` is a getter)
  */
 export function validate<Output>(
   validator: StandardValidator<unknown, Output>,
   value: unknown,
-  repair?: (issues: readonly ValueIssue[]) => unknown,
+  repair?: (issues: readonly ValidationIssue[]) => unknown,
 ): Output {
   const { vendor, validate: check } = validator["~standard"];
   const result = check(value);
@@ -50,15 +55,19 @@ export function validate<Output>(
     throw new TypeError(`the ${vendor} validator is asynchronous, but schemas require a synchronous one`);
   }
   if (result.issues === undefined) return result.value;
+  const repaired = repair?.(result.issues);
+  if (repaired !== undefined) return validate(validator, repaired, repair);
   const issues = Array.from(result.issues, toIssue);
-  const repaired = repair?.(issues);
-  if (repaired !== undefined) return validate(validator, repaired);
   throw new InvalidValueError(issues.map(textOf).join("; "), issues);
 }
 
-function toIssue({ message, path = [] }: ValidationIssue): ValueIssue {
+export function toIssue(issue: ValidationIssue): ValueIssue {
+  return { message: issue.message, path: pathOf(issue) };
+}
+
+export function pathOf({ path = [] }: ValidationIssue): ValueIssue["path"] {
   const keys = Array.from(path, (part) => (typeof part === "object" ? part.key : part));
-  return { message, path: keys.map((key) => (typeof key === "number" ? key : String(key))) };
+  return keys.map((key) => (typeof key === "number" ? key : String(key)));
 }
 
 function textOf({ message, path }: ValueIssue): string {

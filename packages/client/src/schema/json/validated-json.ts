@@ -1,5 +1,6 @@
 import { formatJson } from "@pulsewire/protocol/internal";
 import type { Fields } from "../avro/avro-values.ts";
+import { InvalidValueError } from "../invalid-value.ts";
 import { type StandardValidator, validate } from "./standard-schema.ts";
 
 /**
@@ -7,16 +8,17 @@ import { type StandardValidator, validate } from "./standard-schema.ts";
  * the validator would misread it, and it may hold what a transform hashes or removes.
  *
  * @param read decodes JSON as a consumer does, which runs the validator again
- * @throws TypeError if the value is invalid, or if a consumer would transform it a second time
+ * @throws TypeError if the value is invalid, or if a consumer would reject it or transform it a second time
  */
 export function validatedJson(validator: StandardValidator, value: unknown, read: (json: string) => unknown): string {
   // Taken first, because a transform may change its argument.
   const input = tryJson(() => value);
+  const isPlain = input !== undefined && isPlainJson(value);
   const json = formatJson(validate(validator, value));
-  if (json === input) return json;
-  const received = tryJson(() => read(json));
-  // A consumer whose validator rejects the output gets an error, not a wrong value.
-  if (received === undefined || received === json) return json;
+  // A consumer parses what was just validated.
+  if (isPlain && json === input) return json;
+  const received = formatJson(readBack(json, read));
+  if (received === json) return json;
   const repeated = (input && tryJson(() => read(input))) ?? tryJson(() => validate(validator, value)) ?? json;
   const path = findChange(JSON.parse(json), JSON.parse(received), JSON.parse(repeated));
   if (path === undefined) return json;
@@ -24,6 +26,30 @@ export function validatedJson(validator: StandardValidator, value: unknown, read
     `the validator would transform ${path.join(".") || "the value"} again on receive; ` +
       "transform before send(), and leave the transform out of the schema",
   );
+}
+
+function readBack(json: string, read: (json: string) => unknown): unknown {
+  try {
+    return read(json);
+  } catch (error) {
+    if (!(error instanceof InvalidValueError)) throw error;
+    const advice = "use JSON types, dates and bigints, and transform before send()";
+    throw new InvalidValueError(`a consumer could not read it from JSON (${error.message}); ${advice}`, error.issues);
+  }
+}
+
+/** Whether parsing a value's JSON certainly gives the same value. */
+function isPlainJson(value: unknown): boolean {
+  if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+  if (!isContainer(value)) return value === null || typeof value === "string" || typeof value === "boolean";
+  if (value["toJSON"] !== undefined) return false;
+  if (Array.isArray(value)) {
+    for (const item of value) if (!isPlainJson(item)) return false;
+    return true;
+  }
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  for (const key in value) if (!isPlainJson(value[key])) return false;
+  return true;
 }
 
 /** Returns the path of a part that differs on receive. Ignores one that differs on every run, such as a timestamp. */

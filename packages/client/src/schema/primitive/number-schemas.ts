@@ -1,5 +1,5 @@
 import type { Schema } from "../schema.ts";
-import { fixedSchema, shown } from "./primitive-schema.ts";
+import { fixedSchema, isLong, shown } from "./primitive-schema.ts";
 
 function requireInteger(value: number, bits: number): void {
   const limit = 2 ** (bits - 1);
@@ -60,10 +60,10 @@ export const int64: Schema<bigint> = fixedSchema({
   name: "INT64",
   bytes: 8,
   write: (buffer, value) => {
-    if (typeof value !== "bigint" || BigInt.asIntN(64, value) !== value) {
-      throw new RangeError(`expected a bigint from -2^63 to 2^63 - 1, got ${shown(value)}`);
+    if (!isLong(value)) {
+      throw new RangeError(`expected a safe integer or a bigint from -2^63 to 2^63 - 1, got ${shown(value)}`);
     }
-    buffer.writeBigInt64BE(value);
+    buffer.writeBigInt64BE(BigInt(value));
   },
   read: (view) => view.getBigInt64(0),
 });

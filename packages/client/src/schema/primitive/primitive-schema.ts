@@ -35,6 +35,11 @@ export function fixedSchema<T>({ type, name, bytes, write, read }: FixedCodec<T>
   };
 }
 
+/** Whether a value fits 64 bits. A number beyond 2^53 - 1 may have lost digits already. */
+export function isLong(value: unknown): value is bigint | number {
+  return typeof value === "bigint" ? BigInt.asIntN(64, value) === value : Number.isSafeInteger(value);
+}
+
 /** Formats a value for an error message. */
 export function shown(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value.length > 50 ? `${value.slice(0, 50)}...` : value);
