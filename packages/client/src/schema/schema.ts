@@ -32,7 +32,8 @@ export type Schema<T> = SchemaOf<T>;
 
 /** Marks a schema whose producers accept more values than its consumers receive. Exists only in the types. */
 export interface SchemaInput<Input> {
-  readonly "~input"?: Input | undefined;
+  // A method, so that a narrower type argument is still allowed.
+  "~input"?(value: Input): void;
 }
 
 /** Values are validated on both send and receive, so a validator must accept its own output. */

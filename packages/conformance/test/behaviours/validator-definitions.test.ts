@@ -40,11 +40,16 @@ onEachBroker("definitions derived from validators", (behaviour) => {
 
   behaviour("registers a value that is not a record", async ({ connect, topic }) => {
     const client = connect();
-    for (const [index, validator] of [z.record(z.string(), z.unknown()), z.unknown(), z.array(z.date())].entries()) {
+    const cases: [z.ZodType, unknown][] = [
+      [z.record(z.string(), z.unknown()), { a: [1] }],
+      [z.unknown(), { a: [1] }],
+      [z.array(z.date()), [new Date(0)]],
+      [z.string(), "a"],
+    ];
+    for (const [index, [validator, value]] of cases.entries()) {
       const options = { topic: `${topic}-${index}`, schema: Schema.json({ validator: validator as z.ZodUnknown }) };
       await client.createProducer(options);
       const consumer = await client.subscribe({ ...options, subscription: "s" });
-      const value = index === 2 ? [new Date(0)] : { a: [1] };
       await (await client.createProducer(options)).send({ value });
       expect((await consumer.receive({ timeoutMs: 20_000 })).value).toEqual(value);
     }

@@ -1,4 +1,4 @@
-import { nextTick } from "./timers.ts";
+import { nextTick } from "./node-timers.ts";
 
 interface Corkable {
   cork(): void;

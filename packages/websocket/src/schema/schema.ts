@@ -53,7 +53,7 @@ function json<T>(options?: unknown): Schema<T> {
 export const Schema: BuiltInSchemas = { bytes, string, json };
 
 export function readSchema<T>(options: OptionReader): Schema<T> {
-  const expected = "a Schema, such as Schema.json(), that does not use the message key";
+  const expected = "a Schema that does not use the message key, such as Schema.json()";
   return options.value("schema", Schema.bytes as Schema<never> as Schema<T>, isSchema<T>, expected);
 }
 

@@ -44,7 +44,8 @@ class Translation {
   root(): Translated {
     const name = typeof this.#root["title"] === "string" ? this.#root["title"] : "Value";
     const definition = this.#translate(this.#root, AVRO_NAME.test(name) ? name : "Value", "#");
-    return { definition, defaults: this.#defaults };
+    // A definition that is a string would be taken for JSON text.
+    return { definition: typeof definition === "string" ? { type: definition } : definition, defaults: this.#defaults };
   }
 
   #translate(schema: unknown, name: string, at: string): AvroDefinition {

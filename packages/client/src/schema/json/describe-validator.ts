@@ -23,7 +23,7 @@ interface ArkTypeContext {
   readonly proto?: { readonly name: string };
 }
 
-/** Each library's own options for those types. Without them it throws. */
+/** Each library's own options for those types. */
 const LIBRARY_OPTIONS: Readonly<Record<string, Record<string, unknown>>> = {
   zod: {
     unrepresentable: "any",
@@ -51,6 +51,8 @@ export function describerOf(validator: StandardValidator): (() => JsonSchema) | 
   if (jsonSchema === undefined) return undefined;
   const plain = { target: "draft-2020-12" };
   const lenient = { ...plain, libraryOptions: LIBRARY_OPTIONS[vendor] };
+  // ArkType describes a Date as any value instead of throwing.
+  if (vendor === "arktype") return () => jsonSchema.output(lenient);
   return () => {
     try {
       // Tried first, so that what released versions registered stays the same.
