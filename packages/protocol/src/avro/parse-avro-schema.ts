@@ -21,7 +21,7 @@ type JsonObject = { readonly [key: string]: AvroJson };
 const RESERVED = ["doc", "fields", "items", "name", "namespace", "size", "symbols", "values", "type", "aliases"];
 const ENUM_RESERVED = [...RESERVED, "default"];
 const FIELD_RESERVED = ["default", "doc", "name", "order", "type", "aliases"];
-const NO_PROPS: AvroProps = Object.freeze({});
+const NO_PROPS: AvroProps = /* @__PURE__ */ Object.freeze({});
 const ORDERS = ["ASCENDING", "DESCENDING", "IGNORE"];
 
 /**

@@ -1,4 +1,4 @@
-import { nextTick } from "./node-timers.ts";
+import { nextTick } from "./timers.ts";
 
 interface Corkable {
   cork(): void;

@@ -14,7 +14,6 @@ export * from "./linked-queue.ts";
 export * from "./logger.ts";
 export * from "./manual-clock.ts";
 export * from "./nearest-name.ts";
-export * from "./node-timers.ts";
 export * from "./on-abort.ts";
 export * from "./option-problems.ts";
 export * from "./option-reader.ts";

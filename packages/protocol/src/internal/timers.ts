@@ -5,19 +5,24 @@
  */
 
 /** Looks up a type that exists only in Node, so that these declarations also compile without @types/node. */
-export type NodeOnly<K extends string, Host = typeof globalThis> = Host extends Record<K, infer T> ? T : undefined;
+type NodeOnly<K extends string, Host = typeof globalThis> = Host extends Record<K, infer T> ? T : undefined;
 
 /** The maximum timer delay, about 25 days. A longer delay overflows and fires immediately. */
 export const MAX_TIMER_MS = 2_147_483_647;
 
 export const setTimeout: typeof globalThis.setTimeout = globalThis.setTimeout;
 export const clearTimeout: typeof globalThis.clearTimeout = globalThis.clearTimeout;
+export const setInterval: typeof globalThis.setInterval = globalThis.setInterval;
+export const clearInterval: typeof globalThis.clearInterval = globalThis.clearInterval;
 export const queueMicrotask: typeof globalThis.queueMicrotask = globalThis.queueMicrotask;
 /** Milliseconds since the epoch. */
 export const now: () => number = Date.now;
 /** Monotonic milliseconds. */
 export const monotonicNow: () => number = performance.now.bind(performance);
 
-// These two are undefined in browsers.
+// These three are undefined in browsers.
 export const setImmediate: NodeOnly<"setImmediate"> = globalThis.setImmediate;
 export const clearImmediate: NodeOnly<"clearImmediate"> = globalThis.clearImmediate;
+export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = globalThis.process?.nextTick?.bind(
+  globalThis.process,
+);

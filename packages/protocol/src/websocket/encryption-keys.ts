@@ -33,12 +33,12 @@ function wrappedKeys(text: string): Readonly<Record<string, unknown>> | undefine
 
 function readKey(name: string, key: unknown): WrappedKeyJson {
   const keyValue = isJsonObject(key) ? scalarText(key["keyValue"]) : undefined;
-  if (name.trim() === "") throw refused("key names must not be blank");
+  if (name.trim() === "") throw invalidKeys("key names must not be blank");
   if (keyValue === undefined || fromBase64(keyValue) === undefined)
-    throw refused(`key ${name} must have a base64 keyValue`);
+    throw invalidKeys(`key ${name} must have a base64 keyValue`);
   return { keyValue, metadata: textMap(isJsonObject(key) ? key["metadata"] : undefined) };
 }
 
-function refused(reason: string): ProtocolError {
+function invalidKeys(reason: string): ProtocolError {
   return new ProtocolError("INVALID_WEBSOCKET_URL", `encryptionKeys: ${reason}`);
 }

@@ -68,22 +68,22 @@ function parseValue(name: string, definition: ParameterDefinition, text: string)
     case "integer": {
       const value = /^[+-]?\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
       if (value >= definition.min && value <= MAX_INTEGER) return value;
-      throw refused(name, text, `an integer from ${definition.min} to ${MAX_INTEGER}`);
+      throw invalidParameter(name, text, `an integer from ${definition.min} to ${MAX_INTEGER}`);
     }
     case "long": {
       const value = /^[+-]?\d{1,19}$/.test(text) ? BigInt(text.replace("+", "")) : LONG_LIMIT;
       if (value < LONG_LIMIT && value >= -LONG_LIMIT) return value;
-      throw refused(name, text, "a 64-bit integer");
+      throw invalidParameter(name, text, "a 64-bit integer");
     }
     case "choice":
       if (definition.values.includes(text)) return text;
-      throw refused(name, text, `one of ${definition.values.join(", ")}`);
+      throw invalidParameter(name, text, `one of ${definition.values.join(", ")}`);
     case "text":
       if (definition.allowsBlank || text.trim() !== "") return text;
-      throw refused(name, text, "a non-blank string");
+      throw invalidParameter(name, text, "a non-blank string");
   }
 }
 
-function refused(name: string, text: string, expected: string): ProtocolError {
+function invalidParameter(name: string, text: string, expected: string): ProtocolError {
   return new ProtocolError("INVALID_WEBSOCKET_URL", `${name} must be ${expected}, got ${JSON.stringify(text)}`);
 }
