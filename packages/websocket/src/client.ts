@@ -105,12 +105,7 @@ export class WebSocketClient implements AsyncDisposable {
 
   /** Creates and tracks a resource. Cancels if the client closes or the caller aborts first. */
   async #create<C extends Closable>(given: CallOptions, create: (signal: AbortSignal) => Promise<C>): Promise<C> {
-    const { signal } = readCallOptions(
-      "a call that creates a resource",
-      SIGNAL,
-      given,
-      this.#environment.options.logger,
-    );
+    const { signal } = readCallOptions("the client", SIGNAL, given, this.#environment.options.logger);
     const closing = this.#closing.signal;
     closing.throwIfAborted();
     const creating = create(signal === undefined ? anySignal(closing) : anySignal(closing, signal));

@@ -1,4 +1,4 @@
-import { type Logger, readCallOptions } from "@pulsewire/protocol/internal";
+import { isRecord, type Logger, readCallOptions } from "@pulsewire/protocol/internal";
 
 /** Options for a cancellable call. */
 export interface CallOptions {
@@ -26,17 +26,21 @@ const OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ["removeTopic()", ["unsubscribe", "signal"]],
   ["unsubscribe()", ["force", "signal"]],
   ["client.close()", ["drain", "timeoutMs", "signal"]],
+  ["worker.close()", ["drain", "timeoutMs", "signal"]],
   ["checkHealth()", ["timeoutMs", "topics", "allowMissingTopics", "signal"]],
   ["a transaction", ["timeoutMs", "scalable"]],
 ]);
 
-/** These have always rejected unknown options. */
-const STRICT: ReadonlySet<string> = new Set(["client.close()", "checkHealth()", "a transaction"]);
+/** These reject unknown options themselves, so those are passed on. */
+const STRICT: ReadonlySet<string> = new Set(["client.close()", "worker.close()", "checkHealth()", "a transaction"]);
 
 const NONE = Object.freeze({});
 
 /** Returns the options of a public call, with obvious mistakes corrected. Warns once about any others. */
 export function callOptions<O extends object>(call: string, given: O | undefined, logger: Logger): Partial<O> {
   if (given === undefined) return NONE;
-  return readCallOptions(call, OPTIONS.get(call) ?? SIGNAL, given, logger, STRICT.has(call));
+  const names = OPTIONS.get(call) ?? SIGNAL;
+  if (!STRICT.has(call) || !isRecord(given)) return readCallOptions(call, names, given, logger);
+  const others = Object.keys(given).filter((name) => name !== "timeout" && !names.includes(name));
+  return readCallOptions(call, [...names, ...others], given, logger);
 }

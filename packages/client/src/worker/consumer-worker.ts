@@ -1,7 +1,8 @@
-import { Deferred, type Listener, onAbort, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
+import { Deferred, type Listener, onAbort, printAs, rejected, TypedEmitter } from "@pulsewire/protocol/internal";
 import type { Consumer, ConsumerState } from "../consumer/consumer.ts";
 import { createConsumer } from "../consumer/create-consumer.ts";
 import { resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
+import { callOptions } from "../core/call-options.ts";
 import type { ClientContext, Closable } from "../core/client-context.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "../core/close-options.ts";
 import type { ConsumerStatistics } from "../monitoring/statistics/consumer-statistics.ts";
@@ -53,6 +54,10 @@ export async function createWorker(
 
 /** Owns a worker's start and shutdown. */
 class ConsumerWorker implements Worker, Closable {
+  static {
+    printAs(ConsumerWorker, "Worker", ["topic", "subscription", "name", "state", "isPaused"]);
+  }
+
   readonly topic: string;
   readonly subscription: string;
   readonly name: string;
@@ -124,7 +129,9 @@ class ConsumerWorker implements Worker, Closable {
 
   close(options: CloseClientOptions = {}): Promise<void> {
     try {
-      const { drain, timeoutMs, signal } = resolveCloseOptions(options);
+      const { drain, timeoutMs, signal } = resolveCloseOptions(
+        callOptions("worker.close()", options, this.#parts.context.logger),
+      );
       const isForced = !drain || signal?.aborted === true;
       if (isForced) this.#parts.handlers.flow.stop();
       this.#drain(timeoutMs);

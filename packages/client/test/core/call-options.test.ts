@@ -75,6 +75,16 @@ describe.each([0, 2])("call options with %i partitions", (partitions) => {
     expect(warnings).toEqual([]);
   });
 
+  it("closes a worker with a bare timeout", async () => {
+    const { fixture, client, warnings } = await start();
+    const worker = await client.createWorker({ topic: "t", subscription: "w", handler: () => {} });
+    const closed = worker.close(untyped(5000));
+    await fixture.clock.advance(5000);
+    await closed;
+    expect(JSON.parse(JSON.stringify(worker))).toMatchObject({ subscription: "w", state: "closed" });
+    expect(warnings).toEqual([]);
+  });
+
   it("warns once about what it ignores, and continues", async () => {
     const { consumer, reader, producer, warnings } = await start();
     for (let run = 0; run < 2; run++) {

@@ -9,14 +9,12 @@ type Options = Readonly<Record<string, unknown>>;
  *
  * @param call names the call in the warning, e.g. `receive()`
  * @param names the options that the call has
- * @param isStrict keeps unknown options, for a call that rejects them itself
  */
 export function readCallOptions<O extends object>(
   call: string,
   names: readonly string[],
   given: O | undefined,
   logger: Logger,
-  isStrict = false,
 ): Partial<O> {
   if (given === undefined || given === null) return {};
   const bare = bareName(given, names);
@@ -30,7 +28,6 @@ export function readCallOptions<O extends object>(
     if (value === undefined || names.includes(name)) continue;
     if (name === "timeout" && names.includes("timeoutMs") && isDuration(value))
       options["timeoutMs"] ??= Math.ceil(value);
-    else if (isStrict && bare === undefined) options[name] = value;
     else {
       const what = bare === undefined ? `the unknown option "${name}"` : `the ${bare || typeof given} argument`;
       const takes = names.length === 0 ? "no options" : `{ ${names.join(", ")} }`;

@@ -13,7 +13,10 @@ export function printAs<T>(type: { readonly prototype: T }, title: string, field
   const Titled = Object.defineProperty(class {}, "name", { value: title });
   Object.defineProperties(type.prototype, {
     [Symbol.for("nodejs.util.inspect.custom")]: method(function (this: T) {
-      return Object.assign(new Titled(), readFields(this, fields));
+      return Object.assign(
+        new Titled(),
+        readFields(this, fields, (value) => value),
+      );
     }),
     toJSON: method(function (this: T) {
       return readFields(this, fields, toJsonValue);
@@ -26,7 +29,7 @@ function method(value: () => unknown): PropertyDescriptor {
 }
 
 /** Never throws. A field that cannot be read or converted is replaced with the reason, such as `valueError`. */
-export function readFields<T>(of: T, fields: PrintedFields<T>, convert = (value: unknown): unknown => value): object {
+export function readFields<T>(of: T, fields: PrintedFields<T>, convert: (value: unknown) => unknown): object {
   const result: Record<string, unknown> = {};
   for (const field of fields) {
     const [name, read] = typeof field === "string" ? [field] : field;

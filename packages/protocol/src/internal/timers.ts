@@ -12,8 +12,9 @@ export const MAX_TIMER_MS = 2_147_483_647;
 
 export const setTimeout: typeof globalThis.setTimeout = globalThis.setTimeout;
 export const clearTimeout: typeof globalThis.clearTimeout = globalThis.clearTimeout;
-export const setInterval: typeof globalThis.setInterval = globalThis.setInterval;
-export const clearInterval: typeof globalThis.clearInterval = globalThis.clearInterval;
+// The pure calls let a bundler drop what the browser client does not use.
+export const setInterval: typeof globalThis.setInterval = /* @__PURE__ */ (() => globalThis.setInterval)();
+export const clearInterval: typeof globalThis.clearInterval = /* @__PURE__ */ (() => globalThis.clearInterval)();
 export const queueMicrotask: typeof globalThis.queueMicrotask = globalThis.queueMicrotask;
 /** Milliseconds since the epoch. */
 export const now: () => number = Date.now;
@@ -23,6 +24,5 @@ export const monotonicNow: () => number = performance.now.bind(performance);
 // These three are undefined in browsers.
 export const setImmediate: NodeOnly<"setImmediate"> = globalThis.setImmediate;
 export const clearImmediate: NodeOnly<"clearImmediate"> = globalThis.clearImmediate;
-export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = globalThis.process?.nextTick?.bind(
-  globalThis.process,
-);
+export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = /* @__PURE__ */ (() =>
+  globalThis.process?.nextTick?.bind(globalThis.process))();

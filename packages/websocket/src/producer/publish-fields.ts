@@ -1,5 +1,5 @@
 import { nearestName, showValue } from "@pulsewire/protocol/internal";
-import { formatTimestamp, type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
+import { type PublishJson, toBase64 } from "@pulsewire/protocol/websocket";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { EncryptedPayload } from "./message-encryptor.ts";
@@ -68,7 +68,7 @@ export function toPublishFields<T>(message: ProducerMessage<T>): PublishFields {
     key,
     properties,
     replicationClusters,
-    eventTime: eventTime === undefined ? undefined : formatTimestamp(toMs("eventTime", eventTime)),
+    eventTime: eventTime === undefined ? undefined : formatEventTime(toMs("eventTime", eventTime)),
     deliverAt: deliverAt === undefined ? undefined : toMs("deliverAt", deliverAt),
     deliverAfterMs: deliverAfterMs === undefined ? undefined : Math.ceil(deliverAfterMs),
   };
@@ -105,4 +105,9 @@ function toMs(field: string, value: number | Date): number {
 
 function invalid(field: string, given: unknown, expected: string): InvalidMessageError {
   return new InvalidMessageError(`${field} must be ${expected}, got ${showValue(given)}`);
+}
+
+/** Like `formatTimestamp`, without its code for years after 9999, which `toMs` rejects. */
+function formatEventTime(ms: number): string {
+  return new Date(ms).toISOString().replace(/\.?0*Z$/, "Z");
 }

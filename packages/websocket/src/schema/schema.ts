@@ -41,7 +41,7 @@ const string: Schema<string> = {
 
 function json<T>(options?: unknown): Schema<T> {
   if (options)
-    warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", "Schema.json() ignores options: use the binary client's Schema");
+    warnOnce(silentLogger, "PULSEWIRE_IGNORED_OPTION", "Schema.json() ignores options: use @pulsewire/client");
   return {
     info: undefined,
     encode: (value) => string.encode(formatJson(value)),
