@@ -21,7 +21,7 @@ onEachBroker("the pulsewire documentation", (behaviour) => {
         // Blocks marked "sh fragment" run forever, or need the reader's own cluster.
         const blocks = [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, code = ""]) => code);
         const unique = `-${randomBytes(6).toString("hex")}`;
-        const commands = blocks.filter((code) => !code.startsWith("npm install")).join("");
+        const commands = blocks.filter((code) => !code.includes("git+file:")).join("");
         const script = `set -e -o pipefail
           pulsewire() { "$NODE" "$CLI" "$@"; }
           npx() { "$@"; }
