@@ -4,6 +4,7 @@
 // The codec differs from plain pbjs output in these ways:
 // - Enums are open, so an unknown value from a newer broker is preserved instead of dropped.
 // - Unset optional fields read as undefined rather than their default, because presence sometimes matters.
+// - Unknown fields are always skipped.
 // - 64-bit values are Int64, never Long. See the reader and writer in src/protobuf.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -46,7 +47,7 @@ const options = {
 };
 
 mkdirSync(output, { recursive: true });
-write("pulsar-api.js", adapt(await generate()));
+write("pulsar-api.js", defineLazily(removeUnused(adapt(await generate()))));
 write("pulsar-api.d.ts", declarations(root));
 write("zstd-binary.ts", zstdBinary());
 
@@ -60,10 +61,39 @@ function generate() {
 function adapt(code) {
   const adapted = code
     .replace("/*undefined*/\n", "")
+    // V8 parses an arrow function twice, even if it is called at once, and this one holds the whole codec.
+    .replace("$root.pulsar = (() => {", () => "$root.pulsar = (function() {")
     .replace(/^ *\w+\.prototype\.\w+ = (.*);\n/gm, (line, value) => (value === "$util.emptyArray" ? line : ""));
   if (adapted.includes("$util.Long")) throw new Error("a 64-bit default is left in the generated code");
   if (/\.proto\.[\w.]+\[\w+\] !== \$undefined/.test(adapted)) throw new Error("an enum is still closed");
   return adapted;
+}
+
+/**
+ * Node parses the whole codec on every import. This removes what never runs: the reader discards unknown fields, and
+ * only decoders call the constructors, without arguments.
+ */
+function removeUnused(code) {
+  const unused = [
+    /^ *if \(properties\)\n.*\n.*\n.* = properties\[keys\[i\]\];\n/gm,
+    /^ *if \(message\.\$unknowns != null.*\n.*\n *writer\.raw\(.*\n/gm,
+    /^ *if \(!reader\.discardUnknown\) \{\n.*\n.*\n *\}\n/gm,
+    /^ *let start = reader\.pos;\n/gm,
+  ];
+  const rest = unused.reduce((text, pattern) => text.replace(pattern, ""), code);
+  if (/\$unknowns|\bstart,|\bproperties\[keys/.test(rest)) throw new Error("unused code is left in the generated code");
+  return rest;
+}
+
+/** Compiles each message type on first use. A program uses few of the hundred. */
+function defineLazily(code) {
+  const type = /^ {8}proto\.(\w+) = \((function\(\) \{\n.*?\n {8}\})\)\(\);$/gms;
+  return `${code.replace(type, '        $lazy(proto, "$1", $2);').replaceAll("$root.pulsar.proto.", "proto.")}
+function $lazy(owner, name, create) {
+    const get = () => Object.defineProperty(owner, name, { value: create() })[name];
+    Object.defineProperty(owner, name, { get, configurable: true, enumerable: true });
+}
+`;
 }
 
 function write(file, text) {

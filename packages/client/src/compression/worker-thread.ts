@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
+import type { MessagePort, Worker } from "node:worker_threads";
 import { clearTimeout, monotonicNow, setTimeout } from "@pulsewire/protocol/internal";
-import { directory } from "./directory.cjs";
+import { directory, workerThreads } from "../util/on-demand.cjs";
 import type { CompressionJob, CompressionResult } from "./job.ts";
 
 /** Starting a worker takes longer than most jobs, but an idle one holds on to its memory. */
@@ -54,13 +54,14 @@ export function postToWorker(job: CompressionJob, respond: (result: CompressionR
 }
 
 function start(): Thread {
+  const threads = workerThreads();
   // Node posts its own messages on the default channel, for example under `node --watch`.
-  const { port1: port, port2 } = new MessageChannel();
+  const { port1: port, port2 } = new threads.MessageChannel();
   // The application's options may preload instrumentation, or be invalid for a worker.
   const options = { execArgv: [], env: { ...process.env, NODE_OPTIONS: "" }, workerData: port2, transferList: [port2] };
   let worker: Worker;
   try {
-    worker = new Worker(join(directory(), "pulsewire-worker.js"), options);
+    worker = new threads.Worker(join(directory(), "..", "compression", "pulsewire-worker.js"), options);
   } catch (error) {
     startFailedAtMs = monotonicNow();
     port.close();

@@ -1,6 +1,5 @@
 import type { ClientRequestArgs, Agent as HttpAgent } from "node:http";
 import type { ConnectionOptions } from "node:tls";
-import { callbackify } from "node:util";
 import { toConnectFailure } from "../connection/connect-failure.ts";
 import type { ProxyRoute } from "../connection/proxy-route.ts";
 import { LookupError, type PulsarError, TimeoutError } from "../errors.ts";
@@ -8,7 +7,7 @@ import type { Authentication, AuthenticationRequest } from "../security/auth/aut
 import { notifyRejected, requestHttpHeaders } from "../security/auth/request-credentials.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
 import { BodyTooLargeError, exchange, type HttpResponse } from "../util/http-exchange.ts";
-import { http, https, tls } from "../util/on-demand.cjs";
+import { http, https, tls, util } from "../util/on-demand.cjs";
 
 // A list of a million topics takes about 60 MB.
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
@@ -74,7 +73,7 @@ export class HttpRequester {
 }
 
 function connectThrough(route: ProxyRoute, agent: HttpAgent): void {
-  const open = callbackify(async (options: ClientRequestArgs & { readonly connectSignal?: AbortSignal }) => {
+  const open = util().callbackify(async (options: ClientRequestArgs & { readonly connectSignal?: AbortSignal }) => {
     const server = { host: options.host ?? "", port: Number(options.port) };
     const socket = await route.open(server, options.connectSignal ?? new AbortController().signal);
     return agent instanceof https().Agent ? tls().connect({ ...(options as ConnectionOptions), socket }) : socket;

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from "node:util";
 import { type MessageId, stickyKeyHashSticky, stickyKeyOf } from "@pulsewire/protocol";
 import { anySignal, untilAborted } from "@pulsewire/protocol/internal";
 import { randomName } from "../consumer/options/resolve-consumer-options.ts";
@@ -11,6 +10,7 @@ import { isPast, type StartPosition, toStartPosition } from "../consumer/subscri
 import type { CallOptions } from "../core/call-options.ts";
 import { NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
+import { util } from "../util/on-demand.cjs";
 import { sleep } from "../util/sleep.ts";
 
 /** While a reader catches up, its next message arrives within this time, which saves a scan. */
@@ -62,7 +62,7 @@ export class KeyRangeConsumer<T> extends PartitionConsumer<T> {
     if (this.queuedMessages > 0) return true;
     const from = this.unreadFrom;
     const to = await this.getLastMessageId();
-    const scannedTo = isDeepStrictEqual(this.#scanned?.from, from) ? this.#scanned?.to : undefined;
+    const scannedTo = util().isDeepStrictEqual(this.#scanned?.from, from) ? this.#scanned?.to : undefined;
     if (scannedTo?.equals(to) !== true) {
       if (this.queuedMessages === 0) await this.#waitForMessage();
       if (this.queuedMessages > 0) return true;

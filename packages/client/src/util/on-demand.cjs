@@ -1,9 +1,16 @@
 // Modules that most programs never use. Plain CommonJS, because `require` is synchronous, and because an `import` of
-// node:http also loads Node's fetch, which takes as long as loading the client.
+// one of Node's modules loads all its lazy exports. For node:http, that takes 40 ms.
+exports.crypto = () => withRequire(() => require("node:crypto"));
+exports.fs = () => withRequire(() => require("node:fs/promises"));
 exports.http = () => withRequire(() => require("node:http"));
 exports.https = () => withRequire(() => require("node:https"));
 exports.tls = () => withRequire(() => require("node:tls"));
+exports.util = () => withRequire(() => require("node:util"));
+exports.workerThreads = () => withRequire(() => require("node:worker_threads"));
 exports.socks = () => withRequire(() => require("socks"));
+
+// No other way to find the worker thread's file works in both of the package's formats.
+exports.directory = () => __dirname;
 
 exports.avsc = () =>
   withRequire(() => {

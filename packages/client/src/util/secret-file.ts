@@ -1,5 +1,5 @@
-import { readFile } from "node:fs/promises";
 import { unescape as decodePercent } from "node:querystring";
+import { fs } from "./on-demand.cjs";
 
 // Matches a key or JWT passed as a path by mistake.
 const SECRET_LIKE = /^[\w+/=.\s"'\\-]{60,}$/;
@@ -14,10 +14,10 @@ export async function readSecretFile(source: string | URL): Promise<Buffer> {
   const text = String(source);
   if (/^data:/i.test(text)) return readDataUrl(text);
   try {
-    if (source instanceof URL || !/^file:/i.test(text)) return await readFile(source);
+    if (source instanceof URL || !/^file:/i.test(text)) return await fs().readFile(source);
     // The C++ and Go clients only cut off the prefix, so their paths may be relative and are not percent-encoded.
-    const readPath = (): Promise<Buffer> => readFile(text.replace(/^file:(\/\/)?/i, ""));
-    return await (URL.canParse(text) ? readFile(new URL(text)).catch(readPath) : readPath());
+    const readPath = (): Promise<Buffer> => fs().readFile(text.replace(/^file:(\/\/)?/i, ""));
+    return await (URL.canParse(text) ? fs().readFile(new URL(text)).catch(readPath) : readPath());
   } catch (error) {
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     throw Object.assign(new Error(`${nameOf(source)} cannot be read: ${code}`), { code });

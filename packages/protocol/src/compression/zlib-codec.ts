@@ -1,4 +1,4 @@
-import { constants, deflateSync, inflateSync } from "node:zlib";
+import { zlib } from "../on-demand.cjs";
 import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 
 const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;
@@ -11,15 +11,15 @@ const CORRUPT_DATA = /^Z_(DATA_ERROR|BUF_ERROR|NEED_DICT)$/;
  */
 export const zlibCodec: CompressionCodec = {
   type: "ZLIB",
-  compress(input, level = constants.Z_DEFAULT_COMPRESSION) {
+  compress(input, level = zlib().constants.Z_DEFAULT_COMPRESSION) {
     // Fit the worst case in one chunk. By default zlib concatenates 16 KiB chunks.
-    return deflateSync(input, { level, chunkSize: Math.max(64, input.length + (input.length >>> 10) + 64) });
+    return zlib().deflateSync(input, { level, chunkSize: Math.max(64, input.length + (input.length >>> 10) + 64) });
   },
   decompress(input, uncompressedSize) {
     let output: Uint8Array;
     try {
-      output = inflateSync(input, {
-        finishFlush: constants.Z_SYNC_FLUSH,
+      output = zlib().inflateSync(input, {
+        finishFlush: zlib().constants.Z_SYNC_FLUSH,
         maxOutputLength: Math.max(1, uncompressedSize),
         // One spare byte lets zlib reach the end of the stream without allocating another chunk.
         chunkSize: Math.min(Math.max(64, uncompressedSize + 1), 1 << 20),

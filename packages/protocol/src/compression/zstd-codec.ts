@@ -1,5 +1,5 @@
-import * as zlib from "node:zlib";
 import { ProtocolError } from "../errors.ts";
+import { zlib } from "../on-demand.cjs";
 import { type CompressionCodec, corruptPayload, wrongSize } from "./codec.ts";
 import { checkZstdFrames } from "./zstd-frames.ts";
 import type { ZstdModule } from "./zstd-wasm.ts";
@@ -26,7 +26,7 @@ export async function loadZstdCodec(): Promise<CompressionCodec> {
     const { loadZstdModule } = await import("./zstd-wasm.ts");
     return createWasmZstdCodec(await loadZstdModule());
   } catch (cause) {
-    const codec = createNodeZstdCodec(zlib as unknown as NodeZstd);
+    const codec = createNodeZstdCodec(zlib() as unknown as NodeZstd);
     if (codec !== undefined) return codec;
     throw new ProtocolError("UNSUPPORTED_COMPRESSION", "the ZSTD codec cannot be loaded", { cause });
   }

@@ -1,17 +1,11 @@
-import {
-  constants,
-  createPrivateKey,
-  createPublicKey,
-  type KeyObject,
-  privateDecrypt,
-  publicEncrypt,
-} from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
 import { normalizePem } from "../internal/pem.ts";
+import { crypto } from "../on-demand.cjs";
 import { unwrapByEcies, wrapByEcies } from "./ecies.ts";
 
 /** All Pulsar clients use OAEP with SHA-1 and MGF1-SHA-1. */
-const OAEP = { padding: constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha1" } as const;
+const oaep = (key: KeyObject) => ({ key, padding: crypto().constants.RSA_PKCS1_OAEP_PADDING, oaepHash: "sha1" });
 
 /** Some tools write a separate curve parameters block before the key. */
 const PARAMETERS_BLOCK = /-----BEGIN EC PARAMETERS-----[^-]*-----END EC PARAMETERS-----\s*/g;
@@ -22,7 +16,7 @@ const PARAMETERS_BLOCK = /-----BEGIN EC PARAMETERS-----[^-]*-----END EC PARAMETE
  * @throws ProtocolError `INVALID_ENCRYPTION`
  */
 export function readEncryptionPublicKey(pem: string | Uint8Array): KeyObject {
-  return readKey("public", pem, createPublicKey);
+  return readKey("public", pem, crypto().createPublicKey);
 }
 
 /**
@@ -31,7 +25,7 @@ export function readEncryptionPublicKey(pem: string | Uint8Array): KeyObject {
  * @throws ProtocolError `INVALID_ENCRYPTION`
  */
 export function readEncryptionPrivateKey(pem: string | Uint8Array): KeyObject {
-  return readKey("private", pem, createPrivateKey);
+  return readKey("private", pem, crypto().createPrivateKey);
 }
 
 function readKey(kind: "public" | "private", pem: string | Uint8Array, create: (text: string) => KeyObject): KeyObject {
@@ -55,7 +49,7 @@ function readKey(kind: "public" | "private", pem: string | Uint8Array, create: (
 export function wrapDataKey(publicKey: KeyObject, dataKey: Uint8Array): Uint8Array {
   const family = familyOf(publicKey);
   try {
-    return family === "rsa" ? publicEncrypt({ key: publicKey, ...OAEP }, dataKey) : wrapByEcies(publicKey, dataKey);
+    return family === "rsa" ? crypto().publicEncrypt(oaep(publicKey), dataKey) : wrapByEcies(publicKey, dataKey);
   } catch (cause) {
     throw toProtocolError("ENCRYPTION_FAILED", "data key cannot be encrypted with this public key", cause);
   }
@@ -69,9 +63,7 @@ export function wrapDataKey(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
 export function unwrapDataKey(privateKey: KeyObject, wrapped: Uint8Array): Uint8Array {
   const family = familyOf(privateKey);
   try {
-    return family === "rsa"
-      ? privateDecrypt({ key: privateKey, ...OAEP }, wrapped)
-      : unwrapByEcies(privateKey, wrapped);
+    return family === "rsa" ? crypto().privateDecrypt(oaep(privateKey), wrapped) : unwrapByEcies(privateKey, wrapped);
   } catch (cause) {
     throw toProtocolError("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data", cause);
   }

@@ -1,13 +1,6 @@
-import {
-  createHash,
-  createHmac,
-  createPublicKey,
-  diffieHellman,
-  generateKeyPairSync,
-  type KeyObject,
-  timingSafeEqual,
-} from "node:crypto";
+import type { createPublicKey, KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
+import { crypto } from "../on-demand.cjs";
 
 const MAC_KEY_BYTES = 16;
 /** HMAC-SHA1. */
@@ -29,9 +22,9 @@ const UNCOMPRESSED_POINT = 0x04;
 export function wrapByEcies(publicKey: KeyObject, dataKey: Uint8Array): Uint8Array {
   const namedCurve = publicKey.asymmetricKeyDetails?.namedCurve;
   if (namedCurve === undefined) throw new ProtocolError("ENCRYPTION_FAILED", "the public key must use a named curve");
-  const ephemeral = generateKeyPairSync("ec", { namedCurve });
+  const ephemeral = crypto().generateKeyPairSync("ec", { namedCurve });
   const point = pointOf(spkiOf(ephemeral.publicKey));
-  const secret = diffieHellman({ privateKey: ephemeral.privateKey, publicKey });
+  const secret = crypto().diffieHellman({ privateKey: ephemeral.privateKey, publicKey });
   const { macKey, stream } = deriveKeys(point, secret, dataKey.length);
   const masked = xor(dataKey, stream);
   return Buffer.concat([point, masked, computeMac(macKey, masked)]);
@@ -39,7 +32,7 @@ export function wrapByEcies(publicKey: KeyObject, dataKey: Uint8Array): Uint8Arr
 
 /** Reverses {@link wrapByEcies}. The caller converts `node:crypto` errors to ProtocolError. */
 export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8Array {
-  const spki = spkiOf(createPublicKey(privateKey as unknown as Parameters<typeof createPublicKey>[0]));
+  const spki = spkiOf(crypto().createPublicKey(privateKey as unknown as Parameters<typeof createPublicKey>[0]));
   const pointBytes = pointOf(spki).length;
   if (wrapped.length <= pointBytes + MAC_BYTES || wrapped[0] !== UNCOMPRESSED_POINT) {
     throw new ProtocolError(
@@ -50,14 +43,14 @@ export function unwrapByEcies(privateKey: KeyObject, wrapped: Uint8Array): Uint8
   const point = wrapped.subarray(0, pointBytes);
   const masked = wrapped.subarray(pointBytes, wrapped.length - MAC_BYTES);
   // Build the sender's ephemeral key by replacing the point in our own SPKI, which preserves the curve parameters.
-  const ephemeral = createPublicKey({
+  const ephemeral = crypto().createPublicKey({
     key: Buffer.concat([spki.subarray(0, spki.length - pointBytes), point]),
     format: "der",
     type: "spki",
   });
-  const secret = diffieHellman({ privateKey, publicKey: ephemeral });
+  const secret = crypto().diffieHellman({ privateKey, publicKey: ephemeral });
   const { macKey, stream } = deriveKeys(point, secret, masked.length);
-  if (!timingSafeEqual(computeMac(macKey, masked), wrapped.subarray(wrapped.length - MAC_BYTES))) {
+  if (!crypto().timingSafeEqual(computeMac(macKey, masked), wrapped.subarray(wrapped.length - MAC_BYTES))) {
     throw new ProtocolError("DECRYPTION_FAILED", "cannot decrypt the data key: wrong private key or corrupt data");
   }
   return xor(masked, stream);
@@ -73,7 +66,7 @@ function deriveKeys(
   const counter = Buffer.alloc(4);
   for (let made = 0; made < MAC_KEY_BYTES + streamBytes; made += 20) {
     counter.writeUInt32BE(blocks.length + 1);
-    blocks.push(createHash("sha1").update(point).update(secret).update(counter).digest());
+    blocks.push(crypto().createHash("sha1").update(point).update(secret).update(counter).digest());
   }
   const derived = Buffer.concat(blocks);
   return {
@@ -83,7 +76,7 @@ function deriveKeys(
 }
 
 function computeMac(macKey: Uint8Array, masked: Uint8Array): Uint8Array {
-  return createHmac("sha1", macKey).update(masked).update(NO_PARAMETER_LENGTH).digest();
+  return crypto().createHmac("sha1", macKey).update(masked).update(NO_PARAMETER_LENGTH).digest();
 }
 
 function xor(bytes: Uint8Array, stream: Uint8Array): Uint8Array {

@@ -1,5 +1,6 @@
-import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import { ProtocolError } from "../errors.ts";
+import { crypto } from "../on-demand.cjs";
 
 /** Size of generated data keys (AES-256). */
 export const DATA_KEY_BYTES = 32;
@@ -21,13 +22,13 @@ let ivsUsedBytes = 0;
 
 /** Generates a random data key. One key can encrypt many messages, each with its own IV. */
 export function createDataKey(): Uint8Array {
-  return randomBytes(DATA_KEY_BYTES);
+  return crypto().randomBytes(DATA_KEY_BYTES);
 }
 
 /** Generates a random initialisation vector. Never reuse one with the same data key. */
 export function createEncryptionIv(): Uint8Array {
   if (ivsUsedBytes === ivs.length) {
-    ivs = randomBytes(ENCRYPTION_IV_BYTES * IV_POOL_SIZE);
+    ivs = crypto().randomBytes(ENCRYPTION_IV_BYTES * IV_POOL_SIZE);
     ivsUsedBytes = 0;
   }
   ivsUsedBytes += ENCRYPTION_IV_BYTES;
@@ -44,7 +45,7 @@ export function encryptPayload(dataKey: Uint8Array | KeyObject, iv: Uint8Array, 
   const algorithm = algorithmFor(dataKey);
   if (algorithm === undefined) throw new ProtocolError("ENCRYPTION_FAILED", "data key must be 16, 24 or 32 bytes");
   if (iv.length !== ENCRYPTION_IV_BYTES) throw new ProtocolError("ENCRYPTION_FAILED", wrongIv(iv));
-  const cipher = createCipheriv(algorithm, dataKey, iv);
+  const cipher = crypto().createCipheriv(algorithm, dataKey, iv);
   return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
 }
 
@@ -65,7 +66,7 @@ export function decryptPayload(dataKey: Uint8Array | KeyObject, iv: Uint8Array, 
     );
   }
   try {
-    const decipher = createDecipheriv(algorithm, dataKey, iv, { authTagLength: ENCRYPTION_TAG_BYTES });
+    const decipher = crypto().createDecipheriv(algorithm, dataKey, iv, { authTagLength: ENCRYPTION_TAG_BYTES });
     decipher.setAuthTag(payload.subarray(tagAt));
     const plain = decipher.update(payload.subarray(0, tagAt));
     // In GCM mode this produces no output and only verifies the tag.

@@ -1,4 +1,4 @@
-import { inspect } from "node:util";
+import { util } from "../../util/on-demand.cjs";
 
 /** Why a message's listener failed, for its dead letter. */
 export const listenerFailures: WeakMap<object, string> = new WeakMap();
@@ -24,7 +24,7 @@ export function failureReasonOf(error: unknown, detailsOf?: (error: object) => s
       if (details !== undefined) return details;
       if ("message" in error && typeof error.message === "string" && error.message !== "") return error.message;
     }
-    return error instanceof Error ? String(error) : inspect(error, { breakLength: Number.POSITIVE_INFINITY });
+    return error instanceof Error ? String(error) : util().inspect(error, { breakLength: Number.POSITIVE_INFINITY });
   } catch {
     return "unprintable error";
   }

@@ -1,8 +1,8 @@
-import { inspect } from "node:util";
 import { isDate } from "node:util/types";
 import { AckSet, type CommandSeek, MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { InvalidConfigurationError, PulsarError, TimeoutError } from "../../errors.ts";
+import { util } from "../../util/on-demand.cjs";
 import { sleep } from "../../util/sleep.ts";
 import type { AckTracker } from "../acknowledgement/ack-tracker.ts";
 import type { SeekArgument, SeekTarget } from "../consumer.ts";
@@ -143,7 +143,7 @@ export function chooseSeekTarget(target: SeekArgument, topic: string): SeekTarge
   if (typeof timestamp === "number" && Number.isSafeInteger(timestamp) && timestamp >= 0) return { timestamp };
   const expected =
     'a message id, "earliest", "latest", a Date, whole milliseconds since the epoch, or a function that returns one';
-  const given = inspect(chosen, { depth: 0, maxStringLength: 50 });
+  const given = util().inspect(chosen, { depth: 0, maxStringLength: 50 });
   throw new InvalidConfigurationError("seek", [{ option: "target", given, expected }]);
 }
 

@@ -1,6 +1,7 @@
-import { createSecretKey, type KeyObject } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import { type EncryptionKeys, readEncryptionPrivateKey, unwrapDataKey } from "@pulsewire/protocol";
 import { reasonOf } from "@pulsewire/protocol/internal";
+import { crypto } from "../../util/on-demand.cjs";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { type KeyRequestOptions, requestKey } from "./key-request.ts";
 
@@ -56,7 +57,7 @@ export class DataKeys {
       try {
         const texts = Object.fromEntries(metadata.map((text) => [text.key, text.value]));
         const info = await requestKey(() => this.#keyReader.getPrivateKey(key, texts), requestOptions);
-        const dataKey = createSecretKey(unwrapDataKey(readEncryptionPrivateKey(info.key), value));
+        const dataKey = crypto().createSecretKey(unwrapDataKey(readEncryptionPrivateKey(info.key), value));
         this.#remember(value, dataKey);
         return dataKey;
       } catch (error) {

@@ -1,4 +1,4 @@
-import { createSecretKey, type KeyObject } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import {
   createDataKey,
   createEncryptionIv,
@@ -12,6 +12,7 @@ import {
 } from "@pulsewire/protocol";
 import { reasonOf } from "@pulsewire/protocol/internal";
 import { CryptoError } from "../../errors.ts";
+import { crypto } from "../../util/on-demand.cjs";
 import type { CryptoKeyReader } from "./crypto-key-reader.ts";
 import { type KeyRequestOptions, requestKey } from "./key-request.ts";
 
@@ -54,7 +55,7 @@ export async function createWrappedDataKey(
     const message = `no public key for ${failures.map(({ text }) => text).join("; ")}`;
     throw new CryptoError(message, { topic, cause: failures[0]?.cause });
   }
-  return { secret: createSecretKey(dataKey), encryptionKeys };
+  return { secret: crypto().createSecretKey(dataKey), encryptionKeys };
 }
 
 /** Encrypts a payload and adds the encryption parameters to the metadata. */

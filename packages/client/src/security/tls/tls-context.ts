@@ -1,11 +1,9 @@
-import { createPrivateKey, X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import type { ConnectionOptions, SecureContext } from "node:tls";
-import { isDeepStrictEqual } from "node:util";
 import { type Logger, reasonOf, silentLogger, untilAborted, warnOnce } from "@pulsewire/protocol/internal";
 import type { TlsOptions } from "../../core/tls-options.ts";
 import { AuthenticationError } from "../../errors.ts";
-import { tls as nodeTls } from "../../util/on-demand.cjs";
+import { crypto, tls as nodeTls, util } from "../../util/on-demand.cjs";
 import { type PemSource, readPem } from "./pem-source.ts";
 import type { TlsIdentity } from "./tls-identity.ts";
 
@@ -66,7 +64,8 @@ export class TlsContext {
   async #currentContext(signal: AbortSignal): Promise<SecureContext> {
     try {
       const material = await untilAborted(signal, () => this.#read());
-      if (this.#last !== undefined && isDeepStrictEqual(material, this.#last.material)) return this.#last.context;
+      if (this.#last !== undefined && util().isDeepStrictEqual(material, this.#last.material))
+        return this.#last.context;
       const context = this.#create(material);
       this.#last = { material, context };
       return context;
@@ -131,6 +130,7 @@ function checkIdentity(cert: string, key: string, passphrase: string | undefined
   if (chain.length === 0) throw new Error(`cert ${NO_CERTIFICATE}`);
   if (!chain.every(isCertificate)) throw new Error(`cert ${DAMAGED_CERTIFICATE}`);
   try {
+    const { X509Certificate, createPrivateKey } = crypto();
     if (new X509Certificate(cert).checkPrivateKey(createPrivateKey({ key, passphrase: passphrase ?? "" }))) return;
   } catch (cause) {
     const isEncrypted = key.includes("ENCRYPTED");
@@ -146,7 +146,7 @@ function certificateBlocks(pem: string): string[] {
 
 function isCertificate(block: string): boolean {
   try {
-    return new X509Certificate(block).raw.length > 0;
+    return new (crypto().X509Certificate)(block).raw.length > 0;
   } catch {
     return false;
   }

@@ -1,0 +1,2 @@
+export function crypto(): typeof import("node:crypto");
+export function zlib(): typeof import("node:zlib");
