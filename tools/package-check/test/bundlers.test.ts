@@ -1,59 +1,98 @@
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
-import { expect, inject, it } from "vitest";
+import { build as buildWithVite, createLogger } from "vite";
+import { describe, expect, it, onTestFinished } from "vitest";
 import webpack from "webpack";
+import { checkModule, checkResult, createClientProject, PEERS, withServers } from "../src/bundled-client.ts";
 import { createOutsideFolder } from "../src/outside-folder.ts";
 import { roundTripFiles, roundTripOutput } from "../src/round-trip.ts";
 import { runProgram } from "../src/run-program.ts";
 
-/** Must stay external, because it loads its WebAssembly by relative path. */
-const zstd = "@foxglove/wasm-zstd";
+/** Bundles a file of a project into the directory `to`, and returns the bundle's name. A warning is a failure. */
+type Bundler = (project: string, entry: string, to: string) => Promise<string>;
 
-/** Runs a bundle in a directory where no other package resolves. */
-async function expectSelfContained(bundle: (from: string, to: string) => Promise<void>): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "pulsewire-bundle-"));
-  try {
-    await bundle(createOutsideFolder(roundTripFiles), folder);
-    const from = join(inject("outside"), "node_modules", zstd);
-    cpSync(from, join(folder, "node_modules", zstd), { recursive: true });
-    expect(runProgram(process.execPath, ["main.cjs"], folder)).toEqual({ code: 0, output: roundTripOutput });
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
+const esbuild =
+  (format: "esm" | "cjs"): Bundler =>
+  async (project, entry, to) => {
+    const name = format === "esm" ? "main.mjs" : "main.cjs";
+    const files = { entryPoints: [join(project, entry)], outfile: join(to, name) };
+    const { warnings } = await build({ ...files, bundle: true, platform: "node", format, logLevel: "silent" });
+    expect(warnings).toEqual([]);
+    return name;
+  };
 
-it("runs when bundled with esbuild", async () => {
-  await expectSelfContained(async (from, to) => {
-    const { warnings } = await build({
-      entryPoints: [join(from, "main.mjs")],
-      outfile: join(to, "main.cjs"),
-      bundle: true,
-      platform: "node",
-      target: "node20",
-      external: [zstd],
-      logLevel: "silent",
+const withWebpack: Bundler = async (project, entry, to) => {
+  const compiler = webpack({
+    mode: "production",
+    target: "node",
+    context: project,
+    entry: `./${entry}`,
+    output: { path: to },
+    // Minifying takes most of the time. The Next.js test runs minified code.
+    optimization: { minimize: false },
+    // Optional dependencies of ws and the client.
+    ignoreWarnings: [/'(bufferutil|utf-8-validate|avsc)'/u],
+  });
+  const stats = await promisify(compiler.run.bind(compiler))();
+  expect(stats?.toString({ all: false, errors: true, warnings: true })).toBe("");
+  return "main.js";
+};
+
+/** By default, Vite leaves dependencies out of a server build. */
+const vite =
+  (dependencies: "external" | "bundled"): Bundler =>
+  async (project, entry, to) => {
+    const warnings: string[] = [];
+    await buildWithVite({
+      root: project,
+      configFile: false,
+      customLogger: { ...createLogger("silent"), warn: (warning) => warnings.push(warning) },
+      logLevel: "warn",
+      build: { ssr: entry },
+      ssr: dependencies === "bundled" ? { noExternal: true } : {},
     });
     expect(warnings).toEqual([]);
+    if (dependencies === "external") return join(project, "dist", "main.mjs");
+    cpSync(join(project, "dist"), to, { recursive: true });
+    return "main.mjs";
+  };
+
+/** Makes a directory in which no package resolves. */
+function createEmptyFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "pulsewire-bundle-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  writeFileSync(join(folder, "package.json"), "{}");
+  return folder;
+}
+
+describe.each(PEERS)("the client with its optional peers %s", (peers) => {
+  const start = "check(JSON.parse(process.argv[2])).then(console.log);";
+  const files = { "main.mjs": checkModule(peers, "esm") + start, "main.cjs": checkModule(peers, "cjs") + start };
+
+  it.each([
+    ["esbuild as an ES module", "main.mjs", esbuild("esm")],
+    ["esbuild as CommonJS", "main.mjs", esbuild("cjs")],
+    ["esbuild from CommonJS", "main.cjs", esbuild("cjs")],
+    ["webpack", "main.mjs", withWebpack],
+    ["Vite", "main.mjs", vite("external")],
+    ["Vite, including its dependencies", "main.mjs", vite("bundled")],
+  ])("runs when bundled with %s", async (_, entry, bundle) => {
+    const cwd = createEmptyFolder();
+    const file = await bundle(createClientProject(peers, files), entry, cwd);
+    const run = (addresses: string) => promisify(execFile)(process.execPath, [file, addresses], { cwd, env: {} });
+    expect(await withServers(run)).toEqual({ stdout: `${checkResult(peers)}\n`, stderr: "" });
   });
 });
 
-it("runs when bundled with webpack", async () => {
-  await expectSelfContained(async (from, to) => {
-    const compiler = webpack({
-      mode: "production",
-      target: "node20",
-      context: from,
-      entry: "./main.mjs",
-      output: { path: to, filename: "main.cjs" },
-      externals: { [zstd]: `commonjs ${zstd}` },
-      optimization: { minimize: false },
-      // Optional dependencies of ws and the client.
-      ignoreWarnings: [/'(bufferutil|utf-8-validate|avsc)'/u],
-    });
-    const stats = await promisify(compiler.run.bind(compiler))();
-    expect(stats?.toString({ all: false, errors: true, warnings: true })).toBe("");
-  });
+it.each([
+  ["esbuild", esbuild("cjs")],
+  ["webpack", withWebpack],
+])("runs the embedded broker and both clients when bundled with %s", async (_, bundle) => {
+  const folder = createEmptyFolder();
+  const file = await bundle(createOutsideFolder(roundTripFiles), "main.mjs", folder);
+  expect(runProgram(process.execPath, [file], folder)).toEqual({ code: 0, output: roundTripOutput });
 });
