@@ -1,0 +1,74 @@
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { useEmptyFolder } from "../src/combined-package.ts";
+import { createOutsideFolder } from "../src/outside-folder.ts";
+import { npm } from "../src/package-managers.ts";
+import { watchRegistry } from "../src/registry.ts";
+import { repository, snapshotWorkingTree } from "../src/repository.ts";
+import { freePort, ShellCommand, shell } from "../src/shell.ts";
+import { modules } from "../src/typed-programs.ts";
+
+const root = useEmptyFolder();
+
+/** Shares the user's downloads, but keeps the build that npx installs out of their cache. */
+function createCache(): string {
+  const downloads = join(npm(["config", "get", "cache", "--loglevel=error"], root).trim(), "_cacache");
+  const cache = createOutsideFolder({}, root);
+  symlinkSync(downloads, join(cache, "_cacache"), "junction");
+  return cache;
+}
+
+it("works as printed, from an empty folder", { timeout: 600_000 }, async () => {
+  await using registry = await watchRegistry();
+  const [apiPort, brokerPort] = await Promise.all([freePort(), freePort()]);
+  // Only the URL and the ports differ from the page, since other programs may use the default ports.
+  const page = readFileSync(join(repository, "docs", "tutorial.md"), "utf8")
+    .replaceAll("git+file:///path/to/pulsewire", snapshotWorkingTree(join(root, "repository")))
+    .replaceAll("3000", String(apiPort))
+    .replace(/^npx pulsewire broker$/mu, `$& --port ${brokerPort} --web-service-port 0`);
+  const settings = {
+    ...registry.settings,
+    PULSAR_SERVICE_URL: `pulsar://127.0.0.1:${brokerPort}`,
+    npm_config_allow_git: "root",
+    npm_config_cache: createCache(),
+  };
+
+  let cwd = createOutsideFolder({}, root);
+  const terminals: ShellCommand[] = [];
+  onTestFinished(() => {
+    for (const terminal of terminals) terminal[Symbol.dispose]();
+  });
+  /** What the last commands in the first terminal printed. */
+  let output = "";
+  const files: string[] = [];
+  for (const [, prose = "", language, text = ""] of page.matchAll(/(.*?)^```(\w+)\n(.*?)^```$/gmsu)) {
+    if (language === "ts") {
+      const file = /^\/\/ (\S+)\n/u.exec(text)?.[1] ?? expect.unreachable(`no file name in:\n${text}`);
+      writeFileSync(join(cwd, file), text);
+      files.push(file);
+    } else if (language === "text") {
+      for (const line of text.trimEnd().split("\n"))
+        if (!output.includes(line)) await (terminals.at(-1) ?? expect.unreachable(output)).waitFor(line);
+    } else if (prose.includes("In a new terminal")) {
+      terminals.push(new ShellCommand(text, cwd, settings));
+    } else {
+      output = await shell(`set -e\n${text}pwd > "${join(root, "cwd")}"`, cwd, settings);
+      cwd = readFileSync(join(root, "cwd"), "utf8").trimEnd();
+    }
+  }
+  expect(files).toEqual(expect.arrayContaining(["api.ts", "worker.ts", "billing.test.ts"]));
+  expect(output).toContain("pass 1");
+
+  expect(existsSync(join(cwd, "node_modules/@pulsewire/client/dist/esm/index.js.map"))).toBe(true);
+
+  // tsx does not check types.
+  const flags = "--noEmit --strict --module nodenext --types node --skipLibCheck";
+  await shell(`node "${join(modules, "typescript", "bin", "tsc")}" ${flags} ${files.join(" ")}`, cwd);
+
+  for (const terminal of terminals.toReversed()) {
+    terminal.interrupt();
+    expect((await terminal.result).output).not.toMatch(/error|A-2/iu);
+  }
+  expect(registry.requestsForUs).toEqual([]);
+});
