@@ -160,6 +160,12 @@ describe("an unsupported or misplaced validator", () => {
   });
 });
 
+it("keeps the entries of a Map that is sent as an Avro map", async () => {
+  const schema = Schema.avro<unknown>({ type: "map", values: "int" });
+  await schema.load();
+  expect(schema.decode(schema.encode(new Map([["a", 1]])))).toEqual({ a: 1 });
+});
+
 describe("a number for a long", () => {
   async function roundTrip(fieldType: unknown, value: unknown): Promise<unknown> {
     const fields = [{ name: "field", type: fieldType }];

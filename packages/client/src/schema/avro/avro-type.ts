@@ -107,8 +107,14 @@ export class TypeBuilder {
   }
 
   map(values: Part): Type {
-    // avsc freezes its types, so the override goes on a derived object.
-    return Object.create(this.#create({ type: "map", values: this.build(values) }), { _read: { value: readMap } });
+    const type = this.#create({ type: "map", values: this.build(values) }) as Type & {
+      _write(tap: Tap, map: unknown): void;
+    };
+    // avsc would write a Map as an empty map.
+    const write = (tap: Tap, map: unknown): void =>
+      type._write(tap, map instanceof Map ? Object.fromEntries(map) : map);
+    // avsc freezes its types, so the overrides go on a derived object.
+    return Object.create(type, { _read: { value: readMap }, _write: { value: write } });
   }
 
   /** avsc rejects an empty union, so that becomes a type that matches no value. */
