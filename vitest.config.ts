@@ -16,6 +16,9 @@ const isolated = [
   "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
 ];
 
+/** Starts first, because vitest orders projects by name. Started last, it would finish long after the other files. */
+const first = ["**/test/simulation/simulation.test.ts"];
+
 /** The unit tests below the current directory. The other suites have their own configuration. */
 export default defineConfig({
   test: {
@@ -33,7 +36,11 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 60_000,
     projects: [
-      { extends: true, test: { name: "unit", include: ["**/test/**/*.test.ts"], exclude: isolated, isolate: false } },
+      { extends: true, test: { name: "first", include: first } },
+      {
+        extends: true,
+        test: { name: "unit", include: ["**/test/**/*.test.ts"], exclude: [...first, ...isolated], isolate: false },
+      },
       { extends: true, test: { name: "isolated", include: isolated } },
     ],
   },

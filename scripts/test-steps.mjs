@@ -53,6 +53,7 @@ const nodeSelection = [
       // Async context
       "packages/client/test/consumer/listener.test.ts",
       "packages/client/test/opentelemetry/",
+      "packages/client/test/worker.test.ts",
       // Closing an HTTP server
       "packages/express/test/shutdown/",
       // The commands, and `require` of ES modules such as NestJS 12
@@ -70,6 +71,7 @@ const nodeSelection = [
       "test/behaviours/produce-consume.test.ts",
       "test/behaviours/websocket-client/producer.test.ts",
       "test/behaviours/websocket-client/security.test.ts",
+      "test/behaviours/worker.test.ts",
     ],
   },
 ];

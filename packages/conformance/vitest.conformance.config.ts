@@ -1,6 +1,7 @@
 import { chooseVersion, isAtLeast } from "@pulsewire/apache-pulsar";
 import { configDefaults, defineConfig } from "vitest/config";
 import { server, tags } from "../../vitest.config.ts";
+import { chosenBrokers } from "./src/run/chosen-brokers.ts";
 import { hasPeers } from "./src/run/environment.ts";
 
 // An external broker's version is unknown until the global setup asks for it.
@@ -33,7 +34,8 @@ export default defineConfig({
           ...common,
           name: "behaviours",
           include: ["test/{behaviours,interop,scalable}/**/*.test.ts"],
-          maxWorkers: 4,
+          // Apache Pulsar needs much of the CPU for itself.
+          maxWorkers: chosenBrokers().includes("apache-pulsar") ? 4 : 7,
           sequence: { groupOrder: 1 },
         },
       },
