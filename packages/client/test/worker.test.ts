@@ -61,7 +61,7 @@ it("counts a batch as one call, and starts a partial batch after maxWaitMs", asy
 
 it("spaces calls by the rate limit, and saves nothing up during a pause", async () => {
   const handler = vi.fn();
-  const { worker, advance } = await start([..."abcdefgh"], { concurrency: 8, maxMessagesPerSecond: 2, handler });
+  const { worker, advance } = await start(Array.from("abcdefgh"), { concurrency: 8, maxMessagesPerSecond: 2, handler });
   await advance(999);
   expect(handler).toHaveBeenCalledTimes(2);
   worker.pause();
@@ -73,7 +73,11 @@ it("spaces calls by the rate limit, and saves nothing up during a pause", async 
 
 it("counts each message of a batch towards the rate limit", async () => {
   const handler = vi.fn();
-  const { advance } = await start([..."abcdef"], { batch: { maxMessages: 3 }, maxMessagesPerSecond: 1, handler });
+  const { advance } = await start(Array.from("abcdef"), {
+    batch: { maxMessages: 3 },
+    maxMessagesPerSecond: 1,
+    handler,
+  });
   await advance(2999);
   expect(handler).toHaveBeenCalledTimes(1);
   await advance(1);
