@@ -62,18 +62,21 @@ function pack(source, built) {
 }
 
 /**
- * Turns dependencies on other Pulsewire packages into optional peers. Package managers take those from the project
- * and never from a registry, so the project needs no overrides.
+ * Turns dependencies on other Pulsewire packages into optional peers, which package managers take from the project, so
+ * it needs no overrides. Our peers that were optional already are left out, because the project need not list them:
+ * pnpm fetches such a peer from the registry if another package in the workspace has it.
  * @param {PublishedPackage} source
  */
-function manifestOf({ folder, subpath, scripts, devDependencies, dependencies = {}, ...manifest }) {
-  const ours = Object.keys({ ...dependencies, ...manifest.peerDependencies }).filter(isOurs);
+function manifestOf({ folder, subpath, scripts, devDependencies, ...manifest }) {
+  const { dependencies = {}, peerDependencies, peerDependenciesMeta, version } = manifest;
+  const ours = Object.keys(dependencies).filter(isOurs);
   const forOurs = (value) => Object.fromEntries(ours.map((name) => [name, value]));
+  const withoutOurs = (field = {}) => Object.fromEntries(Object.entries(field).filter(([name]) => !isOurs(name)));
   return {
     ...manifest,
-    dependencies: Object.fromEntries(Object.entries(dependencies).filter(([name]) => !isOurs(name))),
-    peerDependencies: { ...manifest.peerDependencies, ...forOurs(manifest.version) },
-    peerDependenciesMeta: { ...manifest.peerDependenciesMeta, ...forOurs({ optional: true }) },
+    dependencies: withoutOurs(dependencies),
+    peerDependencies: { ...withoutOurs(peerDependencies), ...forOurs(version) },
+    peerDependenciesMeta: { ...withoutOurs(peerDependenciesMeta), ...forOurs({ optional: true }) },
   };
 }
 

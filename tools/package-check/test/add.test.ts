@@ -156,6 +156,19 @@ it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (ma
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
 });
 
+it("does not let pnpm fetch an optional peer that only another member has", async () => {
+  const project = create({
+    "package.json": "{}",
+    "pnpm-workspace.yaml": "packages: [apps/*]\n",
+    "apps/api/package.json": '{ "name": "api" }',
+    "apps/tests/package.json": '{ "name": "tests" }',
+  });
+  const tests = join(project, "apps", "tests");
+  await shell(`${add} nestjs --dev broker`, tests, settingsFor());
+  await shell(`${add} nestjs`, join(project, "apps", "api"), settingsFor());
+  await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs/testing"'`, tests);
+});
+
 it("accepts every `add` command in the docs", async () => {
   const pages = runOrThrow("git", ["ls-files", "README.md", "docs/*.md", "packages/*/README.md"], repository);
   const text = pages
