@@ -21,7 +21,7 @@ export function interruptedCode() {
  * @param {string} options.cwd
  * @param {NodeJS.ProcessEnv} options.env
  * @param {"inherit" | "capture"} options.output `inherit` streams the output, `capture` returns it
- * @param {boolean} [options.signalsGroup] signal the whole process group, since turbo's launcher doesn't forward
+ * @param {boolean} [options.signalsGroup] signal the whole process group, for a program that does not forward
  * signals
  * @returns {Promise<{ code: number, output: string }>} `code` is 1 if a signal killed the program
  */

@@ -43,7 +43,8 @@ async function run(name, args, cwd, output) {
   // On Windows, package managers are batch files.
   const [file, ...first] = process.platform === "win32" ? ["cmd.exe", "/d", "/c", name] : [name];
   try {
-    return await runCommand(file, [...first, ...args], { cwd, env, output });
+    // npm does not pass Ctrl-C on to a running script.
+    return await runCommand(file, [...first, ...args], { cwd, env, output, signalsGroup: true });
   } catch (error) {
     throw error.code === "ENOENT" ? new CommandError(`${name} is not on the PATH`) : error;
   }

@@ -156,7 +156,14 @@ it.each(["11", "12"])("adds the peers that match a NestJS %s project", async (ma
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs"'`, project);
 });
 
-it("does not let pnpm fetch an optional peer that only another member has", async () => {
+it("does not let pnpm 10 fetch an optional peer that only another member has", async () => {
+  // As a dependency of this package, its command would hide the repository's pnpm.
+  const tools = createOutsideFolder({ "package.json": "{}" }, root);
+  await shell("npm install pnpm@10.34.10", tools, registry.settings);
+  const settings = {
+    ...registry.settings,
+    PATH: `${join(tools, "node_modules", ".bin")}${delimiter}${process.env["PATH"]}`,
+  };
   const project = create({
     "package.json": "{}",
     "pnpm-workspace.yaml": "packages: [apps/*]\n",
@@ -164,8 +171,8 @@ it("does not let pnpm fetch an optional peer that only another member has", asyn
     "apps/tests/package.json": '{ "name": "tests" }',
   });
   const tests = join(project, "apps", "tests");
-  await shell(`${add} nestjs --dev broker`, tests, settingsFor());
-  await shell(`${add} nestjs`, join(project, "apps", "api"), settingsFor());
+  await shell(`${add} nestjs --dev broker`, tests, settings);
+  await shell(`${add} nestjs`, join(project, "apps", "api"), settings);
   await shell(`node --input-type=module --eval 'import "@pulsewire/nestjs/testing"'`, tests);
 });
 
