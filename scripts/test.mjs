@@ -89,11 +89,9 @@ async function runTests(step, label, env) {
   if (missing !== undefined) throw new CommandError(`step "${step.name}" lists ${missing}, which does not exist`);
   const file = join(repository, ".pulsewire", `test-results.${step.name}.json`);
   rmSync(file, { force: true });
-  const args = [
-    ...[vitest, "run", ...(step.args ?? []), ...(step.files ?? [])],
-    ...(step.isQuick ? ["--tagsFilter=!slow"] : []),
-    ...["--reporter=minimal", "--reporter=json", `--outputFile=${file}`],
-  ];
+  const filters = [...(step.files ?? []), ...(step.isQuick ? ["--tagsFilter=!slow"] : [])];
+  const reporters = ["--reporter=minimal", "--reporter=json", `--outputFile=${file}`];
+  const args = [vitest, "run", ...(step.args ?? []), ...filters, ...reporters];
   const node = step.node === undefined ? process.execPath : await ensureNode(step.node);
   const path = step.node === undefined ? {} : { PATH: `${dirname(node)}${delimiter}${env.PATH ?? env.Path}` };
   const { code, output } = await withProgress(label, () =>
