@@ -26,6 +26,7 @@ const common = {
  */
 export default defineConfig({
   test: {
+    server,
     tags,
     globalSetup: ["src/run/global-setup.ts"],
     projects: [

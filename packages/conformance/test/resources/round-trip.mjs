@@ -43,7 +43,7 @@ const shared = await client.subscribe({
   subscriptionType: "Shared",
   negativeAckRedeliveryDelayMs: 100,
   retryEnable: true,
-  deadLetterPolicy: { maxRedeliverCount: 1 },
+  deadLetterPolicy: { maxRedeliverCount: 1, initialSubscriptionName: "dead" },
 });
 const keyed = await client.createProducer({ topic: partitioned, batchingType: "KeyBased", compressionType: "LZ4" });
 await Promise.all(Array.from({ length: 100 }, (_, index) => keyed.send({ value: bytes(index), key: `k${index % 7}` })));
