@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
-import { TimeoutError } from "../src/errors.ts";
+import { AuthorizationError, TimeoutError } from "../src/errors.ts";
 import { Schema } from "../src/schema/schema.ts";
 import { createWorker } from "../src/worker/consumer-worker.ts";
 import type { Worker, WorkerEvents } from "../src/worker/worker.ts";
@@ -250,4 +250,18 @@ it.each([
   expect(() => planWorker({ ...base, handler: () => {}, ...(options as object) } as WorkerOptions<string>)).toThrow(
     text,
   );
+});
+
+it("retries a message whose schema the broker could not provide", async () => {
+  const handler = vi.fn();
+  const schema = { ...Schema.string, forWriter: () => Schema.string };
+  const { broker, connection, advance, failures } = await start([], { schema, handler });
+  const lookup = vi.fn().mockRejectedValue(new AuthorizationError("the token has expired"));
+  Object.assign(broker.context.lookup, { schema: lookup });
+  connection.deliver(single(0, "a", { metadata: { schemaVersion: new Uint8Array(8) } }));
+  await advance(10);
+  expect(failures).toMatchObject([{ attempt: 1, reason: expect.stringContaining("the token has expired") }]);
+  lookup.mockResolvedValue({ info: Schema.string.info });
+  await advance(3000);
+  expect(handler).toHaveBeenCalledExactlyOnceWith("a", expect.objectContaining({ attempt: 3 }));
 });

@@ -103,13 +103,15 @@ export class WriterSchema<T> {
     throw state.kind === "failed" ? state.error : new Error("the schema is still being looked up");
   }
 
-  /** Retries a transient failure in the background, without blocking delivery again. */
-  refresh(): void {
-    if (this.#state.kind !== "failed" || this.#state.isFinal || this.#isRefreshing) return;
+  /** Retries a transient failure in the background, without blocking delivery again. Returns false if there is none. */
+  refresh(): boolean {
+    if (this.#state.kind !== "failed" || this.#state.isFinal) return false;
+    if (this.#isRefreshing) return true;
     this.#isRefreshing = true;
     void this.#run().then(() => {
       this.#isRefreshing = false;
     });
+    return true;
   }
 
   /** Never rejects. */
@@ -117,7 +119,7 @@ export class WriterSchema<T> {
     try {
       this.#state = { kind: "ready", decoder: await this.#load() };
     } catch (error) {
-      this.#state = { kind: "failed", error, isFinal: isFinal(error, true) };
+      this.#state = { kind: "failed", error, isFinal: isFinal(error, false) };
     }
   }
 }

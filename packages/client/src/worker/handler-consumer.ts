@@ -6,6 +6,7 @@ import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { inFreshContext } from "../consumer/receiving/message-listener.ts";
+import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { ConsumerBusyError, PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { consumerOptionsOf, type HandlingPlan } from "./consumer-options.ts";
@@ -165,6 +166,8 @@ export class HandlerConsumer<D extends Dispatch> {
     const { maxAttempts } = this.#plan.options.retry;
     const delivered = this.#attemptOf(message);
     for (let attempt = this.#resumedAttemptOf(message) ?? delivered; ; attempt++) {
+      // The message may be valid, and only the request for its schema has failed.
+      const lacksSchema = ReceivedMessage.entryOf(message)?.writer?.refresh() === true;
       let outcome: Outcome;
       try {
         outcome = await this.dispatch.try(message, { consumer, settlement, attempt, maxAttempts });
@@ -178,6 +181,7 @@ export class HandlerConsumer<D extends Dispatch> {
         return;
       }
       if (this.#calls.isAborted) return;
+      if (outcome.kind === "fatal" && lacksSchema) outcome = { ...outcome, kind: "failed", delayMs: undefined };
       if (outcome.kind === "unsettled" && attempt > delivered) this.#remember(message, attempt);
       if (settlement.isSettled || (await this.#settle(message, settlement, outcome, attempt))) return;
       const delayMs = (outcome.kind === "failed" ? outcome.delayMs : undefined) ?? this.#delayMs(attempt);
