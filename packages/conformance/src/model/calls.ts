@@ -44,6 +44,8 @@ export class Calls {
     const controller = new AbortController();
     if (afterMs < 0) controller.abort(new Aborted(true));
     const called = call({ signal: controller.signal });
+    const onResolved = (): void => this.#context.fail(new Error(`${name} resolved although its signal had aborted`));
+    if (afterMs < 0) called.then(onResolved, () => {});
     if (afterMs > 0) setTimeout(() => controller.abort(new Aborted()), afterMs);
     else controller.abort(new Aborted());
     return this.watch(owner, `aborted ${name}`, Math.min(limitMs, afterMs), called);

@@ -6,6 +6,7 @@ import {
   type ProducerOptions,
   type Schema,
   TokenAuthentication,
+  type WorkerSettings,
 } from "@pulsewire/client";
 import { createRsaKeyPair } from "../suite/key-pairs.ts";
 import type { Context } from "./context.ts";
@@ -15,6 +16,7 @@ import {
   CHUNK_BYTES,
   hasPattern,
   isScalable,
+  isShared,
   misbehaves,
   NO_TIMEOUT_MS,
   type ProducerSpec,
@@ -22,6 +24,8 @@ import {
 } from "./program.ts";
 
 export const SUBSCRIPTION = "s";
+/** Of a worker. */
+export const MAX_ATTEMPTS = 3;
 
 const { publicKey, privateKey } = createRsaKeyPair();
 const keys = new MemoryCryptoKeyReader({
@@ -77,37 +81,74 @@ export function readOptions({ program }: Context): { schema: Schema<unknown>; cr
 }
 
 export function consumerOptions(context: Context): ConsumerOptions<unknown> {
-  const { program, topic, userCode } = context;
+  const { program, topic } = context;
   const spec = program.consumer;
   const topics = { deadLetterTopic: `${topic}-dead`, retryLetterTopic: `${topic}-retry` };
-  const pattern = {
-    topicsPattern: `${topic}2?`,
-    regexSubscriptionMode: spec.topics === "pattern" ? "PersistentOnly" : "AllTopics",
-    patternAutoDiscoveryPeriodMs: pollIntervalMs(program),
-  } as const;
   return {
-    ...(hasPattern(program) ? pattern : spec.topics === "list" ? { topics: [topic, `${topic}2`] } : { topic }),
-    subscription: SUBSCRIPTION,
-    schema: schemaOf(context),
-    cryptoKeyReader: keyReaderOf(context),
-    cryptoFailureAction: program.producers.some(({ encryption }) => encryption === "unreadable") ? "DISCARD" : "FAIL",
-    subscriptionType: spec.type,
+    ...subscriptionOptions(context),
+    ...deliveryOptions(context),
     subscriptionInitialPosition: "Earliest",
     receiverQueueSize: spec.queueSize,
-    ackReceiptEnabled: spec.ackReceipt,
-    acknowledgmentGroupTimeMs: spec.ackGroupMs,
-    batchIndexAckEnabled: spec.batchIndexAck,
     batchReceivePolicy: { maxNumMessages: 3, timeoutMs: spec.batchWaitMs },
     negativeAckRedeliveryDelayMs: 100,
     startMessageIdInclusive: !isScalable(program),
-    maxPendingChunkedMessages: spec.maxPendingChunked,
-    expireTimeOfIncompleteChunkedMessageMs: spec.chunkExpiryMs,
     ...(spec.hasAckTimeout && { ackTimeoutMs: 1000, ackTimeoutTickMs: 100 }),
     ...(spec.onFailure === "deadLetter" && { deadLetterPolicy: { ...topics, maxRedeliverCount: 2 } }),
     ...(spec.onFailure === "retry" && {
       retryEnable: true,
       deadLetterPolicy: { ...topics, maxRedeliverCount: 100_000 },
     }),
+  };
+}
+
+export function workerOptions(context: Context): WorkerSettings<unknown> {
+  const { program, topic } = context;
+  const { concurrency, queueSize } = program.consumer;
+  const { isOrdered, retryMode, retryDelayMs, handlerTimeoutMs, maxMessagesPerSecond } = program.worker;
+  return {
+    ...subscriptionOptions(context),
+    concurrency,
+    handlerTimeoutMs,
+    maxMessagesPerSecond,
+    ordering: isOrdered ? (isShared(program) ? "key" : "topic") : "none",
+    retry: {
+      mode: retryMode,
+      maxAttempts: MAX_ATTEMPTS,
+      minDelayMs: retryDelayMs,
+      maxDelayMs: pollIntervalMs(program) + 200,
+    },
+    deadLetter: { topic: `${topic}-dead` },
+    consumer: { ...deliveryOptions(context), ...(queueSize < 1000 && { receiverQueueSize: queueSize }) },
+  };
+}
+
+function subscriptionOptions(context: Context) {
+  const { program, topic } = context;
+  const { topics, type } = program.consumer;
+  const pattern = {
+    topicsPattern: `${topic}2?`,
+    regexSubscriptionMode: topics === "pattern" ? "PersistentOnly" : "AllTopics",
+    patternAutoDiscoveryPeriodMs: pollIntervalMs(program),
+  } as const;
+  return {
+    ...(hasPattern(program) ? pattern : topics === "list" ? { topics: [topic, `${topic}2`] } : { topic }),
+    subscription: SUBSCRIPTION,
+    subscriptionType: type,
+    schema: schemaOf(context),
+  };
+}
+
+function deliveryOptions(context: Context): NonNullable<WorkerSettings<unknown>["consumer"]> {
+  const { program, userCode } = context;
+  const spec = program.consumer;
+  return {
+    cryptoKeyReader: keyReaderOf(context),
+    cryptoFailureAction: program.producers.some(({ encryption }) => encryption === "unreadable") ? "DISCARD" : "FAIL",
+    ackReceiptEnabled: spec.ackReceipt,
+    acknowledgmentGroupTimeMs: spec.ackGroupMs,
+    batchIndexAckEnabled: spec.batchIndexAck,
+    maxPendingChunkedMessages: spec.maxPendingChunked,
+    expireTimeOfIncompleteChunkedMessageMs: spec.chunkExpiryMs,
     ...(misbehaves(program, "interceptor") && {
       interceptors: [
         {

@@ -17,4 +17,6 @@ export interface Context {
   readonly ended: AbortSignal;
   readonly log: (event: string) => void;
   readonly fail: (error: unknown) => void;
+  /** Fails the program if `assertion` throws. For callbacks whose caller would swallow the error. */
+  readonly check: (assertion: () => void) => void;
 }

@@ -1,11 +1,13 @@
 import type { Consumer } from "@pulsewire/client";
-import { Application } from "./application.ts";
+import type { Application } from "./application.ts";
 import { readOptions, SUBSCRIPTION } from "./client-options.ts";
+import { ConsumerApplication } from "./consumer-application.ts";
 import type { Context } from "./context.ts";
-import { hasPattern, isScalable, type ProducerSpec, type StepOf } from "./program.ts";
+import { hasDeadLetters, hasPattern, isScalable, isWorker, type ProducerSpec, type StepOf } from "./program.ts";
 import type { Reading } from "./reading.ts";
 import { type OpenTransaction, Sender } from "./sender.ts";
 import { type CloseMethod, CREATE_TIMEOUTS, Service } from "./service.ts";
+import { WorkerApplication } from "./worker-application.ts";
 
 const RESULTS: ProducerSpec = {
   batching: "Default",
@@ -67,12 +69,14 @@ export class Instance {
     while (this.#applications.length < program.consumer.count) {
       // An Exclusive subscription is busy until its consumer has closed.
       await Promise.all(this.#closing);
-      const application = await Application.open(context, service, () => this.#results, this.#freeName);
+      const application = isWorker(program)
+        ? await WorkerApplication.open(context, service, () => this.#results)
+        : await ConsumerApplication.open(context, service, () => this.#results, this.#freeName);
       if (application === undefined) return false;
       this.#applications.push(application);
       this.#freeName = undefined;
     }
-    return (program.consumer.onFailure !== "deadLetter" || (await this.#observe("dead"))) && service.isOpen;
+    return (!hasDeadLetters(program) || (await this.#observe("dead"))) && service.isOpen;
   }
 
   /** Closes the consumers that cannot get their remaining messages. */
@@ -87,7 +91,8 @@ export class Instance {
     const { program } = this.#context;
     this.#applications.splice(this.#applications.indexOf(application), 1);
     // A consumer that closes while disconnected keeps its segments for a minute, unless one of its name takes them.
-    if (isScalable(program) && program.steps.some(({ op }) => op === "cut")) this.#freeName = application.consumer.name;
+    if (isScalable(program) && program.steps.some(({ op }) => op === "cut"))
+      this.#freeName = application.consumer?.name;
     const closed = application.close(how).finally(() => this.#closing.delete(closed));
     this.#closing.add(closed);
     await closed;
@@ -103,10 +108,10 @@ export class Instance {
     const { model } = this.#context;
     if (this.transaction !== undefined) model.rolledBack(this.transaction.model);
     this.transaction = undefined;
-    for (const application of this.#applications) application.openGate();
-    model.fault("disconnect");
+    for (const application of this.#applications) application.openGate?.();
+    model.closing(how);
     await this.service.close(how);
-    model.fault("disconnect");
+    model.fault("close");
   }
 
   async #observe(suffix: "dead" | "results"): Promise<boolean> {

@@ -3,7 +3,15 @@ import { isDeepStrictEqual } from "node:util";
 import type { Message, MessageId } from "@pulsewire/client";
 import { type Closing, codeOf, Failures } from "./failures.ts";
 import { createValue } from "./payload.ts";
-import { isScalable, isShared, type MessageSpec, type ProducerSpec, type Program } from "./program.ts";
+import {
+  isScalable,
+  isShared,
+  isWorker,
+  type MessageSpec,
+  type ProducerSpec,
+  type Program,
+  type StepOf,
+} from "./program.ts";
 
 /** Apache Pulsar delivers a delayed message up to one tick of its timer early. */
 export const DELAY_TICK_MS = 100;
@@ -15,8 +23,8 @@ export interface ModelTransaction {
   state: "open" | "unknown" | "committed" | "aborted";
   /** On the wall clock. It may expire from `earliestMs` on, and has expired by `latestMs`. */
   readonly expiry: { readonly earliestMs: number; readonly latestMs: number };
-  /** Whether the coordinator has confirmed its end. */
-  hasEnded?: boolean;
+  /** When the coordinator confirmed its end. */
+  endedAt?: number | undefined;
 }
 
 /** The state of one message in the model. */
@@ -44,6 +52,8 @@ export interface Tracked {
   mayBeStoredTwice?: boolean;
   mayBeRedelivered?: boolean;
   isUnordered?: boolean;
+  /** It was acknowledged before a draining close, and there has been no other fault. */
+  isFinished?: boolean;
 }
 
 /** Says what must arrive, what may arrive and in which order. Its methods throw when a guarantee is broken. */
@@ -63,8 +73,10 @@ export class Model {
   /** Requests for a message that may already be acknowledged. Their delay can end after the backlog has reached zero. */
   readonly #lateRequests: MessageId[] = [];
   #hadFault = false;
+  #hadOnlyCloses = true;
   #hadLayoutChange = false;
   #hasReleasedChunks = false;
+  #lackedSchema = false;
 
   constructor(program: Program) {
     this.#program = program;
@@ -83,7 +95,7 @@ export class Model {
 
   /** Whether a transaction may be hiding the messages behind its own. */
   get hasUnfinishedTransaction(): boolean {
-    return this.messages.some(({ transaction }) => transaction !== undefined && !transaction.hasEnded);
+    return this.messages.some(({ transaction }) => transaction !== undefined && transaction.endedAt === undefined);
   }
 
   /** Changes when a message advances. Redeliveries and their results do not count, since they may repeat forever. */
@@ -150,7 +162,7 @@ export class Model {
   /** Returns what is wrong if a message of this transaction reaches the broker now. */
   transactionWrite(id: string, toleranceMs: number): string | undefined {
     const transaction = this.#transactions.get(id);
-    if (transaction?.hasEnded) return `a message was written after the end of its transaction ${id}`;
+    if (transaction?.endedAt !== undefined) return `a message was written after the end of its transaction ${id}`;
     const lateMs = Date.now() - (transaction?.expiry.latestMs ?? Number.POSITIVE_INFINITY);
     return lateMs > toleranceMs ? `a message was written ${lateMs} ms after its transaction ${id} expired` : undefined;
   }
@@ -179,11 +191,13 @@ export class Model {
     m.mayBeRedelivered ||= this.#duringSeek !== undefined || this.#mayRewind;
     m.isUnordered ||= this.#duringSeek !== undefined || this.#mayRewind;
     if (isRetry(message)) {
-      ok(m.hasFailed, `#${m.n} is in the retry topic although it did not fail`);
+      ok(m.hasFailed || this.#lackedSchema, `#${m.n} is in the retry topic although it did not fail`);
       // The copy of a delivery from before a seek can arrive at any time.
       ok(m.state === "received" || mayRepeat(m) || this.#hasRewound, `#${m.n} was retried twice`);
+      if (m.state === "due" && this.#lackedSchema) m.state = "received";
       return m;
     }
+    ok(!m.isFinished, `#${m.n} was redelivered although it was acknowledged before a draining close`);
     m.id ??= id;
     this.#checkOnlyResult(m);
     // Apache Pulsar can dispatch an entry from a Key_Shared replay queue twice. A requested redelivery would be counted.
@@ -202,10 +216,8 @@ export class Model {
       const later = this.messages.find((other) => other.state !== "due" && this.#mustPrecede(m, other));
       ok(later === undefined, `#${m.n} arrived after #${later?.n}`);
       const earlyMs = (m.deliverAt ?? 0) - Date.now();
-      ok(
-        !this.#isAlwaysShared || earlyMs <= 2 * DELAY_TICK_MS * this.#delayFactor,
-        `#${m.n} arrived ${earlyMs} ms early`,
-      );
+      const tickMs = broker === "apache-pulsar" ? 2 * DELAY_TICK_MS * this.#delayFactor : 0;
+      ok(!this.#isAlwaysShared || earlyMs <= tickMs, `#${m.n} arrived ${earlyMs} ms early`);
       m.state = "received";
     } else ok(mayRepeat(m), `#${m.n} was redelivered without a reason`);
     m.mayBeRedelivered ||= this.#isRequested(id);
@@ -216,6 +228,13 @@ export class Model {
   passedOver(): void {
     this.redeliveryRequested();
     for (const m of this.messages) m.isUnordered = true;
+  }
+
+  /** A worker could not load a message's schema, so its attempt failed before the handler was called. */
+  schemaFailed(error: unknown): void {
+    this.failures.ofCall("loading a schema", error);
+    this.#lackedSchema = true;
+    this.passedOver();
   }
 
   processed(m: Tracked): void {
@@ -244,6 +263,11 @@ export class Model {
     // Redeliveries are counted per entry, so a failing message can take the rest of its batch along.
     const sharesCount = m.producer.batching !== "off" && this.#requests.length > 0;
     ok(m.hasFailed || m.mayBeRedelivered || sharesCount, `#${m.n} is a dead letter although it did not fail`);
+    ok(m.id !== undefined || this.#lackedSchema, `#${m.n} is a dead letter although the application never saw it`);
+    if (isWorker(this.#program)) {
+      ok(m.hasFailed || this.#lackedSchema, `#${m.n} is a dead letter although no handler failed on it`);
+      ok(message.properties["pw-reason"], `the dead letter of #${m.n} has no reason`);
+    }
     // It may be the copy of a delivery from before a seek.
     m.mayBeRedelivered ||= this.#hasRewound;
     m.isUnordered ||= this.#hasRewound;
@@ -272,8 +296,9 @@ export class Model {
   }
 
   /** Receipts and acknowledgements in flight may be lost. A restart may also lose recent cursor updates. */
-  fault(kind: "disconnect" | "restart"): void {
+  fault(kind: "close" | "disconnect" | "restart"): void {
     this.#hadFault = true;
+    this.#hadOnlyCloses &&= kind === "close";
     this.#hasRewound ||= kind === "restart";
     this.failures.disconnected();
     // Each segment deduplicates on its own, so it cannot recognize a message that its parent has stored.
@@ -282,7 +307,20 @@ export class Model {
       m.mayBeStoredTwice ||=
         (m.send === "pending" || m.send === "unknown") && !deduplicates && m.transaction === undefined;
       m.mayBeRedelivered ||= m.state !== "settled" || kind === "restart";
+      m.isFinished &&= kind === "close";
     }
+  }
+
+  /** A consumer, worker or client begins to close. If it drains, it must send the acknowledgements that it has. */
+  closing(how: StepOf<"close">["how"]): void {
+    const { broker, consumer } = this.#program;
+    // Another consumer's acknowledgements may still be on their way when the broker rewinds.
+    const isAlone = consumer.count === 1 && broker === "simulated" && !this.#hasRewound;
+    for (const m of how === "drain" && isAlone && this.#hadOnlyCloses ? this.messages : []) {
+      const isKnownToBroker = m.producer.batching === "off" || consumer.batchIndexAck;
+      m.isFinished ||= m.state === "processed" && isKnownToBroker && !m.hasFailed && !mayRepeat(m) && !m.source;
+    }
+    this.fault("close");
   }
 
   /** A split, merge or migration begins. It can fail a transaction, but is no reason for a duplicate or a change of order. */
@@ -293,7 +331,7 @@ export class Model {
 
   /** A producer or consumer attaches. The last fault also affects what was sent before the client noticed it. */
   attaching(): void {
-    if (this.#hadFault) this.fault("disconnect");
+    if (this.#hadFault) this.fault("close");
   }
 
   /** Failover consumers reattach one by one, and the broker rewinds when a later one takes over. */
@@ -316,6 +354,7 @@ export class Model {
   }
 
   seeking(): void {
+    for (const m of this.messages) m.isFinished = false;
     this.#duringSeek = new Set();
     this.#hasRewound = true;
     // A seek drops unsent acknowledgements, as a close does.

@@ -32,7 +32,7 @@ export class Network {
   readonly #fencedProducers = new Set<string>();
   readonly #outages = { refuse: 0, stall: 0 };
   readonly #triggers = new Set<{ readonly at: string; skipped: number; readonly action: () => void }>();
-  #hasStalled = false;
+  readonly #stalled = new WeakSet<ProxiedConnection>();
   #cut: StepOf<"cut"> | undefined;
   #loss: Loss | undefined;
   /** The monotonic time at which the last fault ends. */
@@ -44,7 +44,7 @@ export class Network {
     proxy.onFrame((frame) => this.#onFrame(frame));
     if (context.program.interleavesProducers) proxy.onFrame(interleaveSends());
     proxy.onConnection((connection) => {
-      if (this.#outages.stall > 0) for (const direction of DIRECTIONS) connection.stall(direction);
+      this.#applyStall(connection);
     });
   }
 
@@ -83,17 +83,20 @@ export class Network {
       this.#outages[how] += change;
       this.#context.model.fault("disconnect");
       this.#proxy.refuse(this.#outages.refuse > 0);
-      for (const connection of this.#proxy.connections) {
-        for (const direction of DIRECTIONS) connection[this.#outages.stall > 0 ? "stall" : "resume"](direction);
-      }
+      for (const connection of this.#proxy.connections) this.#applyStall(connection);
     };
     count(1);
     if (how === "refuse") this.#cutAll();
-    else this.#hasStalled = true;
     this.#after(ms, () => {
       this.#context.log("the outage ends");
       count(-1);
     });
+  }
+
+  #applyStall(connection: ProxiedConnection): void {
+    const isStalled = this.#outages.stall > 0;
+    if (isStalled) this.#stalled.add(connection);
+    for (const direction of DIRECTIONS) connection[isStalled ? "stall" : "resume"](direction);
   }
 
   #after(ms: number, action: () => void): void {
@@ -127,7 +130,7 @@ export class Network {
       if (this.#fencedProducers.has(`${connection.id}/${command.body.producerId}`)) return drop;
       const { txnidMostBits = 0, txnidLeastBits } = command.body;
       // After a stall, the frame may have been written long ago.
-      const problem = this.#hasStalled
+      const problem = this.#stalled.has(connection)
         ? undefined
         : model.transactionWrite(`${txnidMostBits}:${txnidLeastBits}`, this.#context.environment.toleranceMs);
       if (problem !== undefined) this.#context.fail(new Error(problem));

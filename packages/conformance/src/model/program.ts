@@ -73,8 +73,8 @@ const consumer = fc.record({
   /** "polledPattern" includes non-persistent topics, which no watcher reports. */
   topics: pick("one", "one", "one", "one", "list", "pattern", "polledPattern"),
   queueSize: pick(1000, 1000, 10, 3, 2, 1, 0),
-  /** With `ack: "list"`, it is always `batchReceive()`. */
-  receiving: pick("receive", "receiveWithTimeout", "iterator", "listener", "listener"),
+  /** With `ack: "list"`, a consumer always calls `batchReceive()`. */
+  receiving: pick("receive", "receiveWithTimeout", "iterator", "listener", "listener", "worker"),
   concurrency: pick(1, 1, 3),
   batchWaitMs: pick(30, 30, 2500),
   workMs: pick(0, 0, 10, 40),
@@ -90,6 +90,18 @@ const consumer = fc.record({
   maxPendingChunked: pick(10, 10, 1),
   /** Leftover chunks stay in the backlog until they expire, so the default of a minute is too long. */
   chunkExpiryMs: pick(2000, CHUNK_EXPIRY_MS),
+});
+
+/** Applies with `receiving: "worker"`, beside the consumer's settings. */
+const worker = fc.record({
+  /** By key on Key_Shared, and by partition on Exclusive and Failover. */
+  isOrdered: flag,
+  hasBatches: seldom,
+  retryMode: pick("inline", "nack", "retryTopic", "retryTopic"),
+  /** The longer delay passes on the broker. */
+  retryDelayMs: pick(100, 100, 1100),
+  handlerTimeoutMs: pick(0, 1000),
+  maxMessagesPerSecond: pick(undefined, undefined, undefined, 10),
 });
 
 const client = fc.record({
@@ -201,6 +213,7 @@ export const anyProgram = fc.record({
   steps: fc.array(step, { minLength: 1, maxLength: 16, size: "max" }),
   producers: fc.array(producer, { minLength: 1, maxLength: 3 }),
   consumer,
+  worker,
   client,
   partitions: pick(0, 0, 2),
   deduplication: flag,
@@ -215,6 +228,19 @@ export function isShared({ consumer: { type } }: Program): boolean {
 
 export function isScalable(program: Program): boolean {
   return program.segments !== undefined;
+}
+
+export function isWorker({ consumer }: Program): boolean {
+  return consumer.receiving === "worker";
+}
+
+/** Undefined without a worker. */
+export function retryModeOf(program: Program): Program["worker"]["retryMode"] | undefined {
+  return isWorker(program) ? program.worker.retryMode : undefined;
+}
+
+export function hasDeadLetters(program: Program): boolean {
+  return isWorker(program) || program.consumer.onFailure === "deadLetter";
 }
 
 export function hasPattern({ consumer: { topics } }: Program): boolean {

@@ -1,4 +1,4 @@
-import { isScalable, isShared, type Program, type Step, withoutTransactions } from "./program.ts";
+import { isScalable, isShared, type Program, retryModeOf, type Step, withoutTransactions } from "./program.ts";
 
 /** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/reference/pulsar-known-issues.md. */
 export function avoidPulsarFaults(program: Program): Program {
@@ -13,7 +13,8 @@ export function avoidPulsarFaults(program: Program): Program {
   }
   const acksInTransactions = safe.ack === "transaction" || safe.onFailure === "abort";
   // A retry copy is uncompressed, so it may need chunks although the original did not.
-  const hasChunks = safe.onFailure === "retry" || program.producers.some(({ chunking }) => chunking !== "off");
+  const hasCopies = safe.onFailure === "retry" || retryModeOf(program) === "retryTopic";
+  const hasChunks = hasCopies || program.producers.some(({ chunking }) => chunking !== "off");
   const omit = (...ops: Step["op"][]): void => {
     steps = steps.filter(({ op }) => !ops.includes(op));
   };

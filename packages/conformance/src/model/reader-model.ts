@@ -6,7 +6,12 @@ import { hasValue, isExpected, isVisible, type Model, startOf, type Tracked } fr
 export type Start =
   | { readonly kind: "earliest" }
   | { readonly kind: "message"; readonly m: Tracked; readonly id: MessageId; readonly isInclusive: boolean }
-  | { readonly kind: "latest" | "time"; readonly fromMs: number; toMs: number; readonly isInclusive: boolean };
+  | {
+      readonly kind: "latest" | "timestamp" | "rollback";
+      readonly fromMs: number;
+      toMs: number;
+      readonly isInclusive: boolean;
+    };
 
 /** Whether the message goes to the main topic, which is the one that readers read. */
 export const isOnMainTopic = (m: Tracked): boolean => m.source === undefined && !m.producer.usesSecondTopic;
@@ -48,6 +53,12 @@ export class ReaderModel {
     return messages.find((m) => !this.#seen.has(m));
   }
 
+  /** Whether the topic may have an entry that the reader has not seen, readable or not. */
+  get mayHaveUnseenEntry(): boolean {
+    const isUnseen = (m: Tracked): boolean => !this.#seen.has(m) || m.mayBeStoredTwice || m.producer.chunking !== "off";
+    return this.#model.messages.some((m) => isOnMainTopic(m) && m.send !== "rejected" && isUnseen(m));
+  }
+
   /** Each key must have the value of its last message in `readable`, or of one that may be later. */
   checkTable(table: ReadonlyMap<string, unknown>, readable: readonly Tracked[]): void {
     for (const key of new Set([...table.keys(), ...readable.flatMap((m) => m.spec.key ?? [])])) {
@@ -72,9 +83,11 @@ export class ReaderModel {
       return start.isInclusive ? id.isBefore(start.id) : !id.isAfter(start.id);
     }
     if (start.kind === "latest" && start.isInclusive && isFirst) return false;
-    // The end of a topic is its last message that no open transaction hides. A time is also pinned to it after a fault.
-    const isPinned = start.kind === "latest" || this.#model.hadFault;
-    if (isPinned && this.#model.messages.some((x) => x.transaction !== undefined)) return false;
+    // The end of a topic is its last message that no open transaction hides. A timestamp is also pinned to it after a fault.
+    const isPinned = start.kind === "latest" || (start.kind === "timestamp" && this.#model.hadFault);
+    const mayHaveHidden = (x: Tracked): boolean =>
+      isOnMainTopic(x) && x.transaction !== undefined && (x.transaction.endedAt ?? start.fromMs) >= start.fromMs;
+    if (isPinned && this.#model.messages.some(mayHaveHidden)) return false;
     return m.receipt !== undefined && m.receipt.at < start.fromMs && !m.mayBeStoredTwice;
   }
 

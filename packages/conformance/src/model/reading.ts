@@ -152,6 +152,7 @@ export class Reading {
           return true;
         }
         log("hasMessageAvailable() is true");
+        ok(model.mayHaveUnseenEntry, "hasMessageAvailable() is true, but the reader has seen every entry");
         // After a fault, the entry may have taken too long to arrive, and then turned out to be unreadable.
         const timeoutMs =
           context.model.failures.isDisrupted || !context.environment.simulation ? READ_TIMEOUT_MS : undefined;
@@ -168,7 +169,7 @@ export class Reading {
       return undefined;
     }
     if (start.kind === "latest") start.toMs = Date.now();
-    if (start.kind === "time" && step.start === "rollback") start.toMs = Date.now() - ROLLBACK_MS;
+    if (start.kind === "rollback") start.toMs = Date.now() - ROLLBACK_MS;
     if (step.how === "iterator") {
       void (async () => {
         for await (const message of reader) onMessage(message);
@@ -202,11 +203,11 @@ function chooseStart({ model, program }: Context, { start: kind, index, isInclus
   }
   if (kind === "timestamp") {
     const timestamp = index % 2 === 0 ? now : (model.messages[index % model.messages.length]?.sentAt ?? now);
-    const start = { kind: "time", fromMs: timestamp, toMs: timestamp - 1, isInclusive } as const;
+    const start = { kind, fromMs: timestamp, toMs: timestamp - 1, isInclusive } as const;
     return result(start, { startTimestamp: timestamp }, { timestamp });
   }
   if (kind === "rollback") {
-    const start = { kind: "time", fromMs: now - ROLLBACK_MS, toMs: Number.POSITIVE_INFINITY, isInclusive } as const;
+    const start = { kind, fromMs: now - ROLLBACK_MS, toMs: Number.POSITIVE_INFINITY, isInclusive } as const;
     return result(start, { startMessageFromRollbackDurationMs: ROLLBACK_MS });
   }
   return result({ kind: "earliest" }, { startMessageId: "earliest" }, "earliest");

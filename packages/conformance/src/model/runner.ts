@@ -5,12 +5,22 @@ import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts"
 import { report } from "../run/environment.ts";
 import { namespaceOf } from "./admin.ts";
 import { Calls } from "./calls.ts";
+import { SUBSCRIPTION } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import type { Environment } from "./environment.ts";
 import { at, Instance } from "./instance.ts";
 import { Model } from "./model.ts";
 import { Network } from "./network.ts";
-import { isDisruptive, isScalable, NO_TIMEOUT_MS, type Program, type Step, type StepOf } from "./program.ts";
+import {
+  hasDeadLetters,
+  isDisruptive,
+  isScalable,
+  NO_TIMEOUT_MS,
+  type Program,
+  retryModeOf,
+  type Step,
+  type StepOf,
+} from "./program.ts";
 import { Reading } from "./reading.ts";
 import type { OpenTransaction } from "./sender.ts";
 import type { CloseMethod } from "./service.ts";
@@ -77,7 +87,8 @@ class Runner implements Context {
     if (program.partitions === 0) this.#topics.push(main);
     if (program.producers.some(({ usesSecondTopic }) => usesSecondTopic)) this.#topics.push(`${topic}2`);
     if (onFailure === "retry") this.#topics.push(`${topic}-retry`);
-    if (onFailure === "deadLetter") this.#topics.push(`${topic}-dead`);
+    if (retryModeOf(program) === "retryTopic") this.#topics.push(`${topic}-${SUBSCRIPTION}-RETRY`);
+    if (hasDeadLetters(program)) this.#topics.push(`${topic}-dead`);
     if (forwards) this.#topics.push(`${topic}-results`);
     if (environment.simulation === undefined) return;
     environment.simulation.onIdle = () => this.#instance.service.checkAlive();
@@ -93,6 +104,14 @@ class Runner implements Context {
 
   readonly fail = (error: unknown): void => this.#ended.abort(error);
 
+  readonly check = (assertion: () => void): void => {
+    try {
+      assertion();
+    } catch (violation) {
+      this.fail(violation);
+    }
+  };
+
   async run(): Promise<void> {
     const { environment } = this;
     try {
@@ -101,7 +120,7 @@ class Runner implements Context {
         this.log(`step ${step.op}`);
         if (!NEEDS_NOTHING.includes(step.op))
           await this.#watch("opening", this.#open(NEEDS_PRODUCERS.includes(step.op)));
-        if (isDisruptive(step)) this.#disrupt();
+        if (isDisruptive(step)) this.#disrupt(step);
         // A restart waits for the other programs, so it has no deadline.
         await (step.op === "restart" ? this.#perform(step) : this.#watch(step.op, this.#perform(step)));
         for (const reading of this.#instance.readings) if (!reading.isBusy) reading.catchUp().catch(this.fail);
@@ -177,8 +196,9 @@ class Runner implements Context {
     return results.some((result) => result.status === "fulfilled" && result.value);
   }
 
-  #disrupt(): void {
-    this.model.failures.disrupted();
+  #disrupt({ op }: Step): void {
+    // A signal must not fail any call but its own.
+    if (op !== "abortCall") this.model.failures.disrupted();
     this.model.fault("disconnect");
   }
 
@@ -225,7 +245,7 @@ class Runner implements Context {
       case "block":
         return await Promise.all(applications.map((application) => application.stop()));
       case "pause":
-        return applications.map(({ consumer }) => consumer.pause());
+        return applications.map((application) => application.pause());
       case "resume":
         return applications.map((application) => application.start());
       case "sleep":

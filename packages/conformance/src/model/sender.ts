@@ -57,29 +57,24 @@ export class Sender {
     source?: Tracked["source"],
     isAwaited = false,
   ): Promise<void> {
-    const { model, calls } = this.#context;
+    const { model, calls, check } = this.#context;
     const m = model.sending(spec, this.#spec, { transaction: transaction?.model, source });
     const closing = this.#isClosing ? "producer" : this.#service.isOpen || isAwaited ? undefined : "client";
     const sent = calls.run(this.#service, `sending #${m.n}`, this.#limitMs, ({ signal }) =>
       this.#publish(m, undefined, { transaction: transaction?.real, signal }),
     );
-    const report = (check: () => void): void => {
-      try {
-        check();
-      } catch (violation) {
-        this.#context.fail(violation);
-      }
-    };
     void sent.then(
-      (id) => report(() => model.stored(m, id)),
-      (error: unknown) => report(() => model.rejected(m, error, closing)),
+      (id) => check(() => model.stored(m, id)),
+      (error: unknown) => check(() => model.rejected(m, error, closing)),
     );
     await sent;
   }
 
   /** Sends a message that the caller tracks, possibly not for the first time. */
   sendLine(m: Tracked, sequenceId: number): Promise<MessageId> {
-    return this.#context.calls.watch(this.#service, `sending #${m.n}`, this.#limitMs, this.#publish(m, sequenceId, {}));
+    return this.#context.calls.run(this.#service, `sending #${m.n}`, this.#limitMs, (call) =>
+      this.#publish(m, sequenceId, call),
+    );
   }
 
   async flush(): Promise<void> {

@@ -1,6 +1,6 @@
 import { ok } from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type CallOptions, PulsarClient, type Transaction } from "@pulsewire/client";
+import { type CallOptions, PulsarClient, type Transaction, type Worker } from "@pulsewire/client";
 import { type Clock, systemClock, type Timer } from "@pulsewire/protocol/internal";
 import { Aborted } from "./calls.ts";
 import { clientOptions } from "./client-options.ts";
@@ -19,6 +19,9 @@ export const CREATE_TIMEOUTS = 3;
 
 /** How long a limited close may drain. */
 const DRAIN_MS = 20;
+
+/** A worker that stops draining still has this long to send its acknowledgements. */
+const WORKER_DISCONNECT_MS = 1000;
 
 /** One client, from its creation to its close. Checks what it holds on to. */
 export class Service {
@@ -90,12 +93,25 @@ export class Service {
     }
     if (how === "signal" || how === "timeout") {
       await calls
-        .watch(this, `aborted close of a ${name}`, DRAIN_MS, part.close({ signal: abortSoon() }))
+        .watch(
+          this,
+          `aborted close of a ${name}`,
+          DRAIN_MS,
+          part.close({ signal: abortSoon(this.#context.environment.random) }),
+        )
         .catch((error: unknown) => {
           if (!(error instanceof Aborted)) throw error;
         });
     }
     await calls.watch(this, `closing a ${name}`, limitMs, part.close({}));
+  }
+
+  async closeWorker(worker: Worker, how: CloseMethod): Promise<void> {
+    const { calls, program } = this.#context;
+    const watch = (limitMs: number, closed: Promise<void>) =>
+      calls.watch(this, `worker.close (${how})`, limitMs + WORKER_DISCONNECT_MS, closed);
+    this.#closing("worker", how);
+    await closeAs(this.#context, how, worker, watch, 3 * program.client.operationTimeoutMs);
   }
 
   async close(how: CloseMethod): Promise<void> {
@@ -105,14 +121,8 @@ export class Service {
     const watch = (limitMs: number, closed: Promise<void>) =>
       calls.watch(this, `client.close (${how})`, limitMs, closed);
     this.#closing("client", how);
-    if (how === "force") await watch(0, client.close({ drain: false }));
-    else if (how === "timeout") await watch(DRAIN_MS, client.close({ timeoutMs: DRAIN_MS }));
-    else if (how === "signal") await watch(DRAIN_MS, client.close({ signal: abortSoon() }));
-    else if (how === "drainThenForce") {
-      await Promise.all([watch(DRAIN_MS, client.close()), sleep(DRAIN_MS).then(() => client.close({ drain: false }))]);
-    }
     // Listeners, sends, acknowledgements, CLOSE commands and transactions can each take their timeout.
-    else await watch(sendTimeoutMs + 5 * operationTimeoutMs, client.close());
+    await closeAs(this.#context, how, client, watch, sendTimeoutMs + 5 * operationTimeoutMs);
     await sleep(1);
     const left = [
       ...[...this.#timers.values()].map(({ ms }) => `a timer of ${ms} ms`),
@@ -139,8 +149,24 @@ export class Service {
   }
 }
 
-function abortSoon(): AbortSignal {
+/** @param drainLimitMs the time limit of a close without options */
+async function closeAs(
+  { environment }: Context,
+  how: CloseMethod,
+  target: PulsarClient | Worker,
+  watch: (limitMs: number, closed: Promise<void>) => Promise<void>,
+  drainLimitMs: number,
+): Promise<void> {
+  if (how === "force") await watch(0, target.close({ drain: false }));
+  else if (how === "timeout") await watch(DRAIN_MS, target.close({ timeoutMs: DRAIN_MS }));
+  else if (how === "signal") await watch(DRAIN_MS, target.close({ signal: abortSoon(environment.random) }));
+  else if (how === "drainThenForce") {
+    await Promise.all([watch(DRAIN_MS, target.close()), sleep(DRAIN_MS).then(() => target.close({ drain: false }))]);
+  } else await watch(drainLimitMs, target.close());
+}
+
+function abortSoon(random: () => number): AbortSignal {
   const controller = new AbortController();
-  setTimeout(() => controller.abort(new Aborted()), DRAIN_MS);
+  setTimeout(() => controller.abort(new Aborted()), DRAIN_MS * random() ** 2);
   return controller.signal;
 }

@@ -26,7 +26,7 @@ export async function commit(context: Context, service: Service, transaction: Op
       continue;
     }
     context.log("committed");
-    transaction.model.hasEnded = true;
+    transaction.model.endedAt = Date.now();
     return model.committed(transaction.model);
   }
   await abort(context, service, transaction);
@@ -44,7 +44,7 @@ export async function abort(context: Context, service: Service, transaction: Ope
   context.log(`aborted in state ${transaction.real.state}`);
   model.rolledBack(transaction.model);
   // The coordinator's own timeout can come later than the client's.
-  transaction.model.hasEnded = transaction.real.state === "ABORTED";
+  if (transaction.real.state === "ABORTED") transaction.model.endedAt = Date.now();
 }
 
 /** Runs `work` with `client.transaction()`. */
@@ -59,19 +59,22 @@ export async function inTransaction(
   const run = async (real: OpenTransaction["real"]): Promise<void> => {
     transaction = { real, model: service.track(real, calledAt) };
     await work(transaction);
-    transaction.model.state = "unknown";
+    if (transaction.model.state === "open") transaction.model.state = "unknown";
   };
-  const done = service.client.transaction(run, { timeoutMs: program.client.transactionTimeoutMs });
+  const timeoutMs = program.client.transactionTimeoutMs;
   try {
     // The call includes the application's work, so it may outlast the client.
-    await calls.watch(work, "transaction", 3 * endLimitMs(context), done);
+    await calls.run(work, "transaction", 3 * endLimitMs(context), (call) =>
+      service.client.transaction(run, { timeoutMs }, call),
+    );
   } catch (error) {
     const isAborted = transaction?.model.state === "open" || (transaction && isRolledBack(transaction, error));
     if (isAborted && transaction) model.rolledBack(transaction.model);
+    if (transaction?.real.state === "ABORTED") transaction.model.endedAt = Date.now();
     throw error;
   }
   ok(transaction?.real.state === "COMMITTED", `transaction() resolved in state ${transaction?.real.state}`);
-  transaction.model.hasEnded = true;
+  transaction.model.endedAt = Date.now();
   model.committed(transaction.model);
 }
 

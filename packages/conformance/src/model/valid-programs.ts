@@ -5,6 +5,7 @@ import {
   isDisruptive,
   isScalable,
   isShared,
+  isWorker,
   layoutStep,
   misbehaves,
   NO_TIMEOUT_MS,
@@ -23,7 +24,7 @@ export function programs(broker: Program["broker"]): fc.Arbitrary<Program> {
 
 /**
  * Inserts changes of the layout into a program. It runs on a shared broker, so nothing is unloaded or restarted. The
- * model knows neither the positions nor the timeouts of segments, so there are no readers or disruptions either.
+ * model knows neither the positions nor the timeouts of segments, so there are no readers, workers or disruptions either.
  */
 export function scalablePrograms(): fc.Arbitrary<Program> {
   const changes = fc.array(fc.tuple(fc.nat(16), layoutStep), { minLength: 1, maxLength: 3, size: "max" });
@@ -39,7 +40,13 @@ export function scalablePrograms(): fc.Arbitrary<Program> {
       segments,
       partitions: segments === 0 ? program.partitions : 0,
       broker: "apache-pulsar",
-      consumer: { ...program.consumer, topics: "one", forwards: false, hasAckTimeout: false },
+      consumer: {
+        ...program.consumer,
+        receiving: program.consumer.receiving === "worker" ? "listener" : program.consumer.receiving,
+        topics: "one",
+        forwards: false,
+        hasAckTimeout: false,
+      },
       client: {
         ...program.client,
         sendTimeoutMs: 0,
@@ -51,7 +58,27 @@ export function scalablePrograms(): fc.Arbitrary<Program> {
 }
 
 function finish(program: Program): Program {
-  return limitWaits(avoidPulsarFaults(withValidSteps(withValidConsumer(program))));
+  return limitWaits(avoidPulsarFaults(withValidSteps(withValidConsumer(withValidWorker(program)))));
+}
+
+/** A worker settles its messages itself, cannot seek, and rejects some combinations of options. */
+function withValidWorker(program: Program): Program {
+  if (!isWorker(program)) return program;
+  const consumer = { ...program.consumer, ack: "message" as const, hasAckTimeout: false };
+  // A worker does not tell the model when it gives chunks back.
+  consumer.maxPendingChunked = 10;
+  const worker = { ...program.worker };
+  // Here, "nack" stands for a failure of the first attempt.
+  if (consumer.onFailure !== "none")
+    consumer.onFailure = ["retry", "abort", "deadLetter"].includes(consumer.onFailure) ? "deadLetter" : "nack";
+  consumer.queueSize ||= 1;
+  worker.isOrdered &&= consumer.type !== "Shared";
+  worker.hasBatches &&= !worker.isOrdered;
+  if (worker.isOrdered && !isShared(program)) consumer.concurrency = 1;
+  if (worker.retryMode === "retryTopic" && consumer.topics !== "one") worker.retryMode = "nack";
+  const canNack = isShared(program) && consumer.topics !== "polledPattern";
+  if (worker.isOrdered || (worker.retryMode === "nack" && !canNack)) worker.retryMode = "inline";
+  return { ...program, consumer, worker, steps: program.steps.filter(({ op }) => op !== "seek") };
 }
 
 /** Replaces settings that the API rejects, or with which the application itself would discard messages. */
