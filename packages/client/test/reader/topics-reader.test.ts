@@ -124,6 +124,7 @@ describe("a multi-topic or partitioned reader", () => {
     expect(await outcome(asked)).toBe("pending");
     fixture.of("p-partition-1").deliver(single(0, "x"));
     expect(await asked).toBe(true);
+    await expect(reader.hasMessageAvailable({ signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
     await reader.readNext();
     expect(await reader.hasMessageAvailable()).toBe(false);
     await reader.close();

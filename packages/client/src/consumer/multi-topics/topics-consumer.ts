@@ -165,6 +165,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     const call = this.callOptions("hasMessageAvailable()", given);
     const { closedWith } = this.#queue;
     if (closedWith !== undefined) return rejected(closedWith);
+    if (call.signal?.aborted === true) return rejected(call.signal.reason);
     if (this.#queue.length > 0) return Promise.resolve(true);
     // A disconnected partition must not delay the result when another has a message.
     return ignoreRejection(isAnyTrue(this.#set.all.map((partition) => partition.hasMessageAvailable(call))));
