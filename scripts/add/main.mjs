@@ -53,7 +53,7 @@ function parse(args) {
   const { values, tokens } = parseArgs({ args, options, allowPositionals: true, tokens: true });
   const packageManager = values["package-manager"];
   if (packageManager !== undefined && !Object.hasOwn(packageManagers, packageManager))
-    throw new CommandError(`--package-manager must be npm, pnpm or yarn, was "${packageManager}"`);
+    throw new CommandError(`--package-manager must be npm, pnpm or yarn, was "${String(packageManager)}"`);
   const packages = tokens.filter(({ kind, name }) => kind === "positional" || name === "replace-pulsar-client");
   const dev = tokens.find(({ name }) => name === "dev" || name === "save-dev")?.index;
   const isAllDev = packages.every(({ index }) => index < dev);
@@ -76,7 +76,8 @@ async function add(project, chosen) {
   await apply(project, changes, source);
 
   const vendor = relative(process.cwd(), join(root.folder, vendorPath));
-  console.log(`\nInstalled ${[...new Set(dependencies.map(({ key }) => key))].sort().join(", ")}.`);
+  const installed = [...new Set(dependencies.map(({ key }) => key))].sort((a, b) => a.localeCompare(b, "en"));
+  console.log(`\nInstalled ${installed.join(", ")}.`);
   console.log(`Commit ${vendor} with package.json and the lockfile.`);
   if (target.data.dependencies?.pulsewire ?? target.data.devDependencies?.pulsewire)
     console.error('Warning: remove the dependency "pulsewire" and import the scoped names, or each class loads twice.');

@@ -97,7 +97,9 @@ describe.each([
     expect(await shell(`${node} edition.cjs`, api, settings)).toBe("second\n");
     expect(namesIn(manifestIn(api).dependencies)).toBe("client protocol websocket");
     expect(namesIn(manifestIn(api).devDependencies)).toBe("broker gateway");
-    expect(readdirSync(join(project, "vendor", "pulsewire")).filter((file) => /^protocol/u.test(file))).toHaveLength(1);
+    expect(
+      readdirSync(join(project, "vendor", "pulsewire")).filter((file) => file.startsWith("protocol")),
+    ).toHaveLength(1);
 
     const copy = create({});
     cpSync(project, copy, {
