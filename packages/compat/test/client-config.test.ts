@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { BasicAuthentication } from "@pulsewire/client";
 import { expect, it } from "vitest";
 import { type ClientConfig, toClientOptions } from "../src/client-config.ts";
@@ -124,4 +125,18 @@ it("applies the client's trusted certificates to the OAuth 2.0 issuer", () => {
   expect(toClientOptions({ serviceUrl, authentication }).authentication).toBe(authentication);
   const trusted = toClientOptions({ serviceUrl, authentication, tlsTrustCertsFilePath: "ca.pem" }).authentication;
   expect([trusted === authentication, trusted?.methodName]).toEqual([false, "token"]);
+});
+
+const oauth2 = { type: "client_credentials", issuer_url: "https://issuer.example" };
+
+it.each([
+  new AuthenticationToken({ token: "hush" }),
+  new AuthenticationBasic({ username: "a", password: "hush" }),
+  new AuthenticationOauth2({ ...oauth2, client_id: "a", client_secret: "hush" }),
+  new AuthenticationOauth2({
+    ...oauth2,
+    private_key: 'data:application/json,{"client_id":"a","client_secret":"hush"}',
+  }),
+])("prints an authentication without its secret: %#", (authentication) => {
+  expect(inspect(authentication, { depth: null, showHidden: true, getters: true })).not.toContain("hush");
 });

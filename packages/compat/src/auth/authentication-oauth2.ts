@@ -24,7 +24,8 @@ export interface Oauth2Params {
   tls_key_file?: string | undefined;
 }
 
-const handles: Handles<AuthenticationOauth2, OAuth2AuthenticationOptions> = new Handles("AuthenticationOauth2");
+/** Holds a function, because `console.log` shows a handle, and the options include the secret. */
+const handles: Handles<AuthenticationOauth2, () => OAuth2AuthenticationOptions> = new Handles("AuthenticationOauth2");
 
 /** Authenticates with tokens from an OAuth 2.0 issuer. */
 export class AuthenticationOauth2 extends OAuth2Authentication {
@@ -35,7 +36,7 @@ export class AuthenticationOauth2 extends OAuth2Authentication {
   constructor(params: Oauth2Params | string) {
     const options = toOptions(typeof params === "string" ? parse(params) : params);
     super(options);
-    handles.attach(this, options);
+    handles.attach(this, () => options);
   }
 }
 
@@ -44,7 +45,7 @@ export class AuthenticationOauth2 extends OAuth2Authentication {
  * trusted too.
  */
 export function withTrustedCa(authentication: AuthenticationOauth2, caFile: string): OAuth2Authentication {
-  const options = handles.of(authentication);
+  const options = handles.of(authentication)();
   return new OAuth2Authentication({ ...options, tls: { ...options.tls, ca: [caFile, ...rootCertificates] } });
 }
 
