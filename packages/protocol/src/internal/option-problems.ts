@@ -46,8 +46,8 @@ export function showValue(value: unknown, isSecret = false): string {
   if (typeof value === "string") {
     if (isSecret) return `a string of ${value.length} characters`;
     if (value.includes("-----BEGIN ")) return "a PEM string";
-    // The userinfo of a URL may contain a password.
-    const shown = value.replace(/^([\w+]+:\/\/)?.*@/s, "$1***@");
+    // The userinfo of a URL may contain a password, and its query a token.
+    const shown = value.replace(/^([\w+]+:\/\/)?.*@/s, "$1***@").replace(/\?[\w-]+=.*/s, "?***");
     return JSON.stringify(shown.length > MAX_SHOWN_LENGTH ? `${shown.slice(0, MAX_SHOWN_LENGTH)}…` : shown);
   }
   if (value === undefined || value === null || typeof value === "boolean") return String(value);

@@ -15,6 +15,7 @@ it.each(["port", "keySharedPolicy.mode", "config.authenticationRefreshMs"])("sho
 
 it.each([
   ["pulsar+ssl://user:hun/ter@2@host", '"pulsar+ssl://***@host"'],
+  ["ws://host/?token=hunter2", '"ws://host/?***"'],
   ["user:hunter2@host", '"***@host"'],
   ["-----BEGIN PRIVATE KEY-----\nhunter2", "a PEM string"],
 ])("redacts %j in any option", (value, shown) => {
