@@ -18,6 +18,15 @@ it("decodes Avro arrays with more items than bytes", async () => {
   expect(await decodeField({ type: "array", items: "null" }, "80897a00")).toHaveLength(1_000_000);
 });
 
+it("does not encode more empty Avro items than it would decode", async () => {
+  const fields = [{ name: "a", type: { type: "fixed", name: "Empty", size: 0 } }];
+  const schema = Schema.avro<unknown[]>({ type: "array", items: { type: "record", name: "R", fields } });
+  await schema.load();
+  const item = { a: Buffer.alloc(0) };
+  expect(schema.decode(schema.encode([item]))).toEqual([item]);
+  expect(() => schema.encode(new Array(400_000).fill(item))).toThrow("the Avro value");
+});
+
 it("decodes a long Avro linked list", async () => {
   expect(await decodeField(["null", "R"], `${"02".repeat(3000)}00`)).toHaveProperty("a.a");
 });

@@ -29,6 +29,26 @@ export function createAvroScanner(writer: AvroSchema): (data: Uint8Array) => voi
   return (data) => new Scanner(data).scan(values);
 }
 
+/**
+ * Returns a function that checks an encoded value against the decoder's limit, or undefined if the schema has no
+ * array whose items take no bytes. Scanning every other value would slow down sends.
+ */
+export function createEncodedCheck(schema: AvroSchema): ((data: Uint8Array) => void) | undefined {
+  const layouts = new Set([layoutOf(schema, new Map())]);
+  // A record is empty only if all its fields are, so one that contains itself is not.
+  const empty = new Map<Layout, boolean>();
+  const isEmpty = (value: Layout): boolean => {
+    if (value.kind !== "record") return value.kind === "fixed" && value.size === 0;
+    if (!empty.has(value)) empty.set(value, false).set(value, value.parts.every(isEmpty));
+    return empty.get(value) === true;
+  };
+  for (const { kind, parts } of layouts) {
+    if (kind === "blocks" && parts.every(isEmpty)) return createAvroScanner(schema);
+    for (const part of parts) layouts.add(part);
+  }
+  return undefined;
+}
+
 /** Whether the decoded size is small for any payload, which makes scanning unnecessary. */
 function isSmall(root: Layout): boolean {
   const layouts = [root];

@@ -5,8 +5,8 @@ import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
 import { avroInfo, parseOwnDefinition, parseWriterDefinition } from "./avro-info.ts";
-import { loadAvro, requireAvro } from "./avro-library.ts";
-import { createAvroScanner } from "./avro-scanner.ts";
+import { type AvroLibrary, loadAvro, requireAvro } from "./avro-library.ts";
+import { createAvroScanner, createEncodedCheck } from "./avro-scanner.ts";
 import { isObject } from "./avro-values.ts";
 import { checkValue } from "./check-value.ts";
 import { decodingType } from "./decoding-type.ts";
@@ -14,6 +14,11 @@ import { encodingType } from "./encoding-type.ts";
 
 /** The length of the prefix that Kafka Connect's converter writes: a zero byte and a schema id. */
 const READ_OFFSET = "__AVRO_READ_OFFSET__";
+
+interface Encoder {
+  readonly type: Type;
+  readonly check: ((data: Uint8Array) => void) | undefined;
+}
 
 /** A schema that must be loaded before use. Producers, consumers and readers load it automatically. */
 export interface LoadableSchema<T> extends Schema<T> {
@@ -29,18 +34,24 @@ export function avroSchema<T>(given: AvroDefinition | { readonly definition: Avr
   const isOptions = isObject(given) && "definition" in given && !("type" in given);
   const info = avroInfo("AVRO", (isOptions ? given.definition : given) as AvroDefinition);
   let parsed: AvroSchema | undefined;
-  let encoder: Type | undefined;
+  let encoder: Encoder | undefined;
   let decoder: SchemaDecoder<T> | undefined;
   const schema = (): AvroSchema => {
     parsed ??= parseOwnDefinition(info);
     return parsed;
   };
+  const createEncoder = (avro: AvroLibrary): Encoder => ({
+    type: encodingType(avro, schema()),
+    check: createEncodedCheck(schema()),
+  });
   return {
     info,
     encode: (value) => {
-      encoder ??= encodingType(requireAvro(), schema());
+      encoder ??= createEncoder(requireAvro());
       try {
-        return encoder.toBuffer(value);
+        const data = encoder.type.toBuffer(value);
+        encoder.check?.(data);
+        return data;
       } catch (error) {
         checkValue(schema(), value, "binary");
         throw explainStackOverflow(error);
@@ -52,7 +63,7 @@ export function avroSchema<T>(given: AvroDefinition | { readonly definition: Avr
     },
     load: async () => {
       // Reports an invalid definition before the first message.
-      encoder ??= encodingType(await loadAvro(), schema());
+      encoder ??= createEncoder(await loadAvro());
     },
     forWriter: async (writer) => avroDecoder<T>(writer, schema()),
   };
