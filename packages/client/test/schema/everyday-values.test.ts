@@ -40,6 +40,20 @@ describe("everyday fields", () => {
       { a: [at], b: iso },
     ],
     ["a union with a date", z.union([z.object({ a: z.date(), b: z.string() }), z.int()]), { a: at, b: iso }],
+    [
+      "a string where another branch has a date",
+      z.union([
+        z.object({ kind: z.literal(1), a: z.date() }),
+        z.object({ kind: z.literal(2), a: z.string(), b: z.date() }),
+      ]),
+      { kind: 2, a: iso, b: at },
+    ],
+    [
+      "a string in branches that both fit",
+      z.union([z.object({ a: z.date(), b: z.date() }), z.object({ a: z.string(), b: z.date() })]),
+      { a: iso, b: at },
+    ],
+    ["a coerced date with a fallback", z.coerce.date().catch(new Date(0)), at],
     ["a small bigint", z.bigint().default(1n), 5n],
     ["a large bigint", z.bigint(), 2n ** 60n + 1n],
     ["a large number", z.number(), 2 ** 60],
@@ -118,6 +132,15 @@ it.each<[string, z.ZodType, unknown]>([
 ])("does not encode %s, which it could not decode", (_, field, value) => {
   const schema = schemaOf(z.object({ field }), { definition: false });
   expect(() => schema.encode({ field: value })).toThrow(/could not read it from JSON \(field\b/);
+});
+
+it.each<[unknown, unknown]>([
+  [z.object({ field: z.date().catch(new Date(0)) }), at],
+  [z.object({ field: z.date().optional().catch(undefined) }), at],
+  [z.object({ field: z.bigint().catch(0n) }), 5n],
+  [v.object({ field: v.fallback(v.date(), new Date(0)) }), at],
+])("does not encode a value that a fallback would replace on receive: %#", (validator, field) => {
+  expect(() => schemaOf(validator, { definition: false }).encode({ field })).toThrow("would replace field on receive");
 });
 
 describe("an unsupported or misplaced validator", () => {

@@ -12,47 +12,57 @@ interface DetailedIssue extends ValidationIssue {
 
 const DATE_TIME = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
+type Path = readonly (string | number)[];
+
+/** The replacement that resolves an issue, or undefined if there is none. */
+type Revival = { readonly parent: Fields; readonly key: string; readonly value: unknown } | undefined;
+
 /**
  * Restores the dates, bigints and large numbers that a validator rejected in their JSON form.
  *
  * @param root holds the parsed JSON, which is changed in place
  * @returns whether anything changed
  */
-export function reviveValues(
-  root: { value: unknown },
-  issues: readonly DetailedIssue[],
-  base: readonly (string | number)[] = [],
-): boolean {
-  let hasChanged = false;
-  for (const issue of issues) {
-    const path = [...base, ...pathOf(issue)];
-    const { expected, errors = [], issues: relative = [], unionErrors = [] } = issue;
-    // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
-    const changes = [
-      typeof expected === "string" && reviveAt(root, path, expected),
-      reviveValues(root, relative, path),
-      ...errors.map((own) =>
-        Array.isArray(own) ? reviveValues(root, own, path) : reviveValues(root, [own as DetailedIssue]),
-      ),
-      ...unionErrors.map((branch) => reviveValues(root, branch.issues)),
-    ];
-    hasChanged ||= changes.includes(true);
-  }
-  return hasChanged;
+export function reviveValues(root: { value: unknown }, issues: readonly DetailedIssue[]): boolean {
+  const revivals = revivalsOf(root, issues, []).filter((revival) => revival !== undefined);
+  for (const { parent, key, value } of revivals) parent[key] = value;
+  return revivals.length > 0;
 }
 
-function reviveAt(root: Fields, path: readonly (string | number)[], expected: string): boolean {
+function revivalsOf(root: Fields, issues: readonly DetailedIssue[], base: Path): Revival[] {
+  return Array.from(issues).flatMap((issue) => {
+    const path = [...base, ...pathOf(issue)];
+    const { expected, errors = [], issues: relative = [], unionErrors = [] } = issue;
+    const own = typeof expected === "string" ? revivalAt(root, path, expected) : undefined;
+    if (own !== undefined) return [own];
+    // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
+    const branches = [
+      revivalsOf(root, relative, path),
+      ...errors.map((branch) =>
+        Array.isArray(branch) ? revivalsOf(root, branch, path) : revivalsOf(root, [branch as DetailedIssue], []),
+      ),
+      ...unionErrors.map((branch) => revivalsOf(root, branch.issues, [])),
+    ].filter((branch) => branch.some((revival) => revival !== undefined));
+    // One branch's date may be another's string, so only the closest branch is revived.
+    return branches.sort((a, b) => unresolved(a) - unresolved(b) || a.length - b.length)[0] ?? [undefined];
+  });
+}
+
+function unresolved(revivals: readonly Revival[]): number {
+  return revivals.filter((revival) => revival === undefined).length;
+}
+
+function revivalAt(root: Fields, path: Path, expected: string): Revival {
   let parent = root;
   let key = "value";
   for (const next of path) {
     const child = fieldOf(parent, key);
-    if (typeof child !== "object" || child === null) return false;
+    if (typeof child !== "object" || child === null) return undefined;
     parent = child as Fields;
     key = String(next);
   }
-  const revived = revive(fieldOf(parent, key), expected);
-  if (revived !== undefined) parent[key] = revived;
-  return revived !== undefined;
+  const value = revive(fieldOf(parent, key), expected);
+  return value === undefined ? undefined : { parent, key, value };
 }
 
 function revive(value: unknown, expected: string): unknown {

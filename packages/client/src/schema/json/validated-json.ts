@@ -19,12 +19,23 @@ export function validatedJson(validator: StandardValidator, value: unknown, read
   if (isPlain && json === input) return json;
   const received = formatJson(readBack(json, read));
   if (received === json) return json;
-  const repeated = (input && tryJson(() => read(input))) ?? tryJson(() => validate(validator, value)) ?? json;
-  const path = findChange(JSON.parse(json), JSON.parse(received), JSON.parse(repeated));
-  if (path === undefined) return json;
+  const changeAgainst = (repeated: string): string | undefined => {
+    const path = findChange(JSON.parse(json), JSON.parse(received), JSON.parse(repeated));
+    return path && (path.join(".") || "the value");
+  };
+  const revalidate = (): string => tryJson(() => validate(validator, value)) ?? json;
+  const transformed = changeAgainst((input && tryJson(() => read(input))) ?? revalidate());
+  if (transformed !== undefined) {
+    throw new TypeError(
+      `the validator would transform ${transformed} again on receive; ` +
+        "transform before send(), and leave the transform out of the schema",
+    );
+  }
+  // A fallback, such as Zod's catch(), replaces a date's string without an issue, so the date is never restored.
+  const replaced = isPlain ? undefined : changeAgainst(revalidate());
+  if (replaced === undefined) return json;
   throw new TypeError(
-    `the validator would transform ${path.join(".") || "the value"} again on receive; ` +
-      "transform before send(), and leave the transform out of the schema",
+    `the validator would replace ${replaced} on receive; coerce it from JSON, as z.coerce.date() does`,
   );
 }
 
