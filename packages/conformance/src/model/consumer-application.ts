@@ -179,10 +179,9 @@ export class ConsumerApplication implements Application {
       return done ? undefined : [value];
     };
     let pending: ReturnType<typeof next> | undefined;
-    signal.addEventListener(
-      "abort",
-      () => pending && calls.watch(this.#service, "aborted receive", 0, pending).catch(() => {}),
-    );
+    signal.addEventListener("abort", () => {
+      if (pending !== undefined) calls.watch(this.#service, "aborted receive", 0, pending).catch(() => {});
+    });
     for (let idleRounds = 0; !signal.aborted; ) {
       let messages: Message<unknown>[] | undefined;
       try {

@@ -316,7 +316,8 @@ export class Model {
     const { broker, consumer } = this.#program;
     // Another consumer's acknowledgements may still be on their way when the broker rewinds.
     const isAlone = consumer.count === 1 && broker === "simulated" && !this.#hasRewound;
-    for (const m of how === "drain" && isAlone && this.#hadOnlyCloses ? this.messages : []) {
+    const mustAcknowledge = how === "drain" && isAlone && this.#hadOnlyCloses;
+    for (const m of mustAcknowledge ? this.messages : []) {
       const isKnownToBroker = m.producer.batching === "off" || consumer.batchIndexAck;
       m.isFinished ||= m.state === "processed" && isKnownToBroker && !m.hasFailed && !mayRepeat(m) && !m.source;
     }
