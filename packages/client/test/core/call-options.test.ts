@@ -1,5 +1,6 @@
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { ReceivedMessage } from "../../src/consumer/receiving/received-message.ts";
 import { TimeoutError } from "../../src/errors.ts";
 import { ClientFixture } from "../client-fixture.ts";
 import { reactions } from "../util/manual-clock.ts";
@@ -102,6 +103,13 @@ describe.each([0, 2])("call options with %i partitions", (partitions) => {
       "producer.close() ignores the boolean argument; it takes { drain, signal }",
       'close() ignores the unknown option "drain"; it takes { signal }',
     ]);
+  });
+
+  it("warns about a second message in place of the options", async () => {
+    const { consumer, warnings } = await start();
+    const message = Object.create(ReceivedMessage.prototype);
+    await consumer.acknowledge([], untyped(message));
+    expect(warnings).toEqual(["acknowledge() ignores the message argument; it takes { transaction }"]);
   });
 
   it.each([true, false])("does not warn when the client closes with drain %s", async (drain) => {

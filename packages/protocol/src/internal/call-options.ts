@@ -45,6 +45,8 @@ function bareName(given: unknown, names: readonly string[]): string | undefined 
   // Not instanceof, which fails for a signal from another realm and a transaction from another copy of the package.
   const { throwIfAborted, commit } = given as Options;
   if (typeof throwIfAborted === "function") return "signal";
+  // As in `acknowledge(first, second)`. A message has no enumerable fields to warn about.
+  if ("messageId" in (given as object)) return "message";
   return typeof commit === "function" ? "transaction" : undefined;
 }
 
