@@ -60,3 +60,10 @@ it.each([
   const packed = readdirSync(join(inject("outside"), "node_modules", "@pulsewire", name), { encoding: "utf8" });
   expect(packed.sort()).toEqual(["LICENSE", "README.md", ...more, "dist", "package.json"].sort());
 });
+
+it.each(["esm", "cjs"])("packs the licences of the code that the protocol embeds, as %s", (format) => {
+  const dist = join(inject("outside"), "node_modules", "@pulsewire", "protocol", "dist", format);
+  expect(readFileSync(join(dist, "index.js"), "utf8")).toMatch(/parts of protobuf\.js\.[^*]*Redistribution and use/u);
+  const zstd = readFileSync(join(dist, "chunks", "zstd-wasm.js"), "utf8");
+  expect(zstd).toMatch(/Contains Zstandard[^*]*MIT License[^*]*BSD License/u);
+});
