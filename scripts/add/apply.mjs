@@ -19,8 +19,12 @@ import { ancestors, vendorPath } from "./project.mjs";
  */
 export async function apply({ root, target, packageManager }, changes, source) {
   const vendor = join(root.folder, vendorPath);
-  // Most .gitignore files of Node projects list *.tgz.
-  const files = new Map([[join(vendor, ".gitignore"), "!*.tgz\n"]]);
+  const files = new Map([
+    // Most .gitignore files of Node projects list *.tgz.
+    [join(vendor, ".gitignore"), "!*.tgz\n"],
+    // A rule such as `* text eol=lf` would corrupt the tarballs in a commit.
+    [join(vendor, ".gitattributes"), "*.tgz binary\n"],
+  ]);
   for (const [manifest, dependencies] of changes) {
     if (dependencies.length > 0) files.set(manifest.file, manifest.print());
     for (const { tarball } of dependencies)
@@ -30,7 +34,7 @@ export async function apply({ root, target, packageManager }, changes, source) {
   const modules = [...changes.keys()].map(({ folder }) => join(folder, "node_modules"));
   const created = [dirname(vendor), vendor, join(root.folder, ".yarn"), ...modules].filter((each) => !existsSync(each));
   const restore = snapshot([...files.keys(), ...stateFiles], created);
-  const installed = () => changes.get(target).map(({ key }) => installedAt(target.folder, key));
+  const installed = () => changes.get(target).map(({ key }) => installedAt(root.folder, target.folder, key));
   const before = installed();
   try {
     write(files);
@@ -71,9 +75,10 @@ function write(files) {
   }
 }
 
-/** Returns when the package that `folder` would import was installed, or undefined if it is missing. */
-function installedAt(folder, name) {
+/** Returns when the package that `folder` would import was installed, or undefined if the project lacks it. */
+function installedAt(root, folder, name) {
   const path = ancestors(folder)
+    .filter((parent) => parent.startsWith(root))
     .map((parent) => join(parent, "node_modules", name))
     .find(existsSync);
   return path === undefined ? undefined : statSync(path).ctimeMs;

@@ -1,4 +1,5 @@
 // Reads and writes a project's package.json in the format that the user saved it in.
+import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CommandError } from "../command-error.mjs";
@@ -18,7 +19,9 @@ import { CommandError } from "../command-error.mjs";
  */
 export function readManifest(folder, initial = {}) {
   const file = join(folder, "package.json");
-  const text = existsSync(file) ? readFileSync(file, "utf8") : `${JSON.stringify(initial, undefined, 2)}\n`;
+  const bytes = existsSync(file) ? readFileSync(file) : Buffer.from(`${JSON.stringify(initial, undefined, 2)}\n`);
+  if (!isUtf8(bytes) || bytes.includes(0)) throw new CommandError(`${file} is not UTF-8; save it as UTF-8`);
+  const text = bytes.toString();
   const data = parse(file, text.replace(/^\uFEFF/, ""));
   const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? "  ";
   const newline = text.includes("\r\n") ? "\r\n" : "\n";
@@ -29,7 +32,6 @@ export function readManifest(folder, initial = {}) {
 }
 
 function parse(file, text) {
-  if (text.includes("\0")) throw new CommandError(`${file} is not UTF-8; save it as UTF-8`);
   try {
     const data = JSON.parse(text);
     if (data?.constructor !== Object) throw new Error("expected an object");

@@ -36,6 +36,13 @@ export async function npmRoot(cwd) {
   return output.trim();
 }
 
+/** Returns whether the pnpm workspace at `root` lists `folder`. */
+export async function isPnpmMember(root, folder) {
+  const { code, output } = await run("pnpm", ["list", "--recursive", "--depth=-1", "--parseable"], root, "capture");
+  if (code !== 0) throw new CommandError(`pnpm could not list the workspace ${root}:\n${output.trim()}`);
+  return output.split(/\r?\n/).includes(folder);
+}
+
 async function run(name, args, cwd, output) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([variable]) => !notInherited.test(variable)));
   // In CI, Yarn 2 and newer refuse to change the lockfile by default.

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CommandError } from "../command-error.mjs";
 import { readManifest } from "./manifest.mjs";
-import { npmRoot, packageManagers } from "./package-manager.mjs";
+import { isPnpmMember, npmRoot, packageManagers } from "./package-manager.mjs";
 
 /** @import { Manifest } from "./manifest.mjs" */
 
@@ -45,11 +45,14 @@ export function ancestors(folder) {
 
 async function findWorkspace(folder, hasManifest) {
   for (const parent of ancestors(folder)) {
-    if (existsSync(join(parent, "pnpm-workspace.yaml"))) return parent;
-    if (!readIfExists(join(parent, "package.json")).includes('"workspaces"')) continue;
+    const isPnpm = existsSync(join(parent, "pnpm-workspace.yaml"));
+    if (!isPnpm && !readIfExists(join(parent, "package.json")).includes('"workspaces"')) continue;
     if (parent === folder) return parent;
-    if (!hasManifest)
-      throw new CommandError(`${folder} is inside the workspace ${parent}; create its package.json first`);
+    if (!hasManifest) {
+      const fix = "use a folder outside it, or create a package.json here first";
+      throw new CommandError(`${folder} is inside the workspace ${parent}; ${fix}`);
+    }
+    if (isPnpm) return (await isPnpmMember(parent, folder)) ? parent : undefined;
     // npm matches the patterns in "workspaces", which Yarn shares.
     if ((await npmRoot(folder)) === parent) return parent;
   }

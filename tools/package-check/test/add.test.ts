@@ -139,6 +139,54 @@ it("keeps the format and the overrides of package.json, and warns if git ignores
   expect(read(project, "package.json")).toBe(expected);
 });
 
+it("keeps git from converting line endings in the tarballs", async () => {
+  const project = create({ "package.json": "{}", ".gitattributes": "* text eol=lf\n" });
+  await shell(`git init --quiet && ${add} protocol && git add vendor`, project, settingsFor());
+  const tarball = "vendor/pulsewire/protocol-*.tgz";
+  expect(await shell(`git hash-object ${tarball}`, project)).toBe(
+    await shell(`git hash-object --no-filters ${tarball}`, project),
+  );
+});
+
+describe("below a pnpm workspace that does not list the folder", () => {
+  const files = { "package.json": "{}", "pnpm-workspace.yaml": "packages: [apps/*]\n" };
+
+  it("asks for a package.json in an empty folder", async () => {
+    const project = create(files);
+    mkdirSync(join(project, "shop"));
+    const before = contentsOf(project);
+    const result = await new ShellCommand(`${add} protocol`, join(project, "shop"), settingsFor()).result;
+    expect(result).toEqual({ code: 1, output: expect.stringContaining("is inside the workspace") });
+    expect(contentsOf(project)).toEqual(before);
+  });
+
+  it("installs there, and leaves the workspace alone", async () => {
+    const project = create({ ...files, "shop/package.json": "{}" });
+    await shell(`${add} protocol`, join(project, "shop"), settingsFor());
+    expect(readdirSync(join(project, "shop", "node_modules", "@pulsewire"))).toEqual(["protocol"]);
+    expect(readdirSync(project)).toEqual(["package.json", "pnpm-workspace.yaml", "shop"]);
+  });
+});
+
+it("does not take a parent folder's packages as proof of the install", async () => {
+  const project = create({
+    "node_modules/@pulsewire/protocol/package.json": "{}",
+    "shop/package.json": "{}",
+    "shop/.npmrc": "dry-run=true\n",
+  });
+  const result = await new ShellCommand(`${add} protocol`, join(project, "shop"), settingsFor()).result;
+  expect(result).toEqual({ code: 1, output: expect.stringContaining("npm did not install the packages") });
+});
+
+it("refuses a package.json that is not UTF-8, instead of replacing its characters", async () => {
+  const project = create({});
+  const original = Buffer.from('{ "description": "café" }', "latin1");
+  writeFileSync(join(project, "package.json"), original);
+  const result = await new ShellCommand(`${add} protocol`, project, settingsFor()).result;
+  expect(result).toEqual({ code: 1, output: expect.stringContaining("is not UTF-8") });
+  expect(readFileSync(join(project, "package.json"))).toEqual(original);
+});
+
 it.each(["npm", "pnpm", "yarn"])("replaces pulsar-client with %s, also after an upgrade", async (name) => {
   const project = create({ "package.json": '{ "dependencies": { "pulsar-client": "^1.18.0" } }' });
   const settings = settingsFor();
