@@ -31,7 +31,9 @@ describe("an unreachable broker", () => {
     expect(warnings).toEqual([]);
     for (const ms of [100, 30_000]) {
       await wait(ms);
-      expect(warnings).toEqual([expect.stringMatching(/pulsar:\/\/entry:6650.*ECONNREFUSED.*npx pulsewire-broker/)]);
+      expect(warnings).toEqual([
+        expect.stringMatching(/pulsar:\/\/entry:6650.*ECONNREFUSED.*install @pulsewire\/broker.*npx pulsewire-broker/),
+      ]);
     }
   });
 

@@ -310,7 +310,10 @@ export class Session {
     const error = this.#lastError;
     // Leaves out the topic, so that a client's sessions share one warning.
     const reason = error?.message.replace(describeTarget(error), "");
-    const advice = error?.httpStatus === undefined ? ' To start a local broker, run "npx pulsewire-broker".' : "";
+    const advice =
+      error?.httpStatus === undefined
+        ? ' To start a local broker, install @pulsewire/broker and run "npx pulsewire-broker".'
+        : "";
     const message = `${reason ?? `no response from ${describeService(this.#baseUrl)}`}. Still trying.${advice}`;
     warnOnce(logger, "PULSEWIRE_BROKER_UNREACHABLE", message);
   }

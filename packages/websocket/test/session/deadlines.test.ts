@@ -152,7 +152,10 @@ it.each(["down", "silent"])("warns once, without credentials, while the service 
   await flushPromises();
   await service.clock.advance(3000);
   expect(warn.mock.calls).toEqual([
-    [expect.stringMatching(/ ws:\/\/host:8080.*npx pulsewire-broker/), { code: "PULSEWIRE_BROKER_UNREACHABLE" }],
+    [
+      expect.stringMatching(/ ws:\/\/host:8080.*install @pulsewire\/broker.*npx pulsewire-broker/),
+      { code: "PULSEWIRE_BROKER_UNREACHABLE" },
+    ],
   ]);
   await client.close();
   await creating;

@@ -25,7 +25,7 @@ export interface ClusterLinkOptions extends Omit<ConnectionPoolOptions, "dialer"
   readonly inFlight: Limiter;
 }
 
-const START_BROKER = 'To start a development broker, run "npx pulsewire-broker".';
+const START_BROKER = 'To start a development broker, install @pulsewire/broker and run "npx pulsewire-broker".';
 const CHECK_ADVERTISED = "The lookup returned this address. Check the broker's advertisedAddress, or set listenerName.";
 
 /** The lookup service and connection pool for one service URL and its credentials. Connections open lazily. */
