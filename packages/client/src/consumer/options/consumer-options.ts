@@ -84,7 +84,10 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly subscription: string;
   /** Default `Exclusive`: one consumer at a time. */
   readonly subscriptionType?: SubscriptionType | undefined;
-  /** Default `Latest`. Has no effect on an existing subscription. */
+  /**
+   * Default `Latest`. Has no effect on an existing subscription. Topics and partitions that are created after
+   * `subscribe()` start at `Earliest`.
+   */
   readonly subscriptionInitialPosition?: SubscriptionInitialPosition | undefined;
   /** Default `Durable`: the broker retains unacknowledged messages. `NonDurable` ends with its last consumer. */
   readonly subscriptionMode?: SubscriptionMode | undefined;
