@@ -7,7 +7,7 @@ import { createWorker } from "../src/worker/consumer-worker.ts";
 import type { Worker, WorkerEvents } from "../src/worker/worker.ts";
 import { type BatchWorkerOptions, planWorker, type WorkerOptions } from "../src/worker/worker-options.ts";
 import { FakeConsumerBroker } from "./consumer/consumer-fixture.ts";
-import { single } from "./consumer/entries.ts";
+import { chunk, single } from "./consumer/entries.ts";
 import { outcome, TOPIC } from "./test-kit.ts";
 
 type Options = Partial<WorkerOptions<string, string | null>>;
@@ -264,4 +264,35 @@ it("retries a message whose schema the broker could not provide", async () => {
   lookup.mockResolvedValue({ info: Schema.string.info });
   await advance(3000);
   expect(handler).toHaveBeenCalledExactlyOnceWith("a", expect.objectContaining({ attempt: 3 }));
+});
+
+it.each([
+  { handlerMs: 0, min: 16, max: 1000 },
+  { handlerMs: 1000, min: 1, max: 4 },
+])("prefetches $min to $max messages if each takes $handlerMs ms", async ({ handlerMs, min, max }) => {
+  let release = new Deferred<void>();
+  const { connection, advance } = await start([], { handler: () => release.promise });
+  for (let entry = 0; entry < 40; entry++) {
+    release = new Deferred();
+    connection.deliver(single(entry, "a"));
+    await advance(handlerMs);
+    release.resolve();
+    await advance(1);
+  }
+  expect(connection.permits).toBeGreaterThanOrEqual(min);
+  expect(connection.permits).toBeLessThanOrEqual(max);
+});
+
+it("grants enough permits for the broker to dispatch chunks", async () => {
+  const { connection, advance } = await start([], { handler() {} });
+  connection.deliver(chunk(0, "u", 0, ["a", "b"]));
+  await advance(10);
+  expect(connection.permits).toBeGreaterThanOrEqual(20);
+});
+
+it("requests a chunk that it cannot assemble again within seconds", async () => {
+  const { worker, connection, advance } = await start([], { handler() {} });
+  connection.deliver(chunk(5, "u", 1, ["a", "b"]));
+  await advance(2000);
+  expect(worker.statistics().numRedeliveriesRequested).toBe(1);
 });

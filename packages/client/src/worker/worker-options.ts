@@ -95,6 +95,9 @@ type ManagedOption = (typeof MANAGED_OPTIONS)[number];
 /** Apache Pulsar ignores a delivery delay that is within `delayedDeliveryTickTimeMillis`. This is its default. */
 const BROKER_TICK_MS = 1000;
 
+/** Handler failures have their own backoff, so the consumer's delay only applies to chunks that it cannot assemble. */
+const CHUNK_REDELIVERY_DELAY_MS = 1000;
+
 /** Lets other keys continue while messages queue behind a slow or failing key. */
 const MAX_WAITING_FOR_KEY = 100;
 
@@ -151,7 +154,7 @@ export function planWorker<T>(given: WorkerSettings<T>): WorkerPlan {
   const spare = options.ordering === "key" ? MAX_WAITING_FOR_KEY : 0;
   return {
     options,
-    consumer: { ...consumer, ...selected, schema },
+    consumer: { ...consumer, ...selected, schema, negativeAckRedeliveryDelayMs: CHUNK_REDELIVERY_DELAY_MS },
     deadLetterTopic: deadLetterTopic ?? defaultDeadLetterTopic(selection, subscription),
     readsNonPersistent,
     // One more batch fills while the others run.

@@ -4,11 +4,14 @@ import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, chunk, damaged, type Entry, single, texts } from "./entries.ts";
 
 function flowControl(receiverQueueSize: number): Permits {
-  return new Permits({
-    receiverQueueSize,
-    receiverQueueSizeBytes: 1024,
-    autoScaledReceiverQueueSizeEnabled: false,
-  });
+  return new Permits(
+    {
+      receiverQueueSize,
+      receiverQueueSizeBytes: 1024,
+      autoScaledReceiverQueueSizeEnabled: false,
+    },
+    { monotonicNow: () => 0 },
+  );
 }
 
 describe("Permits", () => {

@@ -7,11 +7,14 @@ const MIB = 1024 * 1024;
 
 describe("receiverQueueSizeBytes", () => {
   it("assumes the broker's maximum message size at first, then uses observed sizes", () => {
-    const size = new Permits({
-      receiverQueueSize: 1000,
-      receiverQueueSizeBytes: 10 * MIB,
-      autoScaledReceiverQueueSizeEnabled: false,
-    });
+    const size = new Permits(
+      {
+        receiverQueueSize: 1000,
+        receiverQueueSizeBytes: 10 * MIB,
+        autoScaledReceiverQueueSizeEnabled: false,
+      },
+      { monotonicNow: () => 0 },
+    );
     size.onAttached(5 * MIB);
     expect(size.targetSize).toBe(2);
     size.onEntry(100 * 1000, 1000, false);
@@ -51,11 +54,15 @@ describe("receiverQueueSizeBytes", () => {
 
 describe("auto-scaled receiver queue", () => {
   it("doubles when the application waits after the broker has used all permits", () => {
-    const size = new Permits({
-      receiverQueueSize: 6,
-      receiverQueueSizeBytes: 10 * MIB,
-      autoScaledReceiverQueueSizeEnabled: true,
-    });
+    let nowMs = 0;
+    const size = new Permits(
+      {
+        receiverQueueSize: 6,
+        receiverQueueSizeBytes: 10 * MIB,
+        autoScaledReceiverQueueSizeEnabled: true,
+      },
+      { monotonicNow: () => (nowMs += 1000) },
+    );
     const sizes = [size.targetSize];
     for (const isLast of [false, true, true, true, true]) {
       size.onEntry(1, 1, isLast);

@@ -26,6 +26,7 @@ import { toUndecryptable, toUnreadable, type UnreadableEntry } from "./unreadabl
 export interface EntrySink<T> {
   /** Each message holds one permit. `permits` counts the entry's remaining permits, which can be released. */
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void;
+  onChunk(): void;
   onUnreadable(entry: UnreadableEntry, chunks: ChunkPositions | undefined): void;
 }
 
@@ -109,6 +110,7 @@ export class EntryDecoder<T> {
       if (isChunk(entry.metadata)) {
         const { ledgerId, entryId } = message.messageId;
         this.#acks.unseen?.add({ ledger: ledgerId, entry: entryId });
+        this.#sink.onChunk();
         whole ??= this.#chunks.add(message, entry.metadata, entry.payload);
         if (whole === undefined) {
           this.#sink.onDecoded(NOTHING, 1);

@@ -6,6 +6,7 @@ import {
   readPayloadPart,
   verifyChecksum,
 } from "@pulsewire/protocol";
+import type { Clock } from "@pulsewire/protocol/internal";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 
 type QueueLimits = Pick<
@@ -16,6 +17,12 @@ type QueueLimits = Pick<
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
 const SMOOTHING_FACTOR = 1 / 8;
 
+/** An auto-scaled queue that turns over within this time is too small, if the application still has to wait. */
+const FAST_TURNOVER_MS = 250;
+
+/** Apache Pulsar's Shared dispatcher stalls on chunks if its consumers have only a few permits. */
+const MIN_SIZE_FOR_CHUNKS = 32;
+
 /**
  * Tracks a consumer's flow control permits. Each permit lets the broker send one message.
  *
@@ -24,12 +31,18 @@ const SMOOTHING_FACTOR = 1 / 8;
  *
  * Permits ignore size, so the byte limit uses an estimate from recent messages, starting at the broker's maximum. An
  * auto-scaled queue starts at 1 and doubles whenever the application waits after the broker has used all its permits.
+ * An application that keeps up hides that, by releasing each permit before the next frame is read, so a fast turnover
+ * counts too.
  *
  * Methods return the number of permits to send now. Never send 0: the broker would close the connection.
  */
 export class Permits {
   readonly #options: QueueLimits;
+  readonly #clock: Pick<Clock, "monotonicNow">;
   #scaled: number;
+  /** Messages received since `#turnoverStartMs`. */
+  #received = 0;
+  #turnoverStartMs = Number.NEGATIVE_INFINITY;
   /** Estimated message size. 0 until first connected. */
   #messageBytes = 0;
   #hasSeenMessage = false;
@@ -40,7 +53,8 @@ export class Permits {
   #returned = 0;
   #isPaused = false;
 
-  constructor(options: QueueLimits) {
+  constructor(options: QueueLimits, clock: Pick<Clock, "monotonicNow">) {
+    this.#clock = clock;
     this.#options = options;
     const { receiverQueueSize, autoScaledReceiverQueueSizeEnabled } = options;
     this.#scaled = autoScaledReceiverQueueSizeEnabled ? Math.min(1, receiverQueueSize) : receiverQueueSize;
@@ -72,17 +86,35 @@ export class Permits {
   /** @param isLast whether this entry used the broker's last permit */
   onEntry(bytes: number, messages: number, isLast: boolean): void {
     this.#isExhausted ||= isLast;
+    this.#received += messages;
     const size = bytes / messages;
     const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
     this.#messageBytes = isLarger ? size : this.#messageBytes + (size - this.#messageBytes) * SMOOTHING_FACTOR;
     this.#hasSeenMessage = true;
   }
 
+  /** Call before {@link resize}. */
+  onChunk(): void {
+    this.#growTo(MIN_SIZE_FOR_CHUNKS);
+  }
+
   /** Called when a receive starts waiting. @param waiting number of pending receives */
   onWaiting(waiting: number): number {
-    if (this.#isExhausted) this.#scaled = Math.min(this.#scaled * 2, this.#options.receiverQueueSize);
+    if (this.#turnedOverFast() || this.#isExhausted) this.#growTo(this.#scaled * 2);
     this.#isExhausted = false;
     return this.#queueSize === 0 ? this.#demand(waiting) : this.resize();
+  }
+
+  #growTo(size: number): void {
+    this.#scaled = Math.min(Math.max(this.#scaled, size), this.#options.receiverQueueSize);
+  }
+
+  #turnedOverFast(): boolean {
+    if (this.#received < this.#scaled || this.#scaled === this.#options.receiverQueueSize) return false;
+    const startMs = this.#turnoverStartMs;
+    this.#turnoverStartMs = this.#clock.monotonicNow();
+    this.#received = 0;
+    return this.#turnoverStartMs - startMs < FAST_TURNOVER_MS;
   }
 
   /** Applies {@link targetSize}. After shrinking, excess permits are withheld as they are released. */

@@ -67,7 +67,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     this.#redelivery = redelivery;
     const { options, clock, autoAcknowledge } = partition;
     this.filterFrom(start);
-    this.#permits = new Permits(options);
+    this.#permits = new Permits(options, clock);
     if (options.startPaused) this.#permits.pause();
     const hasPermits = (): boolean => this.#permits.inUse > this.#prefetched && this.#parked.length === 0;
     this.#rewind = new RewindCheck(clock, hasPermits, () => redelivery.all());
@@ -291,6 +291,10 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     }
     this.#releasePermits(permits + withheld);
     this.#flow(this.#permits.resize());
+  }
+
+  onChunk(): void {
+    this.#permits.onChunk();
   }
 
   onUnreadable(unreadable: UnreadableEntry, chunks: ChunkPositions | undefined): void {
