@@ -7,7 +7,7 @@ import { createWorker } from "../src/worker/consumer-worker.ts";
 import type { Worker, WorkerEvents } from "../src/worker/worker.ts";
 import { type BatchWorkerOptions, planWorker, type WorkerOptions } from "../src/worker/worker-options.ts";
 import { FakeConsumerBroker } from "./consumer/consumer-fixture.ts";
-import { chunk, single } from "./consumer/entries.ts";
+import { batch, chunk, single } from "./consumer/entries.ts";
 import { outcome, TOPIC } from "./test-kit.ts";
 
 type Options = Partial<WorkerOptions<string, string | null>>;
@@ -295,4 +295,18 @@ it("requests a chunk that it cannot assemble again within seconds", async () => 
   connection.deliver(chunk(5, "u", 1, ["a", "b"]));
   await advance(2000);
   expect(worker.statistics().numRedeliveriesRequested).toBe(1);
+});
+
+it("warns once of a batch with several keys if it keeps order by key", async () => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const { connection, advance } = await start([], { ordering: "key", handler() {} });
+  const deliver = (entry: number, keys: string[]): Promise<void> => {
+    const singles = keys.map((partitionKey) => ({ partitionKey }));
+    connection.deliver(batch(entry, keys, { metadata: { partitionKey: "a" }, singles }));
+    return advance(10);
+  };
+  await deliver(0, ["a", "a"]);
+  expect(emit).not.toHaveBeenCalled();
+  await deliver(1, ["a", "b", "c"]);
+  expect(emit.mock.calls).toMatchObject([[expect.stringContaining("KeyBased"), { code: "PULSEWIRE_MIXED_KEYS" }]]);
 });

@@ -1,17 +1,16 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
-import { reconsumeTimesOf } from "../consumer/dead-letter/dead-letter-message.ts";
 import { retryLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import type { ConsumerOptions } from "../consumer/options/consumer-options.ts";
 import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { inFreshContext } from "../consumer/receiving/message-listener.ts";
 import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
-import { ConsumerBusyError, PulsarError } from "../errors.ts";
+import { AuthorizationError, ConsumerBusyError, PulsarError, TopicNotFoundError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { consumerOptionsOf, type HandlingPlan } from "./consumer-options.ts";
 import { FlowControl } from "./flow-control.ts";
-import { MessageSettlement, type SettlementEvents, type SettlementServices } from "./message-settlement.ts";
+import { MessageSettlement, retriesOf, type SettlementEvents, type SettlementServices } from "./message-settlement.ts";
 import type { MessageStatistics } from "./message-statistics.ts";
 import type { Outcome } from "./outcome.ts";
 import { RunningCalls, StoppingError } from "./running-calls.ts";
@@ -147,13 +146,24 @@ export class HandlerConsumer<D extends Dispatch> {
     await this.#consumer?.close();
   }
 
-  /** Adds the subscription and topic, which the broker's ConsumerBusy error omits. */
+  /** Adds what the broker's errors omit. */
   #explain(error: unknown): unknown {
-    if (!PulsarError.isPulsarError(error) || error.code !== "CONSUMER_BUSY") return error;
-    const { options } = this.#plan;
-    const place = `subscription ${options.subscription} on ${this.statistics.topic}`;
-    const message = `${place} is in use and cannot be joined as ${options.subscriptionType}: ${error.message}`;
-    return new ConsumerBusyError(message, { topic: error.topic, serverError: error.serverError, cause: error });
+    if (!PulsarError.isPulsarError(error)) return error;
+    const { subscription, subscriptionType, retry } = this.#plan.options;
+    const context = { topic: error.topic, serverError: error.serverError, cause: error };
+    if (error.code === "CONSUMER_BUSY") {
+      const place = `subscription ${subscription} on ${this.statistics.topic}`;
+      const message = `${place} is in use and cannot be joined as ${subscriptionType}: ${error.message}`;
+      return new ConsumerBusyError(message, context);
+    }
+    if (retry.mode !== "retryTopic" || !error.topic?.includes(retryLetterTopicOf("", subscription))) return error;
+    const advice = 'and the dead letter topic, or set retry.mode to "inline" to need only the latter';
+    if (error.code === "TOPIC_NOT_FOUND") {
+      return new TopicNotFoundError(`the retry topic does not exist: create it ${advice}`, context);
+    }
+    return error.code === "AUTHORIZATION"
+      ? new AuthorizationError(`the retry topic is not permitted: grant access to it ${advice}`, context)
+      : error;
   }
 
   #onMessage(message: Message<unknown>, consumer: Consumer<unknown>): Promise<void> {
@@ -258,8 +268,7 @@ export class HandlerConsumer<D extends Dispatch> {
 
   /** Returns the attempt number at which this delivery starts. */
   #attemptOf(message: Message<unknown>): number {
-    const isRetried = message.topic.includes(retryLetterTopicOf("", this.#plan.options.subscription));
-    return message.redeliveryCount + (isRetried ? reconsumeTimesOf(message) : 0) + 1;
+    return message.redeliveryCount + retriesOf(message, this.#plan.options.subscription) + 1;
   }
 
   #delayMs(attempt: number): number {

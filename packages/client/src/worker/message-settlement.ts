@@ -1,5 +1,6 @@
 import type { Consumer } from "../consumer/consumer.ts";
-import { deadLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
+import { DEAD_LETTER_PROPERTIES, reconsumeTimesOf } from "../consumer/dead-letter/dead-letter-message.ts";
+import { deadLetterTopicOf, retryLetterTopicOf } from "../consumer/dead-letter/dead-letter-policy.ts";
 import { reasonProperty } from "../consumer/dead-letter/failure-reason.ts";
 import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
@@ -51,8 +52,12 @@ export class MessageSettlement {
 
   async retryLater(delayMs: number): Promise<void> {
     if (!this.#settle()) return;
+    const { consumer, options } = this.#services;
+    const properties = {
+      [DEAD_LETTER_PROPERTIES.reconsumeTimes]: String(retriesOf(this.#message, options.subscription)),
+    };
     try {
-      await this.#services.consumer.reconsumeLater(this.#message, delayMs);
+      await consumer.reconsumeLater(this.#message, delayMs, { properties });
     } catch (error) {
       // If the publish itself failed, the message is redelivered automatically.
       if (isRefused(error)) this.#unsettle();
@@ -101,6 +106,11 @@ export class MessageSettlement {
     this.#isSettled = false;
     this.#services.statistics.held += 1;
   }
+}
+
+/** Counts a message's trips through this subscription's retry topic. A forwarded message may carry another's count. */
+export function retriesOf({ topic, properties }: Message<unknown>, subscription: string): number {
+  return topic.includes(retryLetterTopicOf("", subscription)) ? reconsumeTimesOf(properties) : 0;
 }
 
 /** Whether the call was rejected up front, because there is no retry topic or the delay is invalid. */

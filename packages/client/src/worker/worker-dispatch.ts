@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { type Clock, Deferred } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, type Logger, warnOnce } from "@pulsewire/protocol/internal";
 import { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 import { ReceivedMessage } from "../consumer/receiving/received-message.ts";
 import { InvalidMessageError, TimeoutError } from "../errors.ts";
@@ -29,9 +29,13 @@ export class WorkerDispatch implements Dispatch {
   readonly #plan: WorkerPlan;
   readonly #calls: RunningCalls;
   readonly #flow: FlowControl;
+  readonly #logger: Logger;
   readonly #batches: MessageBatches<Delivery & { readonly message: Message<unknown> }, Outcome | "split"> | undefined;
+  #checksKeys: boolean;
 
-  constructor(plan: WorkerPlan, { calls, flow }: DispatchTools, clock: Clock) {
+  constructor(plan: WorkerPlan, { calls, flow }: DispatchTools, clock: Clock, logger: Logger) {
+    this.#logger = logger;
+    this.#checksKeys = plan.options.ordering === "key";
     this.#plan = plan;
     this.#calls = calls;
     this.#flow = flow;
@@ -51,6 +55,7 @@ export class WorkerDispatch implements Dispatch {
   }
 
   try(message: Message<unknown>, delivery: Delivery): Outcome | Promise<Outcome> {
+    if (this.#checksKeys) this.#checkKey(message);
     try {
       if (message.value === null && message.isNull && !this.#plan.allowNull) {
         throw new InvalidMessageError("the value is null: set allowNull to handle it", { topic: message.topic });
@@ -66,6 +71,17 @@ export class WorkerDispatch implements Dispatch {
 
   flush(): void {
     this.#batches?.flush();
+  }
+
+  /** The broker routes a batch by a single key, so its other keys can be on two instances at once. */
+  #checkKey(message: Message<unknown>): void {
+    const metadata = ReceivedMessage.entryOf(message)?.metadata;
+    if (metadata === undefined || message.orderingKey !== undefined) return;
+    if (message.key === undefined || message.key === metadata.partitionKey) return;
+    this.#checksKeys = false;
+    const { label, options } = this.#plan;
+    const text = `worker "${options.subscription}" on ${label} received a batch with several keys, which breaks their order across instances: set batchingType: "KeyBased" on the producer`;
+    warnOnce(this.#logger, "PULSEWIRE_MIXED_KEYS", text);
   }
 
   #run(messages: Messages, attempt: number): Promise<Outcome> {

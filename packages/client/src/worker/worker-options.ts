@@ -44,7 +44,10 @@ export interface WorkerSettings<T = Uint8Array>
   readonly topic?: string | undefined;
   /** Several topics. The dead letter topic is named after the first. */
   readonly topics?: readonly string[] | undefined;
-  /** As for `subscribe`. The dead letter topic is `<subscription>-DLQ` in the pattern's namespace. */
+  /**
+   * As for `subscribe`, but skips topics that end in `-DLQ` or `-RETRY` unless the pattern contains that word. The dead
+   * letter topic is `<subscription>-DLQ` in the pattern's namespace.
+   */
   readonly topicsPattern?: RegExp | string | undefined;
   /** Workers with the same subscription share its messages. */
   readonly subscription: string;

@@ -3,6 +3,7 @@ import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import { backlogOf } from "../../src/suite/backlog.ts";
 import { eventually } from "../../src/suite/eventually.ts";
+import { createRsaKeyPair } from "../../src/suite/key-pairs.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { numbered, receive, receiveRest, texts } from "../../src/suite/receiving.ts";
 
@@ -122,6 +123,85 @@ onEachBroker("a worker", (behaviour) => {
       expect(texts(letters).sort()).toEqual(all);
     });
   }
+
+  behaviour("skips the retry and dead letter topics of others, unless its pattern names them", async (context) => {
+    const { connect, topic, admin } = context;
+    const client = connect(quiet);
+    const topics = [topic, `${topic}-other-DLQ`, `${topic}-other-RETRY`];
+    for (const name of topics) await admin.topics.createNonPartitionedTopic(name);
+    await client.createWorker({ subscription: "all", topicsPattern: `${topic}.*`, handler() {} });
+    await client.createWorker({ subscription: "audit", topicsPattern: `${topic}.*-DLQ`, handler() {} });
+    const subscriptions = await Promise.all(topics.map((name) => admin.topics.getSubscriptions(name)));
+    expect(subscriptions).toEqual([["all"], ["audit"], []]);
+  });
+
+  behaviour("stores the dead letters of topics with different schemas", async ({ connect, topic, newTopic }) => {
+    const client = connect(quiet);
+    const other = newTopic();
+    const schema = Schema.avro<{ id: number }>({ type: "record", name: "A", fields: [{ name: "id", type: "int" }] });
+    const orders = await client.createProducer({ topic, schema });
+    const notes = await client.createProducer({ topic: other, schema: Schema.string });
+    const options = { topics: [topic, other], subscription: "s", retry: { maxAttempts: 1 }, handler: fail };
+    const worker = await client.createWorker(options);
+    await Promise.all([events(worker, "deadLetter", 1), orders.send({ value: { id: 1 } })]);
+    await Promise.all([events(worker, "deadLetter", 1), notes.send({ value: "note" })]);
+    const [order, note] = await deadLetters(client, `${topic}-s-DLQ`, 2);
+    expect(order?.schemaVersion).toHaveLength(8);
+    expect([String(note?.data), note?.schemaVersion?.length ?? 0]).toEqual(["note", 0]);
+  });
+
+  behaviour("ignores a retry count that was forwarded from another topic", async ({ connect, topic }) => {
+    const client = connect(quiet);
+    const worker = await client.createWorker({ ...common, topic, retry, handler: fail });
+    const failures = events(worker, "failed", 2);
+    const producer = await client.createProducer({ topic, schema: Schema.string });
+    await producer.send({ value: "bad", properties: { RECONSUMETIMES: "4" } });
+    expect(await failures).toMatchObject([{ attempt: 1 }, { attempt: 2 }]);
+  });
+
+  behaviour("handles an encrypted message once the key reader has recovered", async ({ connect, topic }) => {
+    const client = connect(quiet);
+    const { publicKey, privateKey } = createRsaKeyPair();
+    let calls = 0;
+    const cryptoKeyReader = {
+      getPublicKey: () => ({ key: publicKey }),
+      getPrivateKey: () => (++calls === 1 ? fail() : { key: privateKey }),
+    };
+    const handled = new Deferred<string>();
+    const handler = (value: string): void => handled.resolve(value);
+    await client.createWorker({ ...common, topic, retry, consumer: { cryptoKeyReader }, handler });
+    const producer = await client.createProducer({
+      topic,
+      schema: Schema.string,
+      encryptionKeys: ["k"],
+      cryptoKeyReader,
+    });
+    await producer.send({ value: "secret" });
+    expect([await handled.promise, calls]).toEqual(["secret", 2]);
+  });
+
+  behaviour("explains a missing retry topic", async ({ connect, topic, admin }) => {
+    await admin.topics.createNonPartitionedTopic(topic);
+    const options = { ...common, topic, consumer: { forceTopicCreation: false }, handler() {} };
+    await expect(connect().createWorker(options)).rejects.toMatchObject({
+      code: "TOPIC_NOT_FOUND",
+      topic: `${topic}-s-RETRY`,
+      message: expect.stringContaining("the retry topic does not exist: create it"),
+    });
+    await connect().createWorker({ ...options, retry: { mode: "inline" } });
+  });
+
+  behaviour("shares chunked messages between instances", async ({ connect, topic }) => {
+    const sizes: number[] = [];
+    const handler = (value: Uint8Array): number => sizes.push(value.length);
+    for (const client of [connect(), connect()]) await client.createWorker({ topic, subscription: "s", handler });
+    const options = { topic, batchingEnabled: false, chunkingEnabled: true, chunkMaxMessageSizeBytes: 1000 };
+    const producers = [await connect().createProducer(options), await connect().createProducer(options)];
+    await Promise.all(
+      producers.flatMap((producer) => numbered(8).map(() => producer.send({ value: Buffer.alloc(4500) }))),
+    );
+    await eventually(async () => expect(sizes).toEqual(Array(16).fill(4500)));
+  });
 
   behaviour("retries on a non-persistent topic, and keeps the dead letter", async ({ connect, topic }) => {
     const client = connect(quiet);

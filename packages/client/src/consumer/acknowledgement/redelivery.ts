@@ -2,9 +2,11 @@ import { encodeCommand, MessageId } from "@pulsewire/protocol";
 import { DeadLetters } from "../dead-letter/dead-letters.ts";
 import { EntryMap, type EntryPosition } from "../entry-map.ts";
 import type { ConsumerInterception, RedeliveryReason } from "../interceptors.ts";
+import { redeliveryDelayMs } from "../options/redelivery-backoff.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { ReceivedMessage } from "../receiving/received-message.ts";
 import type { ReceiverQueue } from "../receiving/receiver-queue.ts";
+import type { UnreadableEntry } from "../receiving/unreadable-entry.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { AckTracker } from "./ack-tracker.ts";
 import type { Discard } from "./discard.ts";
@@ -56,6 +58,13 @@ export class Redelivery<T> {
     const { ledger, entry, batchIndex } = message.messageId;
     this.unacked?.delete(ledger, entry, batchIndex);
     this.deadLetters?.forgetLastDelivery(ledger, entry, batchIndex);
+  }
+
+  /** The key reader may recover. An ordered subscription is left alone, because it would redeliver everything. */
+  onUndecryptable({ ledger, entry, redeliveryCount }: UnreadableEntry): void {
+    const { retriesUndecryptable, subscriptionType, negativeAckRedeliveryBackoff: backoff } = this.#partition.options;
+    if (retriesUndecryptable !== true || isOrdered(subscriptionType)) return;
+    this.negativeAcks.add(ledger, entry, backoff && redeliveryDelayMs(backoff, redeliveryCount));
   }
 
   /** Requests redelivery of all unacknowledged messages. */

@@ -36,8 +36,8 @@ export function copyMessage<T>(
 }
 
 /** Returns how many times a message has been retried. */
-export function reconsumeTimesOf<T>(message: Message<T>): number {
-  const times = Number(message.properties[DEAD_LETTER_PROPERTIES.reconsumeTimes] ?? 0);
+export function reconsumeTimesOf(properties: Readonly<Record<string, string>>): number {
+  const times = Number(properties[DEAD_LETTER_PROPERTIES.reconsumeTimes] ?? 0);
   return Number.isSafeInteger(times) && times >= 0 ? times : 0;
 }
 

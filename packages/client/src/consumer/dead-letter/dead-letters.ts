@@ -1,7 +1,8 @@
 import { compareInt64, type Int64, TopicName } from "@pulsewire/protocol";
 import { silentLogger, warnOnce } from "@pulsewire/protocol/internal";
-import { InvalidMessageError, PulsarError } from "../../errors.ts";
+import { IncompatibleSchemaError, InvalidMessageError, PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
+import type { ProducerMessage } from "../../producer/producer-message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import { isSegment, withoutSegment } from "../../scalable/names.ts";
 import type { Schema } from "../../schema/schema.ts";
@@ -149,7 +150,8 @@ export class DeadLetters<T> {
   async sendLater(message: Message<T>, delayMs: number, properties: Readonly<Record<string, string>>): Promise<void> {
     const { subscription } = this.#partition.options;
     const schema = await this.#schemaOf(message);
-    const times = reconsumeTimesOf(message) + 1;
+    // As in the Java client, the given properties can set the count.
+    const times = reconsumeTimesOf({ ...message.properties, ...properties }) + 1;
     const { topic } = message;
     const whole = isSegment(topic) ? withoutSegment(topic) : TopicName.parse(topic).partitionedTopic.toString();
     const origin = { topic: whole, subscription };
@@ -160,7 +162,7 @@ export class DeadLetters<T> {
     };
     const copy = { ...copyMessage(message, origin, extraProperties), schema };
     if (times > this.#maxRedeliverCount) {
-      await this.#deadLetters.send(copy, message);
+      await this.#sendDeadLetter(copy, message);
       this.#logExhausted(message);
     } else await this.#retryLetters.send({ ...copy, deliverAfterMs: delayMs }, message);
   }
@@ -173,7 +175,19 @@ export class DeadLetters<T> {
       ...copyMessage(message, { topic: withoutSegment(message.topic), subscription }, properties),
       schema,
     };
-    await this.#deadLetters.send(copy, message);
+    await this.#sendDeadLetter(copy, message);
+  }
+
+  /** Topics with different schemas can share a dead letter topic, which only accepts the first of them. */
+  async #sendDeadLetter(copy: ProducerMessage<Uint8Array>, message: Message<T>): Promise<void> {
+    try {
+      await this.#deadLetters.send(copy, message);
+    } catch (error) {
+      // A producer with a schema would label the copy with it.
+      const isSchemaless = passthroughSchema(this.#partition.options.schema.info).info === undefined;
+      if (!(error instanceof IncompatibleSchemaError) || !isSchemaless || copy.schema === undefined) throw error;
+      await this.#deadLetters.send({ ...copy, schema: undefined }, message);
+    }
   }
 
   /** @param drain false to abandon in-flight dead letters, leaving the originals on the subscription */

@@ -27,6 +27,8 @@ interface Computed {
   readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
   /** Set on a segment of a scalable topic that several consumers share. */
   readonly entryBucketDispatch?: boolean | undefined;
+  /** Set for a worker. On shared subscriptions, redelivers a message that cannot be decrypted after the backoff. */
+  readonly retriesUndecryptable?: boolean | undefined;
 }
 
 /** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */

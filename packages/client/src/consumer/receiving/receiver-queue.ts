@@ -305,6 +305,7 @@ export class ReceiverQueue<T> implements EntrySink<T> {
     const messageId = new MessageId(ledger, entry, source.partitionIndex);
     emitter.emit("unreadableMessage", { messageId, error, isAcknowledged });
     if (!isAcknowledged) this.#redelivery.unacked?.add({ ...unreadable, chunks }, -1);
+    if (!isAcknowledged && error.code === "CRYPTO") this.#redelivery.onUndecryptable(unreadable);
     this.#releasePermits(permits);
   }
 
