@@ -24,7 +24,7 @@ it("does not encode more empty Avro items than it would decode", async () => {
   await schema.load();
   const item = { a: Buffer.alloc(0) };
   expect(schema.decode(schema.encode([item]))).toEqual([item]);
-  expect(() => schema.encode(new Array(400_000).fill(item))).toThrow("the Avro value");
+  expect(() => schema.encode(Array.from({ length: 400_000 }, () => item))).toThrow("the Avro value");
 });
 
 it("decodes a long Avro linked list", async () => {
