@@ -77,7 +77,8 @@ function start(): Thread {
   worker.on("error", () => {});
   worker.on("exit", () => {
     if (thread !== started) return;
-    if (!started.hasStarted) startFailedAtMs = monotonicNow();
+    // This event can overtake the worker's first message.
+    if (!started.hasStarted && threads.receiveMessageOnPort(port) === undefined) startFailedAtMs = monotonicNow();
     stop(started);
     started.job?.respond({ id: started.job.id });
   });

@@ -62,6 +62,13 @@ it("leaves a job to the caller if the worker dies, and runs the next one in a ne
   expect(await run(program, faultyWorker("process.exit(1);"))).toBe("undefined b 2");
 });
 
+it("does not take a worker's early death for a failure to start", async () => {
+  // While this thread is blocked, the worker starts and exits.
+  const block = 'process.once("worker", () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500));';
+  const program = `${block} console.log(await roundTrip("!"), await roundTrip("b"));`;
+  expect(await run(program, faultyWorker("process.exit(1);"))).toBe("undefined b");
+});
+
 it("does not retry a worker that cannot start for every job", async () => {
   const program = 'console.log(await roundTrip("a"), await roundTrip("b"), workers.length);';
   expect(await run(program, { "compression/pulsewire-worker.js": 'import "./missing.js";' })).toBe(
