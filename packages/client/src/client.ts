@@ -207,10 +207,10 @@ export class PulsarClient {
    * On a partitioned topic the producer publishes to all partitions. If one fails to connect, the others are closed and
    * the call rejects.
    */
-  createProducer<T = Uint8Array, Input = T>(
+  createProducer<T = Uint8Array, Input = never>(
     options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
-  ): Promise<Producer<T | Input>>;
+  ): Promise<[Input] extends [never] ? Producer<T> : Pick<Producer<T | Input>, "send"> & Producer<T>>;
   createProducer<T>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#create(call, this.#listenersDone, async (context, signal) =>
       createProducer(resolveProducerOptions(options), context, signal),

@@ -83,6 +83,11 @@ export async function typesGoFromSendToValue(): Promise<void> {
   const asReceived: Producer<Reading> = producer;
   const send = async <T>(to: Producer<T>, value: T) => to.send({ value });
   const received = {} as Reading;
+  const sampleOf = <T>(_: Producer<T>): T => ({}) as T;
+  const inferred = sampleOf(producer);
+  same<typeof inferred, Reading>(true);
+  const open = <T>(schema: Schema<T>): Promise<Producer<T>> => client.createProducer({ topic: "t", schema });
+  await open(reading);
   await send(asReceived, received);
   await producer.send({ value: { ...received, value: 5, at: Date.now() } });
   // @ts-expect-error a long is not a string
