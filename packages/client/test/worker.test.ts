@@ -310,3 +310,16 @@ it("warns once of a batch with several keys if it keeps order by key", async () 
   await deliver(1, ["a", "b", "c"]);
   expect(emit.mock.calls).toMatchObject([[expect.stringContaining("KeyBased"), { code: "PULSEWIRE_MIXED_KEYS" }]]);
 });
+
+it("explains a missing permission on the retry topic", async () => {
+  const { context } = new FakeConsumerBroker();
+  const cause = new AuthorizationError("not authorized", { topic: `${TOPIC}-s-RETRY` });
+  Object.assign(context.lookup, { partitions: () => Promise.reject(cause) });
+  const options = { ...base, handler() {} };
+  const created = createWorker(planWorker(options), context, new AbortController().signal);
+  await expect(created).rejects.toMatchObject({
+    code: "AUTHORIZATION",
+    message: expect.stringContaining("the retry topic is not permitted: grant access"),
+    cause,
+  });
+});
