@@ -81,6 +81,8 @@ export class Failures {
     // A closing client still accepts sends while it waits for its listeners.
     if (code === "ALREADY_CLOSED" && closing !== undefined) return closing === "producer" ? "rejected" : "unknown";
     if (error instanceof Aborted) return error.wasEarly ? "rejected" : "unknown";
+    // The simulated compression thread is slow enough for its queue to outlast the send timeout.
+    if (code === "TIMEOUT" && this.#program.client.hasLargeMessages) this.disrupted();
     const isAbandoned =
       transaction !== undefined &&
       (transaction.state === "aborted" || this.#mayFailTransactions || Date.now() >= transaction.expiry.earliestMs);

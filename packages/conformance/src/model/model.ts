@@ -438,6 +438,8 @@ export class Model {
     if (a.n >= b.n || a.producer !== b.producer || !isComparable) return false;
     // An iterator that had to wait resolves a few microtasks later than another that did not.
     if (a.isUnordered || b.isUnordered || (receiving === "iterator" && concurrency > 1)) return false;
+    // A worker with batches promises no order, and a reconnect mixes old and new deliveries in them.
+    if (isWorker(program) && program.worker.hasBatches && this.#hadFault) return false;
     if (a.source !== undefined) return a.transaction === undefined;
     // Two stream consumers can share a segment, whatever their type.
     const mayShare = isShared(program) || (isScalable(program) && count > 1);

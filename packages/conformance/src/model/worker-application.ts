@@ -7,7 +7,7 @@ import { MAX_ATTEMPTS, workerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import { codeOf } from "./failures.ts";
 import type { Tracked } from "./model.ts";
-import { misbehaves, retryModeOf } from "./program.ts";
+import { isDisruptive, misbehaves, retryModeOf } from "./program.ts";
 import type { Sender } from "./sender.ts";
 import { type CloseMethod, CREATE_TIMEOUTS, type Service } from "./service.ts";
 import { misbehave, UserCodeError } from "./user-code.ts";
@@ -136,8 +136,9 @@ export class WorkerApplication implements Application {
     const onFailed = (): void => {
       if (!this.#running.delete(signal)) return;
       for (const m of tracked) m.hasFailed = true;
-      // A retry or dead letter that finds the memory limit reached also ends in a negative acknowledgement.
-      if (retryModeOf(program) !== "nack" && program.client.memoryLimitBytes === 0) return;
+      // A retry or dead letter that cannot be published also ends in a negative acknowledgement.
+      const mayFailToCopy = program.client.memoryLimitBytes > 0 || program.steps.some(isDisruptive);
+      if (retryModeOf(program) !== "nack" && !mayFailToCopy) return;
       for (const { messageId } of messages) model.lateRedeliveryRequested(messageId);
     };
     this.#running.add(signal);
