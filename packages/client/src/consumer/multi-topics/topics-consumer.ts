@@ -266,13 +266,16 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   getLastMessageIds(given?: CallOptions): Promise<readonly MessageId[]> {
     const call = this.callOptions("getLastMessageIds()", given);
-    return ignoreRejection(Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))));
+    return publicCall(call.signal, () =>
+      Promise.all(this.#set.all.map((partition) => partition.getLastMessageId(call))),
+    );
   }
 
   getBrokerConsumerStats(given?: CallOptions): Promise<readonly BrokerConsumerStats[]> {
     const call = this.callOptions("getBrokerConsumerStats()", given);
-    const stats = Promise.all(this.#set.all.map((partition) => partition.getBrokerConsumerStats(call)));
-    return ignoreRejection(stats.then((each) => each.flat()));
+    return publicCall(call.signal, async () =>
+      (await Promise.all(this.#set.all.map((partition) => partition.getBrokerConsumerStats(call)))).flat(),
+    );
   }
 
   addTopic(topic: string, given?: CallOptions): Promise<void> {

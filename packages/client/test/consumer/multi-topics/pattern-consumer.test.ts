@@ -15,6 +15,13 @@ import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
 import { full, recordEvents } from "./topics-fixture.ts";
 
 describe("pattern consumer", () => {
+  it("rejects a call whose signal has aborted, even without topics", async () => {
+    const consumer = await new PatternFixture().pattern({ topicsPattern: "nothing-.*" });
+    const call = { signal: AbortSignal.abort("stop") };
+    await expect(consumer.getLastMessageIds(call)).rejects.toBe("stop");
+    await expect(consumer.getBrokerConsumerStats?.(call)).rejects.toBe("stop");
+  });
+
   it("subscribes to matching topics and partitions without creating any", async () => {
     const fixture = new PatternFixture(["t-a", "t-p-partition-0", "t-p-partition-2", "other"]);
     const consumer = await fixture.pattern();
