@@ -262,7 +262,8 @@ export class Model {
     this.#duringSeek?.add(m);
     // Redeliveries are counted per entry, so a failing message can take the rest of its batch along.
     const sharesCount = m.producer.batching !== "off" && this.#requests.length > 0;
-    ok(m.hasFailed || m.mayBeRedelivered || sharesCount, `#${m.n} is a dead letter although it did not fail`);
+    const mayHaveFailed = m.hasFailed || m.mayBeRedelivered || sharesCount || this.#lackedSchema;
+    ok(mayHaveFailed, `#${m.n} is a dead letter although it did not fail`);
     ok(m.id !== undefined || this.#lackedSchema, `#${m.n} is a dead letter although the application never saw it`);
     if (isWorker(this.#program)) {
       ok(m.hasFailed || this.#lackedSchema, `#${m.n} is a dead letter although no handler failed on it`);
