@@ -58,15 +58,18 @@ export async function inTransaction(
   let transaction: OpenTransaction | undefined;
   const run = async (real: OpenTransaction["real"]): Promise<void> => {
     transaction = { real, model: service.track(real, calledAt) };
-    await work(transaction);
+    await work(transaction).finally(() => {
+      calls.watch(work, "the end of transaction()", endLimitMs(context), done).catch(() => {});
+    });
     if (transaction.model.state === "open") transaction.model.state = "unknown";
   };
   const timeoutMs = program.client.transactionTimeoutMs;
+  // The call includes the application's work, so it has no limit as a whole and may outlast the client.
+  const done: Promise<void> = calls.run(work, "transaction", Number.POSITIVE_INFINITY, (call) =>
+    service.client.transaction(run, { timeoutMs }, call),
+  );
   try {
-    // The call includes the application's work, so it may outlast the client.
-    await calls.run(work, "transaction", 3 * endLimitMs(context), (call) =>
-      service.client.transaction(run, { timeoutMs }, call),
-    );
+    await done;
   } catch (error) {
     const isAborted = transaction?.model.state === "open" || (transaction && isRolledBack(transaction, error));
     if (isAborted && transaction) model.rolledBack(transaction.model);
