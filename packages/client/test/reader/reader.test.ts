@@ -488,6 +488,18 @@ describe("hasMessageAvailable", () => {
     expect(await reader.hasMessageAvailable()).toBe(false);
   });
 
+  it("is false after a reconnect if the only entry was the last chunk of an earlier message", async () => {
+    const broker = new FakeConsumerBroker();
+    setLast(broker, { entryId: 1 });
+    const reader = await broker.read({ startMessageId: new MessageId(1, 1), startMessageIdInclusive: true });
+    broker.connection.deliver(chunk(1, "u", 1, ["x", "y"]));
+    broker.connection.close();
+    await broker.reconnect();
+    const available = reader.hasMessageAvailable();
+    await broker.clock.advance(2000);
+    expect(await available).toBe(false);
+  });
+
   it("rejects once the reader is closed", async () => {
     const broker = new FakeConsumerBroker();
     const reader = await broker.read();

@@ -113,6 +113,7 @@ export class EntryDecoder<T> {
         this.#sink.onChunk();
         whole ??= this.#chunks.add(message, entry.metadata, entry.payload);
         if (whole === undefined) {
+          filter?.onChunk(ledgerId, entryId);
           this.#sink.onDecoded(NOTHING, 1);
           return undefined;
         }

@@ -95,6 +95,11 @@ export class StartFilter {
     return order > 0 ? 0 : this.#firstIndex;
   }
 
+  /** A chunk may never complete a message, but a reader has still got past it. A time only applies to whole messages. */
+  onChunk(ledger: Int64, entry: Int64): void {
+    if (!this.#isDurable) this.firstIndexOf(ledger, entry, Number.NEGATIVE_INFINITY);
+  }
+
   #isAfterEnd(ledger: Int64, entry: Int64): boolean {
     const end = this.#end;
     return end !== undefined && (compareInt64(ledger, end.ledger) || compareInt64(entry, end.entry)) > 0;
