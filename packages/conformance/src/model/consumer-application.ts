@@ -221,8 +221,8 @@ export class ConsumerApplication implements Application {
     const how = userCode.next("handler");
     if (how !== undefined) {
       for (const { message } of deliveries) model.lateRedeliveryRequested(message.messageId);
-      // A later cumulative acknowledgement covers a message whose handler threw.
-      if (how === "throws" && ack === "cumulative") for (const { m } of deliveries) model.processed(m);
+      // A later cumulative acknowledgement covers a message whose handler threw or hangs.
+      if (how !== "isSlow" && ack === "cumulative") for (const { m } of deliveries) model.processed(m);
       if (how === "hangs") {
         this.isBroken = true;
         this.#onHung();
