@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { nth, outcome } from "../test-kit.ts";
 import { reactions } from "../util/manual-clock.ts";
 import { FakeConsumerBroker, takeAll, values } from "./consumer-fixture.ts";
@@ -85,4 +85,17 @@ it("serves receives that share a signal in order, and loses no message to an abo
   broker.connection.deliver(single(0, "a"), single(1, "b"), single(2, "c"));
   const outcomes = await Promise.all(receives.map((received) => outcome(received.then(({ value }) => value))));
   expect([outcomes, consumer.queuedMessages]).toEqual([["enough", "a", "enough", "b", "enough"], 1]);
+});
+
+it("does not dead-letter a queued message that the broker redelivers past the limit", async () => {
+  const broker = new FakeConsumerBroker();
+  // A dead letter starts with a schema lookup.
+  const onDeadLetter = vi.fn(() => new Promise(() => {}));
+  Object.assign(broker.context.lookup, { schema: onDeadLetter });
+  const consumer = await broker.subscribe({ subscriptionType: "Shared", deadLetterPolicy: { maxRedeliverCount: 2 } });
+  const metadata = { schemaVersion: new Uint8Array(8) };
+  broker.connection.deliver(single(0, "a", { metadata }), single(0, "a", { metadata, redeliveryCount: 3 }));
+  await reactions();
+  expect(onDeadLetter).not.toHaveBeenCalled();
+  expect(await takeAll(consumer)).toMatchObject([{ value: "a", redeliveryCount: 3 }]);
 });

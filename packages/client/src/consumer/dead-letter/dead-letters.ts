@@ -72,23 +72,26 @@ export class DeadLetters<T> {
    */
   withholds(message: ReceivedMessage<T>): boolean {
     if (this.#inFlight.size > 0 && this.#inFlight.has(message.messageId.toString())) return true;
-    if (this.#redeliveriesOf(message) <= this.#maxRedeliverCount) return false;
+    if (!this.isPastLimit(message)) return false;
     if (this.#dropped.has(message.messageId.toString())) return false;
     this.#deadLetter(message);
     return true;
   }
 
-  /** Called when a redelivery drops a queued message, which the application has not seen. */
+  isPastLimit(message: ReceivedMessage<T>): boolean {
+    return this.#redeliveriesOf(message) > this.#maxRedeliverCount;
+  }
+
+  /** Called when a redelivery drops a queued, unseen message. Aborts can raise its count by more than one. */
   onDropped(message: ReceivedMessage<T>): void {
-    if (this.#redeliveriesOf(message) < this.#maxRedeliverCount) return;
     this.#dropped.add(message.messageId.toString());
     if (this.#dropped.size > MAX_COUNTED) this.#dropped.delete(this.#dropped.values().next().value ?? "");
   }
 
   /** Called when the application receives a message. */
   onTaken(message: ReceivedMessage<T>): void {
-    if (this.#redeliveriesOf(message) < this.#maxRedeliverCount) return;
     if (this.#dropped.size > 0) this.#dropped.delete(message.messageId.toString());
+    if (this.#redeliveriesOf(message) < this.#maxRedeliverCount) return;
     const entry = ReceivedMessage.entryOf(message);
     if (entry === undefined) return;
     const known = this.#last.get(entry.ledger, entry.entry);

@@ -7,7 +7,7 @@ import type { Discard } from "../acknowledgement/discard.ts";
 import type { Redelivery } from "../acknowledgement/redelivery.ts";
 import { UnackedLimitCheck } from "../acknowledgement/unacked-limit-check.ts";
 import { positionsOf } from "../dead-letter/dead-letters.ts";
-import type { EntryMap } from "../entry-map.ts";
+import { EntryMap } from "../entry-map.ts";
 import type { PartitionConsumerOptions, PartitionContext } from "../partition-context.ts";
 import { EARLIEST, StartFilter, type StartPosition } from "../subscription/start-position.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
@@ -278,6 +278,12 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   onDecoded(messages: readonly ReceivedMessage<T>[], permits: number): void {
     const { deadLetters } = this.#redelivery;
     if (messages[0] !== undefined) this.#measure(messages[0], messages.length + permits);
+    if (messages[0] !== undefined && deadLetters?.isPastLimit(messages[0]) === true) {
+      // An abort redelivers without a request, so an earlier delivery may still be queued and unseen.
+      const entries: EntryMap<true> = new EntryMap();
+      for (const { ledger, entry } of positionsOf(messages[0])) entries.set(ledger, entry, true);
+      this.dropEntries(entries);
+    }
     let withheld = 0;
     for (const message of messages) {
       if (deadLetters?.withholds(message) === true) {
