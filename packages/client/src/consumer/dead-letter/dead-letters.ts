@@ -41,7 +41,7 @@ export class DeadLetters<T> {
   #inFlight: Set<string> = new Set();
   /** Also includes those from before a seek. */
   readonly #publishing: Set<Promise<void>> = new Set();
-  /** Ids of messages whose final delivery was dropped from the receiver queue, and so does not count. */
+  /** Ids of messages whose latest delivery was dropped from the receiver queue, and so does not count. */
   readonly #dropped: Set<string> = new Set();
   readonly #deadLetterTopic: string;
   readonly #deadLetters: DeadLetterProducer;
