@@ -351,6 +351,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
       const { deadLetters } = this.#redelivery;
       if (deadLetters !== undefined) await waitBeforeClose(deadLetters.close(true), this.#partition.context);
       await this.#acks.close();
+      // The broker would never answer an ACK that follows CLOSE_CONSUMER.
+      this.#partition.connection = undefined;
       await this.#detach(connection);
     });
     this.#release();

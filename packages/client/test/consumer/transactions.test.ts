@@ -46,6 +46,18 @@ describe("acknowledging in a transaction", () => {
     await consumer.acknowledge([], { transaction });
   });
 
+  it("rejects if the consumer detaches during the call", async () => {
+    const { broker, consumer, coordinators, transaction } = await setUp("Shared");
+    const enlisted = new Deferred<void>();
+    coordinators.addSubscription = () => enlisted.promise;
+    broker.connection.answers.set("CLOSE_CONSUMER", () => new Promise(() => {}));
+    broker.connection.deliver(single(0, "a"));
+    const acknowledged = consumer.acknowledge(await consumer.receive(), { transaction });
+    expect(await outcome(consumer.close())).toBe("pending");
+    enlisted.resolve();
+    expect([await outcome(acknowledged), broker.connection.acked]).toEqual(["NOT_CONNECTED", []]);
+  });
+
   it.each(["before", "during"])("rejects if a seek happens %s the call", async (when) => {
     const { broker, consumer, coordinators, transaction } = await setUp("Exclusive");
     const enlisted = new Deferred<void>();
