@@ -150,6 +150,9 @@ export class WorkerApplication implements Application {
       throw error;
     }
     if (!this.#running.delete(signal)) return;
+    // The worker asks for a message again if the receipt of its acknowledgement times out.
+    const mayLoseReceipt = program.consumer.ackReceipt && program.steps.some(isDisruptive);
+    for (const { messageId } of mayLoseReceipt ? messages : []) model.lateRedeliveryRequested(messageId);
     for (const m of tracked) model.processed(m);
     for (const message of messages) this.#unfinished.delete(this.#orderOf(message));
   }
