@@ -210,7 +210,7 @@ export class PulsarClient {
   createProducer<T = Uint8Array, Input = never>(
     options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
-  ): Promise<[Input] extends [never] ? Producer<T> : Pick<Producer<T | Input>, "send"> & Producer<T>>;
+  ): Promise<([Input] extends [never] ? unknown : Pick<Producer<T | Input>, "send">) & Producer<T>>;
   createProducer<T>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#create(call, this.#listenersDone, async (context, signal) =>
       createProducer(resolveProducerOptions(options), context, signal),
