@@ -4,6 +4,7 @@ import type { Message, MessageId } from "@pulsewire/client";
 import { type Closing, codeOf, Failures } from "./failures.ts";
 import { createValue } from "./payload.ts";
 import {
+  hasDeadLetters,
   isScalable,
   isShared,
   isWorker,
@@ -280,10 +281,11 @@ export class Model {
     this.#requests.push(id);
     const { ack, count, batchIndexAck } = this.#program.consumer;
     // Without batch index acknowledgement, only this consumer knows which part of a batch is done, and only until the rest
-    // is acknowledged. The rest of a list is acknowledged after this request.
+    // is acknowledged. The rest of a list, or a dead letter, is acknowledged after this request.
     // Apache Pulsar also omits the acknowledged indexes if the batch is completed while it is being read.
     const repeatsBatches =
-      this.#program.broker === "apache-pulsar" || (!batchIndexAck && (count > 1 || ack === "list"));
+      this.#program.broker === "apache-pulsar" ||
+      (!batchIndexAck && (count > 1 || ack === "list" || hasDeadLetters(this.#program)));
     for (const m of this.messages) {
       const isUnknown = m.state === "processed" && m.producer.batching !== "off" && repeatsBatches;
       if (m.id !== undefined && (m.state === "received" || isUnknown)) m.mayBeRedelivered ||= this.#isRequested(m.id);
