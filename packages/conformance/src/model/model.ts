@@ -99,6 +99,15 @@ export class Model {
     return this.messages.some(({ transaction }) => transaction !== undefined && transaction.endedAt === undefined);
   }
 
+  /** If two consumers each hold chunks of an unfinished send, neither can prove on a quiet topic that they are abandoned. */
+  get mayKeepAbandonedChunks(): boolean {
+    const { consumer, steps } = this.#program;
+    const hasUpload = steps.some(({ op }) => op === "upload");
+    const mayBeAbandoned = (m: Tracked): boolean =>
+      m.producer.chunking !== "off" && (hasUpload || m.send === "unknown");
+    return consumer.count > 1 && isShared(this.#program) && this.messages.some(mayBeAbandoned);
+  }
+
   /** Changes when a message advances. Redeliveries and their results do not count, since they may repeat forever. */
   get progress(): number {
     return this.messages

@@ -376,17 +376,21 @@ class Runner implements Context {
   async #drain(): Promise<void> {
     await this.#endTransaction("commit");
     await Promise.all(this.#sends);
+    let busyAtMs = performance.now();
     for (let round = 1; ; round++) {
       await this.#instance.closeBroken();
       await this.#open(true);
       for (const application of this.#instance.applications) application.start();
       await this.#pause(round);
+      if (this.#background.size > 0 || this.model.outstanding.length > 0) busyAtMs = performance.now();
       if (this.#background.size > 0) continue;
       if (this.model.outstanding.length === 0) {
-        if (!(await this.#isBacklogEmpty())) continue;
+        const isQuiet = performance.now() - busyAtMs > this.environment.stuckAfterMs / 2;
+        const isDone = async () => (isQuiet && this.model.mayKeepAbandonedChunks) || (await this.#isBacklogEmpty());
+        if (!(await isDone())) continue;
         const results = await Promise.all(this.#instance.readings.map((reading) => reading.catchUp()));
         const isIdle = this.#background.size === 0 && this.model.outstanding.length === 0;
-        if (isIdle && results.every(Boolean) && (await this.#isBacklogEmpty())) return this.model.drained();
+        if (isIdle && results.every(Boolean) && (await isDone())) return this.model.drained();
       } else if (round % 10 === 0 && !isScalable(this.program)) {
         // Reporting a loss without waiting for the timeout keeps shrinking fast.
         const missing = this.model.outstanding.filter(({ id, send }) => id === undefined && send === "stored");
