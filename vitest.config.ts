@@ -14,6 +14,10 @@ const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
   "**/test/**/{avro,clock,crc32c,system-clock}.test.ts",
   "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
+  // These expect a process warning, and a process emits only a limited number for each code.
+  "**/test/{client,gateway,official-input,worker}.test.ts",
+  "**/test/consumer/**/{dead-letters,listener,topics-consumer}.test.ts",
+  "**/test/{internal/warn-once,options/mistakes,options/validators,schema/everyday-values}.test.ts",
 ];
 
 /** Starts first, because vitest orders projects by name. Started last, it would finish long after the other files. */
