@@ -60,9 +60,9 @@ onEachBroker("seek", (behaviour) => {
     const producer = await client.createProducer({ topic, batchingEnabled: false });
     const consumer = await client.subscribe({ topic, subscription: "s" });
     await sendAll(producer, numbered(5));
-    const before = await receive(consumer, 5);
-    const lastTime = before[4]?.publishTime ?? 0;
-    // The next publish time must differ from the last one.
+    await receive(consumer, 5);
+    const lastTime = Date.now();
+    // The next publish time must be after the broker's timestamps, which are later than the publish times.
     while (Date.now() <= lastTime + 1) await new Promise(setImmediate);
     await sendAll(producer, numbered(5, 5));
     const after = await receive(consumer, 5);

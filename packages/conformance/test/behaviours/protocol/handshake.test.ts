@@ -140,8 +140,13 @@ onEachBroker("protocol: lookup", (behaviour) => {
     const namespace = `public/lookup-${newTopic().slice(-12)}`;
     await admin.namespaces.createNamespace(namespace, { policies: { bundles: { numBundles: 64 } } });
     const client = await connectRaw();
-    const topic = newTopic(namespace);
-    const answer = await client.request("PRODUCER", { topic, producerId: 1 });
+    let topic = newTopic(namespace);
+    let answer = await client.request("PRODUCER", { topic, producerId: 2 });
+    // Apache Pulsar loads the bundle of the namespace's system topic by itself, and a topic may fall into it.
+    for (let producerId = 3; producerId < 6 && answer.type !== "ERROR"; producerId++) {
+      topic = newTopic(namespace);
+      answer = await client.request("PRODUCER", { topic, producerId });
+    }
     expect(answer.type).toBe("ERROR");
     expect(serverErrorName((answer.body as { readonly error: number }).error)).toBe("ServiceNotReady");
     await client.ask("LOOKUP", { topic }, "LOOKUP_RESPONSE");
