@@ -103,7 +103,7 @@ export function consumerOptions(context: Context): ConsumerOptions<unknown> {
 
 export function workerOptions(context: Context): WorkerSettings<unknown> {
   const { program, topic } = context;
-  const { concurrency, queueSize } = program.consumer;
+  const { concurrency, queueSize, type } = program.consumer;
   const { isOrdered, retryMode, retryDelayMs, handlerTimeoutMs, maxMessagesPerSecond } = program.worker;
   return {
     ...subscriptionOptions(context),
@@ -118,7 +118,12 @@ export function workerOptions(context: Context): WorkerSettings<unknown> {
       maxDelayMs: pollIntervalMs(program) + 200,
     },
     deadLetter: { topic: `${topic}-dead` },
-    consumer: { ...deliveryOptions(context), ...(queueSize < 1000 && { receiverQueueSize: queueSize }) },
+    consumer: {
+      ...deliveryOptions(context),
+      ...(queueSize < 1000 && { receiverQueueSize: queueSize }),
+      // Apache Pulsar's Shared dispatcher can stall on chunks while the queue is still small.
+      ...(program.broker === "apache-pulsar" && type === "Shared" && { autoScaledReceiverQueueSizeEnabled: false }),
+    },
   };
 }
 
