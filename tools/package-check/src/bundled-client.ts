@@ -67,7 +67,7 @@ export function checkModule(peers: Peers, format: "esm" | "cjs"): string {
   return [...imports, ...client, tracing].join("\n");
 }
 
-/** What `check` returns if everything works. */
+/** The result of `check` if everything works. */
 export function checkResult(peers: Peers): string {
   const codecs = "LZ4,LZ4,ZLIB,ZLIB,ZSTD,ZSTD,SNAPPY,SNAPPY";
   return peers === "absent"

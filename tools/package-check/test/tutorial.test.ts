@@ -39,7 +39,7 @@ it("works as printed, from an empty folder", { timeout: 600_000 }, async () => {
   onTestFinished(() => {
     for (const terminal of terminals) terminal[Symbol.dispose]();
   });
-  /** What the last commands in the first terminal printed. */
+  /** The output of the last commands in the first terminal. */
   let output = "";
   const files: string[] = [];
   for (const [, prose = "", language, text = ""] of page.matchAll(/(.*?)^```(\w+)\n(.*?)^```$/gmsu)) {

@@ -4,7 +4,7 @@ import type { MessageListener } from "../consumer/receiving/message-listener.ts"
 import { splitPartition } from "../lookup/partition-name.ts";
 import type { HandlingOptions } from "./handling-options.ts";
 
-/** What a `HandlerConsumer` subscribes to, and how it treats failures. */
+/** The subscription and failure handling of a `HandlerConsumer`. */
 export interface HandlingPlan {
   readonly options: HandlingOptions;
   /** The topics, the schema and any consumer options of the user, which `subscribe` validates. */

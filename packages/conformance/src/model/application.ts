@@ -2,7 +2,7 @@ import type { Consumer } from "@pulsewire/client";
 import type { MessageSpec } from "./program.ts";
 import type { CloseMethod } from "./service.ts";
 
-/** What a handler publishes for each message, if the program says so. */
+/** The result that a handler publishes for each message, if the program forwards. */
 export const RESULT: MessageSpec = {
   bytes: 10,
   isCompressible: false,

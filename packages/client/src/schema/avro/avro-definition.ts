@@ -27,7 +27,7 @@ interface BinaryScalars {
   readonly decimal: string;
 }
 
-/** What a producer accepts for those types. */
+/** The values that a producer accepts for those types. */
 interface InputScalars extends Omit<BinaryScalars, "long" | "timestamp-millis"> {
   readonly long: bigint | number;
   readonly "timestamp-millis": Date | number;
