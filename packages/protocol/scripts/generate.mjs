@@ -1,5 +1,5 @@
-// Generates src/gen from proto/: the protobufjs static codec and its TypeScript declarations. Also embeds the ZSTD
-// module. The output is not committed; do not edit it.
+// Generates src/gen from proto/: the protobufjs static codec and its TypeScript declarations. Also embeds the
+// WebAssembly modules. The output is not committed; do not edit it.
 //
 // The codec differs from plain pbjs output in these ways:
 // - Enums are open, so an unknown value from a newer broker is preserved instead of dropped.
@@ -10,6 +10,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { wasmBinaries } from "./assemble.mjs";
 import { declarations } from "./declarations.mjs";
 import { zstdBinary } from "./zstd-binary.mjs";
 
@@ -50,6 +51,7 @@ mkdirSync(output, { recursive: true });
 write("pulsar-api.js", defineLazily(limitNesting(shareRepeatedCode(removeUnused(adapt(await generate()))))));
 write("pulsar-api.d.ts", declarations(root));
 write("zstd-binary.ts", zstdBinary());
+write("wasm-binaries.ts", await wasmBinaries());
 
 function generate() {
   return new Promise((resolve, reject) => {

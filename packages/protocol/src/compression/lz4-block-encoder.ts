@@ -59,7 +59,7 @@ export function compressLz4Block(input: Uint8Array): Uint8Array {
   }
   out = writeToken(output, out, length - anchor, 0);
   output.set(input.subarray(anchor), out);
-  return copyOut(output, out + length - anchor);
+  return copyOut(output, 0, out + length - anchor);
 }
 
 /** Writes the token and the rest of the literal count. Returns the offset for the literals. */

@@ -4,6 +4,7 @@ import { decompressLz4Block } from "./lz4-block-decoder.ts";
 import { compressLz4Block } from "./lz4-block-encoder.ts";
 import { decompressSnappy } from "./snappy-decoder.ts";
 import { compressSnappy } from "./snappy-encoder.ts";
+import { compressInWasm, decompressInWasm } from "./wasm-blocks.ts";
 import { zlibCodec } from "./zlib-codec.ts";
 import { loadZstdCodec } from "./zstd-codec.ts";
 
@@ -13,9 +14,17 @@ const noneCodec: CompressionCodec = {
   decompress: (input) => input,
 };
 
-const lz4Codec: CompressionCodec = { type: "LZ4", compress: compressLz4Block, decompress: decompressLz4Block };
+const lz4Codec: CompressionCodec = {
+  type: "LZ4",
+  compress: (input) => compressInWasm("lz4", input) ?? compressLz4Block(input),
+  decompress: (input, size) => decompressInWasm("lz4", input, size) ?? decompressLz4Block(input, size),
+};
 
-const snappyCodec: CompressionCodec = { type: "SNAPPY", compress: compressSnappy, decompress: decompressSnappy };
+const snappyCodec: CompressionCodec = {
+  type: "SNAPPY",
+  compress: (input) => compressInWasm("snappy", input) ?? compressSnappy(input),
+  decompress: (input, size) => decompressInWasm("snappy", input, size) ?? decompressSnappy(input, size),
+};
 
 const builtIn = new WeakSet([noneCodec, lz4Codec, zlibCodec, snappyCodec]);
 

@@ -12,8 +12,8 @@ export function getScratch(size: number): Uint8Array {
   return pooled;
 }
 
-export function copyOut(scratch: Uint8Array, size: number): Uint8Array {
-  const output = Buffer.allocUnsafe(size);
-  output.set(scratch.subarray(0, size));
+export function copyOut(scratch: Uint8Array, start: number, end: number): Uint8Array {
+  const output = Buffer.allocUnsafe(end - start);
+  output.set(scratch.subarray(start, end));
   return output;
 }

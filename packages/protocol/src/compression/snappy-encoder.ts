@@ -54,7 +54,7 @@ export function compressSnappy(input: Uint8Array): Uint8Array {
   }
   out = writeLiteralTag(output, out, length - anchor);
   output.set(input.subarray(anchor), out);
-  return copyOut(output, out + length - anchor);
+  return copyOut(output, 0, out + length - anchor);
 }
 
 function writeLength(output: Uint8Array, length: number): number {

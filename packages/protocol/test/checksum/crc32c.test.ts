@@ -2,10 +2,9 @@ import fc from "fast-check";
 import { afterEach, describe, expect, it } from "vitest";
 import { crc32c, setCrc32c } from "../../src/checksum/crc32c.ts";
 import { crc32cByTables } from "../../src/checksum/crc32c-table.ts";
-import { CRC32C_MODULE_BASE64, createCrc32cWasm } from "../../src/checksum/crc32c-wasm.ts";
+import { createCrc32cWasm } from "../../src/checksum/crc32c-wasm.ts";
 import { fuzzBudget } from "../fuzz-budget.ts";
 import { knownAnswers } from "../vectors/known-answers.ts";
-import { assembleCrc32c } from "./assemble.ts";
 
 const wasm = createCrc32cWasm();
 if (wasm === undefined) throw new Error("WebAssembly is unavailable");
@@ -58,10 +57,6 @@ describe.each(Object.entries(implementations))("CRC-32C %s", (_, implementation)
 });
 
 describe("the WebAssembly module", () => {
-  it("matches crc32c.wat", async () => {
-    expect(await assembleCrc32c()).toBe(CRC32C_MODULE_BASE64);
-  });
-
   it("handles input larger than its memory", () => {
     const input = Uint8Array.from({ length: 300_001 }, (_, i) => (i * 7) & 255);
     expect(wasm(input, 0, input.length, 5)).toBe(crc32cByTables(input, 0, input.length, 5));

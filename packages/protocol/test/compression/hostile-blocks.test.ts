@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { decompressLz4Block } from "../../src/compression/lz4-block-decoder.ts";
 import { decompressSnappy } from "../../src/compression/snappy-decoder.ts";
+import { decompressInWasm } from "../../src/compression/wasm-blocks.ts";
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex.replaceAll(" ", ""), "hex"));
 
@@ -21,6 +22,7 @@ describe("the LZ4 decoder", () => {
     ["an impossible size", "20 61 62", 5_000_000, "declares 5000000"],
   ])("rejects %s", (_, hex, size, reason) => {
     expect(() => decompressLz4Block(bytes(hex), size)).toThrow(reason);
+    expect(decompressInWasm("lz4", bytes(hex), size)).toBeUndefined();
   });
 
   it("copies a match that overlaps its own output", () => {
@@ -46,10 +48,14 @@ describe("the Snappy decoder", () => {
     ["too few bytes", "05 04 61 62", 5, "contains 2"],
   ])("rejects %s", (_, hex, size, reason) => {
     expect(() => decompressSnappy(bytes(hex), size)).toThrow(reason);
+    expect(decompressInWasm("snappy", bytes(hex), size)).toBeUndefined();
   });
 
-  it("reads all forms of literals and copies", () => {
-    const text = (hex: string, size: number): string => Buffer.from(decompressSnappy(bytes(hex), size)).toString();
+  it.each([
+    ["JavaScript", decompressSnappy],
+    ["WebAssembly", (input: Uint8Array, size: number) => decompressInWasm("snappy", input, size) ?? []],
+  ])("reads all forms of literals and copies in %s", (_, decompress) => {
+    const text = (hex: string, size: number): string => Buffer.from(decompress(bytes(hex), size)).toString();
     expect(text("07 08 61 62 63 01 03", 7)).toBe("abcabca");
     expect(text("06 08 61 62 63 0a 03 00", 6)).toBe("abcabc");
     expect(text("06 08 61 62 63 0b 03 00 00 00", 6)).toBe("abcabc");
