@@ -46,7 +46,10 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly batchingMaxMessages?: number | undefined;
   /** Maximum payload bytes per batch, before compression. Default 131 072. */
   readonly batchingMaxBytes?: number | undefined;
-  /** Maximum time a message waits for its batch to fill. 0 batches the sends of one event loop turn. Default 1. */
+  /**
+   * How long a batch waits to fill. 0 batches the sends of one event loop turn. By default, a batch waits only while
+   * earlier messages to its topic or partition are pending, and at most 1 ms.
+   */
   readonly batchingMaxPublishDelayMs?: number | undefined;
   /**
    * Maximum number of messages awaiting a receipt, including the open batch. Default 0: limited only by the client's
@@ -115,7 +118,8 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly hashingScheme?: HashingScheme | undefined;
   /**
    * How long round-robin routing stays on a partition so that batches can fill, in multiples of
-   * `batchingMaxPublishDelayMs`. With a delay of 0, it switches on every message. Default 10, at least 1.
+   * `batchingMaxPublishDelayMs`, or of 1 ms if that is not set. With a delay of 0, it switches on every message.
+   * Default 10, at least 1.
    */
   readonly batchingPartitionSwitchFrequencyByPublishDelay?: number | undefined;
   /** Maximum number of pending messages across all partitions. Default 0: no additional limit. */
@@ -139,6 +143,8 @@ type WithoutDefault =
 
 /** {@link ProducerOptions} with defaults applied. */
 export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDefault> & {
+  /** Whether a batch skips the publish delay when no receipt is outstanding. True unless the user set a delay. */
+  readonly flushesWhenIdle: boolean;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
 };
@@ -199,6 +205,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
       min: 0,
       max: MAX_TIMER_MS,
     }),
+    flushesWhenIdle: !reader.has("batchingMaxPublishDelayMs"),
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),
     compressionType,

@@ -158,26 +158,28 @@ export class SendPipeline {
     if (!this.#batcher.accepts(message, sequenceId)) this.#flushBatch();
     this.#sendTimer.watch(this.#batcher.add(message, sequenceId).startedAtMs);
     if (this.#batcher.isFull) this.#flushBatch();
-    else this.#armBatchTimer();
+    else this.#scheduleFlush();
   }
 
-  #armBatchTimer(): void {
-    if (this.#options.batchingMaxPublishDelayMs === 0) {
-      if (this.#flushesNextTurn) return;
+  /** Sends the open batch at the end of this turn or after the publish delay. */
+  #scheduleFlush(): void {
+    if (this.#flushesNextTurn) return;
+    const { batchingMaxPublishDelayMs: delayMs, flushesWhenIdle } = this.#options;
+    if (delayMs === 0 || (flushesWhenIdle && this.#pending.length === 0)) {
       this.#flushesNextTurn = true;
       // A timer would take at least a millisecond.
-      setImmediate(() => {
-        this.#flushesNextTurn = false;
-        this.#flushBatch();
-      });
-      return;
+      setImmediate(this.#flushAfterTurn);
+    } else {
+      this.#batchTimer ??= this.#clock.setTimeout(this.#flushAfterDelay, delayMs);
     }
-    if (this.#batchTimer !== undefined) return;
-    this.#batchTimer = this.#clock.setTimeout(() => {
-      this.#batchTimer = undefined;
-      this.#flushBatch();
-    }, this.#options.batchingMaxPublishDelayMs);
   }
+
+  readonly #flushAfterTurn = (): void => {
+    this.#flushesNextTurn = false;
+    this.#flushBatch();
+  };
+
+  readonly #flushAfterDelay = (): void => this.#flushBatch();
 
   #takeBatches(): Batch[] {
     this.#clock.clearTimeout(this.#batchTimer);
@@ -299,6 +301,8 @@ export class SendPipeline {
       }
       this.#settle(overtaking, messageId);
     }
+    // If that was the last receipt, the open batch need not wait for its timer.
+    if (this.#batchTimer !== undefined) this.#scheduleFlush();
     this.#session.resetBackoff();
   }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { nextTurn } from "../../src/util/sleep.ts";
 import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
 describe("batching", () => {
@@ -23,9 +24,48 @@ describe("batching", () => {
       ["d", "e"],
     ]) {
       for (const value of turn) void send(producer, { value });
-      await new Promise((resolve) => setImmediate(resolve));
+      await nextTurn();
     }
     expect(broker.connection.sends().map(({ numMessages }) => numMessages)).toEqual([3, 2]);
+  });
+
+  it("sends one turn's messages as one batch, without a delay, when nothing is pending", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create();
+    void send(producer, { value: "a" });
+    await Promise.resolve();
+    void send(producer, { value: "b" });
+    await nextTurn();
+    expect(broker.connection.sends().map(({ numMessages }) => numMessages)).toEqual([2]);
+  });
+
+  it.each([
+    ["1 ms has passed", (broker: FakeBroker) => broker.clock.advance(1)],
+    ["the receipt arrives", (broker: FakeBroker) => broker.connection.receiptAll()],
+  ])("batches across turns while a receipt is outstanding, until %s", async (_, endWait) => {
+    const broker = new FakeBroker();
+    const producer = await broker.create();
+    for (const value of ["a", "b", "c"]) {
+      void send(producer, { value });
+      await nextTurn();
+    }
+    expect(broker.connection.texts()).toEqual(["a"]);
+    await endWait(broker);
+    await nextTurn();
+    expect(broker.connection.sends().map(({ messages }) => messages.length)).toEqual([1, 2]);
+  });
+
+  it("waits for an explicit publish delay even when nothing is pending", async () => {
+    const broker = new FakeBroker();
+    const producer = await broker.create({ batchingMaxPublishDelayMs: 1 });
+    void send(producer, { value: "a" });
+    await nextTurn();
+    expect(broker.connection.texts()).toEqual([]);
+    await broker.clock.advance(1);
+    void send(producer, { value: "b" });
+    broker.connection.receiptAll();
+    await nextTurn();
+    expect(broker.connection.texts()).toEqual(["a"]);
   });
 
   it("sets the first and last sequence id and the count in SEND and the metadata", async () => {

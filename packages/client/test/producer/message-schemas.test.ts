@@ -40,7 +40,7 @@ const written = (): unknown[] =>
     .map(({ metadata, messages }) => [metadata.schemaVersion?.at(-1), messages.map(({ text }) => text).join("")]);
 
 it("registers a per-message schema once and holds later messages in order", async () => {
-  const producer = await broker.create();
+  const producer = await broker.create({ batchingMaxPublishDelayMs: 1 });
   const number: Schema<number> = { ...BuiltIn.int8, encode: (value) => Buffer.from(String(value)) };
   const sends = [
     producer.send({ value: "a" }),
