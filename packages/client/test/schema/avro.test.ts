@@ -1,3 +1,5 @@
+import avro from "avsc";
+import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import type { AvroDefinition } from "../../src/schema/avro/avro-definition.ts";
 import { avroInfo } from "../../src/schema/avro/avro-info.ts";
@@ -7,6 +9,8 @@ import { Schema } from "../../src/schema/schema.ts";
 const USER =
   '{"type":"record","name":"User","namespace":"Cap","fields":[{"name":"age","type":"int"},{"name":"name","type":["null","string"],"default":null}]}';
 const ANN = "3e0206416e6e";
+
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 
 async function loaded<T>(definition: AvroDefinition): Promise<Schema<T>> {
   const schema = Schema.avro<T>(definition);
@@ -58,6 +62,43 @@ describe("an Avro schema", () => {
     expect(() => schema.encode(wrong)).toThrow(
       'id must be a bigint (long) or a safe integer, got 9007199254740992; other must be ["null","long"], got "6"',
     );
+  });
+
+  it("writes the same bytes as plain avsc for any strings, longs and unions", async () => {
+    const definition = record(
+      "Mixed",
+      ["text", "string"],
+      ["long", "long"],
+      ["at", [{ type: "long", logicalType: "timestamp-millis" }, "null"]],
+      ["either", ["null", "string", "long", "boolean"]],
+    );
+    const schema = await loaded<unknown>(definition);
+    const plain = avro.Type.forSchema(JSON.parse(definition) as avro.Schema);
+    const text = fc.oneof(
+      fc.string({ maxLength: 70, size: "max" }),
+      fc.string({ unit: "binary" }),
+      // Around the size of the encoder's reusable buffer.
+      fc.integer({ min: 65_510, max: 65_540 }).map((length) => "x".repeat(length)),
+    );
+    const long = fc.integer({ min: -(2 ** 52), max: 2 ** 52 });
+    const value = fc.record({ text, long, at: fc.option(long), either: fc.option(fc.oneof(text, long, fc.boolean())) });
+    fc.assert(
+      fc.property(fc.array(value, { maxLength: 3 }), (values) => {
+        // Encodes all of them first, to show that no result is overwritten.
+        const encoded = values.map((each) => schema.encode(each));
+        expect(encoded.map(hex)).toEqual(values.map((each) => hex(plain.toBuffer(each))));
+      }),
+    );
+  });
+
+  it("round-trips longs around every power of two", async () => {
+    const schema = await loaded<bigint | number>('"long"');
+    for (let power = 1n; power < 2n ** 63n; power *= 2n) {
+      for (const long of [-power - 1n, -power, 1n - power, power - 1n, power, power + 1n]) {
+        expect(schema.decode(schema.encode(long))).toBe(long);
+        if (Number.isSafeInteger(Number(long))) expect(schema.decode(schema.encode(Number(long)))).toBe(long);
+      }
+    }
   });
 
   it("round-trips every logical type", async () => {

@@ -7,7 +7,7 @@ import { decimalToText, textToDecimal } from "./decimal.ts";
 export interface Conversion<V = unknown, U = unknown> {
   toValue(this: void, underlying: U): V;
   /** @throws Error if the type cannot represent the value */
-  fromValue(this: void, value: V): U;
+  fromValue(this: void, value: V): U | number;
   /** Size of the part of a value that does not come from the payload. */
   readonly paddingBytes?: number;
 }
@@ -31,7 +31,7 @@ const timestampMillis: Conversion<Date, bigint> = {
   },
   fromValue: (value) => {
     const date = Number.isSafeInteger(value) ? new Date(value) : value;
-    if (date instanceof Date && !Number.isNaN(date.getTime())) return BigInt(date.getTime());
+    if (date instanceof Date && !Number.isNaN(date.getTime())) return date.getTime();
     throw new TypeError(`expected a valid Date or epoch milliseconds, got ${shown(value)}`);
   },
 };

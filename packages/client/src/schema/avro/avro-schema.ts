@@ -1,6 +1,5 @@
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import type { AvroSchema } from "@pulsewire/protocol/internal";
-import type { Type } from "avsc";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
@@ -10,13 +9,13 @@ import { createAvroScanner, createEncodedCheck } from "./avro-scanner.ts";
 import { isObject } from "./avro-values.ts";
 import { checkValue } from "./check-value.ts";
 import { decodingType } from "./decoding-type.ts";
-import { encodingType } from "./encoding-type.ts";
+import { createEncode } from "./encoding-type.ts";
 
 /** The length of the prefix that Kafka Connect's converter writes: a zero byte and a schema id. */
 const READ_OFFSET = "__AVRO_READ_OFFSET__";
 
 interface Encoder {
-  readonly type: Type;
+  readonly encode: (value: unknown) => Uint8Array;
   readonly check: ((data: Uint8Array) => void) | undefined;
 }
 
@@ -41,7 +40,7 @@ export function avroSchema<T>(given: AvroDefinition | { readonly definition: Avr
     return parsed;
   };
   const createEncoder = (avro: AvroLibrary): Encoder => ({
-    type: encodingType(avro, schema()),
+    encode: createEncode(avro, schema()),
     check: createEncodedCheck(schema()),
   });
   return {
@@ -49,7 +48,7 @@ export function avroSchema<T>(given: AvroDefinition | { readonly definition: Avr
     encode: (value) => {
       encoder ??= createEncoder(requireAvro());
       try {
-        const data = encoder.type.toBuffer(value);
+        const data = encoder.encode(value);
         encoder.check?.(data);
         return data;
       } catch (error) {

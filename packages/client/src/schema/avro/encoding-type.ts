@@ -1,18 +1,40 @@
 import type { AvroEnum, AvroField, AvroRecord, AvroSchema, AvroUnion } from "@pulsewire/protocol/internal";
 import type { Type } from "avsc";
+import { shown } from "../primitive/primitive-schema.ts";
 import type { AvroLibrary } from "./avro-library.ts";
 import { conversionOf } from "./avro-logical-types.ts";
 import { type Convert, compose, hasPlainFields, type Part, standIn, TypeBuilder } from "./avro-type.ts";
 import { branchName, type Fields, fieldOf, hasType, isWrapped, selectedBranch } from "./avro-values.ts";
 import { defaultValue } from "./default-value.ts";
 
-/** Returns an avsc type that writes the values of a definition. */
-export function encodingType(avro: AvroLibrary, schema: AvroSchema): Type {
-  const types = new TypeBuilder(avro);
-  return types.build(new Compiler(types).compile(schema));
+/** avsc's cursor in a payload. A write past the end is ignored, but moves it. */
+interface Tap {
+  readonly buf: Buffer;
+  pos: number;
+  writeLong(value: number): void;
 }
 
-/** Its conversions return undefined for an invalid value, which avsc then rejects. */
+type Writer = Type & { _write(tap: Tap, value: unknown): void };
+
+let scratch: Buffer | undefined;
+
+/** Returns a function that encodes the values of a definition, and throws for any other value. */
+export function createEncode(avro: AvroLibrary, schema: AvroSchema): (value: unknown) => Buffer {
+  const types = new TypeBuilder(avro);
+  const type = types.build(new Compiler(types).compile(schema));
+  // avsc's toBuffer() allocates outside Node's pool, and writes a value twice if it exceeds 1 KiB.
+  return (value) => {
+    scratch ??= Buffer.alloc(65_536);
+    const size = type.encode(value, scratch);
+    // A negative size counts the bytes that did not fit.
+    const data = size < 0 ? Buffer.alloc(scratch.length - size) : Buffer.allocUnsafe(size);
+    if (size < 0) type.encode(value, data);
+    else scratch.copy(data, 0, 0, size);
+    return data;
+  };
+}
+
+/** Its conversions throw for an invalid value, or return one that avsc rejects. */
 class Compiler {
   readonly #types: TypeBuilder;
   readonly #records = new Map<AvroRecord, () => Type>();
@@ -27,10 +49,10 @@ class Compiler {
     if (schema.type === "union") return this.#union(schema);
     if (schema.type === "record") return this.#record(schema);
     if (schema.type === "enum") return { type: this.#types.scalar(schema), convert: toStandIn(schema) };
-    const fromValue = conversionOf(schema)?.fromValue;
-    // avsc tries each null of a nullable field here, and an exception would be slow.
-    const convert = fromValue && ((value: unknown) => (value === null ? undefined : fromValue(value)));
-    return { type: this.#types.scalar(schema), convert };
+    let type = this.#types.scalar(schema);
+    if (schema.type === "string") type = withShortcut(type, writeShortAscii);
+    if (schema.type === "long") type = withShortcut(type, writeSmallLong);
+    return { type, convert: conversionOf(schema)?.fromValue };
   }
 
   #record(record: AvroRecord): Part {
@@ -59,24 +81,62 @@ class Compiler {
     const { types } = union;
     const parts = types.map((branch) => this.compile(branch));
     const wrapped = isWrapped(union);
-    // avsc selects among converted branches by validating the whole value, and fails if two of them match.
-    const isNullable = types.length === 2 && hasType(union, null, "binary");
-    const isSimple = parts.every(
-      ({ convert }, index) => convert === undefined || (isNullable && types[index]?.type !== "record"),
-    );
-    const isAmbiguous = !isNullable && types.some(({ type }) => type === "long");
-    if (!wrapped && isSimple && !isAmbiguous) return this.#types.union(parts, false);
+    // avsc would select a long or a converted branch by validating the whole value, and fail if two of them match.
+    const isSimple = parts.every(({ convert }, index) => convert === undefined && types[index]?.type !== "long");
+    if (!wrapped && isSimple) return this.#types.union(parts, false);
 
     const names = types.map(branchName);
-    const keys = parts.map(({ type }) => type.branchName);
-    const select = (value: unknown): unknown => {
-      if (value === null) return null;
-      const name = wrapped ? (selectedBranch(value) ?? "") : undefined;
-      const key = keys[name === undefined ? indexOfBranch(types, value) : names.indexOf(name)];
-      return key && { [key]: name === undefined ? value : (value as Fields)[name] };
-    };
-    return { ...this.#types.union(parts, true), convert: select };
+    const branches = parts.map((part) => this.#types.build(part) as Writer);
+    const select = wrapped ? (value: unknown) => names.indexOf(selectedBranch(value) ?? "") : selectorOf(types);
+    const type = withShortcut(this.#types.union(parts, true).type, (tap, value) => {
+      const index = select(value);
+      const branch = branches[index];
+      if (branch === undefined) throw new TypeError(`expected one of ${names.join(", ")}, got ${shown(value)}`);
+      tap.writeLong(index);
+      branch._write(tap, wrapped && value !== null ? (value as Fields)[names[index] as string] : value);
+      return true;
+    });
+    return { type };
   }
+}
+
+/** Returns a type that calls `write` first, and leaves the value to avsc if that returns false. */
+function withShortcut(type: Type, write: (tap: Tap, value: unknown) => boolean): Type {
+  // avsc freezes its types, so the override goes on a derived object.
+  return Object.create(type, {
+    _write: { value: (tap: Tap, value: unknown) => write(tap, value) || (type as Writer)._write(tap, value) },
+  });
+}
+
+/** avsc would measure the string first. Below 64 bytes, the length takes one byte. */
+function writeShortAscii(tap: Tap, value: unknown): boolean {
+  if (typeof value !== "string" || value.length >= 64) return false;
+  const { buf, pos } = tap;
+  for (let index = 0; index < value.length; index++) {
+    const code = value.charCodeAt(index);
+    if (code > 0x7f) return false;
+    buf[pos + 1 + index] = code;
+  }
+  buf[pos] = value.length * 2;
+  tap.pos = pos + 1 + value.length;
+  return true;
+}
+
+/** avsc would go through a buffer. It doubles a number to write it, which is exact below 2^52. */
+function writeSmallLong(tap: Tap, value: unknown): boolean {
+  const number = typeof value === "bigint" ? Number(value) : value;
+  if (typeof number !== "number" || !Number.isInteger(number) || Math.abs(number) >= 2 ** 52) return false;
+  tap.writeLong(number);
+  return true;
+}
+
+/** Returns a function that finds the index of a value's branch in an unwrapped union, or -1. */
+function selectorOf(branches: readonly AvroSchema[]): (value: unknown) => number {
+  const nullAt = branches.findIndex(({ type }) => type === "null");
+  // A scalar validates its own values, but a record reads its fields from anything.
+  if (branches.length === 2 && nullAt >= 0 && branches[1 - nullAt]?.type !== "record")
+    return (value) => (value === null ? nullAt : 1 - nullAt);
+  return (value) => indexOfBranch(branches, value);
 }
 
 /** A number is written as a long only if no other branch takes it, because it would be read as a bigint. */
