@@ -36,7 +36,7 @@ import { checkHealth } from "./monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "./monitoring/health-report.ts";
 import { type CallOptions, callOptions } from "./options/call-options.ts";
 import { type CloseClientOptions, resolveCloseOptions } from "./options/close-options.ts";
-import type { Producer } from "./producer/producer.ts";
+import type { BulkProducer, Producer } from "./producer/producer.ts";
 import { type ProducerOptions, resolveProducerOptions } from "./producer/producer-options.ts";
 import type { Reader } from "./reader/reader.ts";
 import { type ReaderOptions, resolveReaderOptions } from "./reader/reader-options.ts";
@@ -109,6 +109,16 @@ interface ClientEnvironment {
  * @inline
  */
 type SchemaOption<T> = { readonly schema?: Schema<T> | undefined };
+
+/**
+ * The result of `createProducer()`. It also accepts the input type of a validating schema.
+ *
+ * @inline
+ */
+type CreatedProducer<T, Input> = ([Input] extends [never]
+  ? unknown
+  : Pick<BulkProducer<T | Input>, "send" | "sendMany">) &
+  BulkProducer<T>;
 
 /** @inline */
 type WorkerValue<T, AllowNull> = NoInfer<true extends AllowNull ? T | null : T>;
@@ -213,11 +223,19 @@ export class PulsarClient {
    *
    * On a partitioned topic the producer publishes to all partitions. If one fails to connect, the others are closed and
    * the call rejects.
+   *
+   * @typeParam Created never set it. It lets a mock or an override return a plain {@link Producer}.
    */
-  createProducer<T = Uint8Array, Input = never>(
+  createProducer<T = Uint8Array, Input = never, Created = CreatedProducer<T, Input>>(
     options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
     call?: CallOptions,
-  ): Promise<([Input] extends [never] ? unknown : Pick<Producer<T | Input>, "send">) & Producer<T>>;
+  ): Promise<NoInfer<Created> & Producer<T>>;
+  /** The signature that mocks and overrides implement. A call always matches the first. */
+  // Both need the same type parameters, or a mock's parameters would have no types.
+  createProducer<T = Uint8Array, Input = never, _Created = CreatedProducer<T, Input>>(
+    options: ProducerOptions<T> & SchemaOption<T> & { readonly schema?: (Schema<T> & SchemaInput<Input>) | undefined },
+    call?: CallOptions,
+  ): Promise<Producer<T>>;
   createProducer<T>(options: ProducerOptions<T>, call: CallOptions = {}): Promise<Producer<T>> {
     return this.#create(call, this.#listenersDone, async (context, signal) =>
       createProducer(resolveProducerOptions(options), context, signal),

@@ -1,3 +1,4 @@
+import type { MessageId } from "@pulsewire/protocol";
 import { formatProblem, type OptionProblem } from "@pulsewire/protocol/internal";
 
 /** Stable error codes. A release may add codes but never changes existing ones. */
@@ -29,6 +30,7 @@ export type PulsarErrorCode =
   | "PRODUCER_FENCED"
   | "PRODUCER_QUEUE_IS_FULL"
   | "SCHEMA_SERIALIZATION"
+  | "SEND_MANY"
   | "SERVICE_NOT_READY"
   | "SUBSCRIPTION_NOT_FOUND"
   | "TIMEOUT"
@@ -256,6 +258,24 @@ export class InvalidMessageError extends PulsarError {
   override readonly name = "InvalidMessageError";
   readonly code = "INVALID_MESSAGE";
   readonly retryable = false;
+}
+
+/** At least one message of a `sendMany()` call failed. `cause` is the error of the first. */
+export class SendManyError extends PulsarError {
+  override readonly name = "SendManyError";
+  readonly code = "SEND_MANY";
+  /** Repeating the call would duplicate the stored messages. Each error in `results` has its own `retryable`. */
+  readonly retryable = false;
+  /**
+   * Each message's id or error, by index, as `Promise.allSettled` reports them. As with `send()`, a message that timed
+   * out, was aborted or was pending when the producer closed or failed may still have been stored.
+   */
+  readonly results: readonly PromiseSettledResult<MessageId>[];
+
+  constructor(message: string, context: PulsarErrorContext & Pick<SendManyError, "results">) {
+    super(message, context);
+    this.results = context.results;
+  }
 }
 
 /** The topic is terminated and permanently rejects new messages. */

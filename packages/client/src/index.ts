@@ -84,6 +84,7 @@ export {
   ProducerQueueIsFullError,
   PulsarError,
   SchemaSerializationError,
+  SendManyError,
   ServiceNotReadyError,
   SubscriptionNotFoundError,
   TimeoutError,
@@ -129,6 +130,7 @@ export type { CloseClientOptions } from "./options/close-options.ts";
 export type { MessageBatcher } from "./producer/message-batcher.ts";
 export type { HashingScheme, MessageRouter, MessageRoutingMode, TopicMetadata } from "./producer/message-routing.ts";
 export type {
+  BulkProducer,
   CloseProducerOptions,
   Producer,
   ProducerEvents,

@@ -70,6 +70,7 @@ const RESULTS: Readonly<Record<PulsarErrorCode, ResultName>> = {
   PRODUCER_FENCED: "ResultProducerFenced",
   PRODUCER_QUEUE_IS_FULL: "ProducerQueueIsFull",
   SCHEMA_SERIALIZATION: "InvalidMessage",
+  SEND_MANY: "UnknownError",
   SERVICE_NOT_READY: "ServiceUnitNotReady",
   SUBSCRIPTION_NOT_FOUND: "SubscriptionNotFound",
   TIMEOUT: "TimeOut",

@@ -1,4 +1,4 @@
-import type { Producer, PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
+import type { BulkProducer, Producer, PulsarClient, Reader, ReaderOptions } from "@pulsewire/client";
 import type { MessageOptions, PublishCallOptions, PublishResult } from "./broker/publisher.ts";
 
 /** The type of `request.pulsar`. */
@@ -15,8 +15,14 @@ export interface RequestPulsar {
     message?: MessageOptions,
     options?: PublishCallOptions,
   ): Promise<PublishResult>;
-  /** Returns the shared producer for a topic. Do not close it. */
-  producer(topic: string): Promise<Producer<Uint8Array>>;
+  /**
+   * Returns the shared producer for a topic, e.g. to publish a list with `sendMany()`. Do not close it.
+   *
+   * @typeParam Shared never set it. It lets a mock return a plain `Producer`.
+   */
+  producer<Shared = BulkProducer<Uint8Array>>(topic: string): Promise<NoInfer<Shared> & Producer<Uint8Array>>;
+  /** The signature that mocks implement. A call always matches the first. */
+  producer<_Shared = BulkProducer<Uint8Array>>(topic: string): Promise<Producer<Uint8Array>>;
   /** Creates a reader that closes when the response ends. */
   reader<T = Uint8Array>(options: ReaderOptions<T>): Promise<Reader<T>>;
 }

@@ -13,13 +13,17 @@ export const typed: RequestHandler<{ id: string }, PublishResult, { amount: numb
   const result = await request.pulsar.publish("orders", request.body, { key: request.params.id }, { timeoutMs: 100 });
   same<typeof result, PublishResult>(true);
   const producer = await request.pulsar.producer("orders");
-  same<typeof producer, Producer<Uint8Array>>(true);
+  same<(typeof producer)["send"], Producer<Uint8Array>["send"]>(true);
+  await producer.sendMany([{ value: Buffer.from("a") }]);
   const reader = await request.pulsar.reader({ topic: "orders", startMessageId: "latest", schema: Schema.int64 });
   same<Awaited<ReturnType<typeof reader.readNext>>["value"], bigint | null>(true);
   // @ts-expect-error a producer option, not a message option
   await request.pulsar.publish("orders", {}, { sendTimeoutMs: 1 });
   response.json(result);
 };
+
+declare const plain: Producer<Uint8Array>;
+export const mock: Pick<RequestPulsar, "producer"> = { producer: async (_topic) => plain };
 
 export const handlers: RequestHandler[] = [
   pulsar.middleware(),

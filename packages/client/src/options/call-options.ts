@@ -14,6 +14,7 @@ const SIGNAL = ["signal"];
 /** The options of each public call. Any other call takes only a signal. A type test checks each list. */
 export const CALL_OPTIONS = {
   "send()": ["transaction", "signal", "copy"],
+  "sendMany()": ["transaction", "signal", "copy"],
   "producer.close()": ["drain", "signal"],
   "receive()": ["timeoutMs", "signal"],
   "readNext()": ["timeoutMs", "signal"],

@@ -17,12 +17,13 @@ import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import { MANAGED } from "../topics/layout.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
-import { rejectOperation, type TransactionWork, workOf } from "../transaction/transaction-work.ts";
+import { type TransactionWork, workOf } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
 import type { OutgoingMessage, SendReject, SendResolve } from "./outgoing-message.ts";
 import { isSendObserved, observeSend, prepareMessage } from "./prepare-send.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
 import { SendPipeline } from "./send-pipeline.ts";
+import { promiseOf, rejectEarly } from "./send-result.ts";
 import type { SendTarget, TargetSettings } from "./send-target.ts";
 import { SendTimer } from "./send-timer.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
@@ -46,13 +47,6 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   #isKnownToBroker = false;
   /** Assigned to exclusive producers. A stale epoch tells the broker that another producer has taken over. */
   #topicEpoch: Int64 | undefined;
-  // A shared promise executor avoids a closure per send. This is safe because executors run synchronously.
-  #capturedResolve: SendResolve = () => {};
-  #capturedReject: SendReject = () => {};
-  readonly #capture = (resolve: SendResolve, reject: SendReject): void => {
-    this.#capturedResolve = resolve;
-    this.#capturedReject = reject;
-  };
 
   /**
    * @param partitionIndex -1 for a non-partitioned topic
@@ -110,6 +104,10 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     return this.#session.state;
   }
 
+  get isBlocked(): boolean {
+    return this.#pipeline.flowControl.waitingMessages > 0;
+  }
+
   get isStopped(): boolean {
     return this.#stopped !== undefined;
   }
@@ -131,44 +129,58 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     this.recorder.restart();
   }
 
-  send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    return isSendObserved(message) ? this.#observedSend(message, options) : this.#send(message, options);
+  send<V>(
+    message: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void {
+    if (isSendObserved(message)) {
+      const result = { resolve, reject };
+      const observed = observeSend(this, message, result);
+      this.#send(observed, options, result.resolve, result.reject);
+    } else this.#send(message, options, resolve, reject);
   }
 
-  #observedSend<V>(message: ProducerMessage<V>, options?: SendOptions): Promise<MessageId> {
-    return observeSend(this, message, (observed) => this.#send(observed, options));
-  }
-
-  #send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    if (this.#stopped !== undefined) return rejectOperation(this.#stopped.error, options?.transaction);
+  #send<V>(
+    message: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void {
     let outgoing: OutgoingMessage;
     try {
+      if (this.#stopped !== undefined) throw this.#stopped.error;
       options?.signal?.throwIfAborted();
       outgoing = prepareMessage(message, this.#settings.options, this.#settings.context);
     } catch (error) {
-      return rejectOperation(error, options?.transaction);
+      rejectEarly(error, options, reject);
+      return;
     }
-    const promise = new Promise<MessageId>(this.#capture);
-    outgoing.resolve = this.#capturedResolve;
-    outgoing.reject = this.#capturedReject;
+    outgoing.resolve = resolve;
+    outgoing.reject = reject;
     if (options === undefined) this.#pipeline.submit(outgoing);
-    else this.submit(outgoing, promise, options);
-    return promise;
+    else this.submit(outgoing, options);
   }
 
-  /** Sends an encoded message, whose `resolve` and `reject` must settle `promise`. Do not call it after `stop()`. */
-  submit(message: OutgoingMessage, promise: Promise<MessageId>, { signal, transaction, copy }: SendOptions): void {
+  /**
+   * Sends an encoded message, whose `resolve` and `reject` must be set. Do not call it after `stop()`.
+   *
+   * @param sent the result that its transaction waits for, if that is not the result of this attempt
+   */
+  submit(message: OutgoingMessage, { signal, transaction, copy }: SendOptions, sent?: Promise<MessageId>): void {
     if (copy === false) message.borrowPayload();
     if (transaction === undefined) {
-      if (signal !== undefined) this.#rejectOnAbort(promise, message, signal);
+      if (signal !== undefined) this.#rejectOnAbort(message, signal);
       this.#pipeline.submit(message);
       return;
     }
     this.#transactionalSends ??= new TransactionalSends(this.topic, this.#pipeline);
     try {
       const work = workOf(transaction, "send options");
-      if (signal !== undefined) this.#rejectOnAbort(promise, message, signal, work);
-      this.#transactionalSends.submit(message, promise, work);
+      const result = sent ?? promiseOf(message);
+      if (signal !== undefined) this.#rejectOnAbort(message, signal, work);
+      this.#transactionalSends.submit(message, result, work);
     } catch (error) {
       message.reject(error);
     }
@@ -206,15 +218,11 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   }
 
   /** Rejects on abort, even though the message may still be published. */
-  #rejectOnAbort(
-    promise: Promise<MessageId>,
-    message: OutgoingMessage,
-    signal: AbortSignal,
-    work?: TransactionWork,
-  ): void {
+  #rejectOnAbort(message: OutgoingMessage, signal: AbortSignal, work?: TransactionWork): void {
     const { reject } = message;
+    const settled = message.whenSettled();
     // The transaction must not end while the message is on its way, even though its promise has rejected.
-    work?.track(message.whenSettled());
+    work?.track(settled);
     const forget = onAbort(signal, () => {
       reject(signal.reason);
       this.#pipeline.cancelEncoding(message, signal.reason);
@@ -222,7 +230,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       const isWithdrawn = message.sequenceId === undefined && this.#pipeline.flowControl.withdraw(message);
       if (isWithdrawn || this.#transactionalSends?.withdraw(message)) message.reject(signal.reason);
     });
-    promise.then(forget, forget);
+    void settled.then(forget);
   }
 
   // Session hooks

@@ -1,4 +1,4 @@
-import { type MessageId, TopicName } from "@pulsewire/protocol";
+import { TopicName } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import {
@@ -7,13 +7,14 @@ import {
   sumProducerStatistics,
 } from "../statistics/producer-statistics.ts";
 import { PartitionUpdates } from "../topics/partition-updates.ts";
-import { rejectOperation } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
 import { mapInSlices } from "../util/map-in-slices.ts";
 import { openAll } from "../util/open-all.ts";
 import { createMessageRouter, type MessageRouter, withKey } from "./message-routing.ts";
+import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import { PartitionProducer } from "./partition-producer.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
+import { rejectEarly } from "./send-result.ts";
 import type { SendTarget, TargetSettings } from "./send-target.ts";
 
 /**
@@ -29,6 +30,8 @@ export class PartitionedProducer<T> implements SendTarget {
   readonly #updates: PartitionUpdates;
   #router: MessageRouter<T> = () => 0;
   #topicMetadata: { readonly numPartitions: number } = { numPartitions: 0 };
+  /** The partition that got the latest message. */
+  #latest: PartitionProducer<T> | undefined;
   #isStopped = false;
 
   constructor(settings: TargetSettings<T>, partitions: number) {
@@ -69,6 +72,10 @@ export class PartitionedProducer<T> implements SendTarget {
     return highest;
   }
 
+  get isBlocked(): boolean {
+    return this.#latest?.isBlocked === true;
+  }
+
   statistics(): ProducerStatistics {
     const all = this.#producers;
     return sumProducerStatistics(
@@ -81,12 +88,18 @@ export class PartitionedProducer<T> implements SendTarget {
     for (const producer of this.#producers) producer.restartStatistics();
   }
 
-  send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
+  send<V>(
+    message: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void {
     let partition: number;
     try {
       partition = this.#router(withKey(message, this.#options.schema) as ProducerMessage<T>, this.#topicMetadata);
     } catch (cause) {
-      return rejectOperation(this.#routingError("the router failed", cause), options?.transaction);
+      rejectEarly(this.#routingError("the router failed", cause), options, reject);
+      return;
     }
     const producer = this.#producerOf(partition);
     if (producer === undefined) {
@@ -94,9 +107,11 @@ export class PartitionedProducer<T> implements SendTarget {
       const error = this.#routingError(
         `the router returned invalid partition ${partition} for a topic with ${numPartitions} partitions`,
       );
-      return rejectOperation(error, options?.transaction);
+      rejectEarly(error, options, reject);
+      return;
     }
-    return producer.send(message, options);
+    this.#latest = producer;
+    producer.send(message, options, resolve, reject);
   }
 
   async settled(): Promise<void> {

@@ -1,30 +1,29 @@
-import type { MessageId } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
 import { createOutgoingMessage, type OutgoingMessage, type ValueEncoder } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
+import { promiseOf, type SendResult } from "./send-result.ts";
 
 /** False for a non-object message: a subscriber that threw on it would crash the process. */
 export function isSendObserved(message: unknown): boolean {
   return (sendStart.hasSubscribers || sendEnd.hasSubscribers) && typeof message === "object" && message !== null;
 }
 
-/** Publishes a send on the diagnostics channels, whose subscribers may replace the message. */
+/** Publishes a send on the diagnostics channels. Returns the message, which their subscribers may replace. */
 export function observeSend<V>(
   { topic, name }: { readonly topic: string; readonly name: string },
   message: ProducerMessage<V>,
-  send: (message: ProducerMessage<V>) => Promise<MessageId>,
-): Promise<MessageId> {
+  result: SendResult,
+): ProducerMessage<V> {
   const diagnostics: SendDiagnostics = { topic, producerName: name, message };
   sendStart.publish(diagnostics);
-  const sent = send(diagnostics.message as ProducerMessage<V>);
-  sent.then(
+  promiseOf(result).then(
     (messageId) => sendEnd.publish(Object.assign(diagnostics, { messageId })),
     (error: unknown) => sendEnd.publish(Object.assign(diagnostics, { error })),
   );
-  return sent;
+  return diagnostics.message as ProducerMessage<V>;
 }
 
 /** Validates and encodes a message with a producer's options. Throws like {@link createOutgoingMessage}. */

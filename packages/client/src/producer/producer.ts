@@ -88,3 +88,25 @@ export interface Producer<T> extends AsyncDisposable {
   /** Adds a listener and returns a function that removes it. Listeners run after the change is complete. */
   on<K extends keyof ProducerEvents>(name: K, listener: Listener<ProducerEvents[K]>): () => void;
 }
+
+/** A producer that can also publish a list of messages in one call. `createProducer()` returns one. */
+export interface BulkProducer<T> extends Producer<T> {
+  /** Publishes messages that have their own schema, which may be of a different type than the producer's. */
+  sendMany<V>(
+    messages: readonly (ProducerMessage<V> & { readonly schema: Schema<V> })[],
+    options?: SendOptions,
+  ): Promise<MessageId[]>;
+  /**
+   * Publishes each message as `send()` does, in order, and resolves with their ids once the broker has stored all of
+   * them. It is faster than a `send()` for each. The array can be reused as soon as this returns.
+   *
+   * It is not atomic, unless it has a transaction. If any message fails, the others are still published, and the call
+   * rejects with a SendManyError once all have settled. Its `results` has each message's id or error.
+   *
+   * Messages that exceed `maxPendingMessages` or the memory limit fail. With `blockIfQueueFull` they wait instead, and
+   * are encoded only when there is room, so do not change them or their buffers until the call has settled. Their send
+   * timeout starts then, and a timeout also fails those that still wait. A transaction, or a later `send()`, encodes
+   * the waiting messages at once, to keep the order.
+   */
+  sendMany(messages: readonly ProducerMessage<T>[], options?: SendOptions): Promise<MessageId[]>;
+}

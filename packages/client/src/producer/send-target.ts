@@ -1,8 +1,9 @@
-import type { CompressionCodec, MessageId } from "@pulsewire/protocol";
+import type { CompressionCodec } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import type { PulsarError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
+import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /** Where a producer's messages go: one partition, several partitions, or the segments of a scalable topic. */
@@ -10,9 +11,17 @@ export interface SendTarget {
   readonly name: string;
   readonly lastSequenceId: bigint;
   readonly needsScalableTransactions?: boolean;
+  /** Whether the queue that got the latest message has blocked messages. */
+  readonly isBlocked: boolean;
   /** Connects. Call once. Releases everything if it rejects. */
   open(signal?: AbortSignal): Promise<void>;
-  send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId>;
+  /** Never throws. The callbacks may be called before it returns, and again after an abort. They must not send. */
+  send<V>(
+    message: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void;
   /** Sends the open batches and resolves once all earlier sends have settled. */
   settled(): Promise<void>;
   /** Rejects all unsettled sends and detaches from the brokers. Idempotent, and never rejects. */

@@ -1,16 +1,25 @@
 import { type CompressionCodec, compressionRegistry, type MessageId } from "@pulsewire/protocol";
 import { Deferred, type Listener, onAbort, printAs, TypedEmitter, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
-import { AlreadyClosedError, NotAllowedError, NotSupportedError, type PulsarError } from "../errors.ts";
+import {
+  AlreadyClosedError,
+  InvalidMessageError,
+  NotAllowedError,
+  NotSupportedError,
+  type PulsarError,
+} from "../errors.ts";
 import { callOptions } from "../options/call-options.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { MessageEncryption } from "../security/crypto/message-encryption.ts";
 import type { ProducerStatistics } from "../statistics/producer-statistics.ts";
 import { rejectOperation } from "../transaction/transaction-work.ts";
 import { guarded } from "../util/guarded.ts";
+import { type Failure, MessageLists } from "./message-lists.ts";
+import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
-import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
+import type { BulkProducer, CloseProducerOptions, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
+import { promiseOf, rejectEarly, type SendResult } from "./send-result.ts";
 import type { SendTarget, TargetSettings } from "./send-target.ts";
 
 type CreateTarget<T> = (settings: TargetSettings<T>) => SendTarget;
@@ -19,7 +28,7 @@ type CreateTarget<T> = (settings: TargetSettings<T>) => SendTarget;
  * The producer that applications get for every kind of topic. It owns the state, the close sequence, the interceptors
  * and the encryption keys, and passes messages to its {@link SendTarget}.
  */
-export class TopicProducer<T> implements Producer<T>, Closable {
+export class TopicProducer<T> implements BulkProducer<T>, Closable {
   static {
     printAs(TopicProducer, "Producer", ["topic", "name", "state", "lastSequenceId"]);
   }
@@ -29,11 +38,20 @@ export class TopicProducer<T> implements Producer<T>, Closable {
   readonly #context: ClientContext;
   readonly #encryption: MessageEncryption | undefined;
   readonly #target: SendTarget;
+  readonly #lists: MessageLists;
   readonly #emitter: TypedEmitter<ProducerEvents>;
   readonly #ended: Deferred<void> = new Deferred();
   #state: ProducerState = "connecting";
   #failure: PulsarError | undefined;
   #closing: Promise<void> | undefined;
+  #stopped: Failure | undefined;
+  // A shared promise executor avoids a closure per send. This is safe because executors run synchronously.
+  #capturedResolve: SendResolve = () => {};
+  #capturedReject: SendReject = () => {};
+  readonly #capture = (resolve: SendResolve, reject: SendReject): void => {
+    this.#capturedResolve = resolve;
+    this.#capturedReject = reject;
+  };
 
   /** Loads the codec and the encryption keys, then connects the target. Releases everything if it rejects. */
   static async open<T>(
@@ -80,6 +98,7 @@ export class TopicProducer<T> implements Producer<T>, Closable {
       },
       onFailed: (error) => this.#onFailed(error),
     });
+    this.#lists = new MessageLists(this.topic, this.#target, this.#submit.bind(this));
   }
 
   get name(): string {
@@ -112,15 +131,26 @@ export class TopicProducer<T> implements Producer<T>, Closable {
 
   send<V = T>(message: ProducerMessage<V>, given?: SendOptions): Promise<MessageId> {
     const options = given === undefined ? undefined : callOptions("send()", given, this.#context.logger);
-    if (this.#options.interceptors.length === 0) return this.#send(message, options);
-    // Interceptors see messages of every type, and can tell them apart by `schema`.
-    return this.#interceptedSend(message as ProducerMessage<unknown> as ProducerMessage<T>, options);
+    // This message is encoded now, and must not overtake earlier ones.
+    if (this.#isOpen) this.#lists.submitAll();
+    const promise = new Promise<MessageId>(this.#capture);
+    this.#submit(message, options, this.#capturedResolve, this.#capturedReject, this.#failureIfEnded());
+    return promise;
+  }
+
+  sendMany<V = T>(messages: readonly ProducerMessage<V>[], given?: SendOptions): Promise<MessageId[]> {
+    const options = given === undefined ? undefined : callOptions("sendMany()", given, this.#context.logger);
+    if (!Array.isArray(messages)) {
+      const error = new InvalidMessageError("messages must be an array", { topic: this.topic });
+      return rejectOperation(error, options?.transaction);
+    }
+    return messages.length === 0 ? Promise.resolve([]) : this.#lists.send(messages, options, this.#failureIfEnded());
   }
 
   flush(given?: SendOptions): Promise<void> {
     const { signal } = callOptions("flush()", given, this.#context.logger);
     if (!this.#isOpen) return Promise.reject(this.#endError());
-    return untilAborted(signal, () => this.#target.settled());
+    return untilAborted(signal, () => this.#lists.settled());
   }
 
   async setEncryptionKeys(keyNames: readonly string[]): Promise<void> {
@@ -150,32 +180,48 @@ export class TopicProducer<T> implements Producer<T>, Closable {
     return this.#emitter.on(name, listener);
   }
 
-  #send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    return this.#isOpen ? this.#target.send(message, options) : this.#rejectSend(message, options);
+  /** The path of every message, from both `send()` and `sendMany()`. */
+  #submit(
+    given: ProducerMessage<unknown>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+    failure: Failure | undefined,
+  ): void {
+    if (failure === undefined && this.#options.interceptors.length === 0) {
+      this.#target.send(given, options, resolve, reject);
+      return;
+    }
+    const result = { resolve, reject };
+    // Interceptors see messages of every type, and can tell them apart by `schema`.
+    const message = this.#intercept(given as ProducerMessage<T>, result);
+    // An interceptor may have stopped the producer.
+    const ended = failure ?? this.#stopped;
+    if (ended === undefined) {
+      this.#target.send(message, options, result.resolve, result.reject);
+      return;
+    }
+    if (isSendObserved(message)) observeSend(this, message, result);
+    rejectEarly(ended.error, options, result.reject);
   }
 
-  #rejectSend<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    const reject = (): Promise<never> => rejectOperation(this.#endError(), options?.transaction);
-    return isSendObserved(message) ? observeSend(this, message, reject) : reject();
-  }
-
-  #interceptedSend(message: ProducerMessage<T>, options: SendOptions | undefined): Promise<MessageId> {
+  /** Returns the message to send, and reports its result to the interceptors. */
+  #intercept(message: ProducerMessage<T>, result: SendResult): ProducerMessage<T> {
     const { interceptors } = this.#options;
     let outgoing = message;
     for (const interceptor of interceptors) {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;
     }
-    const sent = this.#send(outgoing, options);
     const notify = (messageId: MessageId | undefined, error: unknown): void => {
       for (const interceptor of interceptors) {
         this.#guard(() => interceptor.onSendAcknowledgement?.(this, outgoing, messageId, error));
       }
     };
-    sent.then(
+    promiseOf(result).then(
       (messageId) => notify(messageId, undefined),
       (error: unknown) => notify(undefined, error),
     );
-    return sent;
+    return outgoing;
   }
 
   /** Runs an interceptor's hook and logs any error or rejection. Returns undefined if it throws. */
@@ -202,12 +248,14 @@ export class TopicProducer<T> implements Producer<T>, Closable {
     const { clock, operationTimeoutMs } = this.#context;
     const timer =
       this.#options.sendTimeoutMs === 0 ? clock.setTimeout(() => void this.#stop(), operationTimeoutMs) : undefined;
-    await this.#target.settled();
+    await this.#lists.settled();
     clock.clearTimeout(timer);
   }
 
-  #stop(): Promise<void> {
-    return this.#target.stop(this.#endError());
+  #stop(error: PulsarError = this.#endError()): Promise<void> {
+    this.#stopped ??= { error };
+    this.#lists.rejectAll(error);
+    return this.#target.stop(error);
   }
 
   /** During a close, only the pending sends get the error, and the producer ends `closed`. */
@@ -216,7 +264,7 @@ export class TopicProducer<T> implements Producer<T>, Closable {
       this.#failure = error;
       this.#end("failed", error);
     }
-    void this.#target.stop(error);
+    void this.#stop(error);
   }
 
   #end(state: "closed" | "failed", error?: PulsarError): void {
@@ -232,6 +280,10 @@ export class TopicProducer<T> implements Producer<T>, Closable {
 
   get #isOpen(): boolean {
     return this.#state === "ready" || this.#state === "reconnecting" || this.#state === "connecting";
+  }
+
+  #failureIfEnded(): Failure | undefined {
+    return this.#isOpen ? undefined : { error: this.#endError() };
   }
 
   #endError(): PulsarError {

@@ -3,10 +3,16 @@ import { Deferred, onAbort, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, NotConnectedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { FlowControl } from "../producer/flow-control.ts";
-import { MESSAGE_OVERHEAD_BYTES, type OutgoingMessage } from "../producer/outgoing-message.ts";
+import {
+  MESSAGE_OVERHEAD_BYTES,
+  type OutgoingMessage,
+  type SendReject,
+  type SendResolve,
+} from "../producer/outgoing-message.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { isSendObserved, observeSend, prepareMessage } from "../producer/prepare-send.ts";
 import type { ResolvedProducerOptions } from "../producer/producer-options.ts";
+import { promiseOf, rejectEarly, type SendResult } from "../producer/send-result.ts";
 import type { SendTarget, TargetSettings } from "../producer/send-target.ts";
 import { SendTimer } from "../producer/send-timer.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
@@ -14,7 +20,7 @@ import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statisti
 import { FOLLOWS_MIGRATION, type Layout, type Segment } from "../topics/layout.ts";
 import type { LayoutWatch } from "../topics/layout-watch.ts";
 import type { Transaction } from "../transaction/transaction.ts";
-import { rejectOperation, workOf } from "../transaction/transaction-work.ts";
+import { workOf } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
 import { Limiter } from "../util/limiter.ts";
 import { SegmentRouter } from "./segment-router.ts";
@@ -22,7 +28,9 @@ import { SegmentRouter } from "./segment-router.ts";
 /** A message, from `send()` until it settles. */
 interface Send {
   readonly message: OutgoingMessage;
-  readonly result: Deferred<MessageId>;
+  readonly result: SendResult;
+  /** The result that its transaction waits for. */
+  readonly sent: Promise<MessageId> | undefined;
   readonly transaction: Transaction | undefined;
   /** The application's values. A segment's producer overwrites those on the message. */
   readonly sequenceId: Int64 | undefined;
@@ -35,7 +43,7 @@ interface Send {
   segment?: string;
   /** Whether that segment's producer has been connected since, so that the message may have been written. */
   mayBeStored?: boolean;
-  /** Resolves when the message leaves the producer. Set if a signal can reject `result` before that. */
+  /** Resolves when the message leaves the producer. A signal can reject `result` before that. Created on demand. */
   removed?: Deferred<void>;
 }
 
@@ -136,6 +144,10 @@ export class ScalableProducer<T> implements SendTarget {
     return this.#all.reduce(higherSequenceId, this.#lastSequenceId);
   }
 
+  get isBlocked(): boolean {
+    return this.#flowControl.waitingMessages > 0;
+  }
+
   get needsScalableTransactions(): boolean {
     return !this.#watch.layout.isClassic;
   }
@@ -152,15 +164,23 @@ export class ScalableProducer<T> implements SendTarget {
     for (const producer of this.#all) producer.restartStatistics();
   }
 
-  send<V>(message: ProducerMessage<V>, options: SendOptions | undefined): Promise<MessageId> {
-    if (isSendObserved(message)) return observeSend(this, message, (observed) => this.#send(observed, options));
-    return this.#send(message, options);
+  send<V>(
+    message: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void {
+    if (isSendObserved(message)) {
+      const result = { resolve, reject };
+      const observed = observeSend(this, message, result);
+      this.#send(observed, options, result.resolve, result.reject);
+    } else this.#send(message, options, resolve, reject);
   }
 
   async settled(): Promise<void> {
     this.#flushes += 1;
     this.#sendBatches();
-    await Promise.allSettled(Array.from(this.#sends.values(), ({ removed, result }) => (removed ?? result).promise));
+    await Promise.all(Array.from(this.#sends.values(), whenRemoved));
     this.#flushes -= 1;
   }
 
@@ -178,9 +198,15 @@ export class ScalableProducer<T> implements SendTarget {
 
   // Sending
 
-  #send<V>(given: ProducerMessage<V>, options: SendOptions = {}): Promise<MessageId> {
-    const { signal, transaction } = options;
-    const result = new Deferred<MessageId>();
+  #send<V>(
+    given: ProducerMessage<V>,
+    options: SendOptions | undefined,
+    resolve: SendResolve,
+    reject: SendReject,
+  ): void {
+    const { signal, transaction, copy } = options ?? {};
+    const result = { resolve, reject };
+    let sent: Promise<MessageId> | undefined;
     let message: OutgoingMessage;
     try {
       if (this.#stopped !== undefined) throw this.#stopped.error;
@@ -193,22 +219,24 @@ export class ScalableProducer<T> implements SendTarget {
         const work = workOf(transaction, "send options");
         if (work.stateError !== undefined) throw work.stateError;
         message.transaction = work;
-        work.track(result.promise);
+        sent = promiseOf(result);
+        work.track(sent);
         work.join(this, () => ({
           flush: () => void this.settled(),
           dropUnsent: (error) => this.#rejectWaiting(error, (send) => send.transaction === transaction),
         }));
       }
     } catch (error) {
-      return rejectOperation(error, transaction);
+      rejectEarly(error, options, result.reject);
+      return;
     }
-    if (options.copy === false) message.borrowPayload();
+    if (copy === false) message.borrowPayload();
     // The message may be routed again later.
     message.copyPayload();
     const startedAtMs = this.#context.clock.monotonicNow();
     message.startedAtMs = startedAtMs;
     const { sequenceId, batchName } = message;
-    const send: Send = { message, result, transaction, sequenceId, batchName, startedAtMs, stage: "blocked" };
+    const send: Send = { message, result, sent, transaction, sequenceId, batchName, startedAtMs, stage: "blocked" };
     message.resolve = (id) => this.#resolve(send, id);
     message.reject = (error) => this.#onRejected(send, error);
     this.#sends.set(message, send);
@@ -218,7 +246,6 @@ export class ScalableProducer<T> implements SendTarget {
       this.#sendTimer.watch(startedAtMs);
       this.#flowControl.wait(message);
     } else this.#reject(send, this.#flowControl.fullError(this.#errorContext));
-    return result.promise;
   }
 
   #dispatch(send: Send | undefined): void {
@@ -234,7 +261,7 @@ export class ScalableProducer<T> implements SendTarget {
     const producer = this.#producerOf(segment);
     send.segment = segment.topic;
     send.mayBeStored = producer.state === "ready";
-    producer.submit(message, send.result.promise, { transaction: send.transaction });
+    producer.submit(message, { transaction: send.transaction }, send.sent);
     if (this.#flushes > 0) this.#sendBatches();
   }
 
@@ -289,13 +316,13 @@ export class ScalableProducer<T> implements SendTarget {
 
   /** A message that a segment's producer has accepted may still be published, and so may one with a sequence id. */
   #rejectOnAbort(send: Send, signal: AbortSignal): void {
-    send.removed = new Deferred();
-    send.message.transaction?.track(send.removed.promise);
+    const removed = whenRemoved(send);
+    send.message.transaction?.track(removed);
     const forget = onAbort(signal, () => {
       if (send.stage === "submitted" || send.sequenceId !== undefined) send.result.reject(signal.reason);
       else this.#reject(send, signal.reason);
     });
-    send.result.promise.then(forget, forget);
+    void removed.then(forget);
   }
 
   #onTimeout(): void {
@@ -441,6 +468,11 @@ export class ScalableProducer<T> implements SendTarget {
   get #errorContext(): { readonly topic: string; readonly producerName: string } {
     return { topic: this.topic, producerName: this.name };
   }
+}
+
+function whenRemoved(send: Send): Promise<void> {
+  send.removed ??= new Deferred();
+  return send.removed.promise;
 }
 
 function higherSequenceId(id: bigint, { lastSequenceId }: SendTarget): bigint {

@@ -53,6 +53,23 @@ describe("a producer on a scalable topic", () => {
     expect([producer.state, broker.context.memoryLimiter.used]).toEqual(["ready", 0]);
   });
 
+  it("keeps the order of a list that waits for room across a split", async () => {
+    const { broker, producer, segment, push } = await setUp({ maxPendingMessages: 2, blockIfQueueFull: true });
+    const sent = producer.sendMany(["a", "b", "c", "d", "e"].map((value) => ({ key, value })));
+    const closed = producer.close();
+    expect(producer.statistics().waitingMessages).toBe(1);
+    segment(0).receipt(0);
+    segment(0).sendError(1, "TopicTerminatedError");
+    await push(SPLIT);
+    for (let index = 0; index < 4; index++) {
+      segment(2).receipt(nth(segment(2).sends(), index).sequenceId);
+      await broker.clock.advance(0);
+    }
+    await closed;
+    expect(segment(2).texts()).toEqual(["b", "c", "d", "e"]);
+    expect((await sent).map(({ partitionIndex }) => partitionIndex)).toEqual([0, 2, 2, 2, 2]);
+  });
+
   it("keeps the counts of a sealed segment in its Prometheus metrics", async () => {
     const { producer, sendAll, segment, push } = await setUp();
     const { topic, name } = producer;

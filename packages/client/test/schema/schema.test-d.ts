@@ -90,13 +90,14 @@ export async function typesGoFromSendToValue(): Promise<void> {
   await open(reading);
   await send(asReceived, received);
   await producer.send({ value: { ...received, value: 5, at: Date.now() } });
+  await producer.sendMany([{ value: { ...received, value: 5, at: Date.now() } }]);
   // @ts-expect-error a long is not a string
   await producer.send({ value: { ...received, value: "5" } });
   await (await client.createProducer({ topic: "t", schema: Schema.int64 })).send({ value: 5 });
   const explicit = await client.createProducer<Reading>({ topic: "t", schema: reading });
-  same<typeof explicit, Producer<Reading>>(true);
+  same<(typeof explicit)["send"], Producer<Reading>["send"]>(true);
   const plain = await client.createProducer({ topic: "t" });
-  same<typeof plain, Producer<Uint8Array>>(true);
+  same<(typeof plain)["send"], Producer<Uint8Array>["send"]>(true);
   const consumer = await client.subscribe({ topic: "t", subscription: "s", schema: reading });
   same<typeof consumer, Consumer<Reading> & Seekable>(true);
   const message = await consumer.receive();
@@ -116,7 +117,7 @@ export async function typesGoFromSendToValue(): Promise<void> {
   same<typeof any, Consumer<GenericRecord> & Seekable>(true);
 
   const texts = await client.createProducer({ topic: "t", schema: Schema.string });
-  same<typeof texts, Producer<string>>(true);
+  same<(typeof texts)["send"], Producer<string>["send"]>(true);
   await texts.send({ value: "text" });
   await texts.send({ value: 5n, schema: Schema.int64 });
   // @ts-expect-error the value must be a string

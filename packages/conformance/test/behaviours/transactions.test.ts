@@ -33,6 +33,20 @@ onEachBroker("transactional messages", (behaviour: Behaviour) => {
     expect(texts(await receive(consumer, 500))).toEqual(numbered(500));
   });
 
+  behaviour("from sendMany() are all committed, or none if one is invalid", async ({ connect, topic }) => {
+    const client = connect();
+    const consumer = await subscribe(client, topic);
+    const producer = await client.createProducer({ topic, maxPendingMessages: 5, blockIfQueueFull: true });
+    const messages = numbered(20).map((text) => ({ value: Buffer.from(text) }));
+    const failed = await client.newTransaction();
+    const invalid = [{ value: Buffer.from("lost") }, { value: null, eventTime: -1 }];
+    await expect(producer.sendMany(invalid, { transaction: failed })).rejects.toMatchObject({ code: "SEND_MANY" });
+    await expect(failed.commit()).rejects.toMatchObject({ code: "TRANSACTION_HAS_OPERATION_FAILED" });
+    const transaction = await client.newTransaction();
+    await Promise.all([producer.sendMany(messages, { transaction }), transaction.commit()]);
+    expect(texts(await receive(consumer, 20))).toEqual(numbered(20));
+  });
+
   behaviour("are never delivered after an abort", async ({ connect, topic }) => {
     const client = connect();
     const consumer = await subscribe(client, topic);

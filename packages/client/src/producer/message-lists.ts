@@ -1,0 +1,195 @@
+import { AsyncResource } from "node:async_hooks";
+import type { MessageId } from "@pulsewire/protocol";
+import { Deferred, onAbort, queueMicrotask, reasonOf } from "@pulsewire/protocol/internal";
+import { SendManyError } from "../errors.ts";
+import type { ProducerMessage, SendOptions } from "../producer-message.ts";
+import { hasCode } from "../util/has-code.ts";
+import type { SendReject, SendResolve } from "./outgoing-message.ts";
+import type { SendTarget } from "./send-target.ts";
+
+/** Makes a message take the path of a send, but reject with this error instead of being published. */
+export interface Failure {
+  readonly error: unknown;
+}
+
+type Submit = (
+  message: ProducerMessage<unknown>,
+  options: SendOptions | undefined,
+  resolve: SendResolve,
+  reject: SendReject,
+  failure: Failure | undefined,
+) => void;
+
+/** One `sendMany()` call. */
+interface MessageList {
+  readonly messages: readonly ProducerMessage<unknown>[];
+  readonly options: SendOptions | undefined;
+  /** By index, like `errors`. A message that has settled is in exactly one of them. */
+  readonly ids: MessageId[];
+  readonly errors: Map<number, unknown>;
+  readonly result: Deferred<MessageId[]>;
+  /** Rejects the messages that are not submitted yet. */
+  failure: Failure | undefined;
+  submitted: number;
+  settled: number;
+}
+
+/**
+ * Submits the messages of `sendMany()` calls in order and collects their results.
+ *
+ * A list pauses while its latest message is blocked on a full queue. The rest of it, and later lists, are not encoded
+ * until there is room, so they take no memory.
+ */
+export class MessageLists {
+  readonly #topic: string;
+  readonly #target: SendTarget;
+  readonly #submit: Submit;
+  /** Lists with messages that are not submitted, in call order, each with the async context of its caller. */
+  readonly #paused: Map<MessageList, AsyncResource> = new Map();
+  #isResumeDue = false;
+  #isSubmitting = false;
+  /** The latest timeout of a queue, which rejects all its messages with it. */
+  #lastTimeout: unknown;
+
+  constructor(topic: string, target: SendTarget, submit: Submit) {
+    this.#topic = topic;
+    this.#target = target;
+    this.#submit = submit;
+  }
+
+  send(
+    messages: readonly ProducerMessage<unknown>[],
+    options: SendOptions | undefined,
+    failure: Failure | undefined,
+  ): Promise<MessageId[]> {
+    const list: MessageList = {
+      messages: [...messages],
+      options,
+      ids: new Array<MessageId>(messages.length),
+      errors: new Map(),
+      result: new Deferred(),
+      failure,
+      submitted: 0,
+      settled: 0,
+    };
+    if (options?.signal?.aborted === true) list.failure ??= { error: options.signal.reason };
+    if (list.failure !== undefined) this.#submitRest(list);
+    else if (options?.transaction !== undefined) {
+      // A commit may follow at once, and then the transaction accepts no more messages.
+      this.submitAll();
+      this.#submitRest(list);
+    } else if (this.#paused.size > 0 || !this.#submitUntilBlocked(list)) this.#pause(list);
+    return list.result.promise;
+  }
+
+  /** Submits the paused lists without waiting for room. A send from an interceptor or a schema goes ahead of them. */
+  submitAll(): void {
+    if (this.#paused.size === 0 || this.#isSubmitting) return;
+    for (const list of this.#paused.keys()) this.#end(list);
+  }
+
+  /** Rejects the messages that are not submitted yet. */
+  rejectAll(error: unknown): void {
+    for (const list of this.#paused.keys()) list.failure ??= { error };
+    this.#scheduleResume();
+  }
+
+  /** Like {@link SendTarget.settled}, but includes the paused lists. */
+  settled(): Promise<void> {
+    const last = [...this.#paused.keys()].at(-1);
+    // Each round sends the open batches, which makes room.
+    const flushUntilSubmitted = async (list: MessageList): Promise<void> => {
+      while (this.#paused.has(list)) await this.#target.settled();
+      await this.#target.settled();
+    };
+    return last === undefined ? this.#target.settled() : flushUntilSubmitted(last);
+  }
+
+  /** Returns whether the whole list is submitted. If not, one of its messages is pending, whose result resumes it. */
+  #submitUntilBlocked(list: MessageList): boolean {
+    while (list.submitted < list.messages.length) {
+      if (list.submitted > list.settled && this.#target.isBlocked && list.failure === undefined) return false;
+      this.#submitNext(list);
+    }
+    return true;
+  }
+
+  #submitRest(list: MessageList): void {
+    while (list.submitted < list.messages.length) this.#submitNext(list);
+  }
+
+  #submitNext(list: MessageList): void {
+    const index = list.submitted++;
+    const resolve: SendResolve = (id) => {
+      if (list.errors.has(index) || list.ids[index] !== undefined) return;
+      list.ids[index] = id;
+      this.#onSettled(list);
+    };
+    const reject: SendReject = (error) => {
+      if (list.errors.has(index) || list.ids[index] !== undefined) return;
+      list.errors.set(index, error);
+      if (error !== this.#lastTimeout && error !== list.options?.signal?.reason && hasCode(error, "TIMEOUT")) {
+        this.#lastTimeout = error;
+        // As with blocked sends, no message may be stored behind one that timed out.
+        this.rejectAll(error);
+      }
+      this.#onSettled(list);
+    };
+    const wasSubmitting = this.#isSubmitting;
+    this.#isSubmitting = true;
+    this.#submit(list.messages[index] as ProducerMessage<unknown>, list.options, resolve, reject, list.failure);
+    this.#isSubmitting = wasSubmitting;
+  }
+
+  #onSettled(list: MessageList): void {
+    list.settled += 1;
+    if (list.settled === list.messages.length) {
+      if (list.errors.size === 0) list.result.resolve(list.ids);
+      else list.result.reject(this.#errorOf(list));
+    }
+    this.#scheduleResume();
+  }
+
+  #scheduleResume(): void {
+    if (this.#paused.size === 0 || this.#isResumeDue) return;
+    this.#isResumeDue = true;
+    // Deferred, because a new message must not enter a producer that is still settling others.
+    queueMicrotask(() => this.#resume());
+  }
+
+  #pause(list: MessageList): void {
+    this.#paused.set(list, new AsyncResource("PulsarSendMany"));
+    const signal = list.options?.signal;
+    const forget = onAbort(signal, () => {
+      list.failure ??= { error: signal?.reason };
+      this.#end(list);
+    });
+    list.result.promise.then(forget, forget);
+  }
+
+  #resume(): void {
+    this.#isResumeDue = false;
+    for (const [list, context] of this.#paused) {
+      if (!context.runInAsyncScope(() => this.#submitUntilBlocked(list))) return;
+      this.#paused.delete(list);
+    }
+  }
+
+  #end(list: MessageList): void {
+    const context = this.#paused.get(list);
+    this.#paused.delete(list);
+    context?.runInAsyncScope(() => this.#submitRest(list));
+  }
+
+  #errorOf({ messages, ids, errors }: MessageList): SendManyError {
+    const results = Array.from(
+      ids as readonly (MessageId | undefined)[],
+      (value, index): PromiseSettledResult<MessageId> =>
+        value === undefined ? { status: "rejected", reason: errors.get(index) } : { status: "fulfilled", value },
+    );
+    const first = results.findIndex(({ status }) => status === "rejected");
+    const cause = errors.get(first);
+    const text = `${errors.size} of ${messages.length} messages failed, the first at index ${first}: ${reasonOf(cause)}`;
+    return new SendManyError(text, { topic: this.#topic, producerName: this.#target.name, cause, results });
+  }
+}
