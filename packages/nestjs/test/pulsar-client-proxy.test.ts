@@ -1,10 +1,10 @@
 import { Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import { ClientsModule } from "@nestjs/microservices";
+import { ClientsModule, type ReadPacket } from "@nestjs/microservices";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { type PulsarClient, Schema } from "@pulsewire/client";
+import { PulsarClient, Schema } from "@pulsewire/client";
 import { firstValueFrom, lastValueFrom } from "rxjs";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { PULSAR_PROPERTIES, PulsarClientProxy, PulsarRecord, type PulsarSendError } from "../src/index.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
@@ -51,6 +51,47 @@ it("emits sendError when an event cannot be published", async () => {
     error: expect.any(TypeError) as unknown,
   });
   await client.close();
+});
+
+it.each([
+  ["with sendMany()", true],
+  ["without sendMany()", false],
+])("reports each failed event of a batch and publishes the others, on a producer %s", async (_, hasSendMany) => {
+  await using client = new PulsarClient({ serviceUrl: pulsar.serviceUrl });
+  const topic = pulsar.topic();
+  const producer = await client.createProducer({ topic });
+  const send = vi.spyOn(producer, "send");
+  if (!hasSendMany) Object.assign(producer, { sendMany: undefined });
+  vi.spyOn(client, "createProducer").mockResolvedValue(producer);
+  const proxy = new PulsarClientProxy({ client });
+  const failures: unknown[] = [];
+  proxy.on("sendError", ({ error }) => failures.push(error));
+  const invalid = new PulsarRecord(0, { eventTime: -1 });
+  const circular: unknown[] = [];
+  circular.push(circular);
+
+  const receipts = await firstValueFrom(proxy.emitBatch(topic, [1, 2]));
+  expect(receipts.map(({ messageId }) => messageId.batchIndex)).toEqual([0, 1]);
+  const code = "INVALID_MESSAGE";
+  await expect(firstValueFrom(proxy.emitBatch(topic, [3, invalid, 4, invalid]))).rejects.toMatchObject({ code });
+  await expect(firstValueFrom(proxy.emitBatch(topic, [circular, 5]))).rejects.toThrow(TypeError);
+  await proxy.close();
+  expect(failures).toMatchObject([{ code }, { code }, expect.any(TypeError)]);
+  expect((await pulsar.topics.get(topic).messages()).map(({ text }) => text).join("")).toBe("12345");
+  expect(send).toHaveBeenCalledTimes(hasSendMany ? 0 : 7);
+});
+
+it("passes each event of a batch to a subclass's dispatchEvent()", async () => {
+  class Doubling extends PulsarClientProxy {
+    protected override dispatchEvent<T>(packet: ReadPacket<number>): Promise<T> {
+      return super.dispatchEvent({ ...packet, data: packet.data * 2 });
+    }
+  }
+  const proxy = new Doubling({ client: { serviceUrl: pulsar.serviceUrl } });
+  const topic = pulsar.topic();
+  await firstValueFrom(proxy.emitBatch(topic, [1, 2]));
+  await proxy.close();
+  expect((await pulsar.topics.get(topic).messages()).map(({ text }) => text)).toEqual(["2", "4"]);
 });
 
 it("emits sendError for events that fail before dispatch, even if a listener throws", async () => {

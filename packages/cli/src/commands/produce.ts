@@ -1,5 +1,5 @@
 import { addAbortSignal } from "node:stream";
-import { Schema } from "@pulsewire/client";
+import { type ProducerMessage, Schema, type SendManyError } from "@pulsewire/client";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Properties } from "../arguments.ts";
 import type { Context } from "../context.ts";
@@ -14,6 +14,9 @@ interface Flags {
   readonly property?: Properties;
   readonly batch?: boolean;
 }
+
+/** A line of at least this size may be too big to publish. It is sent alone, so that its rejection stops the later lines. */
+const LARGE_LINE_BYTES = 16 * 1024;
 
 export async function produce(context: Context, topic: string, values: readonly string[], flags: Flags): Promise<void> {
   const { terminal } = context;
@@ -47,15 +50,32 @@ export async function produce(context: Context, topic: string, values: readonly 
   let stored = 0;
   let pending: Promise<void>[] = [];
 
-  const send = async (line: Buffer, at: number): Promise<void> => {
+  let unsent: { readonly message: ProducerMessage<Uint8Array>; readonly at: number }[] = [];
+
+  const send = (): void => {
+    const lines = unsent;
+    unsent = [];
+    if (lines.length === 0) return;
+    const onStored = (): void => {
+      stored += lines.length;
+    };
+    const onFailed = ({ results, cause }: SendManyError): void => {
+      stored += results.filter(({ status }) => status === "fulfilled").length;
+      const at = lines[results.findIndex(({ status }) => status === "rejected")]?.at;
+      failed.abort(new CommandError(`${unit} ${at}: ${messageOf(cause)}`, exitCodeOf(cause)));
+    };
+    const sending = producer.sendMany(lines.map(({ message }) => message));
+    pending.push(sending.then(onStored, onFailed));
+  };
+
+  const add = async (line: Buffer, at: number): Promise<void> => {
     isJson ??= isPrintedMessage(line);
     const message = isJson ? await parser.fromJson(line) : parser.fromValue(line);
     const properties = flags.property === undefined ? message.properties : { ...flags.property, ...message.properties };
-    const sending = producer.send({ ...message, key: message.key ?? flags.key, properties }).then(
-      () => void stored++,
-      (error: unknown) => failed.abort(new CommandError(`${unit} ${at}: ${messageOf(error)}`, exitCodeOf(error))),
-    );
-    pending.push(sending);
+    const isLarge = line.length >= LARGE_LINE_BYTES;
+    if (isLarge) send();
+    unsent.push({ message: { ...message, key: message.key ?? flags.key, properties }, at });
+    if (isLarge) send();
   };
 
   if (values.length === 0 && process.stdin.isTTY) terminal.hint("Type one message per line. Press Ctrl-D to finish.");
@@ -69,10 +89,11 @@ export async function produce(context: Context, topic: string, values: readonly 
       try {
         for (const line of lines) {
           signal.throwIfAborted();
-          if (values.length > 0 || !isBlank(line)) await send(line, number);
+          if (values.length > 0 || !isBlank(line)) await add(line, number);
           number++;
         }
       } finally {
+        send();
         await Promise.all(previous);
       }
     }

@@ -1,6 +1,18 @@
-import { type MessageId, type ProducerMessage, TimeoutError, type Transaction } from "@pulsewire/client";
+import {
+  type BulkProducer,
+  type MessageId,
+  type Producer,
+  type ProducerMessage,
+  PulsarError,
+  type SendManyError,
+  type SendOptions,
+  TimeoutError,
+  type Transaction,
+} from "@pulsewire/client";
 import { systemClock, untilAborted } from "@pulsewire/protocol/internal";
 import type { ProducerSettings, Producers } from "../producers.ts";
+
+type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
 
 /** Publishes events in call order and tracks them until they settle. */
 export class EventPublisher {
@@ -14,12 +26,25 @@ export class EventPublisher {
     this.#settingsOf = settingsOf;
   }
 
-  async publish(topic: string, message: ProducerMessage<unknown>, transaction?: Transaction): Promise<MessageId> {
+  publish(topic: string, message: ProducerMessage<unknown>, transaction?: Transaction): Promise<MessageId> {
+    return this.#use(topic, transaction, (producer, options) => producer.send(message, options));
+  }
+
+  /** Resolves with each message's result. Rejects only if none was sent. */
+  publishMany(
+    topic: string,
+    messages: readonly ProducerMessage<unknown>[],
+    transaction?: Transaction,
+  ): Promise<readonly PromiseSettledResult<MessageId>[]> {
+    return this.#use(topic, transaction, (producer, options) => sendAll(producer, messages, options));
+  }
+
+  async #use<T>(topic: string, transaction: Transaction | undefined, send: Send<T>): Promise<T> {
     const timeoutMs = this.#producers.has(topic) ? 0 : (this.#settingsOf(topic).sendTimeoutMs ?? 0);
     this.#pending += 1;
     try {
-      if (timeoutMs > 0) return await this.#connectAndSend(topic, message, timeoutMs, transaction);
-      return await this.#producers.use(topic, (producer) => producer.send(message, transaction && { transaction }));
+      if (timeoutMs > 0) return await this.#connectAndSend(topic, send, timeoutMs, transaction);
+      return await this.#producers.use(topic, (producer) => send(producer, transaction && { transaction }));
     } finally {
       this.#pending -= 1;
       if (this.#pending === 0) this.#onIdle?.();
@@ -36,12 +61,12 @@ export class EventPublisher {
   }
 
   /** The producer's own send timeout would not start until the producer exists. */
-  async #connectAndSend(
+  async #connectAndSend<T>(
     topic: string,
-    message: ProducerMessage<unknown>,
+    send: Send<T>,
     timeoutMs: number,
     transaction: Transaction | undefined,
-  ): Promise<MessageId> {
+  ): Promise<T> {
     const deadline = new AbortController();
     const { signal } = deadline;
     const timer = systemClock.setTimeout(() => {
@@ -49,12 +74,37 @@ export class EventPublisher {
         new TimeoutError(`timed out after ${timeoutMs} ms connecting and publishing to ${topic}`, { topic }),
       );
     }, timeoutMs);
+    let sent: Promise<T> | undefined;
     try {
       return await untilAborted(signal, () =>
-        this.#producers.use(topic, (producer) => producer.send(message, { signal, transaction })),
+        this.#producers.use(topic, (producer) => {
+          sent = send(producer, { signal, transaction });
+          return sent;
+        }),
       );
+    } catch (error) {
+      // The signal also ends the send, whose result says which messages were stored by then.
+      if (sent === undefined) throw error;
+      return await sent;
     } finally {
       systemClock.clearTimeout(timer);
     }
+  }
+}
+
+async function sendAll(
+  producer: Producer<unknown> & Partial<BulkProducer<unknown>>,
+  messages: readonly ProducerMessage<unknown>[],
+  options: SendOptions | undefined,
+): Promise<readonly PromiseSettledResult<MessageId>[]> {
+  // The application's own client may create producers that only implement `Producer`.
+  if (producer.sendMany === undefined) {
+    return Promise.allSettled(messages.map(async (message) => producer.send(message, options)));
+  }
+  try {
+    return (await producer.sendMany(messages, options)).map((value) => ({ status: "fulfilled", value }));
+  } catch (error) {
+    if (PulsarError.isPulsarError(error) && error.code === "SEND_MANY") return (error as SendManyError).results;
+    throw error;
   }
 }

@@ -169,14 +169,12 @@ export class PulsarClientProxy extends ClientProxy {
 
   /** Publishes events to one topic in order. Emits their receipts once all are stored, or the first error. */
   emitBatch(pattern: unknown, events: readonly unknown[]): Observable<PulsarReceipt[]> {
-    const publishOne = async (data: unknown): Promise<PulsarReceipt> => {
-      try {
-        return await this.dispatchEvent(this.#packetOf(pattern, withOwnBytes(data)));
-      } catch (error) {
-        this.#onSendError(pattern, error);
-        throw error;
-      }
+    const fail = (error: unknown): never => {
+      this.#onSendError(pattern, error);
+      throw error;
     };
+    const dispatch = async (data: unknown): Promise<PulsarReceipt> =>
+      this.dispatchEvent(this.#packetOf(pattern, withOwnBytes(data)));
     const publish = (): Promise<PulsarReceipt[]> => {
       if (events.length === 0) return Promise.resolve([]);
       // Nest dispatches earlier events and requests after this same step, so waiting for it keeps the call order.
@@ -186,9 +184,13 @@ export class PulsarClientProxy extends ClientProxy {
       // Avoids an unhandled rejection if no event can be encoded.
       turn.catch(() => {});
       this.#batchTurn = turn;
-      const receipts = events.map(publishOne);
+      // A subclass that overrides dispatchEvent() must see every event.
+      const receipts =
+        this.dispatchEvent === PulsarClientProxy.prototype.dispatchEvent
+          ? this.#dispatchEvents(pattern, events)
+          : Promise.all(events.map((data) => dispatch(data).catch(fail)));
       this.#batchTurn = undefined;
-      return Promise.all(receipts);
+      return receipts;
     };
     // A hot observable, like emit().
     const receipts = connectable(defer(publish), { connector: () => new Subject(), resetOnDisconnect: false });
@@ -206,6 +208,45 @@ export class PulsarClientProxy extends ClientProxy {
     const { client, events } = this.#opened();
     const messageId = await publishEvent(client, (transaction) => events.publish(topic, message, transaction));
     return { topic, messageId } as T;
+  }
+
+  /** Like {@link dispatchEvent} for each event, with one call to the producer. Reports each failed event. */
+  async #dispatchEvents(pattern: unknown, events: readonly unknown[]): Promise<PulsarReceipt[]> {
+    const messages: MarkedMessage[] = [];
+    const invalid: unknown[] = [];
+    let topic = "";
+    for (const data of events) {
+      try {
+        const packet = this.#packetOf(pattern, withOwnBytes(data));
+        topic ||= this.#topicOf(packet.pattern);
+        announce(topic, false);
+        messages.push(this.#messageOf(packet, topic, undefined));
+      } catch (error) {
+        invalid.push(error);
+      }
+    }
+    const publishing = messages.length === 0 ? [] : this.#publishEvents(pattern, topic, messages);
+    if (invalid.length === 0) return publishing;
+    // An invalid event fails the call at once. The others are still published, and report their own errors.
+    await Promise.race([undefined, publishing]);
+    for (const error of invalid) this.#onSendError(pattern, error);
+    throw invalid[0];
+  }
+
+  async #publishEvents(pattern: unknown, topic: string, messages: readonly MarkedMessage[]): Promise<PulsarReceipt[]> {
+    let results: readonly PromiseSettledResult<MessageId>[];
+    try {
+      await this.#batchTurn;
+      const { client, events } = this.#opened();
+      results = await publishEvent(client, (transaction) => events.publishMany(topic, messages, transaction));
+    } catch (reason) {
+      results = messages.map(() => ({ status: "rejected", reason }));
+    }
+    for (const result of results) if (result.status === "rejected") this.#onSendError(pattern, result.reason);
+    return results.map((result) => {
+      if (result.status === "rejected") throw result.reason;
+      return { topic, messageId: result.value };
+    });
   }
 
   /** Errors thrown by listeners are only logged. */

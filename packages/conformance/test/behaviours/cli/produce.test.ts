@@ -57,6 +57,16 @@ onEachBroker("pulsewire produce", (behaviour) => {
     ]);
   });
 
+  behaviour("stops at a line that is too big", async (context) => {
+    const { connect, topic } = context;
+    await keepMessages(connect(), topic);
+    const lines = [{ value: "a" }, { value: "b", key: "k".repeat(6 * 1024 * 1024) }, { value: "c" }];
+    const input = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
+    const { stderr } = await runCli(context, ["produce", topic, "--json"], { input });
+    expect(stderr).toMatch(/line 2: .*\(1 message stored\)/);
+    expect(await contents(context, topic)).toMatchObject([{ data: "a" }]);
+  });
+
   behaviour("stops at a bad line, and reports its number and the messages stored", async (context) => {
     const { connect, topic } = context;
     await keepMessages(connect(), topic);
