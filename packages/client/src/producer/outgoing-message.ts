@@ -9,7 +9,7 @@ import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
 import { NO_VERSION } from "./message-schemas.ts";
 import { INT64_MAX } from "./sequence-ids.ts";
-import { MESSAGE_FIELDS, warnUnknownField } from "./unknown-fields.ts";
+import { isMessageField, warnUnknownField } from "./unknown-fields.ts";
 
 /** Approximate cost of a message's promise and queue slots, so that the memory limit also bounds empty messages. */
 export const MESSAGE_OVERHEAD_BYTES = 256;
@@ -122,7 +122,7 @@ export function createOutgoingMessage<T>(
   { clock, logger }: ClientContext,
 ): OutgoingMessage {
   if (typeof message !== "object" || message === null) throw invalid("message", message, "an object with a value");
-  for (const field in message) if (field !== "value" && !MESSAGE_FIELDS.has(field)) warnUnknownField(field, logger);
+  for (const field in message) if (!isMessageField(field)) warnUnknownField(field, logger);
   const { value, schema: own } = message;
   const encoder = own ?? schema;
   const outgoing =
@@ -222,19 +222,31 @@ function setKey(outgoing: OutgoingMessage, key: string | Uint8Array): void {
   } else {
     throw invalid("key", key, "a string or a Uint8Array");
   }
-  outgoing.sizeBytes += Buffer.byteLength(outgoing.partitionKey);
+  outgoing.sizeBytes += utf8Length(outgoing.partitionKey);
 }
 
 function setProperties(outgoing: OutgoingMessage, properties: Readonly<Record<string, string>>): void {
   if (typeof properties !== "object" || properties === null) throw invalid("properties", properties, "an object");
-  const pairs: KeyValue[] = [];
-  for (const key of Object.keys(properties)) {
+  let pairs: KeyValue[] | undefined;
+  for (const key in properties) {
+    // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 optimizes only this form away, which beats Object.keys()
+    if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const value = properties[key];
     if (typeof value !== "string") throw invalid(`properties.${key}`, value, "a string");
+    pairs ??= [];
     pairs.push({ key, value });
-    outgoing.sizeBytes += Buffer.byteLength(key) + Buffer.byteLength(value);
+    outgoing.sizeBytes += utf8Length(key) + utf8Length(value);
   }
-  if (pairs.length > 0) outgoing.properties = pairs;
+  outgoing.properties = pairs;
+}
+
+/** Like `Buffer.byteLength`. For a short ASCII string, a loop is faster than that native call. */
+function utf8Length(text: string): number {
+  const { length } = text;
+  if (length > 32) return Buffer.byteLength(text);
+  let bits = 0;
+  for (let at = 0; at < length; at++) bits |= text.charCodeAt(at);
+  return bits < 0x80 ? length : Buffer.byteLength(text);
 }
 
 function setDelivery<T>(outgoing: OutgoingMessage, message: ProducerMessage<T>, clock: Clock): void {

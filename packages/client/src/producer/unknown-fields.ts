@@ -17,7 +17,12 @@ const OTHER_NAMES: Readonly<Record<keyof ProducerMessage<unknown>, readonly stri
   encryptionContext: [],
 };
 
-export const MESSAGE_FIELDS: ReadonlySet<string> = new Set(Object.keys(OTHER_NAMES));
+const MESSAGE_FIELDS: ReadonlySet<string> = new Set(Object.keys(OTHER_NAMES));
+
+/** Runs for every field of every message, so the usual ones skip the lookup. */
+export function isMessageField(field: string): boolean {
+  return field === "value" || field === "key" || field === "properties" || MESSAGE_FIELDS.has(field);
+}
 
 /** Fields already reported to each logger, so that a busy producer looks for a suggestion only once. */
 const reported = new WeakMap<Logger, Set<string>>();

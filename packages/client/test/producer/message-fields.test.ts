@@ -13,6 +13,7 @@ const FIELDS: readonly [name: string, message: Partial<ProducerMessage<string>>,
   ["orderingKey", { orderingKey: Buffer.from("o") }, { orderingKey: Buffer.from("o") }],
   ["properties", { properties: { a: "1", "": "" } }, { properties: [kv("a", "1"), kv("", "")] }],
   ["empty properties", { properties: {} }, { properties: undefined }],
+  ["inherited properties", { properties: Object.create({ a: "1" }) }, { properties: undefined }],
   ["eventTime", { eventTime: 1_700_000_000_123.9 }, { eventTime: 1_700_000_000_123 }],
   ["eventTime as Date", { eventTime: new Date(86_400_000) }, { eventTime: 86_400_000 }],
   ["sequenceId", { sequenceId: 12 }, { sequenceId: 12 }],
@@ -210,4 +211,14 @@ describe("sequence ids", () => {
     expect(await outcome(send(producer, { value: "v" }))).toBe("INVALID_MESSAGE");
     expect(producer.statistics()).toMatchObject({ pendingQueueSize: 0, pendingQueueBytes: 0 });
   });
+});
+
+it.each(["a", "é", "a€", "😀", "é".repeat(40)])("counts the key and properties %j as UTF-8", async (text) => {
+  const broker = new FakeBroker();
+  const producer = await broker.create();
+  const sent = send(producer, { value: "", key: text, properties: { [text]: text } });
+  await broker.clock.advance(1);
+  broker.connection.receiptAll();
+  await sent;
+  expect(producer.statistics().totalBytesSent).toBe(3 * Buffer.byteLength(text));
 });

@@ -80,21 +80,30 @@ export class ProtoWriter {
 
   stringField(tag: number, value: string): void {
     this.uint32(tag);
-    const length = value.length;
-    this.ensure(length * 3 + 5);
-    // Up to 42 UTF-16 units take at most 126 bytes of UTF-8, so the length always fits in one byte.
-    if (length <= 42) {
-      const start = this.pos + 1;
-      const end = writeAscii(this.buffer, start, value);
-      const written = end === start + length ? length : this.buffer.write(value, start, "utf8");
-      this.buffer[this.pos] = written;
-      this.pos = start + written;
-      return;
+    if (this.#shortAscii(value)) return;
+    const length = Buffer.byteLength(value);
+    this.uint32(length);
+    this.ensure(length);
+    this.pos += this.buffer.write(value, this.pos, "utf8");
+  }
+
+  /** Writes a string and its length if it is short and ASCII, where a loop is faster than a native call. */
+  #shortAscii(value: string): boolean {
+    const { length } = value;
+    if (length > 42) return false;
+    this.ensure(length + 1);
+    const { buffer } = this;
+    const start = this.pos + 1;
+    let bits = 0;
+    for (let at = 0; at < length; at++) {
+      const unit = value.charCodeAt(at);
+      bits |= unit;
+      buffer[start + at] = unit;
     }
-    const written = Buffer.byteLength(value);
-    this.uint32(written);
-    this.buffer.write(value, this.pos, "utf8");
-    this.pos += written;
+    if (bits > 0x7f) return false;
+    buffer[start - 1] = length;
+    this.pos = start + length;
+    return true;
   }
 
   /** Opens a nested message: writes its tag and leaves one byte for its length. Returns the mark for {@link end}. */
@@ -119,15 +128,4 @@ export class ProtoWriter {
     this.uint32(length);
     this.pos += length;
   }
-}
-
-/** Writes up to the first non-ASCII character and returns the offset reached. */
-function writeAscii(buffer: Buffer, start: number, value: string): number {
-  let pos = start;
-  for (let i = 0; i < value.length; i++) {
-    const unit = value.charCodeAt(i);
-    if (unit > 0x7f) break;
-    buffer[pos++] = unit;
-  }
-  return pos;
 }
