@@ -1,6 +1,6 @@
 import type { Job } from "./job.ts";
 
-export interface Case extends Pick<Job, "kind" | "format" | "compression" | "batched" | "openSends"> {
+export interface Case extends Pick<Job, "kind" | "format" | "compression" | "batched" | "openSends" | "listSize"> {
   readonly name: string;
   /** The size of a text. The formats other than `bytes` send orders. */
   readonly textBytes?: number;
@@ -18,6 +18,7 @@ const small = { format: "bytes", textBytes: 100 } as const;
 
 export const CASES: readonly Case[] = [
   { ...produce, name: "produce-json" },
+  { ...produce, name: "produce-json-send-many", listSize: 250 },
   { ...produce, name: "produce-json-16-partitions", partitions: 16 },
   { ...produce, name: "produce-avro", format: "avro" },
   { ...produce, name: "produce-protobuf", format: "protobuf" },

@@ -20,6 +20,8 @@ export interface Job {
   readonly batched: boolean;
   /** Maximum number of pending sends, which for `await` is the number of callers. */
   readonly openSends: number;
+  /** For `produce`, a client that can publish a list with one call sends lists of this size. The others ignore it. */
+  readonly listSize?: number | undefined;
   /** Warm-up ends at whichever limit is reached first. 0 means unlimited. */
   readonly warmUpMessages: number;
   readonly warmUpSeconds: number;

@@ -8,6 +8,8 @@ export type Send = (index: number) => Promise<unknown>;
 /** A Node client that is connected for one job. */
 export interface Driver {
   createProducer(): Promise<Send>;
+  /** Like `createProducer`, but each call sends `size` samples. */
+  createListProducer?(size: number): Promise<Send>;
   /** Passes each message's decoded value to `onValue`, and then acknowledges the message. */
   listen(onValue: (value: unknown) => void): Promise<unknown>;
 }
@@ -21,11 +23,13 @@ export async function runJob(driver: Driver, job: Job): Promise<Outcome> {
   return measured((latenciesMs) => load(new Limit(job.messages, job.seconds), latenciesMs));
 }
 
-async function prepare(driver: Driver, { kind, openSends }: Job): Promise<Load> {
+async function prepare(driver: Driver, { kind, openSends, listSize }: Job): Promise<Load> {
   switch (kind) {
     case "produce":
     case "await":
-      return sendMany(await driver.createProducer(), openSends);
+      return listSize === undefined || driver.createListProducer === undefined
+        ? produce(await driver.createProducer(), openSends, 1)
+        : produce(await driver.createListProducer(listSize), openSends, listSize);
     case "consume":
     case "work":
       return consume(driver);
@@ -34,18 +38,19 @@ async function prepare(driver: Driver, { kind, openSends }: Job): Promise<Load> 
   }
 }
 
-/** Starts the next send whenever one resolves. */
-function sendMany(send: Send, openSends: number): Load {
+/** Starts the next send whenever one resolves. Each one publishes `size` messages. */
+function produce(send: Send, openSends: number, size: number): Load {
   return async (limit, latenciesMs) => {
     let sent = 0;
     const caller = async (): Promise<void> => {
       while (!limit.isReached(sent)) {
         const startedMs = performance.now();
-        await send(sent++);
+        sent += size;
+        await send(sent - size);
         latenciesMs.push(performance.now() - startedMs);
       }
     };
-    await Promise.all(Array.from({ length: openSends }, caller));
+    await Promise.all(Array.from({ length: openSends / size }, caller));
     return sent;
   };
 }

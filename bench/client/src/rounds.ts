@@ -50,6 +50,7 @@ export async function measureCase(
     compression: each.compression,
     batched: each.batched,
     openSends: each.openSends,
+    listSize: each.listSize,
     warmUpMessages: 0,
     warmUpSeconds: 0.2,
     messages: 0,

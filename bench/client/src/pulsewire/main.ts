@@ -11,22 +11,32 @@ await serveJobs(async (job) => {
   const { topic, subscription } = job;
   const schema = schemaOf(job.format, Schema);
   await using client = new PulsarClient({ serviceUrl: job.serviceUrl });
+  const open = async () => {
+    const samples = readSamples(job.samplesFile);
+    const values = samples.map((sample) => toValue(sample, job.format));
+    const producer = await client.createProducer({
+      topic,
+      schema,
+      batchingEnabled: job.batched,
+      compressionType: job.compression,
+      maxPendingMessages: Math.max(job.openSends, 1000),
+      blockIfQueueFull: true,
+    });
+    const messageAt = (index: number): Pulsewire.ProducerMessage<unknown> => {
+      const at = index % samples.length;
+      return { key: samples[at]?.key, properties: samples[at]?.properties, value: values[at] };
+    };
+    return { producer, messageAt };
+  };
   const driver: Driver = {
     async createProducer() {
-      const samples = readSamples(job.samplesFile);
-      const values = samples.map((sample) => toValue(sample, job.format));
-      const producer = await client.createProducer({
-        topic,
-        schema,
-        batchingEnabled: job.batched,
-        compressionType: job.compression,
-        maxPendingMessages: Math.max(job.openSends, 1000),
-        blockIfQueueFull: true,
-      });
-      return (index) => {
-        const at = index % samples.length;
-        return producer.send({ key: samples[at]?.key, properties: samples[at]?.properties, value: values[at] });
-      };
+      const { producer, messageAt } = await open();
+      return (index) => producer.send(messageAt(index));
+    },
+    async createListProducer(size) {
+      const { producer, messageAt } = await open();
+      const offsets = Array.from({ length: size }, (_, offset) => offset);
+      return (first) => producer.sendMany(offsets.map((offset) => messageAt(first + offset)));
     },
     listen: (onValue) =>
       job.kind === "work"
