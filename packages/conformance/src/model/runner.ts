@@ -320,6 +320,13 @@ class Runner implements Context {
 
   /** Does not wait for receipts, so the following steps meet messages in flight. The sender checks each result. */
   #send(sends: StepOf<"send">["sends"], transaction?: OpenTransaction): void {
+    // About one step in three is sent as a list.
+    if (sends.length % 3 === 0 && sends[0] !== undefined) {
+      const specs = sends.map(({ message }) => message);
+      const sent = at(this.#instance.senders, sends[0].producer)?.sendMany(specs, transaction);
+      if (sent !== undefined) this.#sends.push(sent);
+      return;
+    }
     for (const { producer, message } of sends) {
       const sent = at(this.#instance.senders, producer)?.send(message, transaction);
       if (sent !== undefined) this.#sends.push(sent.catch(() => {}));

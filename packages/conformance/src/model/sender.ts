@@ -1,4 +1,11 @@
-import type { MessageId, Producer, Transaction } from "@pulsewire/client";
+import {
+  type BulkProducer,
+  type MessageId,
+  type ProducerMessage,
+  SendManyError,
+  type SendOptions,
+  type Transaction,
+} from "@pulsewire/client";
 import { producerOptions } from "./client-options.ts";
 import type { Context } from "./context.ts";
 import type { ModelTransaction, Tracked } from "./model.ts";
@@ -13,13 +20,13 @@ export interface OpenTransaction {
 
 /** One instance of a producer. It reports its sends to the model. */
 export class Sender {
-  readonly producer: Producer<unknown>;
+  readonly producer: BulkProducer<unknown>;
   readonly #spec: ProducerSpec;
   readonly #context: Context;
   readonly #service: Service;
   #isClosing = false;
 
-  private constructor(context: Context, service: Service, spec: ProducerSpec, producer: Producer<unknown>) {
+  private constructor(context: Context, service: Service, spec: ProducerSpec, producer: BulkProducer<unknown>) {
     this.#context = context;
     this.#service = service;
     this.#spec = { ...spec };
@@ -59,7 +66,7 @@ export class Sender {
   ): Promise<void> {
     const { model, calls, check } = this.#context;
     const m = model.sending(spec, this.#spec, { transaction: transaction?.model, source });
-    const closing = this.#isClosing ? "producer" : this.#service.isOpen || isAwaited ? undefined : "client";
+    const closing = this.#closing(isAwaited);
     const sent = calls.run(this.#service, `sending #${m.n}`, this.#limitMs, ({ signal }) =>
       this.#publish(m, undefined, { transaction: transaction?.real, signal }),
     );
@@ -68,6 +75,31 @@ export class Sender {
       (error: unknown) => check(() => model.rejected(m, error, closing)),
     );
     await sent;
+  }
+
+  /** Sends new messages with one `sendMany()`. Their buffers stay unchanged, since it may encode them later. */
+  async sendMany(specs: readonly MessageSpec[], transaction?: OpenTransaction): Promise<void> {
+    const { model, calls, check, log } = this.#context;
+    const all = specs.map((spec) => model.sending(spec, this.#spec, { transaction: transaction?.model }));
+    const closing = this.#closing(false);
+    const name = `sending ${all.map(({ n }) => `#${n}`).join(", ")}`;
+    const messages = all.map((m) => ({ ...fieldsOf(m), value: m.value }));
+    // Each message's timeout starts when it is encoded.
+    const results = await calls
+      .run(this.#service, name, this.#limitMs * all.length, ({ signal }) =>
+        this.producer.sendMany(messages, { transaction: transaction?.real, signal }),
+      )
+      .then(
+        (ids) => ids.map((value) => ({ status: "fulfilled", value }) as const),
+        (error: unknown) => (error instanceof SendManyError ? error.results : []),
+      );
+    for (const [index, m] of all.entries()) {
+      const result = results[index];
+      const id = result?.status === "fulfilled" ? result.value : undefined;
+      const error: unknown = result?.status === "rejected" ? result.reason : undefined;
+      log(id === undefined ? `sending #${m.n} failed: ${String(error)}` : `sent #${m.n} as ${id.toString()}`);
+      check(() => (id === undefined ? model.rejected(m, error, closing) : model.stored(m, id)));
+    }
   }
 
   /** Sends a message that the caller tracks, possibly not for the first time. */
@@ -93,24 +125,27 @@ export class Sender {
     );
   }
 
+  #closing(isAwaited: boolean): "producer" | "client" | undefined {
+    return this.#isClosing ? "producer" : this.#service.isOpen || isAwaited ? undefined : "client";
+  }
+
   get #limitMs(): number {
     return this.#context.program.client.sendTimeoutMs || Number.POSITIVE_INFINITY;
   }
 
-  #publish(
-    m: Tracked,
-    sequenceId: number | undefined,
-    options: Parameters<Producer<unknown>["send"]>[1],
-  ): Promise<MessageId> {
+  #publish(m: Tracked, sequenceId: number | undefined, options: SendOptions): Promise<MessageId> {
     const { log } = this.#context;
-    const properties = { n: String(m.n) };
-    const fields = { key: m.spec.key ?? undefined, deliverAt: m.deliverAt, properties, sequenceId };
+    const fields = { ...fieldsOf(m), sequenceId };
     const sent = withReuse(m.value, m.spec.reuse, (value) => this.producer.send({ ...fields, value }, options));
-    if (m.spec.reuse !== "none") properties.n = "overwritten";
+    if (m.spec.reuse !== "none") fields.properties.n = "overwritten";
     sent.then(
       (id) => log(`sent #${m.n} as ${id.toString()}`),
       (error: unknown) => log(`sending #${m.n} failed: ${String(error)}`),
     );
     return sent;
   }
+}
+
+function fieldsOf(m: Tracked): Omit<ProducerMessage<unknown>, "value"> & { readonly properties: { n: string } } {
+  return { key: m.spec.key ?? undefined, deliverAt: m.deliverAt, properties: { n: String(m.n) } };
 }
