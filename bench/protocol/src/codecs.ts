@@ -5,6 +5,8 @@ import { asFromSocket, records } from "./socket-bytes.ts";
 import { renderTable } from "./table.ts";
 
 const SIZES = [10_240, 102_400];
+/** Cut into different payloads, because the CPU would learn the branches of a single one. */
+const TOTAL_BYTES = 1_024_000;
 
 /** Compares compression libraries on JSON records, checking that each can decompress our output. */
 export async function benchCodecs(): Promise<string> {
@@ -24,21 +26,27 @@ export async function benchCodecs(): Promise<string> {
 }
 
 function compare(type: CompressionType, size: number, candidates: readonly CompressionPeer[]): string {
-  const plain = asFromSocket(records(size));
-  const compressed = asFromSocket(candidates[0]?.compress?.(plain) ?? Buffer.alloc(0));
-  const work = { operations: 1, bytes: size };
+  const all = records(TOTAL_BYTES);
+  const payloads = Array.from({ length: TOTAL_BYTES / size }, (_, index) => {
+    const plain = asFromSocket(all.subarray(index * size, (index + 1) * size));
+    return { plain, compressed: asFromSocket(candidates[0]?.compress?.(plain) ?? Buffer.alloc(0)) };
+  });
+  const work = { operations: payloads.length, bytes: TOTAL_BYTES };
   const rows: Measurement[] = [];
   const ratios = new Map<string, string>();
   for (const { name, compress } of candidates) {
     if (compress === undefined) continue;
-    const row = measure(`compress: ${name}`, work, () => compress(plain));
-    ratios.set(row.name, `ratio ${(size / compress(plain).length).toFixed(2)}`);
+    const compressAll = (): number => payloads.reduce((sum, { plain }) => sum + compress(plain).length, 0);
+    const row = measure(`compress: ${name}`, work, compressAll);
+    ratios.set(row.name, `ratio ${(TOTAL_BYTES / compressAll()).toFixed(2)}`);
     rows.push(row);
   }
   for (const { name, decompress } of candidates) {
-    if (Buffer.compare(decompress(compressed, size), plain) !== 0)
+    if (payloads.some(({ plain, compressed }) => !plain.equals(decompress(compressed, size))))
       throw new Error(`${name} cannot decompress our ${type} output`);
-    rows.push(measure(`decompress: ${name}`, work, () => decompress(compressed, size)));
+    const decompressAll = (): number =>
+      payloads.reduce((sum, { compressed }) => sum + decompress(compressed, size).length, 0);
+    rows.push(measure(`decompress: ${name}`, work, decompressAll));
   }
   return renderTable(`${type}, ${size} bytes of JSON records`, "payload", rows, ratios);
 }
