@@ -21,6 +21,8 @@ export class BatchReader {
   readonly container: Buffer;
   /** Index of the current message, or -1 before the first call to {@link next}. */
   index = -1;
+  /** Where the current message's metadata starts in the container. It ends at `payloadStart`. */
+  metadataStart = 0;
   /** Bounds of the current payload in the container. */
   payloadStart = 0;
   payloadEnd = 0;
@@ -52,6 +54,20 @@ export class BatchReader {
    * @throws RangeError if the messages would not fit in memory
    */
   next(): SingleMessageMetadata | undefined {
+    return this.#advance(false);
+  }
+
+  /** Like {@link next}, but much faster, because it leaves out the key, the ordering key and the properties. */
+  skim(): Omit<SingleMessageMetadata, "partitionKey" | "orderingKey" | "properties"> | undefined {
+    return this.#advance(true);
+  }
+
+  /** Returns the whole metadata of a message that {@link skim} has passed. */
+  static metadataAt(container: Uint8Array, metadataStart: number, payloadStart: number): SingleMessageMetadata {
+    return readSingleMessageMetadata(new ProtoReader().reset(container, metadataStart, payloadStart));
+  }
+
+  #advance(skipsKeys: boolean): SingleMessageMetadata | undefined {
     if (this.index + 1 >= this.#numMessages) return undefined;
     const reader = this.#reader;
     const limit = this.container.length;
@@ -66,12 +82,13 @@ export class BatchReader {
     checkDecodedSize("the batch", this.#heapBytes);
     reader.pos = metadataStart;
     reader.end = metadataStart + metadataSize;
-    const metadata = this.#readMetadata(metadataStart);
+    const metadata = this.#readMetadata(metadataStart, skipsKeys);
     const payloadStart = metadataStart + metadataSize;
     if (metadata.payloadSize < 0 || metadata.payloadSize > limit - payloadStart) {
       throw this.#invalid(`payload of ${metadata.payloadSize} bytes runs past the end`, metadataStart);
     }
     this.index++;
+    this.metadataStart = metadataStart;
     this.payloadStart = payloadStart;
     this.payloadEnd = payloadStart + metadata.payloadSize;
     return metadata;
@@ -82,9 +99,9 @@ export class BatchReader {
     return this.container.subarray(this.payloadStart, this.payloadEnd);
   }
 
-  #readMetadata(offset: number): SingleMessageMetadata {
+  #readMetadata(offset: number, skipsKeys: boolean): SingleMessageMetadata {
     try {
-      return readSingleMessageMetadata(this.#reader);
+      return readSingleMessageMetadata(this.#reader, skipsKeys);
     } catch (cause) {
       if (!ProtocolError.isProtocolError(cause)) throw cause;
       const reason = `metadata of message ${this.index + 1}: ${cause.reason}`;

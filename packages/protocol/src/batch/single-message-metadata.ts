@@ -1,6 +1,6 @@
 import type { KeyValue, SingleMessageMetadata } from "../gen/pulsar-api.js";
 import type { Int64 } from "../int64/int64.ts";
-import { readKeyValue, writeKeyValues } from "../metadata/key-values.ts";
+import { readKeyValue, skipKeyValue, writeKeyValues } from "../metadata/key-values.ts";
 import { missingField, type ProtoReader } from "../protobuf/proto-reader.ts";
 import type { ProtoWriter } from "../protobuf/proto-writer.ts";
 
@@ -25,8 +25,12 @@ export function writeSingleMessageMetadata(
   if (fields.nullPartitionKey !== undefined) writer.boolField(0x50, fields.nullPartitionKey);
 }
 
-/** Reads a SingleMessageMetadata up to the reader's end. */
-export function readSingleMessageMetadata(reader: ProtoReader): SingleMessageMetadata {
+/**
+ * Reads a SingleMessageMetadata up to the reader's end.
+ *
+ * @param skipsKeys whether to check the keys and properties without returning them, which is much faster
+ */
+export function readSingleMessageMetadata(reader: ProtoReader, skipsKeys: boolean = false): SingleMessageMetadata {
   let properties: KeyValue[] | undefined;
   let partitionKey: string | undefined;
   let payloadSize: number | undefined;
@@ -41,6 +45,8 @@ export function readSingleMessageMetadata(reader: ProtoReader): SingleMessageMet
   while (reader.pos < reader.end) {
     const tag = reader.tag();
     if (tag === 0x18) payloadSize = reader.int32();
+    else if (skipsKeys && tag === 0x0a) skipKeyValue(reader);
+    else if (skipsKeys && (tag === 0x12 || tag === 0x3a)) reader.pos = reader.fieldEnd();
     else if (tag === 0x0a) {
       properties ??= [];
       properties.push(readKeyValue(reader));

@@ -11,6 +11,23 @@ export function writeKeyValues(writer: ProtoWriter, tag: number, properties: rea
   }
 }
 
+/** Checks a property like {@link readKeyValue}, without decoding its text. */
+export function skipKeyValue(reader: ProtoReader): void {
+  let hasKey = false;
+  let hasValue = false;
+  const outer = reader.enter();
+  const start = reader.pos;
+  while (reader.pos < reader.end) {
+    const tag = reader.tag();
+    if (tag === 0x0a || tag === 0x12) reader.pos = reader.fieldEnd();
+    else reader.skip(tag);
+    hasKey ||= tag === 0x0a;
+    hasValue ||= tag === 0x12;
+  }
+  reader.leave(outer);
+  if (!hasKey || !hasValue) throw missingField("KeyValue", hasKey ? "value" : "key", start);
+}
+
 export function readKeyValue(reader: ProtoReader): KeyValue {
   let key: string | undefined;
   let value: string | undefined;

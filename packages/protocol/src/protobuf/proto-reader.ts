@@ -2,6 +2,8 @@ import { ProtocolError } from "../errors.ts";
 import type { Int64 } from "../int64/int64.ts";
 import { readVarint64, varintCursor } from "../int64/varint.ts";
 
+const EMPTY: Buffer = Buffer.alloc(0);
+
 /**
  * Reads protobuf fields from a buffer range for the specialised codecs.
  *
@@ -9,7 +11,7 @@ import { readVarint64, varintCursor } from "../int64/varint.ts";
  * ProtocolError `INVALID_PROTOBUF` on malformed input.
  */
 export class ProtoReader {
-  buffer: Buffer = Buffer.alloc(0);
+  buffer: Buffer = EMPTY;
   pos = 0;
   end = 0;
 

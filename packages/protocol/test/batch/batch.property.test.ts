@@ -104,3 +104,33 @@ it("stays in bounds or throws a ProtocolError on mutated and random bytes", () =
     fuzzBudget(2),
   );
 });
+
+it("skims a batch with the same results and errors as reading it, also when it is corrupt", () => {
+  const read = (container: Buffer, count: number, next: (reader: BatchReader) => unknown): unknown[] => {
+    const results: unknown[] = [];
+    try {
+      const reader = new BatchReader(container, count);
+      for (let single = next(reader); single !== undefined; single = next(reader))
+        results.push(single, reader.payload());
+    } catch (error) {
+      results.push(String(error));
+    }
+    return results;
+  };
+  const skim = (reader: BatchReader): unknown => {
+    const skimmed = reader.skim();
+    if (skimmed === undefined) return undefined;
+    const { container, metadataStart, payloadStart } = reader;
+    const { properties, partitionKey, orderingKey } = BatchReader.metadataAt(container, metadataStart, payloadStart);
+    return { ...skimmed, properties, partitionKey, orderingKey };
+  };
+  const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 2 });
+  fc.assert(
+    fc.property(messages, changes, (batch, changed) => {
+      const container = Buffer.from(pack(batch).bytes());
+      if (container.length > 0) for (const [at, byte] of changed) container[at % container.length] = byte;
+      expect(read(container, batch.length, skim)).toEqual(read(container, batch.length, (reader) => reader.next()));
+    }),
+    fuzzBudget(2),
+  );
+});

@@ -215,7 +215,7 @@ export class EntryDecoder<T> {
     };
     const messages =
       metadata.numMessagesInBatch === undefined
-        ? [new ReceivedMessage(received, -1, metadata, 0, received.payload.length)]
+        ? [new ReceivedMessage(received, -1, metadata.nullValue === true, 0, 0, received.payload.length)]
         : this.#readBatch(received, firstIndex);
     this.#sink.onDecoded(messages, permits - messages.length);
   }
@@ -227,7 +227,7 @@ export class EntryDecoder<T> {
     const open = this.#acks.openBatch(entry.ledger, entry.entry);
     const reader = new BatchReader(entry.payload, batchSize);
     const messages: ReceivedMessage<T>[] = [];
-    for (let single = reader.next(); single !== undefined; single = reader.next()) {
+    for (let single = reader.skim(); single !== undefined; single = reader.skim()) {
       const { index } = reader;
       if (wanted !== undefined && !wanted.isUnacknowledged(index)) continue;
       if (open !== undefined && !open.set.isUnacknowledged(index)) continue;
@@ -236,7 +236,10 @@ export class EntryDecoder<T> {
         if (acknowledgesSkipped) void this.#discard(reason, { batch: entry, index });
         continue;
       }
-      messages.push(new ReceivedMessage(entry, index, single, reader.payloadStart, reader.payloadEnd));
+      const { metadataStart, payloadStart, payloadEnd } = reader;
+      messages.push(
+        new ReceivedMessage(entry, index, single.nullValue === true, metadataStart, payloadStart, payloadEnd),
+      );
     }
     return messages;
   }

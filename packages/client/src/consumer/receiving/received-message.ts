@@ -1,4 +1,5 @@
 import {
+  BatchReader,
   type BrokerEntryMetadata,
   type Int64,
   type KeyValue,
@@ -80,28 +81,31 @@ export class ReceivedMessage<T> implements Message<T> {
 
   readonly #entry: ReceivedEntry<T>;
   readonly #batchIndex: number;
-  /** The metadata of a message in a batch, or the entry's. */
-  readonly #fields: SingleMessageMetadata | MessageMetadata;
+  readonly #isNull: boolean;
+  readonly #metadataStart: number;
   readonly #start: number;
   readonly #end: number;
   #value: T | null | typeof NOT_DECODED = NOT_DECODED;
+  #metadata: SingleMessageMetadata | undefined = undefined;
   #messageId: MessageId | undefined = undefined;
   #properties: Readonly<Record<string, string>> | undefined = undefined;
 
   /**
    * @param batchIndex -1 if the entry is not a batch
-   * @param start offset into the entry's payload
+   * @param metadataStart offset into the entry's payload, like `start` and `end`. Used only in a batch.
    */
   constructor(
     entry: ReceivedEntry<T>,
     batchIndex: number,
-    fields: SingleMessageMetadata | MessageMetadata,
+    isNull: boolean,
+    metadataStart: number,
     start: number,
     end: number,
   ) {
     this.#entry = entry;
     this.#batchIndex = batchIndex;
-    this.#fields = fields;
+    this.#isNull = isNull;
+    this.#metadataStart = metadataStart;
     this.#start = start;
     this.#end = end;
   }
@@ -166,7 +170,7 @@ export class ReceivedMessage<T> implements Message<T> {
   }
 
   get isNull(): boolean {
-    return this.#fields.nullValue === true;
+    return this.#isNull;
   }
 
   get hasKey(): boolean {
@@ -242,6 +246,13 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get encryptionContext(): EncryptionContext | undefined {
     return encryptionContextOf(this.#entry.metadata);
+  }
+
+  /** The message's own metadata in a batch, or else the entry's. Decoded on first use, since many handlers need none. */
+  get #fields(): SingleMessageMetadata | MessageMetadata {
+    if (this.#batchIndex < 0) return this.#entry.metadata;
+    this.#metadata ??= BatchReader.metadataAt(this.#entry.payload, this.#metadataStart, this.#start);
+    return this.#metadata;
   }
 
   #decode(): T | null {
