@@ -24,6 +24,18 @@ describe("a JSON schema", () => {
     expect(registered(schema as Schema<never>)).toEqual(USER);
   });
 
+  it("fills a default that is only reachable through recursion, unions, maps and arrays", () => {
+    const leaf = { type: "record", name: "Leaf", fields: [{ name: "size", type: "int", default: 1 }] };
+    const branch = { type: "record", name: "Branch", fields: [{ name: "tree", type: ["null", "Tree"] }] };
+    const fields = [
+      { name: "branch", type: branch },
+      { name: "leaves", type: { type: "map", values: { type: "array", items: leaf } } },
+    ];
+    const schema = Schema.json({ definition: JSON.stringify({ type: "record", name: "Tree", fields }) });
+    const tree = (leaf: object): object => ({ branch: { tree: { branch: { tree: null }, leaves: { a: [leaf] } } } });
+    expect(schema.decode(Buffer.from(JSON.stringify(tree({}))))).toEqual(tree({ size: 1 }));
+  });
+
   it("requires a definition, or false to skip registration", () => {
     expect(Schema.json<number[]>({ definition: false }).info).toBeUndefined();
     expect(() => Schema.json({})).toThrow(

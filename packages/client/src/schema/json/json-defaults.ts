@@ -10,7 +10,8 @@ export class JsonDefaults {
   readonly #bigints: "unsafe" | "none";
   /** Defaults as JSON, so that each message gets its own copy. */
   readonly #defaults = new Map<AvroField, string>();
-  #hasAliases = false;
+  /** The types that can lack a field at any depth, with the fields that lead there. {@link fill} skips the others. */
+  readonly #fillable = new Map<AvroSchema, readonly AvroField[]>();
   #addedBytes = 0;
 
   constructor(schema: AvroSchema, bigints: "unsafe" | "none") {
@@ -19,14 +20,21 @@ export class JsonDefaults {
     for (const field of recordsOf(schema).flatMap(({ fields }) => fields)) {
       const value = defaultValue(field, "json");
       if (value !== undefined) this.#defaults.set(field, formatJson(value));
-      this.#hasAliases ||= field.aliases.length > 0;
+    }
+    const canAdd = (field: AvroField): boolean => this.#defaults.has(field) || field.aliases.length > 0;
+    const fillable = typesContaining(schema, (type) => fieldsOf(type).some(canAdd));
+    for (const type of fillable) {
+      this.#fillable.set(
+        type,
+        fieldsOf(type).filter((field) => canAdd(field) || fillable.has(field.schema)),
+      );
     }
   }
 
   /** Adds all missing fields in place. */
   fill(value: unknown): void {
     this.#addedBytes = 0;
-    if (this.#defaults.size > 0 || this.#hasAliases) this.#fill(this.#schema, value);
+    this.#fill(this.#schema, value);
   }
 
   /**
@@ -39,15 +47,15 @@ export class JsonDefaults {
   }
 
   #fill(declared: AvroSchema, value: unknown): void {
-    if (typeof value !== "object" || value === null) return;
+    if (typeof value !== "object" || value === null || !this.#fillable.has(declared)) return;
     const schema = typeOf(declared, value);
     if (schema?.type === "array") for (const item of value as unknown[]) this.#fill(schema.items, item);
     else if (schema?.type === "map") for (const key in value) this.#fill(schema.values, (value as Fields)[key]);
     else if (schema?.type === "record") this.#fillRecord(schema, value as Fields);
   }
 
-  #fillRecord({ fields }: AvroRecord, record: Fields): void {
-    for (const field of fields) {
+  #fillRecord(schema: AvroRecord, record: Fields): void {
+    for (const field of this.#fillable.get(schema) ?? []) {
       if (Object.hasOwn(record, field.name) || this.#add(field, record)) this.#fill(field.schema, record[field.name]);
     }
   }
@@ -112,9 +120,31 @@ function onlyBranchWith(keys: readonly string[], branches: readonly AvroSchema[]
 }
 
 export function recordsOf(root: AvroSchema): AvroRecord[] {
-  const all = new Set([root]);
-  for (const schema of all) for (const part of partsOf(schema)) all.add(part);
-  return [...all].filter((schema) => schema.type === "record");
+  return [...parentsOf(root).keys()].filter((schema) => schema.type === "record");
+}
+
+/** Returns the types within `root` that match, or that contain a match at any depth. */
+function typesContaining(root: AvroSchema, matches: (type: AvroSchema) => boolean): Set<AvroSchema> {
+  const parents = parentsOf(root);
+  const found = new Set([...parents.keys()].filter(matches));
+  for (const type of found) for (const parent of parents.get(type) ?? []) found.add(parent);
+  return found;
+}
+
+/** Maps each type within `root` to those that it is a direct part of. */
+function parentsOf(root: AvroSchema): Map<AvroSchema, AvroSchema[]> {
+  const parents = new Map<AvroSchema, AvroSchema[]>([[root, []]]);
+  for (const schema of parents.keys()) {
+    for (const part of partsOf(schema)) {
+      if (!parents.has(part)) parents.set(part, []);
+      parents.get(part)?.push(schema);
+    }
+  }
+  return parents;
+}
+
+function fieldsOf(schema: AvroSchema): readonly AvroField[] {
+  return schema.type === "record" ? schema.fields : [];
 }
 
 function partsOf(schema: AvroSchema): readonly AvroSchema[] {

@@ -40,5 +40,5 @@ export function stringDecoder({ properties }: SchemaInfo): SchemaDecoder<string>
 
 export function textOf(data: Uint8Array): string {
   checkDecodedSize("the string", 2 * data.length);
-  return Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString("utf8");
+  return (data instanceof Buffer ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength)).toString();
 }
