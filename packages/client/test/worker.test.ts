@@ -344,3 +344,12 @@ it("explains a missing permission on the retry topic", async () => {
     cause,
   });
 });
+
+it("keeps the signal in a copy of the handler's context", async () => {
+  const copies: object[] = [];
+  const { advance } = await start(["a"], {
+    handler: (_: unknown, context: object) => void copies.push({ ...context }),
+  });
+  await advance(10);
+  expect(copies).toEqual([{ message: expect.anything(), attempt: 1, signal: expect.any(AbortSignal) }]);
+});

@@ -9,7 +9,10 @@ const root: AsyncResource = new AsyncResource("PulsewireRoot");
  */
 export const newScope = (): AsyncResource => new AsyncResource("PulsewireScope");
 
+/** Returns a scope without any AsyncLocalStorage values. */
+export const newRootScope = (): AsyncResource => root.runInAsyncScope(newScope);
+
 /** Runs `action` without the caller's AsyncLocalStorage values, so that nothing it creates inherits them. */
 export function inRootContext<T>(action: () => T): T {
-  return root.runInAsyncScope(newScope).runInAsyncScope(action);
+  return newRootScope().runInAsyncScope(action);
 }

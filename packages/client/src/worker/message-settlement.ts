@@ -122,8 +122,8 @@ export class MessageSettlement {
 }
 
 /** Counts a message's trips through this subscription's retry topic. A forwarded message may carry another's count. */
-export function retriesOf({ topic, properties }: Message<unknown>, subscription: string): number {
-  return isRetryTopic(topic, subscription) ? reconsumeTimesOf(properties) : 0;
+export function retriesOf(message: Message<unknown>, subscription: string): number {
+  return isRetryTopic(message.topic, subscription) ? reconsumeTimesOf(message.properties) : 0;
 }
 
 /** Whether the call was rejected up front, because there is no retry topic or the delay is invalid. */

@@ -9,7 +9,7 @@ import type { FlowControl } from "./flow-control.ts";
 import type { Delivery, Dispatch, DispatchTools } from "./handler-consumer.ts";
 import { MessageBatches } from "./message-batches.ts";
 import { DONE, type Outcome, UNSETTLED } from "./outcome.ts";
-import { type RunningCalls, StoppingError } from "./running-calls.ts";
+import { type RunningCall, type RunningCalls, StoppingError } from "./running-calls.ts";
 import type { WorkerPlan } from "./worker-options.ts";
 
 type Messages = readonly [Message<unknown>, ...Message<unknown>[]];
@@ -23,6 +23,31 @@ export interface CurrentCall {
 }
 
 const current: AsyncLocalStorage<CurrentCall> = new AsyncLocalStorage();
+
+/** A handler's second argument. */
+class HandlerContext {
+  /** An own property, so that spreading the context keeps it. A getter per object would slow down every call. */
+  static readonly #signal: PropertyDescriptor = {
+    enumerable: true,
+    configurable: true,
+    get(this: HandlerContext): AbortSignal {
+      return this.#running.signal;
+    },
+  };
+
+  declare readonly message?: Message<unknown>;
+  declare readonly messages?: Messages;
+  readonly attempt: number;
+  readonly #running: RunningCall;
+
+  constructor(handled: Message<unknown> | Messages, attempt: number, running: RunningCall) {
+    if ("messageId" in handled) this.message = handled;
+    else this.messages = handled;
+    this.attempt = attempt;
+    this.#running = running;
+    Object.defineProperty(this, "signal", HandlerContext.#signal);
+  }
+}
 
 /** Calls a worker's handler and returns the outcome. Does not settle messages. */
 export class WorkerDispatch implements Dispatch {
@@ -107,13 +132,7 @@ export class WorkerDispatch implements Dispatch {
       }
       return outcome;
     };
-    const context = {
-      ...(batch === undefined ? { message: messages[0] } : { messages }),
-      attempt,
-      get signal(): AbortSignal {
-        return running.signal;
-      },
-    };
+    const context = new HandlerContext(batch === undefined ? messages[0] : messages, attempt, running);
     const value = batch === undefined ? messages[0].value : messages.map((message) => message.value);
     if (handlerStart.hasSubscribers) handlerStart.publish(diagnostics);
     const result = new Deferred<unknown>();

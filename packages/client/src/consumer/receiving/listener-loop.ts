@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
-import { inRootContext } from "../../util/root-context.ts";
+import { newRootScope, newScope } from "../../util/root-context.ts";
 import type { Consumer, ConsumerEvents } from "../consumer.ts";
 import { failureReasonOf, listenerFailures } from "../dead-letter/failure-reason.ts";
 import { callListener } from "../diagnostics.ts";
@@ -131,8 +131,8 @@ export class ListenerLoop<T> {
   }
 
   #call(message: Message<T>, then: () => void): void {
-    if (!needsFreshContext(this.#listener)) this.#callHere(message, then);
-    else inRootContext(() => this.#callHere(message, then));
+    const scope = needsFreshContext(this.#listener) ? newRootScope() : newScope();
+    scope.runInAsyncScope(this.#callHere, this, message, then);
   }
 
   /** Avoids allocating a promise for a synchronous listener. */
@@ -142,9 +142,9 @@ export class ListenerLoop<T> {
     let outcome: void | Promise<void>;
     try {
       const delivered = this.#incoming.interception?.beforeConsume(message) ?? message;
-      outcome = mayClose(this.#listener)
-        ? running.run(call, callListener, this.#listener, delivered, this.#consumer)
-        : callListener(this.#listener, delivered, this.#consumer);
+      // The scope restores the context, which is cheaper than `running.run()`.
+      if (mayClose(this.#listener)) running.enterWith(call);
+      outcome = callListener(this.#listener, delivered, this.#consumer);
     } catch (error) {
       this.#onError(message, error);
       this.#done(call, then);
