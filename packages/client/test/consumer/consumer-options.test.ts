@@ -22,6 +22,7 @@ describe("consumer options", () => {
     expect(resolved).toEqual({
       ...GIVEN,
       selection: { kind: "topic", topic: "t" },
+      growsReceiverQueue: true,
       subscriptionType: "Exclusive",
       subscriptionInitialPosition: "Latest",
       subscriptionMode: "Durable",

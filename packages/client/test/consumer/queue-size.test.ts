@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Permits } from "../../src/consumer/receiving/permits.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
-import { single } from "./entries.ts";
+import { batch, single, texts } from "./entries.ts";
 
 const MIB = 1024 * 1024;
 
@@ -99,5 +99,40 @@ describe("auto-scaled receiver queue", () => {
       await consumer.receive();
     }
     expect(connection.permits).toBe(1);
+  });
+});
+
+describe("the default receiver queue", () => {
+  /** Returns the most permits that the broker holds while the application keeps emptying the queue. */
+  async function mostPermits(options: object, first = "a"): Promise<number> {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe(options);
+    const { connection } = broker;
+    connection.deliver(single(0, first));
+    await consumer.receive();
+    let most = 0;
+    for (let entry = 1; entry < 60; entry++) {
+      const waiting = consumer.receive();
+      connection.deliver(batch(entry, texts("m", 500)));
+      await waiting;
+      await takeAll(consumer);
+      most = Math.max(most, connection.permits);
+    }
+    return most;
+  }
+
+  it.each(["Exclusive", "Failover"])("grows to 8000 for a fast %s consumer", async (subscriptionType) => {
+    expect(await mostPermits({ subscriptionType })).toBeCloseTo(8000, -1);
+  });
+
+  it.each([{ subscriptionType: "Shared" }, { subscriptionType: "Key_Shared" }, { receiverQueueSize: 1000 }])(
+    "does not grow with %j",
+    async (options) => {
+      expect(await mostPermits(options)).toBeLessThanOrEqual(1000);
+    },
+  );
+
+  it("does not grow once it has seen a large message", async () => {
+    expect(await mostPermits({}, "x".repeat(10_000))).toBeLessThanOrEqual(1000);
   });
 });

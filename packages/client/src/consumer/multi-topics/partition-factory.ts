@@ -36,6 +36,8 @@ export function toPartitionOptions<T>(
     ...options,
     topic,
     receiverQueueSize: Math.min(receiverQueueSize, share),
+    // One partition's messages fill the wait for another's, so these queues need not grow.
+    growsReceiverQueue: false,
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
     startPaused,
     // Subscribing must not recreate a topic that was deleted after the pattern matched it.

@@ -97,6 +97,10 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * Number of messages to prefetch per topic or partition. Default 1000. A batch may exceed it, because the broker
    * sends whole entries. 0 fetches only while a `receive` is pending, so a slow consumer holds at most one entry. Must
    * be at least 1 for multiple topics or partitions.
+   *
+   * On an Exclusive or Failover subscription to one non-partitioned topic, the default doubles whenever the application
+   * empties the queue and has to wait. It stops at 8000 messages, or where the largest size seen would fill an eighth of
+   * `receiverQueueSizeBytes`. A size that you set never grows.
    */
   readonly receiverQueueSize?: number | undefined;
   /**

@@ -11,6 +11,7 @@ import type { ConsumerInterceptor } from "../interceptors.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
+import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
 import { type ResolvedRedeliveryBackoff, readRedeliveryBackoff } from "./redelivery-backoff.ts";
@@ -30,6 +31,8 @@ interface Computed {
   readonly entryBucketDispatch?: boolean | undefined;
   /** Set for a worker. On shared subscriptions, redelivers a message that cannot be decrypted after the backoff. */
   readonly retriesUndecryptable?: boolean | undefined;
+  /** Set if `receiverQueueSize` is the default, and a larger queue would keep no messages from other consumers. */
+  readonly growsReceiverQueue?: boolean | undefined;
 }
 
 /** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */
@@ -103,7 +106,8 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
   checkCombinations(read, resolved);
   checkScalableConsumer(read, resolved);
   read.finish();
-  return Object.freeze(resolved);
+  const hasDefaultQueue = !read.has("receiverQueueSize") && !resolved.autoScaledReceiverQueueSizeEnabled;
+  return Object.freeze({ ...resolved, growsReceiverQueue: hasDefaultQueue && isOrdered(resolved.subscriptionType) });
 }
 
 /** Defaults to raw bytes, in which case T is Uint8Array. */

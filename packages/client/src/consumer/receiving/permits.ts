@@ -11,7 +11,7 @@ import type { ResolvedConsumerOptions } from "../options/resolve-consumer-option
 
 type QueueLimits = Pick<
   ResolvedConsumerOptions<never>,
-  "receiverQueueSize" | "receiverQueueSizeBytes" | "autoScaledReceiverQueueSizeEnabled"
+  "receiverQueueSize" | "receiverQueueSizeBytes" | "autoScaledReceiverQueueSizeEnabled" | "growsReceiverQueue"
 >;
 
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
@@ -19,6 +19,12 @@ const SMOOTHING_FACTOR = 1 / 8;
 
 /** An auto-scaled queue that turns over within this time is too small, if the application still has to wait. */
 const FAST_TURNOVER_MS = 250;
+
+/** A fast application empties the default queue before the broker has read more, so that queue may grow to this size. */
+const MAX_GROWN_SIZE = 8000;
+
+/** The share of `receiverQueueSizeBytes` that a grown queue may fill. Permits cannot be taken back if sizes rise. */
+const GROWN_BYTES_SHARE = 1 / 8;
 
 /** Apache Pulsar's Shared dispatcher stalls on chunks if its consumers have only a few permits. */
 const MIN_SIZE_FOR_CHUNKS = 32;
@@ -32,19 +38,21 @@ const MIN_SIZE_FOR_CHUNKS = 32;
  * Permits ignore size, so the byte limit uses an estimate from recent messages, starting at the broker's maximum. An
  * auto-scaled queue starts at 1 and doubles whenever the application waits after the broker has used all its permits.
  * An application that keeps up hides that, by releasing each permit before the next frame is read, so a fast turnover
- * counts too.
+ * counts too. With `growsReceiverQueue`, the queue grows in the same way, from `receiverQueueSize` upwards.
  *
  * Methods return the number of permits to send now. Never send 0: the broker would close the connection.
  */
 export class Permits {
   readonly #options: QueueLimits;
   readonly #clock: Pick<Clock, "monotonicNow">;
+  readonly #maxSize: number;
   #scaled: number;
   /** Messages received since `#turnoverStartMs`. */
   #received = 0;
   #turnoverStartMs = Number.NEGATIVE_INFINITY;
   /** Estimated message size. 0 until first connected. */
   #messageBytes = 0;
+  #largestMessageBytes = 0;
   #hasSeenMessage = false;
   #isExhausted = false;
   #queueSize: number;
@@ -56,17 +64,19 @@ export class Permits {
   constructor(options: QueueLimits, clock: Pick<Clock, "monotonicNow">) {
     this.#clock = clock;
     this.#options = options;
-    const { receiverQueueSize, autoScaledReceiverQueueSizeEnabled } = options;
-    this.#scaled = autoScaledReceiverQueueSizeEnabled ? Math.min(1, receiverQueueSize) : receiverQueueSize;
+    const { receiverQueueSize, autoScaledReceiverQueueSizeEnabled: isAutoScaled } = options;
+    this.#maxSize = options.growsReceiverQueue === true ? MAX_GROWN_SIZE : receiverQueueSize;
+    this.#scaled = isAutoScaled ? Math.min(1, receiverQueueSize) : receiverQueueSize;
     this.#queueSize = this.#scaled;
     this.#threshold = Math.max(1, this.#scaled >> 1);
   }
 
   /** The current number of messages to prefetch. */
   get targetSize(): number {
-    const { receiverQueueSizeBytes } = this.#options;
-    if (this.#messageBytes * this.#scaled <= receiverQueueSizeBytes) return this.#scaled;
-    return Math.max(1, Math.floor(receiverQueueSizeBytes / this.#messageBytes));
+    const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
+    const fitting = Math.max(1, receiverQueueSizeBytes / this.#messageBytes);
+    const grown = Math.max(receiverQueueSize, (receiverQueueSizeBytes * GROWN_BYTES_SHARE) / this.#largestMessageBytes);
+    return Math.floor(Math.min(this.#scaled, fitting, grown));
   }
 
   /** Permits held by the broker or by queued messages. */
@@ -88,6 +98,7 @@ export class Permits {
     this.#isExhausted ||= isLast;
     this.#received += messages;
     const size = bytes / messages;
+    this.#largestMessageBytes = Math.max(this.#largestMessageBytes, size);
     const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
     this.#messageBytes = isLarger ? size : this.#messageBytes + (size - this.#messageBytes) * SMOOTHING_FACTOR;
     this.#hasSeenMessage = true;
@@ -106,11 +117,11 @@ export class Permits {
   }
 
   #growTo(size: number): void {
-    this.#scaled = Math.min(Math.max(this.#scaled, size), this.#options.receiverQueueSize);
+    this.#scaled = Math.min(Math.max(this.#scaled, size), this.#maxSize);
   }
 
   #turnedOverFast(): boolean {
-    if (this.#received < this.#scaled || this.#scaled === this.#options.receiverQueueSize) return false;
+    if (this.#received < this.#scaled || this.#scaled === this.#maxSize) return false;
     const startMs = this.#turnoverStartMs;
     this.#turnoverStartMs = this.#clock.monotonicNow();
     this.#received = 0;

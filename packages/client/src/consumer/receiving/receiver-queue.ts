@@ -20,6 +20,9 @@ import type { UnreadableEntry } from "./unreadable-entry.ts";
 /** Permits count messages, so a few small frames could expand to gigabytes. Past this, frames wait until the queue is empty. */
 const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
 
+/** Such a FLOW is worth its own system call. The broker reads while the application handles the rest of the queue. */
+const URGENT_PERMITS = 64;
+
 /**
  * Decodes incoming frames in order, queues their messages and releases a permit for each message that is received or
  * dropped. Also tracks the application's read position.
@@ -392,6 +395,6 @@ export class ReceiverQueue<T> implements EntrySink<T> {
   #flow(messagePermits: number): void {
     if (messagePermits <= 0 || !this.#isAttached) return;
     const { connection, consumerId } = this.#partition;
-    connection?.write(encodeCommand("FLOW", { consumerId, messagePermits }));
+    connection?.write(encodeCommand("FLOW", { consumerId, messagePermits }), messagePermits >= URGENT_PERMITS);
   }
 }
