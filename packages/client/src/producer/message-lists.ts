@@ -24,13 +24,12 @@ type Submit = (
 interface MessageList {
   readonly messages: readonly ProducerMessage<unknown>[];
   readonly options: SendOptions | undefined;
-  /** By index, like `errors`. A message that has settled is in exactly one of them. */
-  readonly ids: MessageId[];
+  /** Has a slot for each submitted message. One that has settled has either an id or an entry in `errors`. */
+  readonly ids: (MessageId | undefined)[];
   readonly errors: Map<number, unknown>;
   readonly result: Deferred<MessageId[]>;
   /** Rejects the messages that are not submitted yet. */
   failure: Failure | undefined;
-  submitted: number;
   settled: number;
 }
 
@@ -65,11 +64,10 @@ export class MessageLists {
     const list: MessageList = {
       messages: [...messages],
       options,
-      ids: new Array<MessageId>(messages.length),
+      ids: [],
       errors: new Map(),
       result: new Deferred(),
       failure,
-      submitted: 0,
       settled: 0,
     };
     if (options?.signal?.aborted === true) list.failure ??= { error: options.signal.reason };
@@ -107,44 +105,52 @@ export class MessageLists {
 
   /** Returns whether the whole list is submitted. If not, one of its messages is pending, whose result resumes it. */
   #submitUntilBlocked(list: MessageList): boolean {
-    while (list.submitted < list.messages.length) {
-      if (list.submitted > list.settled && this.#target.isBlocked && list.failure === undefined) return false;
+    while (list.ids.length < list.messages.length) {
+      if (list.ids.length > list.settled && this.#target.isBlocked && list.failure === undefined) return false;
       this.#submitNext(list);
     }
     return true;
   }
 
   #submitRest(list: MessageList): void {
-    while (list.submitted < list.messages.length) this.#submitNext(list);
+    while (list.ids.length < list.messages.length) this.#submitNext(list);
   }
 
   #submitNext(list: MessageList): void {
-    const index = list.submitted++;
-    const resolve: SendResolve = (id) => {
-      if (list.errors.has(index) || list.ids[index] !== undefined) return;
-      list.ids[index] = id;
-      this.#onSettled(list);
-    };
-    const reject: SendReject = (error) => {
-      if (list.errors.has(index) || list.ids[index] !== undefined) return;
-      list.errors.set(index, error);
-      if (error !== this.#lastTimeout && error !== list.options?.signal?.reason && hasCode(error, "TIMEOUT")) {
-        this.#lastTimeout = error;
-        // As with blocked sends, no message may be stored behind one that timed out.
-        this.rejectAll(error);
-      }
-      this.#onSettled(list);
-    };
+    const index = list.ids.push(undefined) - 1;
     const wasSubmitting = this.#isSubmitting;
     this.#isSubmitting = true;
-    this.#submit(list.messages[index] as ProducerMessage<unknown>, list.options, resolve, reject, list.failure);
+    this.#submit(
+      list.messages[index] as ProducerMessage<unknown>,
+      list.options,
+      (id) => this.#onStored(list, index, id),
+      (error) => this.#onFailed(list, index, error),
+      list.failure,
+    );
     this.#isSubmitting = wasSubmitting;
+  }
+
+  #onStored(list: MessageList, index: number, id: MessageId): void {
+    if (hasSettled(list, index)) return;
+    list.ids[index] = id;
+    this.#onSettled(list);
+  }
+
+  #onFailed(list: MessageList, index: number, error: unknown): void {
+    if (hasSettled(list, index)) return;
+    list.errors.set(index, error);
+    if (error !== this.#lastTimeout && error !== list.options?.signal?.reason && hasCode(error, "TIMEOUT")) {
+      this.#lastTimeout = error;
+      // As with blocked sends, no message may be stored behind one that timed out.
+      this.rejectAll(error);
+    }
+    this.#onSettled(list);
   }
 
   #onSettled(list: MessageList): void {
     list.settled += 1;
     if (list.settled === list.messages.length) {
-      if (list.errors.size === 0) list.result.resolve(list.ids);
+      if (list.errors.size === 0) list.result.resolve(list.ids as MessageId[]);
       else list.result.reject(this.#errorOf(list));
     }
     this.#scheduleResume();
@@ -182,8 +188,7 @@ export class MessageLists {
   }
 
   #errorOf({ messages, ids, errors }: MessageList): SendManyError {
-    const results = Array.from(
-      ids as readonly (MessageId | undefined)[],
+    const results = ids.map(
       (value, index): PromiseSettledResult<MessageId> =>
         value === undefined ? { status: "rejected", reason: errors.get(index) } : { status: "fulfilled", value },
     );
@@ -192,4 +197,9 @@ export class MessageLists {
     const text = `${errors.size} of ${messages.length} messages failed, the first at index ${first}: ${reasonOf(cause)}`;
     return new SendManyError(text, { topic: this.#topic, producerName: this.#target.name, cause, results });
   }
+}
+
+/** An aborted message gets a second result if it was already on its way. */
+function hasSettled({ ids, errors }: MessageList, index: number): boolean {
+  return ids[index] !== undefined || errors.has(index);
 }

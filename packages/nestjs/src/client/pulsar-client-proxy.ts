@@ -225,10 +225,12 @@ export class PulsarClientProxy extends ClientProxy {
         invalid.push(error);
       }
     }
-    const publishing = messages.length === 0 ? [] : this.#publishEvents(pattern, topic, messages);
+    const publishing = messages.length === 0 ? Promise.resolve([]) : this.#publishEvents(pattern, topic, messages);
     if (invalid.length === 0) return publishing;
     // An invalid event fails the call at once. The others are still published, and report their own errors.
-    await Promise.race([undefined, publishing]);
+    publishing.catch(() => {});
+    // As with emit(), listeners are not called before the call returns.
+    await Promise.resolve();
     for (const error of invalid) this.#onSendError(pattern, error);
     throw invalid[0];
   }
