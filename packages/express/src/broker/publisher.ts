@@ -57,7 +57,7 @@ export class Publisher<T = Uint8Array> {
       if (limitMs !== undefined) deadline = startDeadline(limitMs);
       const outgoing = isConnecting ? copyOf({ ...message, value }) : { ...message, value };
       const producer = isConnecting ? await attached(known, deadline?.signal) : known;
-      const id = await producer.send(outgoing, deadline);
+      const id = await producer.send(outgoing, deadline && { signal: deadline.signal });
       return toResult(id, topic, message.sequenceId);
     } catch (error) {
       if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION") throw schemaMismatch(error);
