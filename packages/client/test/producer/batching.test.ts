@@ -40,8 +40,8 @@ describe("batching", () => {
   });
 
   it.each([
-    ["1 ms has passed", (broker: FakeBroker) => broker.clock.advance(1)],
-    ["the receipt arrives", (broker: FakeBroker) => broker.connection.receiptAll()],
+    ["1 ms has passed", async (broker: FakeBroker) => await broker.clock.advance(1)],
+    ["the receipt arrives", async (broker: FakeBroker) => broker.connection.receiptAll()],
   ])("batches across turns while a receipt is outstanding, until %s", async (_, endWait) => {
     const broker = new FakeBroker();
     const producer = await broker.create();
