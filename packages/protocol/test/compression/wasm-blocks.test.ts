@@ -73,6 +73,20 @@ describe.each([
   });
 });
 
+// Other clients' decoders enforce these rules, but ours do not.
+it.each([
+  ["JavaScript", compressLz4Block],
+  ["WebAssembly", (input: Uint8Array) => compressInWasm("lz4", input) ?? []],
+])("an LZ4 block from %s ends with five literals, and starts no match in its last eleven bytes", (_, compress) => {
+  const start = noise(14);
+  const endsWithLiterals = (input: Buffer, count: number): boolean =>
+    Buffer.from(compress(input)).subarray(-count).equals(input.subarray(-count));
+  for (let repeated = 4; repeated < 60; repeated++) {
+    const input = Buffer.alloc(start.length + repeated, start);
+    expect(endsWithLiterals(input, repeated < 12 ? input.length : 5), `${repeated} repeated bytes`).toBe(true);
+  }
+});
+
 it("LZ4 and Snappy work without WebAssembly", () => {
   const script = `
     const { compressionRegistry } = await import("@pulsewire/protocol");
