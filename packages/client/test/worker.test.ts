@@ -345,11 +345,15 @@ it("explains a missing permission on the retry topic", async () => {
   });
 });
 
-it("keeps the signal in a copy of the handler's context", async () => {
-  const copies: object[] = [];
-  const { advance } = await start(["a"], {
-    handler: (_: unknown, context: object) => void copies.push({ ...context }),
-  });
+it.each<[string, (context: object) => object]>([
+  ["a copy", (context) => ({ ...context })],
+  ["a Proxy", (context) => new Proxy(context, {})],
+  ["an object that inherits", (context) => Object.create(context) as object],
+])("passes a plain context whose signal works through %s", async (_, wrap) => {
+  const handler = vi.fn((_value: unknown, _context: object) => {});
+  const { advance } = await start(["a"], { handler });
   await advance(10);
-  expect(copies).toEqual([{ message: expect.anything(), attempt: 1, signal: expect.any(AbortSignal) }]);
+  const context = handler.mock.calls[0]?.[1] ?? {};
+  expect(Reflect.get(wrap(context), "signal")).toBeInstanceOf(AbortSignal);
+  expect(context).toStrictEqual({ message: expect.anything(), attempt: 1, signal: expect.any(AbortSignal) });
 });

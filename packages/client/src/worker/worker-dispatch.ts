@@ -24,29 +24,21 @@ export interface CurrentCall {
 
 const current: AsyncLocalStorage<CurrentCall> = new AsyncLocalStorage();
 
-/** A handler's second argument. */
-class HandlerContext {
-  /** An own property, so that spreading the context keeps it. A getter per object would slow down every call. */
-  static readonly #signal: PropertyDescriptor = {
-    enumerable: true,
-    configurable: true,
-    get(this: HandlerContext): AbortSignal {
-      return this.#running.signal;
-    },
-  };
+const RUNNING: unique symbol = Symbol("running");
 
-  declare readonly message?: Message<unknown>;
-  declare readonly messages?: Messages;
-  readonly attempt: number;
-  readonly #running: RunningCall;
+/** Shared, because a getter per context slows down every call. A private field would fail behind a Proxy. */
+const SIGNAL: PropertyDescriptor = {
+  enumerable: true,
+  configurable: true,
+  get(this: { readonly [RUNNING]: RunningCall }): AbortSignal {
+    return this[RUNNING].signal;
+  },
+};
 
-  constructor(handled: Message<unknown> | Messages, attempt: number, running: RunningCall) {
-    if ("messageId" in handled) this.message = handled;
-    else this.messages = handled;
-    this.attempt = attempt;
-    this.#running = running;
-    Object.defineProperty(this, "signal", HandlerContext.#signal);
-  }
+/** Adds the call's lazy `signal` as an own property, so that spreading the context keeps it. */
+function withSignal(context: object, running: RunningCall): object {
+  Object.defineProperty(context, RUNNING, { value: running });
+  return Object.defineProperty(context, "signal", SIGNAL);
 }
 
 /** Calls a worker's handler and returns the outcome. Does not settle messages. */
@@ -132,7 +124,10 @@ export class WorkerDispatch implements Dispatch {
       }
       return outcome;
     };
-    const context = new HandlerContext(batch === undefined ? messages[0] : messages, attempt, running);
+    const context = withSignal(
+      batch === undefined ? { message: messages[0], attempt } : { messages, attempt },
+      running,
+    );
     const value = batch === undefined ? messages[0].value : messages.map((message) => message.value);
     if (handlerStart.hasSubscribers) handlerStart.publish(diagnostics);
     const result = new Deferred<unknown>();
