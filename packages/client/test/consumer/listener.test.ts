@@ -4,7 +4,7 @@ import { expect, it, vi } from "vitest";
 import { neverCloses } from "../../src/consumer/receiving/message-listener.ts";
 import { outcome } from "../test-kit.ts";
 import { FakeConsumerBroker } from "./consumer-fixture.ts";
-import { single } from "./entries.ts";
+import { batch, single, texts } from "./entries.ts";
 
 it("close() waits for the listener when a message arrives in the same tick", async () => {
   const broker = new FakeConsumerBroker();
@@ -28,12 +28,55 @@ it("close() waits for the listener when a message arrives in the same tick", asy
 
 it("calls a listener that never closes its consumer without AsyncLocalStorage", async () => {
   using run = vi.spyOn(AsyncLocalStorage.prototype, "run");
+  using enterWith = vi.spyOn(AsyncLocalStorage.prototype, "enterWith");
   const broker = new FakeConsumerBroker();
   const received = new Deferred<string | null>();
   await broker.subscribe({ messageListener: neverCloses(({ value }) => received.resolve(value)) });
   broker.connection.deliver(single(0, "a"));
   expect(await received.promise).toBe("a");
   expect(run).not.toHaveBeenCalled();
+  expect(enterWith).not.toHaveBeenCalled();
+});
+
+it.each([1, 3])("starts each call with the subscriber's async context at concurrency %i", async (concurrency) => {
+  const broker = new FakeConsumerBroker();
+  const storage = new AsyncLocalStorage<string | null>();
+  const atStart: unknown[] = [];
+  const atError: unknown[] = [];
+  const consumer = await storage.run("subscriber", () =>
+    broker.subscribe({
+      subscriptionType: "Key_Shared",
+      listenerConcurrency: concurrency,
+      messageListener: async ({ value }) => {
+        atStart.push(storage.getStore());
+        storage.enterWith(value);
+        await Promise.resolve();
+        throw new Error("failed");
+      },
+    }),
+  );
+  consumer.on("listenerError", () => atError.push(storage.getStore()));
+  broker.connection.deliver(batch(0, ["a", "b"], { singles: [{ partitionKey: "k" }, { partitionKey: "k" }] }));
+  await broker.clock.advance(10);
+  expect(atStart).toEqual(["subscriber", "subscriber"]);
+  expect(atError).toEqual(["a", "b"]);
+});
+
+it("handles thousands of messages that wait for one key without overflowing the stack", async () => {
+  const broker = new FakeConsumerBroker();
+  const first = new Deferred<void>();
+  const values = texts("m", 5000);
+  const handled: (string | null)[] = [];
+  await broker.subscribe({
+    subscriptionType: "Key_Shared",
+    listenerConcurrency: values.length,
+    messageListener: ({ value }) => (handled.push(value) === 1 ? first.promise : undefined),
+  });
+  broker.connection.deliver(batch(0, values, { singles: values.map(() => ({ partitionKey: "k" })) }));
+  await broker.clock.advance(0);
+  first.resolve();
+  await broker.clock.advance(0);
+  expect(handled).toEqual(values);
 });
 
 it("close() from one listener call waits for the others", async () => {

@@ -1,4 +1,4 @@
-import { AsyncLocalStorage } from "node:async_hooks";
+import { AsyncLocalStorage, type AsyncResource } from "node:async_hooks";
 import { Deferred, type Logger, silentLogger, type TypedEmitter, warnOnce } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
 import { newRootScope, newScope } from "../../util/root-context.ts";
@@ -30,6 +30,8 @@ export class ListenerLoop<T> {
   readonly #stop: AbortController = new AbortController();
   /** Messages queued behind a running call with the same key. */
   readonly #waiting: Map<string, Message<T>[]> = new Map();
+  /** The subscriber's async context. */
+  readonly #scope: AsyncResource = newScope();
   readonly #concurrency: number;
   readonly #hasKeyOrder: boolean;
   /** Messages being processed or waiting for their key. */
@@ -106,7 +108,7 @@ export class ListenerLoop<T> {
   #handle(message: Message<T>): void {
     const key = this.#hasKeyOrder ? keyOf(message) : undefined;
     if (key === undefined) {
-      this.#call(message, () => {});
+      this.#call(message);
       return;
     }
     const waiting = this.#waiting.get(key);
@@ -119,43 +121,53 @@ export class ListenerLoop<T> {
     }
   }
 
-  #callInOrder(key: string, message: Message<T>): void {
-    this.#call(message, () => {
-      const waiting = this.#waiting.get(key) ?? [];
-      for (let next = waiting.shift(); next !== undefined && !this.#stop.signal.aborted; next = waiting.shift()) {
-        if (this.#incoming.partitionOf(next)?.handOver(next) === true) return this.#callInOrder(key, next);
-        this.#held -= 1;
-      }
-      this.#waiting.delete(key);
-    });
+  #callInOrder(key: string, first: Message<T> | undefined): void {
+    // Leaves the finished call's context, so that the next call does not inherit what that one set.
+    const resume = (): void => this.#scope.runInAsyncScope(() => this.#callInOrder(key, this.#nextOf(key)));
+    let message = first;
+    while (message !== undefined && this.#call(message, resume)) message = this.#nextOf(key);
   }
 
-  #call(message: Message<T>, then: () => void): void {
+  /** Takes the next message that waits for the key, or else frees the key. */
+  #nextOf(key: string): Message<T> | undefined {
+    const waiting = this.#waiting.get(key) ?? [];
+    for (let next = waiting.shift(); next !== undefined && !this.#stop.signal.aborted; next = waiting.shift()) {
+      if (this.#incoming.partitionOf(next)?.handOver(next) === true) return next;
+      this.#held -= 1;
+    }
+    this.#waiting.delete(key);
+    return undefined;
+  }
+
+  /** Returns true if the listener finished synchronously. Otherwise calls `onFinished` later. */
+  #call(message: Message<T>, onFinished?: () => void): boolean {
     const scope = needsFreshContext(this.#listener) ? newRootScope() : newScope();
-    scope.runInAsyncScope(this.#callHere, this, message, then);
+    return scope.runInAsyncScope(this.#callHere, this, message, onFinished);
   }
 
   /** Avoids allocating a promise for a synchronous listener. */
-  #callHere(message: Message<T>, then: () => void): void {
+  #callHere(message: Message<T>, onFinished: (() => void) | undefined): boolean {
     const call: Call = { loop: this, isAwaited: true };
     this.#awaited += 1;
     let outcome: void | Promise<void>;
     try {
       const delivered = this.#incoming.interception?.beforeConsume(message) ?? message;
-      // The scope restores the context, which is cheaper than `running.run()`.
+      // Cheaper than `running.run()`, and the value ends with this call's scope.
       if (mayClose(this.#listener)) running.enterWith(call);
       outcome = callListener(this.#listener, delivered, this.#consumer);
     } catch (error) {
       this.#onError(message, error);
-      this.#done(call, then);
-      return;
+      outcome = undefined;
     }
     if (outcome === undefined) {
-      this.#done(call, then);
-      return;
+      this.#done(call);
+      return true;
     }
     // `finally` would add three promises to every message.
-    const release = (): void => this.#done(call, then);
+    const release = (): void => {
+      this.#done(call);
+      onFinished?.();
+    };
     void Promise.resolve(outcome).then(release, (error: unknown) => {
       try {
         this.#onError(message, error);
@@ -163,6 +175,7 @@ export class ListenerLoop<T> {
         release();
       }
     });
+    return false;
   }
 
   #onError(message: Message<T>, error: unknown): void {
@@ -180,10 +193,9 @@ export class ListenerLoop<T> {
     else this.#logger.error(text, { code, topic, subscription, messageId: messageId.toString(), error });
   }
 
-  #done(call: Call, then: () => void): void {
+  #done(call: Call): void {
     this.#stopAwaiting(call);
     this.#held -= 1;
-    then();
     const onFreed = this.#onFreed;
     this.#onFreed = undefined;
     onFreed?.();
