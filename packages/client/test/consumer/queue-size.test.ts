@@ -132,6 +132,20 @@ describe("the default receiver queue", () => {
     },
   );
 
+  it("does not grow for a slow consumer that catches up after each burst", async () => {
+    const broker = new FakeConsumerBroker();
+    const consumer = await broker.subscribe();
+    const { connection } = broker;
+    for (let entry = 0; entry < 4; entry++) {
+      const waiting = consumer.receive();
+      connection.deliver(batch(entry, texts("m", connection.permits)));
+      await waiting;
+      await broker.clock.advance(60_000);
+      await takeAll(consumer);
+    }
+    expect(connection.permits).toBeLessThanOrEqual(1000);
+  });
+
   it("does not grow once it has seen a large message", async () => {
     expect(await mostPermits({}, "x".repeat(10_000))).toBeLessThanOrEqual(1000);
   });

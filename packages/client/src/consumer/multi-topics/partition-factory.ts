@@ -36,7 +36,7 @@ export function toPartitionOptions<T>(
     ...options,
     topic,
     receiverQueueSize: Math.min(receiverQueueSize, share),
-    // One partition's messages fill the wait for another's, so these queues need not grow.
+    // While one partition waits for the broker, the others keep the application busy.
     growsReceiverQueue: false,
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
     startPaused,

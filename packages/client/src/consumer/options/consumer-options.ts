@@ -98,9 +98,10 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * sends whole entries. 0 fetches only while a `receive` is pending, so a slow consumer holds at most one entry. Must
    * be at least 1 for multiple topics or partitions.
    *
-   * On an Exclusive or Failover subscription to one non-partitioned topic, the default doubles whenever the application
-   * empties the queue and has to wait. It stops at 8000 messages, or where the largest size seen would fill an eighth of
-   * `receiverQueueSizeBytes`. A size that you set never grows.
+   * The default grows for a fast Exclusive or Failover consumer of one partition or non-partitioned topic: it doubles
+   * when the application takes a whole queue within 250 ms and has to wait for more. It stops at 8000 messages, or
+   * when messages of the largest size seen would fill an eighth of `receiverQueueSizeBytes`. It does not grow on a
+   * scalable topic, or with `retryEnable` or `autoScaledReceiverQueueSizeEnabled`. A size that you set never grows.
    */
   readonly receiverQueueSize?: number | undefined;
   /**

@@ -17,7 +17,7 @@ type QueueLimits = Pick<
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
 const SMOOTHING_FACTOR = 1 / 8;
 
-/** An auto-scaled queue that turns over within this time is too small, if the application still has to wait. */
+/** A queue that turns over within this time is too small, if the application still has to wait. */
 const FAST_TURNOVER_MS = 250;
 
 /** A fast application empties the default queue before the broker has read more, so that queue may grow to this size. */
@@ -38,7 +38,7 @@ const MIN_SIZE_FOR_CHUNKS = 32;
  * Permits ignore size, so the byte limit uses an estimate from recent messages, starting at the broker's maximum. An
  * auto-scaled queue starts at 1 and doubles whenever the application waits after the broker has used all its permits.
  * An application that keeps up hides that, by releasing each permit before the next frame is read, so a fast turnover
- * counts too. With `growsReceiverQueue`, the queue grows in the same way, from `receiverQueueSize` upwards.
+ * counts too. With `growsReceiverQueue`, the queue starts at `receiverQueueSize` and only a fast turnover counts.
  *
  * Methods return the number of permits to send now. Never send 0: the broker would close the connection.
  */
@@ -95,7 +95,7 @@ export class Permits {
 
   /** @param isLast whether this entry used the broker's last permit */
   onEntry(bytes: number, messages: number, isLast: boolean): void {
-    this.#isExhausted ||= isLast;
+    this.#isExhausted ||= isLast && this.#options.autoScaledReceiverQueueSizeEnabled;
     this.#received += messages;
     const size = bytes / messages;
     this.#largestMessageBytes = Math.max(this.#largestMessageBytes, size);

@@ -20,7 +20,7 @@ import type { UnreadableEntry } from "./unreadable-entry.ts";
 /** Permits count messages, so a few small frames could expand to gigabytes. Past this, frames wait until the queue is empty. */
 const MAX_DECOMPRESSED_AHEAD_BYTES = 64 * 1024 * 1024;
 
-/** Such a FLOW is worth its own system call. The broker reads while the application handles the rest of the queue. */
+/** A FLOW of this many permits is flushed at once, so that the broker reads while the application drains the queue. */
 const URGENT_PERMITS = 64;
 
 /**
