@@ -18,7 +18,10 @@ export interface Message<T> {
    * @throws SchemaSerializationError if decoding fails. The message can still be acknowledged.
    */
   readonly value: T | null;
-  /** The raw payload, as a view into the received entry. Empty for a tombstone. */
+  /**
+   * The raw payload, as a view into the received entry. Empty for a tombstone. Copy it before you transfer it to another
+   * thread: its `buffer` also holds other messages, and this one's key and properties.
+   */
   readonly data: Buffer;
   /** True for a message without a value, which removes its key when a topic is compacted. */
   readonly isNull: boolean;

@@ -21,7 +21,7 @@ export class BatchReader {
   readonly container: Buffer;
   /** Index of the current message, or -1 before the first call to {@link next}. */
   index = -1;
-  /** Where the current message's metadata starts in the container. It ends at `payloadStart`. */
+  /** Where the current message's metadata starts in the container. It ends at `payloadStart`. @internal */
   metadataStart = 0;
   /** Bounds of the current payload in the container. */
   payloadStart = 0;
@@ -57,12 +57,12 @@ export class BatchReader {
     return this.#advance(false);
   }
 
-  /** Like {@link next}, but much faster, because it leaves out the key, the ordering key and the properties. */
+  /** Like {@link next}, but faster, because it leaves out the key, the ordering key and the properties. @internal */
   skim(): Omit<SingleMessageMetadata, "partitionKey" | "orderingKey" | "properties"> | undefined {
     return this.#advance(true);
   }
 
-  /** Returns the whole metadata of a message that {@link skim} has passed. */
+  /** Returns the whole metadata of a message that {@link skim} has passed. @internal */
   static metadataAt(container: Uint8Array, metadataStart: number, payloadStart: number): SingleMessageMetadata {
     return readSingleMessageMetadata(new ProtoReader().reset(container, metadataStart, payloadStart));
   }
