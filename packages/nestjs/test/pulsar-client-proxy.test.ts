@@ -81,6 +81,26 @@ it.each([
   expect(send).toHaveBeenCalledTimes(hasSendMany ? 0 : 7);
 });
 
+it("encodes a batch's values with their schema at once, even if the queue is full", async () => {
+  const values = [1, 2, 3, 4, 5].map((id) => ({ id }));
+  const onSendAcknowledgement = (): void => {
+    for (const value of values) value.id = 0;
+  };
+  const producer = { schema: Schema.json(), maxPendingMessages: 1, interceptors: [{ onSendAcknowledgement }] };
+  const proxy = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl }, producer });
+  const topic = pulsar.topic();
+  await firstValueFrom(proxy.emitBatch(topic, values));
+  await proxy.close();
+  const stored = await pulsar.topics.get(topic).messages();
+  expect(stored.map(({ text }) => text)).toEqual([1, 2, 3, 4, 5].map((id) => `{"id":${id}}`));
+});
+
+it("rejects a string as a batch, instead of publishing its characters", async () => {
+  const proxy = new PulsarClientProxy({ client: { serviceUrl: pulsar.serviceUrl } });
+  await expect(firstValueFrom(proxy.emitBatch(pulsar.topic(), "abc" as never))).rejects.toThrow(TypeError);
+  await proxy.close();
+});
+
 it("passes each event of a batch to a subclass's dispatchEvent()", async () => {
   class Doubling extends PulsarClientProxy {
     protected override dispatchEvent<T>(packet: ReadPacket<number>): Promise<T> {

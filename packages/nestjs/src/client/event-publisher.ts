@@ -92,13 +92,20 @@ export class EventPublisher {
   }
 }
 
+/** On a full queue, `sendMany()` would read such data much later than `send()`, when the caller may have reused it. */
+function holdsCallersData({ value, key, orderingKey }: ProducerMessage<unknown>): boolean {
+  // Byte values have been copied.
+  const isObject = typeof value === "object" && value !== null && !(value instanceof Uint8Array);
+  return isObject || key instanceof Uint8Array || orderingKey !== undefined;
+}
+
 async function sendAll(
   producer: Producer<unknown> & Partial<BulkProducer<unknown>>,
   messages: readonly ProducerMessage<unknown>[],
   options: SendOptions | undefined,
 ): Promise<readonly PromiseSettledResult<MessageId>[]> {
   // The application's own client may create producers that only implement `Producer`.
-  if (producer.sendMany === undefined) {
+  if (producer.sendMany === undefined || messages.some(holdsCallersData)) {
     return Promise.allSettled(messages.map(async (message) => producer.send(message, options)));
   }
   try {

@@ -167,7 +167,10 @@ export class PulsarClientProxy extends ClientProxy {
     });
   }
 
-  /** Publishes events to one topic in order. Emits their receipts once all are stored, or the first error. */
+  /**
+   * Publishes events to one topic in order. Emits their receipts once all are stored, or the first error. A batch that
+   * exceeds the producer's queue may take longer than `sendTimeoutMs`, as long as the broker keeps storing its events.
+   */
   emitBatch(pattern: unknown, events: readonly unknown[]): Observable<PulsarReceipt[]> {
     const fail = (error: unknown): never => {
       this.#onSendError(pattern, error);
@@ -212,19 +215,19 @@ export class PulsarClientProxy extends ClientProxy {
 
   /** Like {@link dispatchEvent} for each event, with one call to the producer. Reports each failed event. */
   async #dispatchEvents(pattern: unknown, events: readonly unknown[]): Promise<PulsarReceipt[]> {
-    const messages: MarkedMessage[] = [];
     const invalid: unknown[] = [];
     let topic = "";
-    for (const data of events) {
+    const messages = events.flatMap((data) => {
       try {
         const packet = this.#packetOf(pattern, withOwnBytes(data));
         topic ||= this.#topicOf(packet.pattern);
         announce(topic, false);
-        messages.push(this.#messageOf(packet, topic, undefined));
+        return this.#messageOf(packet, topic, undefined);
       } catch (error) {
         invalid.push(error);
+        return [];
       }
-    }
+    });
     const publishing = messages.length === 0 ? Promise.resolve([]) : this.#publishEvents(pattern, topic, messages);
     if (invalid.length === 0) return publishing;
     // An invalid event fails the call at once. The others are still published, and report their own errors.
