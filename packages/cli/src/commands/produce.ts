@@ -49,7 +49,6 @@ export async function produce(context: Context, topic: string, values: readonly 
   let number = 1;
   let stored = 0;
   let pending: Promise<void>[] = [];
-
   let unsent: { readonly message: ProducerMessage<Uint8Array>; readonly at: number }[] = [];
 
   const send = (): void => {

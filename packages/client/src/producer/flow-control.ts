@@ -16,6 +16,8 @@ type Waiting = OutgoingMessage | (() => void);
  * passed to {@link release} exactly once, whatever its outcome. Blocked messages hold no capacity.
  */
 export class FlowControl {
+  /** Called when a blocked message has been accepted. It must not send. */
+  onAccepted: (() => void) | undefined = undefined;
   readonly #memory: Limiter;
   readonly #onUnblocked: (message: OutgoingMessage) => void;
   readonly #onFlushBlocked: () => void;
@@ -216,6 +218,7 @@ export class FlowControl {
     this.#pendingMessages += 1;
     this.#pendingBytes += message.sizeBytes;
     this.#onUnblocked(message);
+    this.onAccepted?.();
   }
 
   #fireMarker(reached: () => void): void {

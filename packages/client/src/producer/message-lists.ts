@@ -1,13 +1,12 @@
 import { AsyncResource } from "node:async_hooks";
 import type { MessageId } from "@pulsewire/protocol";
 import { Deferred, onAbort, queueMicrotask, reasonOf } from "@pulsewire/protocol/internal";
-import { SendManyError } from "../errors.ts";
+import { PulsarError, SendManyError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
-import { hasCode } from "../util/has-code.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import type { SendTarget } from "./send-target.ts";
 
-/** Makes a message take the path of a send, but reject with this error instead of being published. */
+/** Rejects a message instead of publishing it. Interceptors and diagnostics still see the message. */
 export interface Failure {
   readonly error: unknown;
 }
@@ -23,7 +22,7 @@ type Submit = (
 /** One `sendMany()` call. */
 interface MessageList {
   readonly messages: readonly ProducerMessage<unknown>[];
-  readonly options: SendOptions | undefined;
+  options: SendOptions | undefined;
   /** Has a slot for each submitted message. One that has settled has either an id or an entry in `errors`. */
   readonly ids: (MessageId | undefined)[];
   readonly errors: Map<number, unknown>;
@@ -36,8 +35,8 @@ interface MessageList {
 /**
  * Submits the messages of `sendMany()` calls in order and collects their results.
  *
- * A list pauses while its latest message is blocked on a full queue. The rest of it, and later lists, are not encoded
- * until there is room, so they take no memory.
+ * A list pauses while its latest message is blocked on a full queue. The rest of it, and later lists, are encoded only
+ * when there is room, so they take no extra memory.
  */
 export class MessageLists {
   readonly #topic: string;
@@ -47,8 +46,8 @@ export class MessageLists {
   readonly #paused: Map<MessageList, AsyncResource> = new Map();
   #isResumeDue = false;
   #isSubmitting = false;
-  /** The latest timeout of a queue, which rejects all its messages with it. */
-  #lastTimeout: unknown;
+  /** The latest error with which a queue rejected all its messages. */
+  #lastQueueError: unknown;
 
   constructor(topic: string, target: SendTarget, submit: Submit) {
     this.#topic = topic;
@@ -70,7 +69,11 @@ export class MessageLists {
       failure,
       settled: 0,
     };
-    if (options?.signal?.aborted === true) list.failure ??= { error: options.signal.reason };
+    try {
+      options?.signal?.throwIfAborted();
+    } catch (error) {
+      list.failure ??= { error };
+    }
     if (list.failure !== undefined) this.#submitRest(list);
     else if (options?.transaction !== undefined) {
       // A commit may follow at once, and then the transaction accepts no more messages.
@@ -89,18 +92,26 @@ export class MessageLists {
   /** Rejects the messages that are not submitted yet. */
   rejectAll(error: unknown): void {
     for (const list of this.#paused.keys()) list.failure ??= { error };
-    this.#scheduleResume();
+    this.scheduleResume();
   }
 
   /** Like {@link SendTarget.settled}, but includes the paused lists. */
   settled(): Promise<void> {
-    const last = [...this.#paused.keys()].at(-1);
+    return this.#paused.size === 0 ? this.#target.settled() : this.#flush([...this.#paused.keys()]);
+  }
+
+  /** Continues the paused lists if there is room. */
+  scheduleResume(): void {
+    if (this.#paused.size === 0 || this.#isResumeDue) return;
+    this.#isResumeDue = true;
+    // Deferred, because a new message must not enter a producer that is still settling others.
+    queueMicrotask(() => this.#resume());
+  }
+
+  async #flush(lists: readonly MessageList[]): Promise<void> {
     // Each round sends the open batches, which makes room.
-    const flushUntilSubmitted = async (list: MessageList): Promise<void> => {
-      while (this.#paused.has(list)) await this.#target.settled();
-      await this.#target.settled();
-    };
-    return last === undefined ? this.#target.settled() : flushUntilSubmitted(last);
+    for (const list of lists) while (this.#paused.has(list)) await this.#target.settled();
+    await this.#target.settled();
   }
 
   /** Returns whether the whole list is submitted. If not, one of its messages is pending, whose result resumes it. */
@@ -139,9 +150,9 @@ export class MessageLists {
   #onFailed(list: MessageList, index: number, error: unknown): void {
     if (hasSettled(list, index)) return;
     list.errors.set(index, error);
-    if (error !== this.#lastTimeout && error !== list.options?.signal?.reason && hasCode(error, "TIMEOUT")) {
-      this.#lastTimeout = error;
-      // As with blocked sends, no message may be stored behind one that timed out.
+    if (error !== this.#lastQueueError && error !== list.options?.signal?.reason && failsWholeQueue(error)) {
+      this.#lastQueueError = error;
+      // As with blocked sends, no message may be stored behind the failed ones.
       this.rejectAll(error);
     }
     this.#onSettled(list);
@@ -153,24 +164,29 @@ export class MessageLists {
       if (list.errors.size === 0) list.result.resolve(list.ids as MessageId[]);
       else list.result.reject(this.#errorOf(list));
     }
-    this.#scheduleResume();
-  }
-
-  #scheduleResume(): void {
-    if (this.#paused.size === 0 || this.#isResumeDue) return;
-    this.#isResumeDue = true;
-    // Deferred, because a new message must not enter a producer that is still settling others.
-    queueMicrotask(() => this.#resume());
+    this.scheduleResume();
   }
 
   #pause(list: MessageList): void {
     this.#paused.set(list, new AsyncResource("PulsarSendMany"));
     const signal = list.options?.signal;
-    const forget = onAbort(signal, () => {
-      list.failure ??= { error: signal?.reason };
-      this.#end(list);
-    });
+    const forget = onAbort(signal, () => this.#abort(list, signal?.reason));
     list.result.promise.then(forget, forget);
+  }
+
+  #abort(list: MessageList, reason: unknown): void {
+    // An invalid message may be null.
+    if (list.messages.slice(list.ids.length).every((message) => message?.sequenceId === undefined)) {
+      list.failure ??= { error: reason };
+      this.#end(list);
+      return;
+    }
+    // A gap in the application's sequence ids is permanent with deduplication. So these messages are submitted and
+    // then aborted, which rejects them but still publishes them, as with send().
+    const abort = new AbortController();
+    list.options = { ...list.options, signal: abort.signal };
+    for (const earlier of this.#paused.keys()) if (this.#paused.has(list)) this.#end(earlier);
+    abort.abort(reason);
   }
 
   #resume(): void {
@@ -197,6 +213,11 @@ export class MessageLists {
     const text = `${errors.size} of ${messages.length} messages failed, the first at index ${first}: ${reasonOf(cause)}`;
     return new SendManyError(text, { topic: this.#topic, producerName: this.#target.name, cause, results });
   }
+}
+
+function failsWholeQueue(error: unknown): boolean {
+  if (!PulsarError.isPulsarError(error)) return false;
+  return error.code === "TIMEOUT" || error.serverError === "ProducerBlockedQuotaExceededException";
 }
 
 /** An aborted message gets a second result if it was already on its way. */

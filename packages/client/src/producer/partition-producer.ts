@@ -78,6 +78,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       recorder,
       partitionIndex,
     );
+    this.#pipeline.flowControl.onAccepted = settings.onRoom;
   }
 
   /** Messages sent in the meantime are held. Rejects like Session.open. */

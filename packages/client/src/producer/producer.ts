@@ -105,8 +105,8 @@ export interface BulkProducer<T> extends Producer<T> {
    *
    * Messages that exceed `maxPendingMessages` or the memory limit fail. With `blockIfQueueFull` they wait instead, and
    * are encoded only when there is room, so do not change them or their buffers until the call has settled. Their send
-   * timeout starts then, and a timeout also fails those that still wait. A transaction, or a later `send()`, encodes
-   * the waiting messages at once, to keep the order.
+   * timeout starts then, and a timeout also fails those that still wait. A list in a transaction is encoded at once,
+   * whatever the limits. So are the waiting messages when `send()` is called, because it must stay behind them.
    */
   sendMany(messages: readonly ProducerMessage<T>[], options?: SendOptions): Promise<MessageId[]>;
 }

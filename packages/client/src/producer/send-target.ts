@@ -39,6 +39,8 @@ export interface TargetSettings<T> {
   readonly codec: CompressionCodec | undefined;
   /** Reports the state, which may be unchanged. */
   readonly onState: (state: "ready" | "reconnecting", error?: PulsarError) => void;
+  /** Reports that a blocked message has been accepted, so there may be room for more. */
+  readonly onRoom: () => void;
   /** Reports that the target can never send again. */
   readonly onFailed: (error: PulsarError) => void;
 }

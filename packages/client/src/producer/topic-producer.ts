@@ -96,6 +96,7 @@ export class TopicProducer<T> implements BulkProducer<T>, Closable {
       onState: (state, error) => {
         if (this.#isOpen && state !== this.#state) this.#setState(state, state === "ready" ? undefined : error);
       },
+      onRoom: () => this.#lists.scheduleResume(),
       onFailed: (error) => this.#onFailed(error),
     });
     this.#lists = new MessageLists(this.topic, this.#target, this.#submit.bind(this));

@@ -109,6 +109,7 @@ export class ScalableProducer<T> implements SendTarget {
       (message) => this.#dispatch(this.#sends.get(message)),
       () => {},
     );
+    this.#flowControl.onAccepted = settings.onRoom;
     this.#sendTimer = new SendTimer(
       context.clock,
       options.sendTimeoutMs,

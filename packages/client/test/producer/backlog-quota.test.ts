@@ -18,3 +18,16 @@ it.each([
   expect(await outcomes(sends)).toEqual([expected, expected]);
   expect(producer.state).toBe("reconnecting");
 });
+
+it("rejects the rest of a list along with the pending sends", async () => {
+  const broker = new FakeBroker();
+  const producer = await broker.create({ maxPendingMessages: 1, blockIfQueueFull: true });
+  const sent = producer.sendMany(["pending", "waiting", "paused"].map((value) => ({ value })));
+  sent.catch(() => {});
+  broker.prepare = (connection) => {
+    connection.producerAnswer = brokerError("ProducerBlockedQuotaExceededException");
+  };
+  broker.connection.close(new NotConnectedError("lost"));
+  await broker.reconnect();
+  expect(await outcomes([sent])).toEqual(["SEND_MANY"]);
+});

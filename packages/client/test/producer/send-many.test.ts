@@ -142,6 +142,17 @@ describe("sendMany() with blockIfQueueFull", () => {
     expect([await done, written(), (await sent).length]).toEqual([7, "abcdefg", 7]);
   });
 
+  it.each(["flush", "close"] as const)("makes %s() wait for a list when a later one aborts", async (method) => {
+    const { producer, store } = await setUp(blocking);
+    const abort = new AbortController();
+    const results = resultsOf(producer.sendMany(messagesOf("abcdefghijkl")));
+    void resultsOf(producer.sendMany(messagesOf("xy"), { signal: abort.signal }));
+    const done = producer[method]().then(() => producer.statistics().totalMsgsSent);
+    abort.abort({ code: "STOPPED" });
+    await store();
+    expect([await done, (await results).at(-1)]).toEqual([12, 11]);
+  });
+
   it("fails the rest when the producer closes without draining", async () => {
     const { producer, store, written } = await setUp(blocking);
     const results = resultsOf(producer.sendMany(messagesOf("abcdef")));
@@ -175,6 +186,36 @@ describe("sendMany() with blockIfQueueFull", () => {
     await store();
     await Promise.all(results);
     expect(written()).toBe(expected);
+  });
+
+  it.each([0, 1])("leaves no gap in the application's sequence ids when list %i aborts", async (aborted) => {
+    const { producer, store, written } = await setUp(blocking);
+    const abort = new AbortController();
+    let sequenceId = 0;
+    const results = ["abcde", "fg", "hi"].map((values, index) => {
+      const messages = messagesOf(values).map((message) => ({ ...message, sequenceId: sequenceId++ }));
+      return resultsOf(producer.sendMany(messages, index === aborted ? { signal: abort.signal } : {}));
+    });
+    abort.abort({ code: "STOPPED" });
+    expect(new Set(await results[aborted])).toEqual(new Set(["STOPPED"]));
+    await store();
+    expect([await results[2], written()]).toEqual([[7, 8], "abcdefghi"]);
+  });
+
+  it("rejects a list with an invalid signal while another is paused", async () => {
+    const { producer } = await setUp(blocking);
+    void resultsOf(producer.sendMany(messagesOf("abcde")));
+    expect(await outcome(producer.sendMany(messagesOf("f"), { signal: {} as never }))).toBe("SEND_MANY");
+  });
+
+  it("fills the next batch as soon as memory is released", async () => {
+    const options = { blockIfQueueFull: true, batchingEnabled: true, batchingMaxPublishDelayMs: 100 };
+    const { broker, producer, store, written } = await setUp(options, 800);
+    void resultsOf(producer.sendMany(messagesOf("abcdefghi")));
+    await broker.clock.advance(100);
+    await store();
+    await broker.clock.advance(100);
+    expect(written()).toBe("abcdef");
   });
 
   it("runs interceptors for every message, in the caller's async context", async () => {
