@@ -142,7 +142,7 @@ export class ListenerLoop<T> {
   /** Returns true if the listener finished synchronously. Otherwise calls `onFinished` later. */
   #call(message: Message<T>, onFinished?: () => void): boolean {
     const scope = needsFreshContext(this.#listener) ? newRootScope() : newScope();
-    return scope.runInAsyncScope(this.#callHere, this, message, onFinished);
+    return scope.runInAsyncScope(() => this.#callHere(message, onFinished));
   }
 
   /** Avoids allocating a promise for a synchronous listener. */
