@@ -64,7 +64,7 @@ export class TypeBuilder {
 
   constructor(avro: AvroLibrary) {
     this.#avro = avro;
-    this.#scalars.set("long", avro.types.LongType.__with(LONG));
+    this.#scalars.set("long", longType(avro));
     this.#Converted = class extends avro.types.LogicalType {
       readonly #convert: Convert;
 
@@ -146,8 +146,23 @@ export class TypeBuilder {
 
 /** avsc's cursor in a payload. */
 interface Tap {
+  pos: number;
+  isValid(): boolean;
   readLong(): number;
   readString(): string;
+}
+
+/** avsc would allocate a buffer for each long. One of up to seven bytes is exact as a number. */
+function longType(avro: AvroLibrary): Type {
+  const type = avro.types.LongType.__with(LONG) as unknown as Type & { _read(tap: Tap): unknown };
+  const read = (tap: Tap): unknown => {
+    const start = tap.pos;
+    const value = tap.readLong();
+    if (tap.pos - start <= 7 && tap.isValid()) return BigInt(value);
+    tap.pos = start;
+    return type._read(tap);
+  };
+  return Object.create(type, { _read: { value: read } });
 }
 
 /** Replaces avsc's map reader, in which the key `__proto__` sets the map's prototype instead of adding an entry. */
