@@ -91,6 +91,18 @@ describe("an Avro schema", () => {
     );
   });
 
+  it("encodes a value whose getter encodes another value", async () => {
+    const inner = await loaded<string>('"string"');
+    const outer = await loaded<object>(record("Envelope", ["id", "string"], ["body", "bytes"]));
+    const value = {
+      id: "order-1",
+      get body() {
+        return inner.encode("nested!");
+      },
+    };
+    expect(outer.decode(outer.encode(value))).toEqual({ id: "order-1", body: inner.encode("nested!") });
+  });
+
   it("round-trips longs around every power of two", async () => {
     const schema = await loaded<bigint | number>('"long"');
     for (let power = 1n; power < 2n ** 63n; power *= 2n) {

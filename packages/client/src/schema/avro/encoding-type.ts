@@ -16,7 +16,8 @@ interface Tap {
 
 type Writer = Type & { _write(tap: Tap, value: unknown): void };
 
-let scratch: Buffer | undefined;
+/** Undefined while in use, because a getter of the value may encode another value. */
+let idleScratch: Buffer | undefined;
 
 /** Returns a function that encodes the values of a definition, and throws for any other value. */
 export function createEncode(avro: AvroLibrary, schema: AvroSchema): (value: unknown) => Buffer {
@@ -24,12 +25,14 @@ export function createEncode(avro: AvroLibrary, schema: AvroSchema): (value: unk
   const type = types.build(new Compiler(types).compile(schema));
   // avsc's toBuffer() allocates outside Node's pool, and writes a value twice if it exceeds 1 KiB.
   return (value) => {
-    scratch ??= Buffer.alloc(65_536);
+    const scratch = idleScratch ?? Buffer.alloc(65_536);
+    idleScratch = undefined;
     const size = type.encode(value, scratch);
     // A negative size counts the bytes that did not fit.
     const data = size < 0 ? Buffer.alloc(scratch.length - size) : Buffer.allocUnsafe(size);
     if (size < 0) type.encode(value, data);
     else scratch.copy(data, 0, 0, size);
+    idleScratch = scratch;
     return data;
   };
 }
