@@ -12,7 +12,7 @@ export const tags = [{ name: "slow" }];
 /** These mock or reload modules, change process-wide state or measure the heap, so each gets a new process. */
 const isolated = [
   "**/test/{hostile,scale,opentelemetry}/*.test.ts",
-  "**/test/**/{avro,clock,crc32c,system-clock}.test.ts",
+  "**/test/**/{avro,clock,crc32c,system-clock,timers}.test.ts",
   "**/test/**/{fake-timers,graceful-shutdown,many-clients,mutated-frames,several-addresses}.test.ts",
   // These expect a process warning, and a process emits only a limited number for each code.
   "**/test/{client,gateway,official-input,worker}.test.ts",

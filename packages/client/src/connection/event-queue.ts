@@ -1,4 +1,4 @@
-import { setImmediate } from "@pulsewire/protocol/internal";
+import { afterTurn } from "@pulsewire/protocol/internal";
 import { RingQueue } from "../util/ring-queue.ts";
 
 const CHARGES_PER_TURN = 100;
@@ -24,7 +24,7 @@ export class EventQueue {
 
   /** Counts the running event as costly. */
   charge(): void {
-    if (this.#charges++ === 0) setImmediate(() => this.#resume());
+    if (this.#charges++ === 0) afterTurn(() => this.#resume());
   }
 
   #resume(): void {

@@ -7,7 +7,7 @@ import {
   type SchemaInfo,
   ServerError,
 } from "@pulsewire/protocol";
-import { type Clock, isNonPersistent, setImmediate, type Timer } from "@pulsewire/protocol/internal";
+import { afterTurn, type Clock, isNonPersistent, type Timer } from "@pulsewire/protocol/internal";
 import type { Connection } from "../connection/connection.ts";
 import { fromServerError } from "../connection/server-errors.ts";
 import type { ClientContext } from "../core/client-context.ts";
@@ -168,7 +168,7 @@ export class SendPipeline {
     if (delayMs === 0 || (flushesWhenIdle && this.#pending.length === 0)) {
       this.#flushesNextTurn = true;
       // A timer would take at least a millisecond.
-      setImmediate(this.#flushAfterTurn);
+      afterTurn(this.#flushAfterTurn);
     } else {
       this.#batchTimer ??= this.#clock.setTimeout(this.#flushAfterDelay, delayMs);
     }

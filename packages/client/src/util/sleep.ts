@@ -1,8 +1,8 @@
-import { type Clock, onAbort, setImmediate } from "@pulsewire/protocol/internal";
+import { afterTurn, type Clock, onAbort } from "@pulsewire/protocol/internal";
 
 /** Lets the event loop run. */
 export function nextTurn(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
+  return new Promise((resolve) => afterTurn(resolve));
 }
 
 /** Keeps the process alive while sleeping. Rejects with the signal's reason when aborted. */

@@ -26,3 +26,9 @@ export const setImmediate: NodeOnly<"setImmediate"> = globalThis.setImmediate;
 export const clearImmediate: NodeOnly<"clearImmediate"> = globalThis.clearImmediate;
 export const nextTick: NodeOnly<"nextTick", NodeOnly<"process">> = /* @__PURE__ */ (() =>
   globalThis.process?.nextTick?.bind(globalThis.process))();
+
+/** Calls back after this turn of the event loop. Jest's jsdom environment has no `setImmediate`. */
+export function afterTurn(callback: () => void): void {
+  if (setImmediate === undefined) setTimeout(callback, 0);
+  else setImmediate(callback);
+}

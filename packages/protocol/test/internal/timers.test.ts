@@ -1,0 +1,21 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+
+it("calls back after the turn where setImmediate is missing", async () => {
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+    vi.resetModules();
+  });
+  vi.stubGlobal("setImmediate", undefined);
+  vi.resetModules();
+  const { afterTurn, setImmediate } = await import("../../src/internal/timers.ts");
+  expect(setImmediate).toBeUndefined();
+  const order: string[] = [];
+  await new Promise<void>((resolve) => {
+    afterTurn(() => {
+      order.push("callback");
+      resolve();
+    });
+    queueMicrotask(() => order.push("microtask"));
+  });
+  expect(order).toEqual(["microtask", "callback"]);
+});
