@@ -132,7 +132,7 @@ describe("the default receiver queue", () => {
     },
   );
 
-  it("does not grow for a slow consumer that catches up after each burst", async () => {
+  it("does not grow for a consumer that needs 100 ms to empty it", async () => {
     const broker = new FakeConsumerBroker();
     const consumer = await broker.subscribe();
     const { connection } = broker;
@@ -140,7 +140,7 @@ describe("the default receiver queue", () => {
       const waiting = consumer.receive();
       connection.deliver(batch(entry, texts("m", connection.permits)));
       await waiting;
-      await broker.clock.advance(60_000);
+      await broker.clock.advance(100);
       await takeAll(consumer);
     }
     expect(connection.permits).toBeLessThanOrEqual(1000);

@@ -99,7 +99,7 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * be at least 1 for multiple topics or partitions.
    *
    * The default grows for a fast Exclusive or Failover consumer of one partition or non-partitioned topic: it doubles
-   * when the application takes a whole queue within 250 ms and has to wait for more. It stops at 8000 messages, or
+   * when the application takes a whole queue within 50 ms and has to wait for more. It stops at 8000 messages, or
    * when messages of the largest size seen would fill an eighth of `receiverQueueSizeBytes`. It does not grow on a
    * scalable topic, or with `retryEnable` or `autoScaledReceiverQueueSizeEnabled`. A size that you set never grows.
    */

@@ -17,8 +17,11 @@ type QueueLimits = Pick<
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
 const SMOOTHING_FACTOR = 1 / 8;
 
-/** A queue that turns over within this time is too small, if the application still has to wait. */
+/** An auto-scaled queue that turns over within this time is too small, if the application still has to wait. */
 const FAST_TURNOVER_MS = 250;
+
+/** The same for the default queue. One that lasts longer already covers the broker's next read. */
+const DEFAULT_QUEUE_TURNOVER_MS = 50;
 
 /** A fast application empties the default queue before the broker has read more, so that queue may grow to this size. */
 const MAX_GROWN_SIZE = 8000;
@@ -125,7 +128,8 @@ export class Permits {
     const startMs = this.#turnoverStartMs;
     this.#turnoverStartMs = this.#clock.monotonicNow();
     this.#received = 0;
-    return this.#turnoverStartMs - startMs < FAST_TURNOVER_MS;
+    const limitMs = this.#options.growsReceiverQueue === true ? DEFAULT_QUEUE_TURNOVER_MS : FAST_TURNOVER_MS;
+    return this.#turnoverStartMs - startMs < limitMs;
   }
 
   /** Applies {@link targetSize}. After shrinking, excess permits are withheld as they are released. */
