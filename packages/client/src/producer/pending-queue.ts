@@ -11,6 +11,9 @@ import { oldestOf } from "./send-timer.ts";
 /** Such a batch is worth a system call even if it compresses well. The broker stores it while the next one fills. */
 const URGENT_BATCH_MESSAGES = 64;
 
+/** The queue that last wrote to each connection. Its receipts usually arrive last, so it stands for the others. */
+const lastWriters = new WeakMap<Connection, PendingQueue>();
+
 /** State shared by the chunks of a message. */
 export interface ChunkedMessage {
   /** Id of the first chunk, once it is stored. */
@@ -93,6 +96,11 @@ export class PendingQueue {
     return this.#ops.length;
   }
 
+  /** Whether no receipt is outstanding, here or for the last write to the connection. */
+  get isIdle(): boolean {
+    return this.length === 0 && !(this.#connection && lastWriters.get(this.#connection)?.length);
+  }
+
   get oldestMs(): number {
     return oldestOf(this.#ops);
   }
@@ -140,6 +148,7 @@ export class PendingQueue {
       op.writes += 1;
       this.#bytesWritten += op.frame.length;
       op.writtenUpTo = this.#bytesWritten;
+      lastWriters.set(connection, this);
       if (connection.write(op.frame, op.resolves.length >= URGENT_BATCH_MESSAGES)) continue;
       this.#isPaused = true;
       connection.onceDrained(() => {

@@ -48,7 +48,7 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly batchingMaxBytes?: number | undefined;
   /**
    * How long a batch waits to fill. 0 batches the sends of one event loop turn. By default, a batch waits only while
-   * earlier messages to its topic or partition are pending, and at most 1 ms.
+   * earlier messages on its connection are pending, and at most 1 ms.
    */
   readonly batchingMaxPublishDelayMs?: number | undefined;
   /**

@@ -165,7 +165,7 @@ export class SendPipeline {
   #scheduleFlush(): void {
     if (this.#flushesNextTurn) return;
     const { batchingMaxPublishDelayMs: delayMs, flushesWhenIdle } = this.#options;
-    if (delayMs === 0 || (flushesWhenIdle && this.#pending.length === 0)) {
+    if (delayMs === 0 || (flushesWhenIdle && this.#pending.isIdle)) {
       this.#flushesNextTurn = true;
       // A timer would take at least a millisecond.
       afterTurn(this.#flushAfterTurn);

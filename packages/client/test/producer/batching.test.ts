@@ -55,6 +55,20 @@ describe("batching", () => {
     expect(broker.connection.sends().map(({ messages }) => messages.length)).toEqual([1, 2]);
   });
 
+  it("waits for the delay while another producer on the connection has a receipt outstanding", async () => {
+    const broker = new FakeBroker();
+    const busy = await broker.create();
+    const { connection } = broker;
+    broker.context.connector.connect = async () => connection;
+    void send(busy, { value: "a" });
+    await nextTurn();
+    void send(await broker.create(), { value: "b" });
+    await nextTurn();
+    expect(connection.texts()).toEqual(["a"]);
+    await broker.clock.advance(1);
+    expect(connection.texts()).toEqual(["a", "b"]);
+  });
+
   it("waits for an explicit publish delay even when nothing is pending", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxPublishDelayMs: 1 });
