@@ -25,6 +25,8 @@ export interface Batch {
 /** Estimated per-message overhead. Used only to size the initial buffer. */
 const ESTIMATED_OVERHEAD_BYTES = 16;
 const SMALLEST_CAPACITY_BYTES = 1024;
+/** Keeps the cost of reading the clock low, and an overdue batch large enough to be worth sending. */
+const MESSAGES_PER_AGE_CHECK = 32;
 
 /**
  * Collects messages into batches. Payloads are copied immediately, so the caller can reuse its buffer once `send()`
@@ -61,6 +63,12 @@ export class Batcher {
 
   get isFull(): boolean {
     return this.#count >= this.#maxMessages || this.#payloadBytes >= this.#maxBytes;
+  }
+
+  /** Whether the batch is older than the delay. No timer fires during a long turn, and the broker would be left idle. */
+  isOverdue(delayMs: number): boolean {
+    const open = this.#count % MESSAGES_PER_AGE_CHECK === 0 ? this.#open : undefined;
+    return open !== undefined && this.#clock.now() - open.publishTimeMs > delayMs;
   }
 
   get oldestMs(): number {

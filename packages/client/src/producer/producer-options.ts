@@ -48,7 +48,7 @@ export interface ProducerOptions<T = Uint8Array> {
   readonly batchingMaxBytes?: number | undefined;
   /**
    * How long a batch waits to fill. 0 batches the sends of one event loop turn. By default, a batch waits only while
-   * earlier messages on its connection are pending, and at most 1 ms.
+   * earlier messages on its connection are pending, and for about 1 ms.
    */
   readonly batchingMaxPublishDelayMs?: number | undefined;
   /**
@@ -143,8 +143,8 @@ type WithoutDefault =
 
 /** {@link ProducerOptions} with defaults applied. */
 export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDefault> & {
-  /** Whether a batch skips the publish delay when no receipt is outstanding. True unless the user set a delay. */
-  readonly flushesWhenIdle: boolean;
+  /** Set unless the user chose a delay. A batch then leaves early on an idle connection, and during a long turn. */
+  readonly hasDefaultDelay: boolean;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
 };
@@ -205,7 +205,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
       min: 0,
       max: MAX_TIMER_MS,
     }),
-    flushesWhenIdle: !reader.has("batchingMaxPublishDelayMs"),
+    hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),
     compressionType,

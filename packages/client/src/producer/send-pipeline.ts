@@ -157,15 +157,16 @@ export class SendPipeline {
     }
     if (!this.#batcher.accepts(message, sequenceId)) this.#flushBatch();
     this.#sendTimer.watch(this.#batcher.add(message, sequenceId).startedAtMs);
-    if (this.#batcher.isFull) this.#flushBatch();
+    const { batchingMaxPublishDelayMs: delayMs, hasDefaultDelay } = this.#options;
+    if (this.#batcher.isFull || (hasDefaultDelay && this.#batcher.isOverdue(delayMs))) this.#flushBatch();
     else this.#scheduleFlush();
   }
 
   /** Sends the open batch at the end of this turn or after the publish delay. */
   #scheduleFlush(): void {
     if (this.#flushesNextTurn) return;
-    const { batchingMaxPublishDelayMs: delayMs, flushesWhenIdle } = this.#options;
-    if (delayMs === 0 || (flushesWhenIdle && this.#pending.isIdle)) {
+    const { batchingMaxPublishDelayMs: delayMs, hasDefaultDelay } = this.#options;
+    if (delayMs === 0 || (hasDefaultDelay && this.#pending.isIdle)) {
       this.#flushesNextTurn = true;
       // A timer would take at least a millisecond.
       afterTurn(this.#flushAfterTurn);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { nextTurn } from "../../src/util/sleep.ts";
 import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
@@ -67,6 +67,18 @@ describe("batching", () => {
     expect(connection.texts()).toEqual(["a"]);
     await broker.clock.advance(1);
     expect(connection.texts()).toEqual(["a", "b"]);
+  });
+
+  it.each([
+    [{}, [32]],
+    [{ batchingMaxPublishDelayMs: 1 }, []],
+  ])("sends an overdue batch during a long turn, unless the delay is explicit: %j", async (options, sizes) => {
+    const broker = new FakeBroker();
+    const producer = await broker.create(options);
+    void send(producer, { value: "first" });
+    vi.spyOn(broker.clock, "now").mockReturnValue(broker.clock.now() + 2);
+    for (let n = 0; n < 70; n++) void send(producer, { value: `${n}` });
+    expect(broker.connection.sends().map(({ numMessages }) => numMessages)).toEqual(sizes);
   });
 
   it("waits for an explicit publish delay even when nothing is pending", async () => {

@@ -25,7 +25,7 @@ describe("producer options", () => {
       batchingMaxMessages: 1000,
       batchingMaxBytes: 131_072,
       batchingMaxPublishDelayMs: 1,
-      flushesWhenIdle: true,
+      hasDefaultDelay: true,
       maxPendingMessages: 0,
       blockIfQueueFull: false,
       compressionType: "NONE",
