@@ -129,6 +129,8 @@ export class PendingQueue {
   }
 
   detach(): void {
+    // Otherwise the connection would keep a closed producer in memory, and others would wait for its receipts.
+    if (this.#connection && lastWriters.get(this.#connection) === this) lastWriters.delete(this.#connection);
     this.#connection = undefined;
     this.rewind();
   }

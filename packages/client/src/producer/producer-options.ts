@@ -47,8 +47,8 @@ export interface ProducerOptions<T = Uint8Array> {
   /** Maximum payload bytes per batch, before compression. Default 131 072. */
   readonly batchingMaxBytes?: number | undefined;
   /**
-   * How long a batch waits to fill. 0 batches the sends of one event loop turn. By default, a batch waits only while
-   * earlier messages on its connection are pending, and for about 1 ms.
+   * How long a batch waits to fill. 0 batches the sends of one event loop turn. By default, a batch waits up to
+   * about 1 ms, and only if earlier messages on its connection are pending. A long turn may be split into batches.
    */
   readonly batchingMaxPublishDelayMs?: number | undefined;
   /**

@@ -69,6 +69,19 @@ describe("batching", () => {
     expect(connection.texts()).toEqual(["a", "b"]);
   });
 
+  it("does not wait for a producer that has left the connection", async () => {
+    const broker = new FakeBroker();
+    const gone = await broker.create();
+    const { connection } = broker;
+    void send(gone, { value: "a" });
+    await nextTurn();
+    connection.closeProducer();
+    broker.context.connector.connect = async () => connection;
+    void send(await broker.create(), { value: "b" });
+    await nextTurn();
+    expect(connection.texts()).toEqual(["a", "b"]);
+  });
+
   it.each([
     [{}, [32]],
     [{ batchingMaxPublishDelayMs: 1 }, []],
