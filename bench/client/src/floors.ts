@@ -1,8 +1,11 @@
-// Measures the work on a message that no client can avoid: encoding, decoding and compression.
+// Measures the work on a message that no client can avoid: encoding, decoding, compression and a promise.
 import { parseArgs } from "node:util";
+import { Limit } from "@pulsewire/cli/internal";
 import { Schema } from "@pulsewire/client";
 import { compressionRegistry } from "@pulsewire/protocol";
 import { PROTOBUF_ORDER, schemaOf, toValue } from "./formats.ts";
+import { measured } from "./measured.ts";
+import { produce } from "./node-jobs.ts";
 import { median, publishResults } from "./results.ts";
 import { createSamples } from "./samples.ts";
 
@@ -10,7 +13,7 @@ const { values: flags } = parseArgs({ options: { write: { type: "boolean" } } })
 const ROUNDS = 101;
 /** As many texts as fit in a batch. */
 const BATCH_TEXTS = 128;
-const rows = ["| Work | Encoding, µs | Decoding, µs |", "| --- | ---: | ---: |"];
+const rows = ["| Work | Sending, µs | Receiving, µs |", "| --- | ---: | ---: |"];
 
 /** @param messages the number of messages in each value */
 function measure<T>(
@@ -61,5 +64,24 @@ for (const type of ["LZ4", "SNAPPY", "ZSTD"] as const) {
   const codec = await compressionRegistry.load(type);
   const decompress = (data: Buffer): unknown => codec.decompress(data, BATCH_TEXTS * 1024);
   measure(`${type}, for 1 KiB`, batches, (batch) => codec.compress(batch), decompress, BATCH_TEXTS);
+}
+
+// The benchmark's loop, with a client that only resolves each send in the next turn.
+const SENDS = 1_000_000;
+for (const openSends of [1000, 10_000]) {
+  const pending: (() => void)[] = [];
+  const resolveAll = (): void => {
+    for (const resolve of pending.splice(0)) resolve();
+  };
+  const send = (): Promise<void> =>
+    new Promise((resolve) => {
+      if (pending.push(resolve) === 1) setImmediate(resolveAll);
+    });
+  const rounds: number[] = [];
+  while (rounds.length < 9) {
+    const { seconds } = await measured((latenciesMs) => produce(send, openSends, 1)(new Limit(SENDS, 0), latenciesMs));
+    rounds.push((seconds * 1e6) / SENDS);
+  }
+  rows.push(`| awaiting and timing an empty send, with ${openSends} pending | ${median(rounds).toFixed(2)} | – |`);
 }
 await publishResults(new URL("../README.md", import.meta.url), "floors", rows.join("\n"), flags.write);

@@ -39,7 +39,7 @@ async function prepare(driver: Driver, { kind, openSends, listSize }: Job): Prom
 }
 
 /** Starts the next send whenever one resolves. Each one publishes `size` messages. */
-function produce(send: Send, openSends: number, size: number): Load {
+export function produce(send: Send, openSends: number, size: number): Load {
   return async (limit, latenciesMs) => {
     let sent = 0;
     const caller = async (): Promise<void> => {

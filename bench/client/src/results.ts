@@ -16,7 +16,10 @@ export function withSpread(values: readonly number[], digits: number): string {
 
 /** Prints results with their command and machine. With `write`, they also replace the README's marked section. */
 export async function publishResults(readme: URL, section: string, markdown: string, write = false): Promise<void> {
-  const options = process.argv.slice(2).filter((argument) => argument !== "--write");
+  // Where the results go does not affect them.
+  const options = process.argv
+    .slice(2)
+    .filter((argument, at, all) => !/^--(?:write|json)\b/.test(argument) && all[at - 1] !== "--json");
   const machine = `Node ${process.versions.node} on ${cpus().length} cores of an ${cpus()[0]?.model ?? "unknown CPU"}`;
   const text = `${machine}${options.length === 0 ? "" : `, with \`${options.join(" ")}\``}.\n\n${markdown}`;
   console.log(text);
