@@ -10,7 +10,8 @@ import type { LayoutWatch } from "../topics/layout-watch.ts";
 
 /** Registers a consumer with a topic's controller and tracks the segments assigned to it. */
 export class Registration extends Watch {
-  segments: readonly ScalableAssignedSegment[] = [];
+  /** Undefined until the first assignment. */
+  segments: readonly ScalableAssignedSegment[] | undefined;
   readonly #layouts: LayoutWatch;
   readonly #member: { readonly subscription: string; readonly consumerName: string };
   #epoch = -1;

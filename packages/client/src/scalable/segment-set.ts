@@ -121,7 +121,7 @@ export class SegmentSet<T> {
 
   /** False while the controller has assigned no segment to this consumer. */
   get isActive(): boolean {
-    if (this.isAssigned) return (this.#registration?.segments.length ?? 0) > 0;
+    if (this.isAssigned) return (this.#registration?.segments?.length ?? 0) > 0;
     return this.consumers().some(({ isActive }) => isActive);
   }
 
@@ -244,6 +244,8 @@ export class SegmentSet<T> {
   /** Starts and stops slots. A slot that must change its mode ends first, and then calls this again. */
   #reconcile(): void {
     if (this.#ended.signal.aborted) return;
+    // After a migration, the partitions stay attached until the first assignment. Reattaching can repeat part of a batch.
+    if (this.isAssigned && this.#registration?.segments === undefined) return;
     const targets = new Map(this.#targets().map((target) => [target.topic, target]));
     for (const [topic, { target, stop }] of this.#slots) {
       if (targets.get(topic)?.subscriptionType !== target.subscriptionType) stop.abort();

@@ -340,6 +340,29 @@ onEachBroker(
         expect(seen).toEqual([1, 0, 2]);
       });
 
+      behaviour("continues an Exclusive consumer in the middle of a batch across a migration", async (test) => {
+        const { scalableTopics, topics } = test.admin;
+        const topic = test.topic.replace("persistent:", "topic:");
+        await topics.createNonPartitionedTopic(test.topic);
+        const client = test.connect();
+        const consumer = await client.subscribe({ topic, subscription: "s", batchIndexAckEnabled: false });
+        const producer = await client.createProducer({ topic, batchingType: "KeyBased" });
+        const next = async () => {
+          const message = await consumer.receive({ timeoutMs: 20_000 });
+          await consumer.acknowledge(message);
+          return message.data.toString();
+        };
+        await producer.sendMany(["a", "b"].map((text) => ({ key: "k", value: Buffer.from(text) })));
+        expect(await next()).toBe("a");
+        await scalableTopics.migrateToScalable(topic);
+        await eventually(async () => {
+          const { subscriptions } = await scalableTopics.getStats(topic);
+          expect(subscriptions).toMatchObject({ s: { consumers: [{ segmentIds: [0] }] } });
+        });
+        await producer.send({ key: "k", value: Buffer.from("c") });
+        expect([await next(), await next()]).toEqual(["b", "c"]);
+      });
+
       behaviour("follows a migration, after which the classic name points to the new one", async (test) => {
         const { admin, connect } = test;
         const topic = test.topic.replace("persistent:", "topic:");
