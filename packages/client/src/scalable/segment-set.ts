@@ -119,9 +119,10 @@ export class SegmentSet<T> {
     this.#isOpen = true;
   }
 
-  /** False while the controller has assigned no segment to this consumer. */
+  /** False while this consumer's assignment is empty. Without an assignment, the attached segments decide. */
   get isActive(): boolean {
-    if (this.isAssigned) return (this.#registration?.segments?.length ?? 0) > 0;
+    const assigned = this.#registration?.segments;
+    if (this.isAssigned && assigned !== undefined) return assigned.length > 0;
     return this.consumers().some(({ isActive }) => isActive);
   }
 

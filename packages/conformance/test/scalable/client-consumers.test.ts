@@ -363,6 +363,24 @@ onEachBroker(
         expect([await next(), await next()]).toEqual(["b", "c"]);
       });
 
+      behaviour("stays active between a migration and the first assignment", async (test) => {
+        const topic = test.topic.replace("persistent:", "topic:");
+        await test.admin.topics.createPartitionedTopic(test.topic, 2);
+        const proxy = await test.startProxy();
+        const consumer = await subscribe(test.connect({ serviceUrl: proxy.serviceUrl }), topic);
+        await sendNumbers(await test.connect().createProducer({ topic }), 0, 1);
+        let registrations = 0;
+        proxy.onFrame(({ type }) => {
+          if (type !== "SCALABLE_TOPIC_SUBSCRIBE") return pass;
+          registrations++;
+          return { kind: "drop" };
+        });
+        await test.admin.scalableTopics.migrateToScalable(topic);
+        await eventually(async () => expect(registrations).toBeGreaterThan(0));
+        expect(numbersOf(await receive(consumer, 1))).toEqual([0]);
+        expect(consumer.isActive).toBe(true);
+      });
+
       behaviour("follows a migration, after which the classic name points to the new one", async (test) => {
         const { admin, connect } = test;
         const topic = test.topic.replace("persistent:", "topic:");
