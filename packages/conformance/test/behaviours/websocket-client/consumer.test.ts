@@ -168,7 +168,12 @@ onEachBroker("a WebSocket consumer", (behaviour) => {
     await first.acknowledge(await take(first, 40));
     await first.close();
     await producer.send({ value: "last" });
-    expect(values(await take(second, 1))).toEqual(["last"]);
+    // Apache Pulsar can miss an entry while it switches consumers, until the next one is published.
+    const next = await second.receive({ timeoutMs: 3000 }).catch(async () => {
+      await producer.send({ value: "later" });
+      return second.receive({ timeoutMs: 20_000 });
+    });
+    expect(next.value).toBe("last");
   });
 
   behaviour("reports the end of a terminated topic once everything is acknowledged", async (context) => {
