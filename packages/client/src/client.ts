@@ -30,7 +30,9 @@ import { createProducer } from "./create/create-producer.ts";
 import { createReader } from "./create/create-reader.ts";
 import { createTableView } from "./create/create-table-view.ts";
 import { AlreadyClosedError, TimeoutError } from "./errors.ts";
+import type { ClusterLinkOptions } from "./failover/cluster-link.ts";
 import { ClusterSwitch } from "./failover/cluster-switch.ts";
+import { probeCluster } from "./failover/probe-cluster.ts";
 import { connectionClosed, connectionOpened } from "./monitoring/channels.ts";
 import { checkHealth } from "./monitoring/check-health.ts";
 import type { CheckHealthOptions, HealthReport } from "./monitoring/health-report.ts";
@@ -168,7 +170,7 @@ export class PulsarClient {
     this.#emitter = new TypedEmitter(logger);
     this.#keepAlive = new KeepAlive(clock);
     let connectionId = 1;
-    const clusters = new ClusterSwitch({
+    const linkOptions: ClusterLinkOptions = {
       ...this.#options,
       clock,
       random,
@@ -177,7 +179,8 @@ export class PulsarClient {
       nextConnectionId: () => connectionId++,
       onOpened: (connection) => this.#onConnected(connection),
       onClosed: (connection, error) => this.#onDisconnected(connection, error),
-    });
+    };
+    const clusters = new ClusterSwitch(linkOptions);
     this.#clusters = clusters;
     let producerId = 0;
     let consumerId = 0;
@@ -208,8 +211,13 @@ export class PulsarClient {
       onError: (error) => logger.error("failed to report statistics", { error }),
     });
     if (statsIntervalMs > 0) this.#statisticsReports.start();
-    const { proxy } = this.#options;
-    serviceUrlProvider?.start({ logger, tls: defaults.tls, proxy, update: (service) => this.#switchTo(service) });
+    serviceUrlProvider?.start({
+      logger,
+      tls: defaults.tls,
+      proxy: this.#options.proxy,
+      update: (service) => this.#switchTo(service),
+      probe: (service, signal) => probeCluster(service, linkOptions, signal),
+    });
   }
 
   /** `open` until {@link PulsarClient.close} is called. */

@@ -12,6 +12,8 @@ export interface ServiceUrlClient {
   readonly tls?: TlsOptions | undefined;
   /** The client's proxy options, for a provider that opens its own connections. */
   readonly proxy?: ProxyOptions | undefined;
+  /** Resolves with whether a broker of that cluster accepts the credentials and answers a request. Never rejects. */
+  readonly probe?: ((service: ServiceInfo, signal: AbortSignal) => Promise<boolean>) | undefined;
 }
 
 /**

@@ -27,14 +27,14 @@ export interface FailoverEnvironment {
 
 /**
  * Fails over to a secondary cluster when the current one is unreachable, and switches back when the primary recovers
- * (PIP-121). Probes by opening a socket. Delays are evaluated at each check, so a switch may take up to one extra
- * interval.
+ * (PIP-121). A cluster is reachable if a broker accepts the credentials and answers a request within ten seconds.
+ * Delays are evaluated at each check, so a switch may take up to one extra interval.
  *
  * Messages, subscriptions and cursors only carry over if the clusters replicate them.
  */
 export class AutoClusterFailover implements ServiceUrlProvider {
   readonly #clock: Clock;
-  readonly #probe: ServiceProbe;
+  readonly #customProbe: ServiceProbe | undefined;
   readonly #failoverDelayMs: number;
   readonly #switchBackDelayMs: number;
   readonly #primary: ServiceInfo;
@@ -65,13 +65,7 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
-    const probe = environment.probe ?? createSocketProbe(this.#clock);
-    this.#probe = async (serviceUrl, signal) => {
-      const isUp = await probe(serviceUrl, signal, this.#client?.proxy);
-      // A cancelled probe says nothing about the cluster.
-      signal.throwIfAborted();
-      return isUp;
-    };
+    this.#customProbe = environment.probe;
     this.#current = this.#primary;
     this.#check = new PeriodicCheck({
       clock: this.#clock,
@@ -95,9 +89,20 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   }
 
   async #poll(signal: AbortSignal): Promise<void> {
-    if (await this.#probe(this.#current.serviceUrl, signal)) this.#downSince = undefined;
+    if (await this.#probe(this.#current, signal)) this.#downSince = undefined;
     else await this.#onDown(signal);
     if (this.#current !== this.#primary) await this.#checkPrimary(signal);
+  }
+
+  async #probe(service: ServiceInfo, signal: AbortSignal): Promise<boolean> {
+    const { probe, proxy } = this.#client ?? {};
+    // A provider that wraps this one may pass on only a part of the client.
+    const isUp = await (this.#customProbe === undefined && probe !== undefined
+      ? probe(service, signal)
+      : (this.#customProbe ?? createSocketProbe(this.#clock))(service.serviceUrl, signal, proxy));
+    // A cancelled probe says nothing about the cluster.
+    signal.throwIfAborted();
+    return isUp;
   }
 
   async #onDown(signal: AbortSignal): Promise<void> {
@@ -105,7 +110,7 @@ export class AutoClusterFailover implements ServiceUrlProvider {
     this.#downSince ??= now;
     if (now - this.#downSince < this.#failoverDelayMs) return;
     for (const service of this.#services) {
-      if (service === this.#current || !(await this.#probe(service.serviceUrl, signal))) continue;
+      if (service === this.#current || !(await this.#probe(service, signal))) continue;
       this.#switchTo(service);
       return;
     }
@@ -113,7 +118,7 @@ export class AutoClusterFailover implements ServiceUrlProvider {
   }
 
   async #checkPrimary(signal: AbortSignal): Promise<void> {
-    const isBack = await this.#probe(this.#primary.serviceUrl, signal);
+    const isBack = await this.#probe(this.#primary, signal);
     const now = this.#clock.monotonicNow();
     this.#primaryUpSince = isBack ? (this.#primaryUpSince ?? now) : undefined;
     if (this.#primaryUpSince === undefined || now - this.#primaryUpSince < this.#switchBackDelayMs) return;

@@ -3,6 +3,7 @@ import { proxyRouteOf } from "../connection/proxy-route.ts";
 import { isServiceInfo, type ServiceInfo } from "../connection/service-target.ts";
 import type { ServiceUrlClient, ServiceUrlProvider } from "../connection/service-url-provider.ts";
 import { HttpRequester } from "../lookup/http-requester.ts";
+import { followRedirects } from "../lookup/http-responses.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { noAuthentication } from "../security/auth/authentication.ts";
 import { createAuthentication } from "../security/auth/create-authentication.ts";
@@ -16,7 +17,7 @@ export interface ControlledClusterFailoverOptions {
   readonly defaultService: ServiceInfo;
   /** The controller's `http://` or `https://` URL, which returns the cluster to use. */
   readonly urlProvider: string;
-  /** Request headers, e.g. `Authorization`. None by default. */
+  /** Request headers, e.g. `Authorization`. They are not sent after a redirect to another host. None by default. */
   readonly urlProviderHeaders?: Readonly<Record<string, string>> | undefined;
   /** TLS settings for the controller. By default, trusts Node's CAs and verifies the host name. */
   readonly urlProviderTls?: TlsOptions | undefined;
@@ -30,7 +31,10 @@ export interface ControlledClusterFailoverOptions {
   readonly readAnswer?: ((answer: unknown) => ServiceInfo) | undefined;
 }
 
-const REQUEST_TIMEOUT_MS = 10_000;
+// As in Java.
+const REQUEST_TIMEOUT_MS = 30_000;
+const MAX_REDIRECTS = 20;
+const JAVA_FIELDS = ["serviceUrl", "tlsTrustCertsFilePath", "authPluginClassName", "authParamsString"];
 
 /** Polls a controller URL and switches the client to the cluster it returns (PIP-121). */
 export class ControlledClusterFailover implements ServiceUrlProvider {
@@ -43,8 +47,9 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   #client: ServiceUrlClient | undefined;
   #requester: HttpRequester | undefined;
   #current: ServiceInfo;
-  /** The response that selected the current cluster. */
+  /** Identifies the response that selected the current cluster. */
   #lastResponse: string | undefined;
+  readonly #hasJavaFormat: boolean;
 
   /** @throws InvalidConfigurationError listing every invalid option */
   constructor(options: ControlledClusterFailoverOptions, environment: { readonly clock?: Clock } = {}) {
@@ -59,6 +64,7 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
     const checkIntervalMs = reader.integer("checkIntervalMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
     const readDefault = (answer: unknown): ServiceInfo => readJavaAnswer(answer, this.#client?.tls);
     this.#readAnswer = reader.value("readAnswer", readDefault, isFunction, "a function");
+    this.#hasJavaFormat = this.#readAnswer === readDefault;
     reader.finish();
     this.#clock = environment.clock ?? systemClock;
     this.#check = new PeriodicCheck({
@@ -86,11 +92,14 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
   }
 
   async #poll(signal: AbortSignal): Promise<void> {
-    const answer = await this.#fetch(signal);
-    if (signal.aborted || answer === this.#lastResponse) return;
-    const service = this.#readAnswer(parseJson(answer, "none"));
-    this.#client?.update(service);
-    this.#lastResponse = answer;
+    const body = await this.#fetch(signal);
+    const answer = parseJson(body, "none");
+    // A switch closes every connection, so a field such as a timestamp must not cause one.
+    const response = this.#hasJavaFormat ? JSON.stringify(answer, JAVA_FIELDS) : body;
+    if (signal.aborted || response === this.#lastResponse) return;
+    const service = this.#readAnswer(answer);
+    if (!isSameService(service, this.#current)) this.#client?.update(service);
+    this.#lastResponse = response;
     this.#current = service;
   }
 
@@ -101,12 +110,17 @@ export class ControlledClusterFailover implements ServiceUrlProvider {
       REQUEST_TIMEOUT_MS,
     );
     this.#requester ??= new HttpRequester({
-      authentication: { ...noAuthentication, getHttpHeaders: () => this.#headers },
+      authentication: {
+        ...noAuthentication,
+        getHttpHeaders: ({ host }) => (host === this.#url.hostname ? this.#headers : {}),
+      },
       tls: new TlsContext(this.#tls),
       route: proxyRouteOf(this.#client?.proxy, "http"),
     });
+    const requester = this.#requester;
+    const either = anySignal(signal, abort.signal);
     try {
-      const { status, body } = await this.#requester.get(this.#url, anySignal(signal, abort.signal));
+      const { status, body } = await followRedirects(this.#url, MAX_REDIRECTS, (url) => requester.get(url, either));
       if (status !== 200) throw new Error(`HTTP ${status}`);
       return body;
     } finally {
@@ -126,8 +140,12 @@ function readJavaAnswer(answer: unknown, tls: TlsOptions | undefined): ServiceIn
   if (typeof serviceUrl !== "string" || serviceUrl === "") throw new TypeError("the response must have a serviceUrl");
   const service = typeof ca === "string" && ca.trim() !== "" ? { serviceUrl, tls: { ...tls, ca } } : { serviceUrl };
   if (typeof authPluginClassName !== "string" || typeof authParamsString !== "string") return service;
-  if (authPluginClassName.trim() === "") return service;
+  if (authPluginClassName.trim() === "" || authParamsString === "") return service;
   return { ...service, authentication: createAuthentication(authPluginClassName, authParamsString) };
+}
+
+function isSameService(a: ServiceInfo, b: ServiceInfo): boolean {
+  return a.serviceUrl === b.serviceUrl && a.authentication === b.authentication && a.tls === b.tls;
 }
 
 function isHttpUrl(value: unknown): value is string {

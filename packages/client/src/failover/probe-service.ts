@@ -6,13 +6,12 @@ import { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
 import { createSocketDialer } from "../connection/socket-dialer.ts";
 import { TlsContext } from "../security/tls/tls-context.ts";
 import { hasCode } from "../security/tls/tls-failure.ts";
+import { PROBE_TIMEOUT_MS } from "./probe-cluster.ts";
 
 /** Resolves with whether a service is reachable. Never rejects. */
 export type ServiceProbe = (serviceUrl: string, signal: AbortSignal, proxy?: ProxyOptions) => Promise<boolean>;
 
-const PROBE_TIMEOUT_MS = 10_000;
-
-/** As in Java, a service is up if any of its hosts accepts a TCP connection within ten seconds. */
+/** For a provider without the client's probe: a service is up if any of its hosts accepts a TCP connection. */
 export function createSocketProbe(clock: Clock): ServiceProbe {
   return async (serviceUrl, signal, proxy) => {
     const abort = new AbortController();

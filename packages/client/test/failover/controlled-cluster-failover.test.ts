@@ -19,7 +19,9 @@ beforeEach(async () => {
   headers = [];
   server = createServer((request, response) => {
     headers.push(request.headers);
-    response.writeHead(answer.status).end(answer.body);
+    const location = new URL(request.url ?? "", "http://localhost").searchParams.get("to");
+    if (location === null) response.writeHead(answer.status).end(answer.body.replace("$count", `${headers.length}`));
+    else response.writeHead(302, { location }).end();
   });
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
 });
@@ -63,6 +65,35 @@ it("switches once for each change in the controller's response", async () => {
   expect(services).toEqual([{ serviceUrl: "pulsar://blue" }, { serviceUrl: "pulsar://green" }]);
   expect(running?.current).toEqual({ serviceUrl: "pulsar://green" });
   expect(headers[0]?.authorization).toBe("Bearer x");
+});
+
+it.each([
+  [
+    "names the default cluster",
+    `{"serviceUrl":"pulsar://first","authPluginClassName":"token","authParamsString":""}`,
+    0,
+  ],
+  ["differs only in other fields", `{"serviceUrl":"pulsar://blue","tlsTrustCertsFilePath":"ca.pem","at":$count}`, 1],
+])("does not reconnect for a response that %s", async (_, body, switches) => {
+  answer.body = body;
+  const { services, warnings, next } = start();
+  await next(4);
+  expect([services.length, warnings]).toEqual([switches, []]);
+});
+
+it.each([
+  ["127.0.0.1", "Bearer x"],
+  ["localhost", undefined],
+])("follows a redirect to %s, with the authorization header %s", async (host, authorization) => {
+  answer.body = JSON.stringify({ serviceUrl: "pulsar://blue" });
+  const { port } = server.address() as AddressInfo;
+  const { services, next } = start({
+    urlProvider: `http://127.0.0.1:${port}/?to=http://${host}:${port}/moved`,
+    urlProviderHeaders: { authorization: "Bearer x" },
+  });
+  await next(3);
+  expect(services).toEqual([{ serviceUrl: "pulsar://blue" }]);
+  expect(headers.slice(0, 2).map((each) => each.authorization)).toEqual(["Bearer x", authorization]);
 });
 
 it("reads a token in the Java client's format", async () => {

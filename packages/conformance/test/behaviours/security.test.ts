@@ -2,6 +2,7 @@ import { onOwnBroker } from "../../src/suite/on-each-broker.ts";
 import { adminClient } from "./security/admin-client.ts";
 import { certificates } from "./security/certificates.ts";
 import { cli } from "./security/cli.ts";
+import { clusterProbe } from "./security/cluster-probe.ts";
 import { deadLetterGrants } from "./security/dead-letter-grants.ts";
 import { expiry } from "./security/expiry.ts";
 import { oauth2 } from "./security/oauth2.ts";
@@ -27,6 +28,7 @@ onOwnBroker("a broker with TLS, tokens, certificates and passwords", secured, (b
     tls,
     certificates,
     tokens,
+    clusterProbe,
     deadLetterGrants,
     expiry,
     oauth2,

@@ -1,0 +1,62 @@
+import { silentLogger, waitFor } from "@pulsewire/protocol/internal";
+import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
+import { AlreadyClosedError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
+import { Limiter } from "../util/limiter.ts";
+import { ClusterLink, type ClusterLinkOptions } from "./cluster-link.ts";
+
+export const PROBE_TIMEOUT_MS = 10_000;
+
+// Every broker answers for any topic's partitions, but a lookup fails while that topic's own broker restarts.
+// Even an old broker does not create a topic with a partition's name.
+const ANY_TOPIC = "persistent://public/default/health-check-partition-0";
+// With `silentLogger` itself, warnings would go to the process.
+const NO_LOGGER = { ...silentLogger };
+/** Errors from a broker that works. MetadataError can mean that the cluster has no such namespace. */
+const ANSWERS: ReadonlySet<PulsarErrorCode> = new Set([
+  "AUTHORIZATION",
+  "TOPIC_NOT_FOUND",
+  "BROKER_METADATA",
+  "TOO_MANY_REQUESTS",
+] as const);
+
+/**
+ * Resolves with whether a broker answers a request on a new connection. An open socket is no proof: a load balancer or
+ * proxy accepts connections with no broker behind it.
+ */
+export async function probeCluster(
+  service: ServiceInfo,
+  client: ClusterLinkOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const links: ClusterLink[] = [];
+  try {
+    const target = toServiceTarget(service, client.defaults);
+    const options: ClusterLinkOptions = {
+      ...client,
+      logger: NO_LOGGER,
+      inFlight: new Limiter(target.hosts.length),
+      onOpened: () => {},
+      onClosed: () => {},
+    };
+    // One link per host, so that a silent host does not use up the time of the others.
+    for (const host of target.hosts) links.push(new ClusterLink({ ...target, hosts: [host] }, options));
+    const onTimeout = (): TimeoutError => new TimeoutError("the probe timed out");
+    await waitFor(Promise.any(links.map(ask)), { signal, clock: client.clock, timeoutMs: PROBE_TIMEOUT_MS, onTimeout });
+    return true;
+  } catch (error) {
+    const [reason] = error instanceof AggregateError ? error.errors : [error];
+    if (!signal.aborted)
+      client.logger.info("a cluster did not answer the probe", { serviceUrl: service.serviceUrl, error: reason });
+    return false;
+  } finally {
+    for (const link of links) link.close(new AlreadyClosedError("the probe finished"));
+  }
+}
+
+async function ask({ lookup }: ClusterLink): Promise<void> {
+  try {
+    await lookup.partitions(ANY_TOPIC, { autoCreate: false });
+  } catch (error) {
+    if (!PulsarError.isPulsarError(error) || !ANSWERS.has(error.code)) throw error;
+  }
+}
