@@ -18,6 +18,7 @@ export interface EncryptionContext {
   /** Empty if the producer did not set it. */
   algorithm: string;
   compressionType: CompressionType;
+  /** 0 if the message is not compressed. */
   uncompressedMessageSize: number;
   /** Number of messages in the batch, or -1 if not batched. */
   batchSize: number;
@@ -36,7 +37,7 @@ export function toEncryptionContext(context: NativeEncryptionContext): Encryptio
     param: Buffer.from(param),
     algorithm,
     compressionType: compressionNameOf(compressionType),
-    uncompressedMessageSize: context.uncompressedMessageSize,
+    uncompressedMessageSize: compressionType === "NONE" ? 0 : context.uncompressedMessageSize,
     batchSize,
     isDecryptionFailed: context.isDecryptionFailed,
   };

@@ -123,7 +123,7 @@ export class Batcher {
   }
 
   /** Removes and returns all batches in publish order. */
-  takeAll(): Batch[] {
+  takeAll(byFirstMessage = false): Batch[] {
     if (this.#count === 0) return [];
     this.#count = 0;
     this.#payloadBytes = 0;
@@ -137,8 +137,11 @@ export class Batcher {
 
     const batches = [...this.#openByKey.values()];
     this.#openByKey.clear();
-    // Sequence ids interleave across keys but must increase at the broker, so batches use and sort by their last id.
-    for (const batch of batches) batch.firstSequenceId = batch.lastSequenceId;
+    // Sequence ids interleave across keys but must increase at the broker, so each batch has one id and sorts by it.
+    for (const batch of batches) {
+      if (byFirstMessage) batch.lastSequenceId = batch.firstSequenceId;
+      else batch.firstSequenceId = batch.lastSequenceId;
+    }
     return batches.sort((a, b) => (a.lastSequenceId < b.lastSequenceId ? -1 : 1));
   }
 

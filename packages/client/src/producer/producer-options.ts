@@ -13,6 +13,9 @@ import type { HashingScheme, MessageRouter, MessageRoutingMode } from "./message
 import type { ProducerInterceptor } from "./producer-interceptor.ts";
 import { INT64_MAX } from "./sequence-ids.ts";
 
+/** The key of an option for the `pulsar-client` drop-in: key-based batches leave in the C++ client's order. */
+export const BY_FIRST_MESSAGE: unique symbol = Symbol.for("pulsewire.ordersBatchesByFirstMessage");
+
 /** How a producer shares its topic with others. */
 export type ProducerAccessModeName = "Shared" | "Exclusive" | "WaitForExclusive" | "ExclusiveWithFencing";
 
@@ -145,6 +148,7 @@ type WithoutDefault =
 export type ResolvedProducerOptions<T> = Resolved<ProducerOptions<T>, WithoutDefault> & {
   /** Set unless the user chose a delay. A batch then leaves early on an idle connection, and during a long turn. */
   readonly hasDefaultDelay: boolean;
+  readonly ordersBatchesByFirstMessage: boolean;
   /** Shared by all partitions. Set when the producer is created. */
   readonly encryption?: FrameEncryption | undefined;
 };
@@ -206,6 +210,7 @@ export function resolveProducerOptions<T>(options: ProducerOptions<T>): Resolved
       max: MAX_TIMER_MS,
     }),
     hasDefaultDelay: !reader.has("batchingMaxPublishDelayMs"),
+    ordersBatchesByFirstMessage: BY_FIRST_MESSAGE in options,
     maxPendingMessages,
     blockIfQueueFull: reader.boolean("blockIfQueueFull", false),
     compressionType,

@@ -185,7 +185,8 @@ export class SendPipeline {
   #takeBatches(): Batch[] {
     this.#clock.clearTimeout(this.#batchTimer);
     this.#batchTimer = undefined;
-    return this.#batcher.takeAll();
+    // The broker must see the highest of the application's own ids, or it would store a repeat of that id.
+    return this.#batcher.takeAll(this.#options.ordersBatchesByFirstMessage && !this.sequenceIds.areExplicit);
   }
 
   #flushBatch(): void {

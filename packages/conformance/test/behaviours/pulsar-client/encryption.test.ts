@@ -72,7 +72,11 @@ onEachBroker("pulsar-client: encryption", (behaviour) => {
     await sendTexts(await client.createProducer({ topic }), ["known"]);
     const sealed = await consuming?.receive(20_000);
     expect(sealed?.getData().toString()).not.toBe("secret");
-    expect(sealed?.getEncryptionContext()).toMatchObject({ isDecryptionFailed: true, compressionType: "None" });
+    expect(sealed?.getEncryptionContext()).toMatchObject({
+      isDecryptionFailed: true,
+      compressionType: "None",
+      uncompressedMessageSize: 0,
+    });
     const startMessageId = MessageId.earliest();
     const reader = await client.createReader({ topic, startMessageId, cryptoFailureAction: "CONSUME" });
     expect((await reader.readNext(20_000)).getEncryptionContext()).toMatchObject({ isDecryptionFailed: true });

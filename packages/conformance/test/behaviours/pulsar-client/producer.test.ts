@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import type { ProducerConfig, ProducerMessage } from "@pulsewire/pulsar-client";
 import { expect } from "vitest";
 import { connectClient, receiveTexts, sendTexts } from "../../../src/pulsar-client/connect-client.ts";
@@ -122,9 +123,36 @@ onEachBroker("pulsar-client: Producer", (behaviour) => {
     );
     await byKey.flush();
     await Promise.all(sends);
-    // One entry per key, in any order.
-    const entries = (await receiveTexts(consumer, 6)).join("").match(/A0A5|B1B3|C2C4/gu);
-    expect(entries?.sort()).toEqual(["A0A5", "B1B3", "C2C4"]);
+    expect(await receiveTexts(consumer, 6)).toEqual(["A0", "A5", "B1", "B3", "C2", "C4"]);
+  });
+
+  behaviour("loses no key-based batch to deduplication", async (context) => {
+    const namespace = `public/by-key-${randomUUID()}`;
+    await context.admin.namespaces.createNamespace(namespace);
+    await context.admin.namespaces.setDeduplicationStatus(namespace, true);
+    const topic = `persistent://${namespace}/orders`;
+    const client = connectClient(context);
+    const consumer = await client.subscribe({ topic, subscription: "s" });
+    const config = { topic, batchingType: "KeyBasedBatching", batchingMaxPublishDelayMs: 3_600_000 } as const;
+    const publish = async (producerName: string, keys: string, firstId?: number): Promise<void> => {
+      const producer = await client.createProducer({ ...config, producerName });
+      const sends = keys.split("").map((partitionKey, index) => {
+        const id = firstId === undefined ? {} : { sequenceId: firstId + index };
+        return producer.send({ data: Buffer.from(`${partitionKey}${index}`), partitionKey, ...id });
+      });
+      await producer.flush();
+      await Promise.all(sends);
+      await producer.close();
+    };
+
+    await publish("automatic", "ABBA");
+    await publish("automatic", "CDC");
+    expect(await receiveTexts(consumer, 7)).toEqual(["A0", "A3", "B1", "B2", "C0", "C2", "D1"]);
+
+    // With its own ids, an application can publish everything again, and only the new message is stored.
+    await publish("explicit", "ABBA", 1);
+    await publish("explicit", "ABBAC", 1);
+    expect(await receiveTexts(consumer, 5)).toEqual(["B1", "B2", "A0", "A3", "C4"]);
   });
 
   behaviour("supports deliverAfter and deliverAt", async (context) => {
