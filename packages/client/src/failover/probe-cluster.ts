@@ -1,6 +1,7 @@
 import { silentLogger, waitFor } from "@pulsewire/protocol/internal";
 import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
+import { ignoreTopicError } from "../monitoring/check-health.ts";
 import { Limiter } from "../util/limiter.ts";
 import { ClusterLink, type ClusterLinkOptions } from "./cluster-link.ts";
 
@@ -11,13 +12,8 @@ export const PROBE_TIMEOUT_MS = 10_000;
 const ANY_TOPIC = "persistent://public/default/health-check-partition-0";
 // With `silentLogger` itself, warnings would go to the process.
 const NO_LOGGER = { ...silentLogger };
-/** Errors from a broker that works. MetadataError can mean that the cluster has no such namespace. */
-const ANSWERS: ReadonlySet<PulsarErrorCode> = new Set([
-  "AUTHORIZATION",
-  "TOPIC_NOT_FOUND",
-  "BROKER_METADATA",
-  "TOO_MANY_REQUESTS",
-] as const);
+/** A broker that is busy, or whose metadata store is, still serves the topics that it has. */
+const BUSY: ReadonlySet<PulsarErrorCode> = new Set(["BROKER_METADATA", "TOO_MANY_REQUESTS"] as const);
 
 /**
  * Resolves with whether a broker answers a request on a new connection. An open socket is no proof: a load balancer or
@@ -57,6 +53,6 @@ async function ask({ lookup }: ClusterLink): Promise<void> {
   try {
     await lookup.partitions(ANY_TOPIC, { autoCreate: false });
   } catch (error) {
-    if (!PulsarError.isPulsarError(error) || !ANSWERS.has(error.code)) throw error;
+    if (!PulsarError.isPulsarError(error) || !BUSY.has(error.code)) ignoreTopicError(error);
   }
 }

@@ -117,7 +117,8 @@ async function checkTopic(topic: string, context: ClientContext, signal: AbortSi
   return { ...check, topic, broker };
 }
 
-function ignoreTopicError(error: unknown): void {
+/** Throws the error, unless a working broker returns it for one topic. */
+export function ignoreTopicError(error: unknown): void {
   if (!PulsarError.isPulsarError(error)) throw error;
   if (!TOPIC_ERRORS.has(error.code) && !NAMESPACE_NOT_SERVED.test(error.message)) throw error;
 }

@@ -1,8 +1,10 @@
 import { once } from "node:events";
+import { createServer as createHttpServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import { type Logger, silentLogger, systemClock } from "@pulsewire/protocol/internal";
 import { expect, it, vi } from "vitest";
+import { PulsarClient } from "../../src/client.ts";
 import { AutoClusterFailover, type AutoClusterFailoverOptions } from "../../src/failover/auto-cluster-failover.ts";
 import { createSocketProbe } from "../../src/failover/probe-service.ts";
 import { ManualClock } from "../util/manual-clock.ts";
@@ -160,6 +162,34 @@ it.each([
   } catch (error) {
     expect((error as { problems: { option: string }[] }).problems.map(({ option }) => option)).toEqual(names);
   }
+});
+
+it.each([
+  [412, "Namespace missing local cluster name in clusters list", "primary"],
+  [503, "no healthy upstream", "secondary"],
+])("after the response %i (%s), uses the %s", async (status, reason, expected) => {
+  let probes = 0;
+  const server = createHttpServer((request, response) => {
+    probes += 1;
+    if (request.headers.host?.startsWith("localhost")) response.end('{"partitions":0}');
+    else response.writeHead(status).end(JSON.stringify({ reason }));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address() as AddressInfo;
+  const primary = { serviceUrl: `http://127.0.0.1:${port}` };
+  const secondary = [{ serviceUrl: `http://localhost:${port}` }];
+  const serviceUrlProvider = new AutoClusterFailover({
+    ...OPTIONS,
+    primary,
+    secondary,
+    failoverDelayMs: 0,
+    checkIntervalMs: 1,
+  });
+  const client = new PulsarClient({ serviceUrlProvider });
+  await expect.poll(() => probes, { timeout: 10_000 }).toBeGreaterThan(3);
+  await client.close();
+  server.close();
+  expect(serviceUrlProvider.current === primary ? "primary" : "secondary").toBe(expected);
 });
 
 it("considers a service up if any host accepts a connection", async () => {
