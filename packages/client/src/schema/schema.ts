@@ -121,7 +121,7 @@ export interface BuiltInSchemas {
    */
   keyValue<K, V>(key: Schema<K>, value: Schema<V>, encodingType?: KeyValueEncodingType): Schema<KeyValue<K, V>>;
 
-  /** For consumers and readers: decodes each message with its writer's schema. */
+  /** For consumers and readers: decodes each message with its writer's schema, or as bytes if it has no schema version. */
   readonly autoConsume: Schema<GenericRecord>;
   /** For producers: publishes pre-encoded payloads and rejects any that do not match the topic's schema. */
   readonly autoProduceBytes: Schema<Uint8Array>;

@@ -42,15 +42,14 @@ export class WriterSchemas<T> {
 
   /** Returns the writer schema for a message's version, or undefined to use the consumer's own schema. */
   of(version: Uint8Array | undefined): WriterSchema<T> | undefined {
-    const hasVersion = version !== undefined && version.length > 0;
-    // Some clients never set a version, and AUTO_CONSUME has no schema to fall back on.
-    if (!hasVersion && this.#options.schema.info?.type !== "AUTO_CONSUME") return undefined;
-    if (hasVersion && version.length > MAX_VERSION_BYTES) return this.of(version.subarray(0, MAX_VERSION_BYTES));
-    const key = hasVersion ? Buffer.from(version).toString("latin1") : "";
+    // The topic's latest schema says nothing about such a message: its producer may have had none.
+    if (version === undefined || version.length === 0) return undefined;
+    if (version.length > MAX_VERSION_BYTES) return this.of(version.subarray(0, MAX_VERSION_BYTES));
+    const key = Buffer.from(version).toString("latin1");
     let known = this.#versions.get(key);
     if (known === undefined) {
       // Copied because a view would keep the whole entry in memory.
-      const own = hasVersion ? Uint8Array.from(version) : undefined;
+      const own = Uint8Array.from(version);
       known = new WriterSchema(() => this.#load(own));
       if (this.#versions.size >= MAX_VERSIONS) this.#versions.clear();
       this.#versions.set(key, known);
@@ -64,13 +63,12 @@ export class WriterSchemas<T> {
     this.#versions.clear();
   }
 
-  async #load(version: Uint8Array | undefined): Promise<SchemaDecoder<T>> {
+  async #load(version: Uint8Array): Promise<SchemaDecoder<T>> {
     const { schema, topic, lookup, operationTimeoutMs: timeoutMs, logger, signal } = this.#options;
     try {
       const found = await retry(() => lookup.schema(topic, version), { ...this.#options, timeoutMs });
       if (found !== undefined)
         return (await waitForSchema(schema.forWriter?.(found.info), this.#options, signal)) ?? schema;
-      if (version === undefined) return schema;
     } catch (error) {
       logger.warn("failed to load the writer schema", { topic, version: numberOf(version), error });
       throw error;
@@ -124,6 +122,6 @@ export class WriterSchema<T> {
   }
 }
 
-function numberOf(version: Uint8Array | undefined): string {
-  return version === undefined ? "newest" : BigInt(`0x0${Buffer.from(version).toString("hex")}`).toString();
+function numberOf(version: Uint8Array): string {
+  return BigInt(`0x0${Buffer.from(version).toString("hex")}`).toString();
 }

@@ -52,6 +52,14 @@ it("holds messages until their writer schema loads, fetching each version once",
   expect(broker.connection.permits).toBe(4);
 });
 
+it("does not look up a schema for AUTO_CONSUME if the version is missing or empty", async () => {
+  const info = { ...found("auto").info, type: "AUTO_CONSUME" } as const;
+  const consumer = await broker.subscribe({ schema: { ...schema, info } });
+  broker.connection.deliver(single(0, "a"), single(1, "b", { metadata: { schemaVersion: new Uint8Array() } }));
+  expect(values(await takeAll(consumer))).toEqual(["own a", "own b"]);
+  expect(asked).toEqual([]);
+});
+
 it("delivers messages whose schema was deleted and throws on value access", async () => {
   const consumer = await broker.subscribe({ schema, receiverQueueSize: 2 });
   broker.connection.deliver(single(0, "a", versionOf(1)), single(1, "b", versionOf(1)));

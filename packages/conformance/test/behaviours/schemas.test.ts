@@ -145,6 +145,38 @@ onEachBroker("schemas", (behaviour, { adminUrl }) => {
     expect(() => missing?.value).toThrowError(expect.objectContaining({ code: "SCHEMA_SERIALIZATION" }));
   });
 
+  behaviour(
+    "gives autoConsume the bytes of a message without a schema version, also in its copies",
+    async (context) => {
+      const { connect, topic } = context;
+      const client = connect();
+      const deadLetterPolicy = { maxRedeliverCount: 1, initialSubscriptionName: "audit" };
+      const schema = Schema.autoConsume;
+      const raw = await client.createProducer({ topic });
+      const numbers = await client.createProducer({ topic, schema: Schema.int32 });
+      const consumer = await client.subscribe({
+        topic,
+        subscription: "s",
+        schema,
+        retryEnable: true,
+        deadLetterPolicy,
+      });
+      await numbers.send({ value: 5 });
+      await raw.send({ value: Buffer.from("test") });
+      const expected = [
+        { schema: { type: "INT32" }, value: 5 },
+        { schema: { type: "NONE" }, value: Buffer.from("test") },
+      ];
+      for (let round = 0; round < 2; round++) {
+        const messages = await receive(consumer, 2);
+        expect(messages.map(({ value }) => value)).toMatchObject(expected);
+        for (const message of messages) await consumer.reconsumeLater(message, 0);
+      }
+      const audit = await client.subscribe({ topic: `${topic}-s-DLQ`, subscription: "audit", schema });
+      expect((await receive(audit, 2)).map(({ value }) => value)).toMatchObject(expected);
+    },
+  );
+
   behaviour("fetches schemas over HTTP", async ({ connect, newTopic }) => {
     const client = connect({ serviceUrl: adminUrl });
     const pairs = Schema.keyValue(first, Schema.string);

@@ -12,7 +12,7 @@ export const autoConsume: Schema<GenericRecord> = {
   encode: () => {
     throw new TypeError("autoConsume cannot encode: use autoProduceBytes to publish bytes with the topic's schema");
   },
-  // Used for topics without a schema.
+  // Used for messages without a schema version, as in the Java client.
   decode: genericRecords(BYTES, []),
   forWriter: async (writer) => {
     const { fields, decoder } = await decoderOfInfo(writer);

@@ -1,5 +1,6 @@
 // @module-tag slow
 import { once } from "node:events";
+import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { type CliContext, cliJson, jsonLines, runCli, startCli } from "../../../src/cli/run-cli.ts";
 import { backlogOf } from "../../../src/suite/backlog.ts";
@@ -38,6 +39,14 @@ onEachBroker("pulsewire read", (behaviour) => {
     const [first = ""] = await fill(context, "a", "b", "d");
     expect(await values(context, "read", topic)).toEqual(["a", "d", "b"]);
     expect(await values(context, "read", topic, "--from", first)).toEqual(["a", "d"]);
+  });
+
+  behaviour("prints a message without a schema version as it is", async (context) => {
+    const { connect, topic } = context;
+    await fill(context, "test");
+    await (await connect().createProducer({ topic, schema: Schema.int32 })).send({ value: 5 });
+    expect(await values(context, "read", topic)).toEqual(["test", 5]);
+    expect(await values(context, "consume", topic, "--subscription", "keeper", "--count", "2")).toEqual(["test", 5]);
   });
 
   behaviour("does not create a missing topic", async (context) => {
