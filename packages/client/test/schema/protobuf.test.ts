@@ -69,3 +69,45 @@ describe("a Protobuf schema", () => {
     });
   });
 });
+
+describe("the descriptors of other clients", () => {
+  const fileOf = (name: string, message: string, ...imports: string[]): object => ({
+    name: `${name}.proto`,
+    package: "shop",
+    syntax: "proto3",
+    dependency: imports.map((other) => `${other.toLowerCase()}.proto`),
+    messageType: [
+      {
+        name: message,
+        field: [
+          { name: "id", number: 1, label: 1, type: 9 },
+          ...imports.map((other, index) => ({
+            name: other,
+            number: index + 2,
+            label: 1,
+            type: 11,
+            typeName: `.shop.${other}`,
+          })),
+        ],
+      },
+    ],
+  });
+  const [day, audit, main] = [
+    fileOf("day", "Day"),
+    fileOf("audit", "Audit", "Day"),
+    fileOf("order", "Order", "Audit", "Day"),
+  ];
+
+  it.each([
+    ["the root first and a file per import, as in C++", [main, audit, day, day]],
+    ["any order, as in Go", [audit, main, day]],
+    ["more repeated files than the limit on declarations", [main, audit, ...Array<object>(20_000).fill(day)]],
+  ])("may have %s", async (_title, file) => {
+    const { FileDescriptorSet } = descriptors;
+    const set = FileDescriptorSet.encode(FileDescriptorSet.fromObject({ file })).finish();
+    const { info } = Schema.protobufNative(Order, { fileDescriptorSet: set, messageType: "shop.Order" });
+    if (info === undefined) throw new Error("no schema info");
+    const { decoder } = await decoderOfInfo(info);
+    expect(decoder.decode(Buffer.from("0a01371a030a0138", "hex"))).toEqual({ id: "7", Audit: null, Day: { id: "8" } });
+  });
+});

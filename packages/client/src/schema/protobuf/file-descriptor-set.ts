@@ -48,6 +48,23 @@ export function nativeDefinitionOf({ schemaData }: SchemaInfo): NativeDefinition
   return { fileDescriptorSet: Buffer.from(fileDescriptorSet, "base64"), messageType };
 }
 
+/**
+ * Returns the encoded files of a set, each once. The C++ client repeats a file for every import of it, and the Java
+ * client reads the last copy.
+ *
+ * @throws RangeError for a malformed set
+ */
+export function distinctFilesOf(fileDescriptorSet: Uint8Array): Uint8Array[] {
+  const files = new Map<string | number, Uint8Array>();
+  for (const [index, file] of partsOf(fieldsOf(fileDescriptorSet), FILE).entries()) {
+    const fields = fieldsOf(file);
+    const name = nameIn(fields, NAME);
+    // protobufjs writes one file per package, and their names need not differ.
+    files.set(name === "" ? index : `${nameIn(fields, FILE_PACKAGE)}/${name}`, file);
+  }
+  return [...files.values()];
+}
+
 function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
   const invalid = (option: string, given: string, expected: string): InvalidConfigurationError =>
     new InvalidConfigurationError("Protobuf schema", [{ option, given, expected }]);
