@@ -1,11 +1,12 @@
 import { type NamespaceName, ProtocolError } from "@pulsewire/protocol";
+import { isSystemTopic } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { AdminRequest } from "./admin-request.ts";
 import { httpError } from "./http-errors.ts";
 import { type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import { namespaceDocument, policiesFromDocument, topicGrantsFromDocument } from "./namespace-document.ts";
 import type { Route } from "./router.ts";
-import { existingNamespace, isSystemTopic, namespaceOf } from "./topic-target.ts";
+import { existingNamespace, namespaceOf } from "./topic-target.ts";
 
 const PATTERN = "/admin/v2/namespaces/:tenant/:namespace";
 const MODES = ["ALL", "PERSISTENT", "NON_PERSISTENT"] as const;

@@ -105,7 +105,3 @@ export function subscriptionsOf(
   if (found.length === 0) throw subscriptionNotFound(subscription, name);
   return found;
 }
-
-export function isSystemTopic(name: string): boolean {
-  return name.slice(name.lastIndexOf("/") + 1).startsWith("__");
-}

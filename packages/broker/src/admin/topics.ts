@@ -1,4 +1,5 @@
 import type { NamespaceName, TopicName } from "@pulsewire/protocol";
+import { isSystemTopic } from "@pulsewire/protocol/internal";
 import { bundleRangeOf, DEFAULT_BUNDLES } from "../catalog/bundles.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { Topic } from "../topic/topic.ts";
@@ -7,7 +8,7 @@ import { httpError, topicNotFound } from "./http-errors.ts";
 import { type HttpResponse, json, NO_CONTENT } from "./http-exchange.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
-import { existingNamespace, isSystemTopic, topicOf } from "./topic-target.ts";
+import { existingNamespace, topicOf } from "./topic-target.ts";
 
 export function topicRoutes(core: BrokerCore): Route[] {
   const create = (request: AdminRequest): HttpResponse => {

@@ -7,16 +7,13 @@ import {
   TopicsMode,
   topicListHash,
 } from "@pulsewire/protocol";
-import { isNonPersistent, parentTopicOf, withoutDomain } from "@pulsewire/protocol/internal";
+import { isNonPersistent, isSystemTopic, withoutDomain } from "@pulsewire/protocol/internal";
 import { ServerFailure } from "../server-failure.ts";
 import { checkMayList } from "./request-checks.ts";
 import type { Session } from "./session.ts";
 import { createTopicPattern, type TopicPattern } from "./topic-pattern.ts";
 
 type ListMode = "PERSISTENT" | "NON_PERSISTENT" | "ALL";
-
-const SYSTEM_TOPIC =
-  /\/(?:__change_events|__transaction_\w+|transaction_coordinator_assign|.+__transaction_pending_ack)$/;
 
 /** Per connection. */
 const MAX_WATCHERS = 1000;
@@ -53,7 +50,7 @@ export function onWatchTopicList(session: Session, body: CommandWatchTopicList):
     if (watchers.size >= MAX_WATCHERS) {
       throw new ServerFailure(ServerError.NotAllowedError, "This connection has too many topic list watchers");
     }
-    const isWatched = (topic: string): boolean => !isNonPersistent(topic) && isUserTopic(topic) && matches(topic);
+    const isWatched = (topic: string): boolean => !isNonPersistent(topic) && !isSystemTopic(topic) && matches(topic);
     const stop = core.topics.watch(namespace, (created, deleted) => {
       const newTopics = created.filter((topic) => isWatched(topic) && !topics.has(topic));
       const deletedTopics = deleted.filter((topic) => topics.has(topic));
@@ -91,14 +88,10 @@ export function onWatchTopicListClose({ connection, watchers }: Session, body: C
   connection.send("SUCCESS", { requestId: body.requestId });
 }
 
-function isUserTopic(topic: string): boolean {
-  return !SYSTEM_TOPIC.test(parentTopicOf(topic));
-}
-
 /** Returns the sorted full topic names, or an empty list if the namespace does not exist. */
 function listTopics({ core }: Session, namespace: NamespaceName, mode: ListMode): string[] {
   if (!core.catalog.hasNamespace(namespace)) return [];
-  return core.topics.list(namespace, mode).filter(isUserTopic);
+  return core.topics.list(namespace, mode).filter((topic) => !isSystemTopic(topic));
 }
 
 function listModeOf(mode: number | undefined): ListMode {

@@ -70,12 +70,12 @@ describe("tenants and namespaces over HTTP", () => {
   it("lists topics by mode, system topics on demand", async () => {
     const { call } = await startAdmin();
     await call("PUT", "/admin/v2/persistent/public/default/a");
-    await call("PUT", "/admin/v2/persistent/public/default/__b");
+    await call("PUT", "/admin/v2/persistent/public/default/__change_events");
     await call("PUT", "/admin/v2/non-persistent/public/default/c");
     const list = async (query: string): Promise<unknown> =>
       (await call("GET", `${NAMESPACES}/public/default/topics${query}`)).json;
     const [a, b, c] = ["persistent", "persistent", "non-persistent"].map(
-      (domain, index) => `${domain}://public/default/${["a", "__b", "c"][index]}`,
+      (domain, index) => `${domain}://public/default/${["a", "__change_events", "c"][index]}`,
     );
     expect(await list("")).toEqual([a]);
     expect(await list("?includeSystemTopic=true")).toEqual([b, a]);

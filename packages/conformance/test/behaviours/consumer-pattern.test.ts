@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import type { Consumer } from "@pulsewire/client";
 import { expect } from "vitest";
 import { eventually } from "../../src/suite/eventually.ts";
@@ -31,6 +32,32 @@ onEachBroker("a pattern consumer", (behaviour) => {
     expect([...consumer.topics.keys()].sort()).toEqual([`${topic}-a`, `${topic}-b`, `${topic}-p`]);
     expect(texts(await receive(consumer, 6)).sort()).toEqual(["a", "b", ...numbered(4)].sort());
     expect(texts(await receiveRest(consumer))).toEqual([]);
+  });
+
+  behaviour("skips system topics, but not a user's topic that starts with two underscores", async (context) => {
+    const { admin, broker, connect } = context;
+    const namespace = `public/s-${randomBytes(4).toString("hex")}`;
+    const [mine, later] = [`persistent://${namespace}/__mine`, `persistent://${namespace}/__later`];
+    await admin.namespaces.createNamespace(namespace);
+    await publish(connect(), mine, ["a"]);
+    // Apache Pulsar has already created it.
+    await connect().createReader({ topic: `${namespace}/__change_events`, startMessageId: "latest" });
+    const topicsPattern = `persistent://${namespace}/.*`;
+    const consumers = await Promise.all([
+      connect().subscribe({ topicsPattern, subscription: "watch", ...noPolling }),
+      connect({ serviceUrl: broker.adminUrl }).subscribe({ topicsPattern, subscription: "http", ...fastPolling }),
+    ]);
+    await publish(connect(), later, ["b"]);
+    for (const consumer of consumers) await untilTopics(consumer, [mine, later]);
+  });
+
+  behaviour("watches a pattern in Java's syntax", async ({ connect, admin }) => {
+    const client = connect();
+    const prefix = `persistent://public/default/${randomBytes(4).toString("hex")}`;
+    const topicsPattern = String.raw`\Q${prefix}.\E\p{Alpha}+\z`;
+    const consumer = await client.subscribe({ topicsPattern, ...earliest, ...noPolling });
+    for (const suffix of ["xeu", ".1", ".eu"]) await admin.topics.createNonPartitionedTopic(`${prefix}${suffix}`);
+    await untilTopics(consumer, [`${prefix}.eu`]);
   });
 
   behaviour("starts with no matches and discovers new topics without polling", async ({ connect, topic }) => {

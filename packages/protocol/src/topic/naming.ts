@@ -38,6 +38,16 @@ export function isSegment(name: string): boolean {
   return name.startsWith("segment://");
 }
 
+/** Whether a topic or partition is one of the broker's own. Other names that start with `__` belong to users. */
+export function isSystemTopic(name: string): boolean {
+  return (
+    /^persistent:\/\/pulsar\/system\/(?:transaction_coordinator_assign|__transaction_log_)/.test(name) ||
+    /(?:\/__change_events|\/__transaction_buffer_snapshot(?:_segments|_indexes)?|__transaction_pending_ack)$/.test(
+      parentTopicOf(name),
+    )
+  );
+}
+
 export function partitionNameOf(topic: string, index: number): string {
   return `${topic}${PARTITION_SUFFIX}${index}`;
 }
@@ -90,7 +100,12 @@ export function sharedDeadLetterTopicOf(topic: string, subscription: string): st
 
 /** Returns the retry topic, which all partitions of a topic share. */
 export function retryTopicOf(topic: string, subscription: string): string {
-  return `${parentTopicOf(topic)}-${subscription}-${RETRY_SUFFIX}`;
+  return javaRetryTopicOf(parentTopicOf(topic), subscription);
+}
+
+/** Returns the Java client's retry topic, which keeps a partition suffix. */
+export function javaRetryTopicOf(topic: string, subscription: string): string {
+  return `${topic}-${subscription}-${RETRY_SUFFIX}`;
 }
 
 /** Returns the dead letter and retry topics that a subscription has for a whole namespace, as in old Java clients. */

@@ -12,5 +12,6 @@ const PORTABLE = new RegExp(`^(?:${[LITERAL, ESCAPE, CLASS, GROUP_OR_ALTERNATIVE
  * simple classes, groups, alternation and quantifiers, but not lookarounds, backreferences, named groups or anchors.
  */
 export function isPortablePattern(source: string): boolean {
-  return PORTABLE.test(source);
+  // The broker takes whatever precedes :// for a domain.
+  return PORTABLE.test(source) && !source.includes("://");
 }

@@ -1,9 +1,12 @@
 import { NamespaceName, TopicName } from "@pulsewire/protocol";
-import { domainOf, reasonOf, withoutDomain } from "@pulsewire/protocol/internal";
+import { domainOf, isSystemTopic, reasonOf, withoutDomain } from "@pulsewire/protocol/internal";
+import { fromJavaPattern } from "./java-pattern.ts";
 import { isPortablePattern } from "./portable-pattern.ts";
 
 /** The flags that affect matching. The rest only affect searching. */
 const FLAGS = /^[isuv]*$/;
+/** Java's flag for ignoring case, where it covers the whole topic. */
+const IGNORE_CASE = /^((?:[a-z-]+:\/\/)?(?:[^/]+\/[^/]+\/)?)\(\?i\)/;
 const DEFAULT_NAMESPACE = "public/default";
 
 /** The message completes "topicsPattern must be …". */
@@ -17,7 +20,7 @@ export interface TopicsPattern {
   readonly domain: "persistent" | "non-persistent" | undefined;
   /** The pattern to send to the broker, without a domain. Undefined if it is not portable. */
   readonly brokerPattern: string | undefined;
-  /** Tests a full topic name, ignoring any partition suffix. */
+  /** Tests a full topic name, ignoring any partition suffix. System topics never match. */
   readonly matches: (topic: string) => boolean;
 }
 
@@ -25,12 +28,12 @@ export interface TopicsPattern {
  * Parses `[domain://]tenant/namespace/topic` as the Java client does. Tenant and namespace are literal and default to
  * `public/default`. The whole name must match.
  *
- * @throws PatternProblem
+ * @throws InvalidPatternError
  */
 export function parseTopicsPattern(pattern: RegExp | string): TopicsPattern {
-  const flags = typeof pattern === "string" ? "" : pattern.flags;
+  const { source: anchored, flags } = sourceOf(pattern);
   if (!FLAGS.test(flags)) throw new InvalidPatternError("a regular expression with no flags other than i, s, u and v");
-  const source = withoutAnchors(typeof pattern === "string" ? pattern : pattern.source.replaceAll("\\/", "/"));
+  const source = withoutAnchors(anchored);
   const domain = domainOf(source);
   if (domain === "topic" || domain === "segment") {
     throw new InvalidPatternError("a pattern of classic topics (list scalable topics in topics)");
@@ -42,20 +45,32 @@ export function parseTopicsPattern(pattern: RegExp | string): TopicsPattern {
     throw new InvalidPatternError("tenant/namespace/topic, or just the topic for public/default");
   const namespace = isShort ? DEFAULT_NAMESPACE : namespaceOf(parts);
   const full = isShort ? `${DEFAULT_NAMESPACE}/(?:${rest})` : rest;
-  const expression = compile(`^(?:${full})$`, flags);
+  // Java matches code points, as JavaScript does with the u flag.
+  const compile = (text: string): RegExp =>
+    checked(() => new RegExp(text, typeof pattern === "string" ? `${flags}u` : flags));
+  // On its own first, because the group around it would balance `a)|(b`.
+  compile(rest);
+  const expression = compile(`^(?:${full})$`);
   return {
     namespace,
     domain,
     brokerPattern: flags === "" && isPortablePattern(full) ? full : undefined,
-    matches: (topic) => expression.test(withoutDomain(TopicName.parse(topic).partitionedTopic.toString())),
+    matches: (topic) =>
+      !isSystemTopic(topic) && expression.test(withoutDomain(TopicName.parse(topic).partitionedTopic.toString())),
   };
 }
 
-function compile(source: string, flags: string): RegExp {
+function sourceOf(pattern: RegExp | string): Pick<RegExp, "source" | "flags"> {
+  if (typeof pattern !== "string") return { source: pattern.source.replaceAll("\\/", "/"), flags: pattern.flags };
+  const source = checked(() => fromJavaPattern(pattern));
+  return { source: source.replace(IGNORE_CASE, "$1"), flags: IGNORE_CASE.test(source) ? "i" : "" };
+}
+
+function checked<T>(parse: () => T): T {
   try {
-    return new RegExp(source, flags);
+    return parse();
   } catch (cause) {
-    throw new InvalidPatternError(`a valid regular expression (${reasonOf(cause)})`, { cause });
+    throw new InvalidPatternError(`a valid regular expression in JavaScript's syntax (${reasonOf(cause)})`, { cause });
   }
 }
 

@@ -52,8 +52,9 @@ export interface MultiTopicsConsumerOptions<T = Uint8Array> extends ConsumerSett
 export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings<T> {
   /**
    * `[domain://]tenant/namespace/topic`, or just `topic` for `public/default`. Tenant and namespace are literal. The
-   * topic is a regular expression that must match the whole name, without any partition suffix. Strings also use
-   * JavaScript syntax. Only the flags i, s, u and v are allowed.
+   * topic is a regular expression that must match the whole name, without any partition suffix. A RegExp may have
+   * the flags i, s, u and v. A string may also use Java's `\Q…\E`, `\p{Alpha}`, `\A`, `\z` and a `(?i)` at the start of
+   * the topic. Java syntax that is not supported is rejected. Pulsar's system topics never match.
    *
    * The client does the matching. The broker also filters and watches topics (PIP-145) if the pattern has no flags,
    * lookarounds, backreferences, named groups or inner anchors, and at most 50 characters (the broker's

@@ -59,6 +59,90 @@ describe("parseTopicsPattern", () => {
   });
 });
 
+describe("a pattern string in Java's syntax", () => {
+  const NAMES = ["a", "b", "A", "1", "é", "😀", "-", "]", "a.b", "axb", "a-b", "ab", "Qa", "az"];
+
+  // The matches are those of java.util.regex and RE2/J, where each accepts the pattern.
+  it.each<[string, string[]]>([
+    [String.raw`\Qa.b\E`, ["a.b"]],
+    [String.raw`\Qa.b`, ["a.b"]],
+    [String.raw`a\Q.\E?b`, ["a.b", "ab"]],
+    [String.raw`[\Qa-b\E]`, ["a", "b", "-"]],
+    [String.raw`\\Qa`, []],
+    [String.raw`\p{Alpha}`, ["a", "b", "A"]],
+    [String.raw`\P{Alpha}`, ["1", "é", "😀", "-", "]"]],
+    [String.raw`[\p{Upper}\p{Digit}-]`, ["A", "1", "-"]],
+    [String.raw`\p{Punct}`, ["-", "]"]],
+    [String.raw`\pL`, ["a", "b", "A", "é"]],
+    [String.raw`\p{Ll}`, ["a", "b", "é"]],
+    [String.raw`a\z`, ["a"]],
+    [String.raw`a\Z|b`, ["a"]],
+    [String.raw`\x{1F600}`, ["😀"]],
+    ["(?i)a", ["a", "A"]],
+    ["[]a]", ["a", "]"]],
+    ["[^-a-zA\\d]", ["é", "😀", "]"]],
+    [String.raw`a\-b`, ["a-b"]],
+    [String.raw`a[\w-.]b`, ["a.b", "axb", "a-b"]],
+    [String.raw`\_?\:?]`, ["]"]],
+  ])("matches %s as Java does", (pattern, expected) => {
+    const topics = NAMES.map((name) => `${T}${name}`);
+    expect(matching(`${T}${pattern}`, topics)).toEqual(expected.map((name) => `${T}${name}`));
+  });
+
+  it("may quote or anchor the whole name", () => {
+    for (const pattern of [String.raw`\Q${T}a.b\E`, String.raw`\A${T}a\.b\z`, String.raw`\Aa\.b`, "(?i)A[.]B"]) {
+      expect(matching(pattern, [`${T}a.b`, `${T}axb`])).toEqual([`${T}a.b`]);
+    }
+  });
+
+  it("sends the broker only what means the same there", () => {
+    expect(parseTopicsPattern(String.raw`a/b/\Qx.\E\p{Digit}+\z`).brokerPattern).toBe("a/b/x\\.[0-9]+");
+    for (const pattern of ["(?i)a", "a/b/[^://]+", /a\/b\/[a&&b]/, /\p{L}/u]) {
+      expect(parseTopicsPattern(pattern).brokerPattern).toBeUndefined();
+    }
+  });
+
+  it.each([
+    ["[a-z&&[^b]]", "&& in a character class"],
+    ["[a[0-9]]", "a class within a class"],
+    ["[[:alpha:]]+", "a class within a class"],
+    [String.raw`[\P{Alpha}]`, "in a character class"],
+    [String.raw`a\h`, String.raw`\h is not supported`],
+    [String.raw`\Ga\R`, String.raw`\G is not supported`],
+    [String.raw`\p{javaLowerCase}`, "Invalid property name"],
+    [String.raw`\0141`, "Invalid decimal escape"],
+    ["a.*+", "Nothing to repeat"],
+    ["(?>a)", "Invalid group"],
+    ["a(?i)b", "Invalid group"],
+    ["a)|(b", "Unmatched"],
+  ])("rejects %s", (pattern, reason) => {
+    expect(() => parseTopicsPattern(`${T}${pattern}`)).toThrow(reason);
+  });
+});
+
+describe("system topics", () => {
+  it("never match, unlike other names that start with two underscores", () => {
+    const snapshots = ["", "_segments", "_indexes"].map((suffix) => `__transaction_buffer_snapshot${suffix}`);
+    const system = ["__change_events", ...snapshots, "a-partition-0-s__transaction_pending_ack"];
+    const own = [
+      "__mine",
+      "__change_events_2",
+      "my__change_events",
+      "__transaction_log_1",
+      "transaction_coordinator_assign",
+    ];
+    const full = (names: string[]): string[] => names.flatMap((name) => [`${T}${name}`, `${T}${name}-partition-0`]);
+    expect(matching(".*", full([...system, ...own]))).toEqual(full(own));
+    const coordinator = ["transaction_coordinator_assign-partition-0", "__transaction_log_1"];
+    expect(
+      matching(
+        "pulsar/system/.*",
+        coordinator.map((name) => `persistent://pulsar/system/${name}`),
+      ),
+    ).toEqual([]);
+  });
+});
+
 describe("isPortablePattern", () => {
   it.each(["a/b/c", ".*", "x+?", "[a-z0-9_.-]+", "[^/]+", "(?:a|b)(c)?", "\\d{2,3}", "a\\.b\\-c", "\\w{4}", "[\\d.]"])(
     "accepts %s",
