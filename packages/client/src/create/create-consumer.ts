@@ -1,13 +1,19 @@
 import { isScalable, warnOfDeadLetterRetention } from "@pulsewire/protocol/internal";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
-import { isPolicyTopic, UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
-import { patternRetryTopic, resolveRetryTopics } from "../consumer/dead-letter/retry-topics.ts";
+import { UNLIMITED_REDELIVERIES } from "../consumer/dead-letter/dead-letter-policy.ts";
+import {
+  addJavaRetryTopic,
+  isSkippedMatch,
+  javaRetryTopicsOf,
+  patternRetryTopic,
+  resolveRetryTopics,
+} from "../consumer/dead-letter/retry-topics.ts";
 import { PatternTopics } from "../consumer/multi-topics/pattern-topics.ts";
 import { TopicDiscovery } from "../consumer/multi-topics/topic-discovery.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
-import type { TopicSelection } from "../consumer/options/topic-selection.ts";
+import { fullName, type TopicSelection } from "../consumer/options/topic-selection.ts";
 import { PartitionConsumer } from "../consumer/partition-consumer.ts";
 import type { Closable } from "../core/client-context.ts";
 import { NotSupportedError } from "../errors.ts";
@@ -45,7 +51,9 @@ async function createRetryingConsumer<T>(
   if (first === undefined || policy === undefined) return createTopicsConsumer(options, topics, context, signal);
   const deadLetterPolicy = { ...policy, ...(await resolveRetryTopics(first, subscription, policy, context, signal)) };
   const withRetryTopic = [...topics, deadLetterPolicy.retryLetterTopic];
-  return createTopicsConsumer({ ...options, deadLetterPolicy }, withRetryTopic, context, signal);
+  const consumed = new Set(withRetryTopic.map(fullName));
+  const javaRetryTopics = javaRetryTopicsOf(topics, subscription, policy).filter((topic) => !consumed.has(topic));
+  return createTopicsConsumer({ ...options, deadLetterPolicy, javaRetryTopics }, withRetryTopic, context, signal);
 }
 
 function warnOfDeadLetterLoss<T>(options: ResolvedConsumerOptions<T>, { logger }: ConsumerContext): void {
@@ -100,7 +108,13 @@ async function createTopicsConsumer<T>(
     signal,
   );
   const consumer = new TopicsConsumer(options, context);
-  await consumer.open(() => consumer.attachments.addFirst(found, signal));
+  const { attachments } = consumer;
+  await consumer.open(async () => {
+    await attachments.addFirst(found, signal);
+    for (const topic of options.javaRetryTopics ?? []) {
+      await addJavaRetryTopic(topic, (existing) => attachments.addFound(existing, signal), context, signal);
+    }
+  });
   return consumer;
 }
 
@@ -113,11 +127,8 @@ async function createPatternConsumer<T>(
 ): Promise<Consumer<T> & Closable> {
   const consumer = new TopicsConsumer(options, context);
   const topics = new PatternTopics(consumer.attachments, patternRetryTopic(options));
-  const { subscription, deadLetterPolicy: policy } = options;
   const { pattern } = selection;
-  // The consumer's own dead letter and retry topics never count as matches.
-  const isIncluded = (topic: string): boolean =>
-    pattern.matches(topic) && !(policy !== undefined && isPolicyTopic(topic, subscription, policy));
+  const isIncluded = (topic: string): boolean => pattern.matches(topic) && !isSkippedMatch(topic, options);
   const discovery = new TopicDiscovery({
     ...selection,
     pattern: { ...pattern, matches: isIncluded },

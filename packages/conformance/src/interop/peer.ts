@@ -36,6 +36,8 @@ export interface PeerProduceRequest {
 
 export interface PeerSubscribeRequest {
   readonly topic: string;
+  /** Java only: more topics for the same consumer. */
+  readonly otherTopics?: readonly string[];
   readonly subscription: string;
   readonly type: "Exclusive" | "Shared" | "Failover" | "Key_Shared";
   /** Default: 1000. */

@@ -58,4 +58,39 @@ withPeer("java", "retry and dead letter topics shared with the java client", (be
     expect([their?.key, their?.eventTime, their?.properties]).toEqual(["k", 1234, expected]);
     await theirDead.close();
   });
+
+  for (const kind of ["several topics", "one partition"] as const) {
+    behaviour(`takes over the pending retries of a Java consumer of ${kind}`, async ({ admin, connect, topic }) => {
+      const client = connect();
+      if (kind === "one partition") await admin.topics.createPartitionedTopic(topic, 2);
+      const [first, ...otherTopics]: [string, ...string[]] =
+        kind === "one partition" ? [`${topic}-partition-1`] : [`${topic}-orders`, `${topic}-invoices`];
+      const theirs = await peer().subscribe({
+        topic: first,
+        otherTopics,
+        subscription: "s",
+        type: "Shared",
+        maxReconsumeTimes: 3,
+      });
+      await (await client.createProducer({ topic: first })).send({ value: Buffer.from("x") });
+      await theirs.reconsumeLater(100, TIMEOUT_MS);
+      await theirs.close();
+
+      const topics = [first, ...otherTopics];
+      const consumer = await client.subscribe({
+        topics,
+        subscription: "s",
+        subscriptionType: "Shared",
+        retryEnable: true,
+      });
+      const pending = await consumer.receive({ timeoutMs: TIMEOUT_MS });
+      expect([pending.topic, pending.properties["RECONSUMETIMES"]]).toEqual([`${topics.at(-1)}-s-RETRY`, "1"]);
+      await consumer.reconsumeLater(pending, 0);
+      const next = await consumer.receive({ timeoutMs: TIMEOUT_MS });
+      expect([next.topic, next.properties["RECONSUMETIMES"]]).toEqual([
+        `${kind === "one partition" ? topic : first}-s-RETRY`,
+        "2",
+      ]);
+    });
+  }
 });

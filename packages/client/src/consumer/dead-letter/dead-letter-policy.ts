@@ -1,7 +1,5 @@
-import { isDeadLetterOrRetryTopic, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { OptionReader } from "../../options/option-reader.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
-import { fullName } from "../options/topic-selection.ts";
 
 /** Configurable options of the dead letter and retry letter producers. */
 export type DeadLetterProducerOptions = Omit<
@@ -20,7 +18,10 @@ export interface DeadLetterPolicy {
   readonly maxRedeliverCount: number;
   /** Default `<topic>-<subscription>-DLQ`. Without `retryEnable`, `<topic>` includes the partition suffix. */
   readonly deadLetterTopic?: string | undefined;
-  /** The topic that `reconsumeLater` publishes to. Default `<topic>-<subscription>-RETRY`. */
+  /**
+   * The topic that `reconsumeLater` publishes to. Default `<topic>-<subscription>-RETRY`, after the first topic and without
+   * a partition suffix. If the Java client's default differs and that topic exists, it is consumed too.
+   */
   readonly retryLetterTopic?: string | undefined;
   /**
    * Uses `<subscription>-RETRY` and `<subscription>-DLQ` in the first topic's namespace instead of the default names, each
@@ -62,12 +63,6 @@ export function readDeadLetterPolicy(read: OptionReader, name: string): DeadLett
   }
   nested.finish();
   return Object.freeze(policy);
-}
-
-/** Whether a topic or partition, given by full name, holds the subscription's dead letters or retries. */
-export function isPolicyTopic(topic: string, subscription: string, policy: DeadLetterPolicy): boolean {
-  const given = [policy.deadLetterTopic, policy.retryLetterTopic].filter((other) => other !== undefined);
-  return isDeadLetterOrRetryTopic(topic, subscription) || given.map(fullName).includes(parentTopicOf(topic));
 }
 
 function isOptions(value: unknown): value is DeadLetterProducerOptions {

@@ -32,6 +32,10 @@ export function toPartitionOptions<T>(
 ): ResolvedConsumerOptions<T> {
   const { receiverQueueSize, receiverQueueSizeBytes, maxTotalReceiverQueueSizeAcrossPartitions: total } = options;
   const share = count === 0 ? receiverQueueSize : Math.max(1, Math.floor(total / count));
+  const isDiscovered =
+    options.selection.kind === "pattern"
+      ? parent !== patternRetryTopic(options)
+      : options.javaRetryTopics?.includes(parent);
   return {
     ...options,
     topic,
@@ -40,8 +44,7 @@ export function toPartitionOptions<T>(
     growsReceiverQueue: false,
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
     startPaused,
-    // Subscribing must not recreate a topic that was deleted after the pattern matched it.
-    forceTopicCreation:
-      options.forceTopicCreation && (options.selection.kind !== "pattern" || parent === patternRetryTopic(options)),
+    // Subscribing must not recreate a topic that was deleted after it was discovered.
+    forceTopicCreation: options.forceTopicCreation && !isDiscovered,
   };
 }

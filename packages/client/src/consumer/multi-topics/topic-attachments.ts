@@ -96,10 +96,14 @@ export class TopicAttachments<T> {
     return this.#addOnce(name.toString(), async () => {
       const { context, options } = this.#options;
       const request = { signal: this.#linkSignal(signal), autoCreate: options.forceTopicCreation };
-      const addition = await findPartitions(name, context, request);
-      await this.#addLater(addition, signal, false);
-      this.#watch(addition);
+      await this.addFound(await findPartitions(name, context, request), signal);
     });
+  }
+
+  /** Subscribes to a topic whose partitions are known. A failure does not affect the other topics. */
+  async addFound(addition: TopicPartitions, signal: AbortSignal | undefined): Promise<void> {
+    await this.#addLater(addition, signal, false);
+    this.#watch(addition);
   }
 
   /**
@@ -400,6 +404,11 @@ export class TopicAttachments<T> {
     if (this.#isPattern && topic !== patternRetryTopic(this.#options.options)) {
       set.remove(consumer);
       this.#onNotAttached(topic, reason);
+      return;
+    }
+    // Deleting a Java client's retry topic is the last step of a takeover, not a failure.
+    if (reason.code === "TOPIC_NOT_FOUND" && this.#options.options.javaRetryTopics?.includes(topic)) {
+      void this.removeTopic(topic, false);
       return;
     }
     // Fail the whole topic rather than silently skip one partition.

@@ -29,6 +29,8 @@ interface Computed {
   readonly ackTimeoutRedeliveryBackoff: ResolvedRedeliveryBackoff | undefined;
   /** Set on a segment of a scalable topic that several consumers share. */
   readonly entryBucketDispatch?: boolean | undefined;
+  /** Full names of a Java client's retry topics. They are consumed if they exist, and never created or published to. */
+  readonly javaRetryTopics?: readonly string[] | undefined;
   /** Set for a worker. On shared subscriptions, redelivers a message that cannot be decrypted after the backoff. */
   readonly retriesUndecryptable?: boolean | undefined;
   /** Set if `receiverQueueSize` is the default, and a larger queue would keep no messages from other consumers. */

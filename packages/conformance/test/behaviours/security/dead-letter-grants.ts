@@ -8,6 +8,24 @@ const WAIT = { timeout: 20_000, interval: 10 };
 
 /** Tests for the permissions that dead letters need. */
 export function deadLetterGrants(behaviour: DeclareBehaviour<OwnBroker>): void {
+  behaviour("needs no grant on the Java client's name for the retry topic", async (context) => {
+    const { admin, broker, connect, topic } = context;
+    const topics = [`${topic}-b`, `${topic}-a`];
+    const granted = [...topics, `${topic}-b-billing-RETRY`];
+    for (const name of [...granted, `${topic}-a-billing-RETRY`]) await admin.topics.createNonPartitionedTopic(name);
+    for (const name of granted) await admin.topics.grantPermission(name, "billing", ["consume"]);
+    const authentication = new TokenAuthentication(broker.token("billing"));
+    const deadLetterPolicy = { maxRedeliverCount: 1, initialSubscriptionName: "billing" };
+    const logger = { ...silentLogger, warn: vi.fn() };
+    for (const serviceUrl of [broker.serviceUrl, broker.adminUrl]) {
+      const client = connect({ serviceUrl, authentication, logger });
+      const consumer = await client.subscribe({ topics, subscription: "billing", retryEnable: true, deadLetterPolicy });
+      expect([consumer.state, [...consumer.topics.keys()]]).toEqual(["ready", granted]);
+      await consumer.close();
+    }
+    expect(logger.warn).not.toHaveBeenCalled();
+  });
+
   behaviour("names the permission that a dead letter topic lacks, and succeeds once it is granted", async (context) => {
     const { admin, broker, connect, topic } = context;
     const deadLetterTopic = context.newTopic();

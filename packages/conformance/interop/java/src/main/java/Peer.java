@@ -199,6 +199,9 @@ public final class Peer {
 
     private JsonObject subscribe(JsonObject request) throws Exception {
         ConsumerBuilder<byte[]> builder = client.newConsumer();
+        if (request.has("otherTopics")) {
+            request.getAsJsonArray("otherTopics").forEach(topic -> builder.topic(topic.getAsString()));
+        }
         if (request.has("maxReconsumeTimes")) {
             builder.enableRetry(true).deadLetterPolicy(DeadLetterPolicy.builder()
                     .maxRedeliverCount(request.get("maxReconsumeTimes").getAsInt())
