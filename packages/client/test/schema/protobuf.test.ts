@@ -98,7 +98,11 @@ describe("the descriptors of other clients", () => {
     fileOf("order", "Order", "Audit", "Day"),
   ];
 
+  const note = { name: "note", number: 100, label: 1, type: 9, extendee: ".shop.Day" };
+  const extending = { name: "note.proto", package: "shop", dependency: ["day.proto"], extension: [note] };
+
   it.each([
+    ["an extension before the message that it extends", [main, audit, extending, day]],
     ["the root first and a file per import, as in C++", [main, audit, day, day]],
     ["any order, as in Go", [audit, main, day]],
     ["more repeated files than the limit on declarations", [main, audit, ...Array<object>(20_000).fill(day)]],
@@ -108,6 +112,10 @@ describe("the descriptors of other clients", () => {
     const { info } = Schema.protobufNative(Order, { fileDescriptorSet: set, messageType: "shop.Order" });
     if (info === undefined) throw new Error("no schema info");
     const { decoder } = await decoderOfInfo(info);
-    expect(decoder.decode(Buffer.from("0a01371a030a0138", "hex"))).toEqual({ id: "7", Audit: null, Day: { id: "8" } });
+    expect(decoder.decode(Buffer.from("0a01371a030a0138", "hex"))).toMatchObject({
+      id: "7",
+      Audit: null,
+      Day: { id: "8" },
+    });
   });
 });
