@@ -2,6 +2,7 @@
 
 export * from "../avro/index.ts";
 export * from "../topic/naming.ts";
+export * from "../topic/scalable-names.ts";
 export * from "./any-signal.ts";
 export * from "./backoff.ts";
 export * from "./call-options.ts";
