@@ -1,38 +1,46 @@
-import { type CommandScalableTopicUpdate, encodeCommand } from "@pulsewire/protocol";
-import { classicNameOf } from "@pulsewire/protocol/internal";
+import { type CommandScalableTopicUpdate, encodeCommand, TopicName } from "@pulsewire/protocol";
+import {
+  classicNameOf,
+  DEAD_LETTER_SUFFIX,
+  RETRY_SUFFIX,
+  scalableTopicNameProblem,
+} from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../connection/connection.ts";
 import { fromServerError } from "../connection/server-errors.ts";
 import type { ClientContext } from "../core/client-context.ts";
-import { LookupError, NotSupportedError } from "../errors.ts";
+import { AuthorizationError, InvalidTopicNameError, LookupError, NotSupportedError } from "../errors.ts";
 import { startWatch, Watch, type WatchRequest } from "../session/watch.ts";
 import { hasCode } from "../util/has-code.ts";
 import { Layout } from "./layout.ts";
 import { checkScalableName } from "./topic-partitions.ts";
 
+interface LayoutRequest {
+  readonly signal: AbortSignal | undefined;
+  readonly autoCreate: boolean;
+  /** Called before a missing topic is created. Throws to prevent that. */
+  readonly beforeCreate?: () => void;
+}
+
 /** Tracks the layout of a `topic://` name, which may still belong to a classic topic. */
 export class LayoutWatch extends Watch {
   /** The controller's address as of the last response. Brokers do not push changes to it. */
-  controller: BrokerUrls | undefined;
-  readonly #autoCreate: boolean;
+  controller: BrokerUrls = { brokerServiceUrl: undefined, brokerServiceUrlTls: undefined };
+  readonly #request: LayoutRequest;
   #layout: Layout | undefined;
   /** Set until a new connection has delivered a layout. Its epoch may be lower, e.g. on another cluster. */
   #acceptsAny = true;
   #missingSinceMs: number | undefined;
 
-  private constructor(topic: string, context: ClientContext, autoCreate: boolean) {
+  private constructor(topic: string, context: ClientContext, request: LayoutRequest) {
     super("scalable topic watch", topic, context);
-    this.#autoCreate = autoCreate;
+    this.#request = request;
   }
 
   /** Rejects like Session.open, and with NotSupportedError if the broker has no scalable topics. */
-  static async open(
-    topic: string,
-    context: ClientContext,
-    { signal, autoCreate }: { readonly signal: AbortSignal | undefined; readonly autoCreate: boolean },
-  ): Promise<LayoutWatch> {
+  static async open(topic: string, context: ClientContext, request: LayoutRequest): Promise<LayoutWatch> {
     checkScalableName(topic);
-    const watch = new LayoutWatch(topic, context, autoCreate);
-    await watch.open(signal);
+    const watch = new LayoutWatch(topic, context, request);
+    await watch.open(request.signal);
     return watch;
   }
 
@@ -50,9 +58,14 @@ export class LayoutWatch extends Watch {
       connection = await connector.connect(topic, { signal });
     } catch (error) {
       if (hasCode(error, "INVALID_TOPIC_NAME")) throw notSupported(topic, error);
-      if (serviceConnector !== undefined) throw error;
-      // The HTTP lookup of an older broker fails in ways that do not name the cause.
-      connection = await connector.connect(classicNameOf(topic), { signal }).catch(() => Promise.reject(error));
+      const isDenied = hasCode(error, "AUTHORIZATION");
+      if (serviceConnector !== undefined && !isDenied) throw error;
+      // A grant on a classic topic does not cover its topic:// name. And the HTTP lookup of an older broker fails in
+      // ways that do not name the cause.
+      connection = await connector.connect(classicNameOf(topic), { signal }).catch((other: unknown) => {
+        if (!isDenied) throw error;
+        throw hasCode(other, "AUTHORIZATION") ? denied(topic, error) : other;
+      });
     }
     if (connection.features.supportsScalableTopics !== true) throw notSupported(topic);
     return connection;
@@ -83,17 +96,40 @@ export class LayoutWatch extends Watch {
     if (this.#layout !== undefined) {
       return this.#watch(connection, this.#layout.isClassic ? classicName : this.topic, false, options);
     }
+    let denial: unknown;
     try {
       return await this.#watch(connection, this.topic, false, options);
     } catch (error) {
-      if (!hasCode(error, "TOPIC_NOT_FOUND")) throw error;
+      if (hasCode(error, "AUTHORIZATION")) denial = error;
+      else if (!hasCode(error, "TOPIC_NOT_FOUND")) throw error;
     }
     try {
       await this.context.lookup.partitions(classicName, { signal: options.signal, autoCreate: false });
     } catch (error) {
+      if (hasCode(error, "AUTHORIZATION")) throw denied(this.topic, error);
       if (!hasCode(error, "TOPIC_NOT_FOUND")) throw error;
-      return this.#watch(connection, this.topic, this.#autoCreate, options);
+      if (denial !== undefined) throw denied(this.topic, denial);
+      return this.#request.autoCreate
+        ? this.#create(connection, options)
+        : this.#watch(connection, this.topic, false, options);
     }
+    return this.#watch(connection, classicName, false, options);
+  }
+
+  /** Only a new topic's name is checked, because any name works for a classic topic. */
+  async #create(connection: Connection, options: WatchRequest): Promise<void> {
+    const { topic } = this;
+    const classicName = classicNameOf(topic);
+    const problem = scalableTopicNameProblem(TopicName.parse(classicName).localName);
+    if (problem === undefined) {
+      this.#request.beforeCreate?.();
+      return this.#watch(connection, topic, true, options);
+    }
+    if (![DEAD_LETTER_SUFFIX, RETRY_SUFFIX].some((suffix) => topic.endsWith(`-${suffix}`))) {
+      throw new InvalidTopicNameError(`invalid topic ${JSON.stringify(topic)}: ${problem}`, { topic });
+    }
+    // These names contain the subscription's, which may be valid, so they get a classic topic.
+    await this.context.lookup.partitions(classicName, { signal: options.signal });
     return this.#watch(connection, classicName, false, options);
   }
 
@@ -138,6 +174,16 @@ export async function fetchLayout(...request: Parameters<typeof LayoutWatch.open
   const watch = await LayoutWatch.open(...request);
   await watch.close();
   return watch.layout;
+}
+
+function denied(topic: string, cause: unknown): AuthorizationError {
+  const grant = `"produce" or "consume" on the namespace, on ${topic} if it is scalable, or on ${classicNameOf(topic)} if it is not migrated yet`;
+  const serverError = hasCode(cause, "AUTHORIZATION") ? cause.serverError : undefined;
+  return new AuthorizationError(`not authorized to use ${topic}: grant the role ${grant}`, {
+    topic,
+    serverError,
+    cause,
+  });
 }
 
 function notSupported(topic: string, cause?: unknown): NotSupportedError {
