@@ -199,6 +199,7 @@ export class PulsarClient {
       memoryLimiter: new Limiter(this.#options.memoryLimitBytes),
       forceClose: this.#forceClose.signal,
       clusterEpoch: () => clusters.epoch,
+      serviceUrl: () => clusters.serviceUrl,
       createProducer,
       nextProducerId: () => producerId++,
       nextConsumerId: () => consumerId++,

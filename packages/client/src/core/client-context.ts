@@ -23,6 +23,8 @@ export interface ClientContext {
   readonly memoryLimiter: Limiter;
   /** Changes on a cluster switch, because message ids are only meaningful within one cluster. */
   readonly clusterEpoch?: () => number;
+  /** The current service URL, without credentials. */
+  readonly serviceUrl?: () => string;
   /** Aborted when the client's `close()` stops waiting for anything. */
   readonly forceClose?: AbortSignal;
   /** Unique within the client, and therefore on each connection. */

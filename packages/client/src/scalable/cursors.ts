@@ -60,7 +60,8 @@ function attachBriefly<T>(
   const options: ResolvedConsumerOptions<T> = {
     ...given,
     topic,
-    subscriptionType: "Shared",
+    // A namespace can disable types, and these are the ones that the consumer needs for its segments anyway.
+    subscriptionType: given.subscriptionType === "Shared" ? "Shared" : "Exclusive",
     startPaused: true,
     forceTopicCreation: false,
     properties: FOLLOWS_MIGRATION,

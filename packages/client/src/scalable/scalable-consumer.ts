@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { isScalable, rejected } from "@pulsewire/protocol/internal";
+import { expectedStreamSubscription, isScalable, rejected } from "@pulsewire/protocol/internal";
 import type { Acknowledgeable, AcknowledgeOptions, NegativeAcknowledgeOptions } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import type { RemoveTopicOptions } from "../consumer/multi-topics/multi-topics-consumer.ts";
@@ -7,7 +7,7 @@ import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import { publicCall, settleAll } from "../consumer/promises.ts";
 import { toList } from "../consumer/to-list.ts";
-import { NotSupportedError } from "../errors.ts";
+import { InvalidConfigurationError, NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { CallOptions } from "../options/call-options.ts";
 import type { ConsumerStatistics } from "../statistics/consumer-statistics.ts";
@@ -33,6 +33,10 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     super(options, context);
     this.#options = options;
     this.#context = context;
+    // Until a migration, the events come from the partitions.
+    this.on("activeConsumerChange", ({ isActive }) => {
+      this.#wasActive = isActive;
+    });
   }
 
   /** Call once, before any other method. Releases everything if it rejects. @param start set for a reader */
@@ -44,7 +48,11 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
       try {
         const classic = topics.filter((topic) => !isScalable(topic)).map(parseTopic);
         for (const topic of topics.filter(isScalable)) {
-          await this.#addSet(await LayoutWatch.open(topic, context, request), start).open(signal);
+          const check = (isClassic: boolean): void => this.#checkSubscription(topic, isClassic);
+          const watch = await LayoutWatch.open(topic, context, { ...request, beforeCreate: () => check(false) });
+          const set = this.#addSet(watch, start);
+          check(set.isClassic);
+          await set.open(signal);
         }
         const found = await Promise.all(classic.map((name) => findPartitions(name, context, request)));
         await this.attachments.addFirst(found, signal);
@@ -54,6 +62,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
       }
     };
     await this.open(attach, { start: () => {}, stop });
+    for (const set of this.#sets) set.start();
   }
 
   /** The consumers of the attached segments. */
@@ -127,13 +136,26 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
       : super.removeTopic(topic, options);
   }
 
-  #addSet(watch: LayoutWatch, start: SegmentStart<T> | undefined): SegmentSet<T> {
-    const options = this.#options;
+  #isQueue(topic: string): boolean {
+    const { subscriptionType, retryEnable, deadLetterPolicy } = this.#options;
     // Retries have no order, and brokers only delay messages on shared subscriptions.
-    const isRetryTopic = options.retryEnable && watch.topic === options.deadLetterPolicy?.retryLetterTopic;
+    return subscriptionType === "Shared" || (retryEnable && topic === deadLetterPolicy?.retryLetterTopic);
+  }
+
+  /** Rejects a name that the controller cannot handle. It works until the topic is migrated, so that only warns. */
+  #checkSubscription(topic: string, isClassic: boolean): void {
+    const { subscription, subscriptionMode } = this.#options;
+    const expected = expectedStreamSubscription(subscription);
+    if (expected === undefined || subscriptionMode !== "Durable" || this.#isQueue(topic)) return;
+    const problem = { option: "subscription", given: JSON.stringify(subscription), expected };
+    if (!isClassic) throw new InvalidConfigurationError(`consumer options for ${topic}`, [problem]);
+    this.#context.logger.warn(`once the topic is migrated, subscription must be ${expected}`, { topic, subscription });
+  }
+
+  #addSet(watch: LayoutWatch, start: SegmentStart<T> | undefined): SegmentSet<T> {
     const set: SegmentSet<T> = new SegmentSet(
       {
-        options,
+        options: this.#options,
         context: this.#context,
         attachments: this.attachments,
         watch,
@@ -141,7 +163,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
         onAssignment: () => this.#onAssignment(),
         onRemoved: (consumer) => this.#onRemoved(consumer, set),
       },
-      isRetryTopic || options.subscriptionType === "Shared",
+      this.#isQueue(watch.topic),
     );
     this.#sets.push(set);
     return set;
@@ -150,7 +172,6 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
   #onAssignment(): void {
     const { isActive } = this;
     if (isActive === this.#wasActive || this.#options.subscriptionType !== "Failover") return;
-    this.#wasActive = isActive;
     this.emitter.emit("activeConsumerChange", { isActive });
   }
 

@@ -118,7 +118,10 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   }
 
   override on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>): () => void {
-    return name === "endOfTopic" ? () => {} : super.on(name, listener);
+    if (name === "endOfTopic") return () => {};
+    if (name !== "activeConsumerChange") return super.on(name, listener);
+    // Once a migrated partition is being handed over, the assignment says whether the consumer is active.
+    return super.on(name, (event) => (this.#released === undefined ? listener(event) : undefined));
   }
 
   override get queuedMessages(): number {

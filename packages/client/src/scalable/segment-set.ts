@@ -89,6 +89,7 @@ export class SegmentSet<T> {
   /** Segments up to this id have a cursor. */
   #lastPreparedId = -1;
   #isOpen = false;
+  #hasStarted = false;
   #closing: Promise<void> | undefined;
 
   /** @param isQueue whether to attach as a Shared consumer, whatever the subscription type */
@@ -107,16 +108,29 @@ export class SegmentSet<T> {
     const { layout } = this.#watch;
     attachments.registerSegmented(this.topic);
     if (this.#usesController) {
-      await createCursors(layout, options, context, signal);
+      await createCursors(
+        layout,
+        this.#isQueue ? { ...options, subscriptionType: "Shared" } : options,
+        context,
+        signal,
+      );
       this.#lastPreparedId = layout.segments.at(-1)?.id ?? -1;
-      if (this.#isQueue) this.#registerQueue();
-      else await this.#register(options.consumerName).open(signal);
+      if (!this.#isQueue) await this.#register(options.consumerName).open(signal);
     } else for (const { topic } of layout.segments) this.#initial.add(topic);
     this.#watch.onChange = () => this.#onLayout();
     if (layout === this.#watch.layout) this.#reconcile();
     else this.#onLayout();
     await this.#settled(signal);
     this.#isOpen = true;
+  }
+
+  /**
+   * Call once all of the consumer's topics are open. A queue only registers now, because its registration can outlive
+   * it, and would take segments from a stream group if the broker had refused the consumer.
+   */
+  start(): void {
+    this.#hasStarted = true;
+    if (this.#usesController && this.#isQueue) this.#registerQueue();
   }
 
   /** False while this consumer's assignment is empty. Without an assignment, the attached segments decide. */
@@ -186,6 +200,7 @@ export class SegmentSet<T> {
 
   /** A queue needs no assignment, but the controller deletes sealed segments whose backlog it does not know about. */
   #registerQueue(): void {
+    if (!this.#hasStarted || this.#ended.signal.aborted) return;
     const registration = this.#register(QUEUE_MEMBER);
     registration.open().catch((error: unknown) => {
       if (this.#ended.signal.aborted) return;
@@ -248,8 +263,11 @@ export class SegmentSet<T> {
     // After a migration, the partitions stay attached until the first assignment. Reattaching can repeat part of a batch.
     if (this.isAssigned && this.#registration?.segments === undefined) return;
     const targets = new Map(this.#targets().map((target) => [target.topic, target]));
-    for (const [topic, { target, stop }] of this.#slots) {
-      if (targets.get(topic)?.subscriptionType !== target.subscriptionType) stop.abort();
+    for (const [topic, { target, stop, consumer }] of this.#slots) {
+      if (targets.get(topic)?.subscriptionType === target.subscriptionType) continue;
+      stop.abort();
+      // At once, because the next frame may already carry an event for it.
+      void consumer?.release();
     }
     for (const [topic, target] of targets) {
       if (this.#slots.has(topic)) continue;
