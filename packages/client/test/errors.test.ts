@@ -25,6 +25,14 @@ it("recognises errors from another copy of the package, but not other values", (
 });
 
 describe("fromServerError", () => {
+  it.each([
+    ['Namespace "a/b" not found', "SERVICE_NOT_READY"],
+    ["Invalid topic name: topic://a/b/c", "INVALID_TOPIC_NAME"],
+  ])("unwraps %s from the text of Pulsar's proxy", (message, code) => {
+    const serverMessage = `{"errorMsg":"${message}","reqId":7, "remote":"/10.0.0.1:6650", "local":"/10.0.0.2:4000"}`;
+    expect(fromServerError(ServerError.ServiceNotReady, serverMessage)).toMatchObject({ code, message, serverMessage });
+  });
+
   it.each(Object.entries(ServerError))("returns a typed error for %s", (name, code) => {
     const cause = new Error("below");
     const error = fromServerError(code, "why", { topic: "t", consumerName: "c", cause });

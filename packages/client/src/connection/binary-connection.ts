@@ -9,6 +9,7 @@ import {
   FrameDecoder,
   type FrameView,
   type Int64,
+  ServerError,
 } from "@pulsewire/protocol";
 import { Deferred, reasonOf, type Timer } from "@pulsewire/protocol/internal";
 import {
@@ -20,7 +21,7 @@ import {
   type PulsarErrorContext,
   TimeoutError,
 } from "../errors.ts";
-import { type BrokerAddress, formatHostPort } from "./broker-address.ts";
+import { type BrokerAddress, formatHostPort, isProxied } from "./broker-address.ts";
 import { describeWrongProtocol, toConnectFailure } from "./connect-failure.ts";
 import type {
   BrokerUrls,
@@ -35,6 +36,7 @@ import { ConnectionCredentials } from "./connection-credentials.ts";
 import type { Transport, TransportEvents } from "./dialer.ts";
 import { EventQueue } from "./event-queue.ts";
 import { downgradeFrame, downgradeRequest } from "./older-brokers.ts";
+import { reportsOutage } from "./outage.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import { isPlainAck, supports, whyUnsupported } from "./protocol-support.ts";
 import { RejectedRequests } from "./rejected-requests.ts";
@@ -62,6 +64,8 @@ const MIGRATED_PRODUCER = 0;
 export class BinaryConnection implements Connection {
   readonly id: number;
   readonly remote: string;
+  /** Set once the connection must get no new users. It closes when its pending requests have ended. */
+  isRetired = false;
   readonly #address: BrokerAddress;
   readonly #options: ConnectionOptions;
   readonly #decoder: FrameDecoder = new FrameDecoder({ reusesChunks: true });
@@ -91,7 +95,8 @@ export class BinaryConnection implements Connection {
     this.remote = formatHostPort(address.logical);
     this.#address = address;
     this.#options = options;
-    this.#unconfirmedScheme = options.target.usesTls ? "pulsar+ssl" : "pulsar";
+    // The lookup that returned a proxied address has confirmed the scheme.
+    if (!isProxied(address)) this.#unconfirmedScheme = options.target.usesTls ? "pulsar+ssl" : "pulsar";
     this.#rejected = new RejectedRequests(clock, options.maxNumberOfRejectedRequestPerConnection);
     this.#pending = new PendingRequests(clock, (error, type) => this.#onRejected(error, type));
     this.#credentials = new ConnectionCredentials(address, options, this.#abort.signal);
@@ -474,10 +479,9 @@ export class BinaryConnection implements Connection {
 
   #onResponse(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): void {
     const pendingBefore = this.#pending.size;
-    const error = this.#pending.settle(id, type, body);
+    this.#pending.settle(id, type, body);
     // Unknown ids are free, so that a peer cannot keep the event queue busy while it grows.
     if (this.#pending.size < pendingBefore && type !== "ACK_RESPONSE") this.#events.charge();
-    if (error !== undefined) this.close(error);
   }
 
   #onClosedByBroker(handlers: Map<Int64, ProducerHandler | ConsumerHandler>, id: Int64, body: CloseCommand): void {
@@ -492,17 +496,22 @@ export class BinaryConnection implements Connection {
 
   #onRejected(error: PulsarError, type: RequestType): void {
     this.#events.charge();
-    if (error.code === "SERVICE_NOT_READY" && (type === "LOOKUP" || type === "PARTITIONED_METADATA")) {
-      // The address may be a load balancer, where only a new connection reaches another broker.
-      this.close(new NotConnectedError(`${this.remote} is not ready: ${error.message}`, { cause: error }));
+    if (type !== "LOOKUP" && type !== "PARTITIONED_METADATA") return;
+    // The address may be a load balancer, where only a new connection reaches another broker. One that serves
+    // producers or consumers is the broker's own.
+    if (reportsOutage(error) && this.#producers.size + this.#consumers.size === 0) {
+      this.isRetired = true;
+      const notReady = new NotConnectedError(`${this.remote} is not ready: ${error.message}`, { cause: error });
+      this.#pending.onceEmpty(() => this.close(notReady));
     } else if (error.code === "TOO_MANY_REQUESTS" && this.#rejected.onRejected()) {
       this.close(new NotConnectedError(`${this.remote} rejected too many requests`, { cause: error }));
     }
   }
 
   #onError({ requestId, error, message }: CommandBodies["ERROR"]): void {
-    // Id -1 is a connection-level error, e.g. a rejected credential refresh.
-    if (requestId === -1) this.close(fromServerError(error, message));
+    // Id -1 belongs to no request. The broker closes the connection after it has refused a credential refresh.
+    const isRefused = error === ServerError.AuthenticationError || error === ServerError.AuthorizationError;
+    if (requestId === -1 && isRefused) this.close(fromServerError(error, message));
     else if (!this.#pending.fail(requestId, error, message)) {
       this.#options.logger.debug("ignored an ERROR for an unknown request", {
         connection: this.id,
@@ -514,11 +523,10 @@ export class BinaryConnection implements Connection {
 
   #closedByPeer(cause: Error | undefined): PulsarError {
     if (this.#state.kind !== "open") {
-      return toConnectFailure(
-        `${this.#target()} closed the connection during the handshake`,
-        cause,
-        this.#unconfirmedScheme,
-      );
+      // Pulsar's proxy gives no reason.
+      const hint = isProxied(this.#address) ? " (the broker may be down, or may have refused the proxy)" : "";
+      const what = `${this.#target()} closed the connection during the handshake${hint}`;
+      return toConnectFailure(what, cause, this.#unconfirmedScheme);
     }
     const reason = cause === undefined ? "closed by the peer" : cause.message;
     return new NotConnectedError(`the connection to ${this.remote} was lost: ${reason}`, { cause });

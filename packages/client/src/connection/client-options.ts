@@ -64,8 +64,8 @@ export interface ClientSettings extends ProxyOptions {
   /** Properties sent with each binary lookup, for custom load managers. None by default. */
   readonly lookupProperties?: Readonly<Record<string, string>> | undefined;
   /**
-   * Number of TooManyRequests responses in one minute that triggers a reconnect, possibly to another host. Default 50,
-   * minimum 1.
+   * Number of lookups rejected with TooManyRequests in one minute that triggers a reconnect, possibly to another host.
+   * Default 50, minimum 1.
    */
   readonly maxNumberOfRejectedRequestPerConnection?: number | undefined;
   /** Number of connections to each broker. Default 1, minimum 1. */

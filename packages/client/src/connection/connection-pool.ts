@@ -33,6 +33,8 @@ const SWEEPS_PER_IDLE_TIME = 4;
 export class ConnectionPool {
   readonly #options: ConnectionPoolOptions;
   readonly #slots: Map<string, Slot> = new Map();
+  /** Replaced connections that still have pending requests. */
+  readonly #retired: Set<BinaryConnection> = new Set();
   readonly #dials: Map<string, RateLimiter> = new Map();
   readonly #closing: AbortController = new AbortController();
   #sweepTimer: Timer | undefined;
@@ -54,7 +56,12 @@ export class ConnectionPool {
     // Not round-robin: producer creation follows a fixed pattern, so some connections would only get lookups.
     const index = Math.floor(random() * connectionsPerBroker);
     const key = `${formatHostPort(address.logical)} ${formatHostPort(address.physical)} ${index}`;
-    const slot = this.#slots.get(key) ?? this.#dial(key, address);
+    let slot = this.#slots.get(key);
+    if (slot?.connection.isRetired === true) {
+      this.#retired.add(slot.connection);
+      slot = undefined;
+    }
+    slot ??= this.#dial(key, address);
     slot.idleSince = undefined;
     // The attempt has its own timeout.
     await untilAborted(signal, () => slot.opened);
@@ -67,6 +74,7 @@ export class ConnectionPool {
     this.#closing.abort(error);
     this.#options.clock.clearTimeout(this.#sweepTimer);
     for (const { connection } of this.#slots.values()) connection.close(error);
+    for (const connection of this.#retired) connection.close(error);
     this.#slots.clear();
     this.#dials.clear();
   }
@@ -78,12 +86,15 @@ export class ConnectionPool {
       ...this.#options,
       onClosed: (closed, error) => {
         if (this.#slots.get(key)?.connection === connection) this.#slots.delete(key);
-        if (hasOpened) onClosed(closed, error);
+        this.#retired.delete(connection);
+        if (!hasOpened) return;
+        // A proxy without brokers completes every handshake, so that alone must not lift the rate limit.
+        if (!connection.isRetired) this.#dials.delete(key);
+        onClosed(closed, error);
       },
     });
     const opened = this.#open(connection, key).then(() => {
       hasOpened = true;
-      this.#dials.delete(key);
       onOpened(connection);
     });
     // Avoids an unhandled rejection when the promise is not awaited.

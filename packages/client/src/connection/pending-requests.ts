@@ -1,6 +1,6 @@
 import type { CommandBodies, Int64 } from "@pulsewire/protocol";
 import { type Clock, onAbort, type Timer } from "@pulsewire/protocol/internal";
-import { ConnectError, type PulsarError, TimeoutError } from "../errors.ts";
+import { type PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
 import type { RequestOptions } from "./connection.ts";
 import { RESPONSE_OF, type RequestType, type ResponseType } from "./request-types.ts";
 import { fromServerError } from "./server-errors.ts";
@@ -30,6 +30,7 @@ export class PendingRequests {
   readonly #clock: Clock;
   readonly #pending: Map<Int64, Pending> = new Map();
   readonly #onRejected: (error: PulsarError, type: RequestType) => void;
+  #onEmpty: (() => void) | undefined;
 
   /** @param onRejected called after a request is rejected with a broker error */
   constructor(clock: Clock, onRejected: (error: PulsarError, type: RequestType) => void = () => {}) {
@@ -39,6 +40,12 @@ export class PendingRequests {
 
   get size(): number {
     return this.#pending.size;
+  }
+
+  /** Calls back as soon as no request is pending. */
+  onceEmpty(callback: () => void): void {
+    if (this.#pending.size === 0) callback();
+    else this.#onEmpty = callback;
   }
 
   /** Registers a request and resolves with its response. */
@@ -56,29 +63,32 @@ export class PendingRequests {
     });
   }
 
-  /** Settles a request. Returns an error if the response type does not match, which is a protocol violation. */
-  settle(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): PulsarError | undefined {
+  /**
+   * Settles a request. An error counts in any type of response, because Pulsar's proxy reports a failed
+   * PARTITIONED_METADATA in a LOOKUP_RESPONSE.
+   */
+  settle(id: Int64, type: ResponseType, body: CommandBodies[ResponseType]): void {
     const pending = this.#pending.get(id);
-    if (pending === undefined) return undefined;
+    if (pending === undefined) return;
     const expected = RESPONSE_OF[pending.type];
-    if (type !== expected) {
-      return new ConnectError(`the broker responded to ${pending.type} with ${type} instead of ${expected}`);
-    }
-    if (type === "PRODUCER_SUCCESS" && (body as CommandBodies["PRODUCER_SUCCESS"]).producerReady === false) {
+    if (type === expected && (body as CommandBodies["PRODUCER_SUCCESS"]).producerReady === false) {
       // Queued behind an exclusive producer. The final response uses the same id and may take indefinitely long.
       this.#clock.clearTimeout(pending.timer);
       pending.timer = undefined;
       pending.options.onQueued?.();
-      return undefined;
+      return;
     }
     this.#take(id);
     const fields = body as ErrorFields;
     const code = fields.error ?? fields.errorCode;
-    if (code === undefined) {
+    if (code !== undefined) this.#reject(pending, code, fields.message ?? fields.errorMessage);
+    else if (type === expected) {
       pending.resolve(body);
       pending.options.onSuccess?.();
-    } else this.#reject(pending, code, fields.message ?? fields.errorMessage);
-    return undefined;
+    } else {
+      const message = `the broker responded to ${pending.type} with ${type} instead of ${expected}`;
+      pending.reject(new UnknownServerError(message, pending.options));
+    }
   }
 
   /** Handles an ERROR. Returns whether it matched a pending request. */
@@ -109,6 +119,7 @@ export class PendingRequests {
     this.#pending.delete(id);
     this.#clock.clearTimeout(pending.timer);
     pending.stopListening?.();
+    if (this.#pending.size === 0) this.#onEmpty?.();
     return pending;
   }
 }

@@ -62,6 +62,14 @@ const CLASS_OF: Readonly<Record<keyof typeof ServerError, ErrorClass>> = {
   ProducerFenced: ProducerFencedError,
 };
 
+// Pulsar's proxy adds its request id and addresses to a broker's text, without escaping it.
+const RELAYED = /\{"errorMsg":"(.*)","reqId":/s;
+
+/** Returns the broker's text, if this is a broker's error that Pulsar's proxy has relayed. */
+export function relayedText(serverMessage: string): string | undefined {
+  return RELAYED.exec(serverMessage)?.[1];
+}
+
 /**
  * Converts a broker's ServerError to a PulsarError. Unrecognised codes become UnknownServerError.
  *
@@ -73,9 +81,12 @@ export function fromServerError(
   context: Omit<PulsarErrorContext, "serverError"> = {},
 ): PulsarError {
   const serverError = serverErrorName(code);
-  const Class = CLASS_OF[serverError as keyof typeof ServerError] ?? UnknownServerError;
   const serverMessage = message || serverError;
-  return new Class(serverMessage + describeTarget(context), { ...context, serverError, serverMessage });
+  const relayed = relayedText(serverMessage);
+  // The proxy replaces this code with one that would be retried.
+  const name = relayed?.startsWith("Invalid topic name") === true ? "InvalidTopicName" : serverError;
+  const Class = CLASS_OF[name as keyof typeof ServerError] ?? UnknownServerError;
+  return new Class((relayed ?? serverMessage) + describeTarget(context), { ...context, serverError, serverMessage });
 }
 
 /** Returns the suffix that names the topic and subscription, which brokers usually omit from their error texts. */

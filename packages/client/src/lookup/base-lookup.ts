@@ -12,6 +12,7 @@ import {
 import type { Limiter } from "../util/limiter.ts";
 import { sleep } from "../util/sleep.ts";
 import type { TopicSchema } from "./lookup-service.ts";
+import { OutageWarning } from "./outage-warning.ts";
 import type { ServiceHosts } from "./service-hosts.ts";
 
 /** The client's options, plus the service URL to query. */
@@ -55,9 +56,11 @@ export abstract class BaseLookup {
   /** Schema versions, which are immutable, oldest first. Shared by a topic's partitions. */
   readonly #schemas = new Map<string, Promise<TopicSchema | undefined>>();
   readonly #closed: AbortController = new AbortController();
+  readonly #outageWarning: OutageWarning;
 
   constructor(options: LookupSettings) {
     this.options = options;
+    this.#outageWarning = new OutageWarning(options.clock, options.logger);
   }
 
   /** Ends the lookups that are backing off. The others end with their connections. */
@@ -135,9 +138,12 @@ export abstract class BaseLookup {
     for (;;) {
       call.host = hosts.current;
       try {
-        return await request(call);
+        const result = await request(call);
+        this.#outageWarning.stop();
+        return result;
       } catch (error) {
         if (!PulsarError.isPulsarError(error)) throw error;
+        this.#outageWarning.onFailure(call.host, error);
         const isBusy = HOST_BUSY.has(error.code);
         if (!isBusy && !HOST_FAILED.has(error.code)) throw error;
         hosts.onFailed(call.host);

@@ -1,4 +1,5 @@
 import { Backoff, type BackoffOptions, type Clock, type Random, waitFor } from "@pulsewire/protocol/internal";
+import { isUnreachable } from "../connection/outage.ts";
 import { sleep } from "../util/sleep.ts";
 import { isFinal } from "./retry-policy.ts";
 
@@ -33,8 +34,10 @@ export async function retry<T>(attempt: () => Promise<T>, options: RetryOptions)
       if (isFinal(error, true)) throw error;
       const remainingMs = deadline - clock.monotonicNow();
       if (remainingMs < options.backoff.initialMs) throw error;
+      const { maxMs, unreachableMaxMs } = options.backoff;
+      const delayMs = delays.next(isUnreachable(error) ? Math.min(unreachableMaxMs, maxMs) : maxMs);
       // Like a session, shorten the delay so that some attempts fall close to the deadline.
-      await sleep(Math.min(delays.next(), Math.ceil(remainingMs / 2)), clock, signal);
+      await sleep(Math.min(delayMs, Math.ceil(remainingMs / 2)), clock, signal);
     }
   }
 }

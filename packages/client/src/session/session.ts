@@ -1,19 +1,10 @@
 import { Backoff, Deferred, onAbort, type Timer, untilAborted, waitFor } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection, LinkHandler } from "../connection/connection.ts";
+import { isUnreachable } from "../connection/outage.ts";
 import type { ClientContext, SessionStateName } from "../core/client-context.ts";
-import {
-  AlreadyClosedError,
-  NotConnectedError,
-  PulsarError,
-  type PulsarErrorCode,
-  TimeoutError,
-  UnknownServerError,
-} from "../errors.ts";
+import { AlreadyClosedError, NotConnectedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind } from "./session-types.ts";
-
-// Before a connection exists, these errors mean that no broker is reachable.
-const UNREACHABLE: ReadonlySet<PulsarErrorCode> = new Set(["CONNECT", "NOT_CONNECTED", "TIMEOUT"] as const);
 
 export interface SessionOptions
   extends Pick<
@@ -411,7 +402,7 @@ export class Session {
   /** Whether the current attempt reached a broker. */
   #isReachable(error: PulsarError): boolean {
     const state = this.#state;
-    return ("attempt" in state && state.attempt?.connection !== undefined) || !UNREACHABLE.has(error.code);
+    return ("attempt" in state && state.attempt?.connection !== undefined) || !isUnreachable(error);
   }
 
   #onDeadline(): void {

@@ -162,17 +162,40 @@ describe("requests", () => {
     await expect(connection.request("LOOKUP", { topic: "t" })).rejects.toMatchObject({ code: "NOT_CONNECTED" });
   });
 
-  it("close the connection on a mismatched response type", async () => {
-    const { connection, broker, ends } = await ConnectionFixture.open();
+  it("fail alone on a mismatched response type", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
     const request = connection.request("LOOKUP", { topic: "t" });
     request.catch(() => {});
     await reactions();
     broker.peer.send("SUCCESS", { requestId: broker.peer.last("LOOKUP").requestId });
-    expect(ends[0]).toMatchObject({
-      code: "CONNECT",
+    await expect(request).rejects.toMatchObject({
+      code: "UNKNOWN_SERVER_ERROR",
       message: expect.stringMatching(/responded to LOOKUP with SUCCESS/),
     });
-    await expect(request).rejects.toMatchObject({ code: "NOT_CONNECTED" });
+    expect(connection.isOpen).toBe(true);
+  });
+
+  it("take their error from a response of another type", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    const request = connection.request("PARTITIONED_METADATA", { topic: "t" });
+    broker.peer.send("LOOKUP_RESPONSE", { requestId: 0, error: ServerError.TopicNotFound });
+    await expect(request).rejects.toMatchObject({ code: "TOPIC_NOT_FOUND" });
+    expect(connection.isOpen).toBe(true);
+  });
+
+  it("survive an ERROR that belongs to no request", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    broker.peer.send("ERROR", { requestId: -1, error: ServerError.UnknownError, message: "" });
+    expect(connection.isOpen).toBe(true);
+  });
+
+  it("leave a producer's connection open when a lookup gets ServiceNotReady", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    connection.attachProducer(1, producerHandler([]));
+    const request = connection.request("LOOKUP", { topic: "t" });
+    broker.peer.send("LOOKUP_RESPONSE", { requestId: 0, error: ServerError.ServiceNotReady });
+    await expect(request).rejects.toMatchObject({ code: "SERVICE_NOT_READY" });
+    expect([connection.isOpen, connection.isRetired]).toEqual([true, false]);
   });
 
   it("wait without a deadline while the broker queues a producer", async () => {
@@ -424,6 +447,16 @@ describe("TooManyRequests responses", () => {
     await reject(fixture, ServerError.TooManyRequests);
     expect(fixture.connection.isOpen).toBe(false);
     expect(fixture.ends).toMatchObject([{ code: "NOT_CONNECTED", cause: { code: "TOO_MANY_REQUESTS" } }]);
+  });
+
+  it("are counted only for lookups", async () => {
+    const { connection, broker } = await ConnectionFixture.open();
+    for (let requestId = 0; requestId < 5; requestId++) {
+      const request = connection.request("GET_TOPICS_OF_NAMESPACE", { namespace: "a/b" });
+      broker.peer.send("ERROR", { requestId, error: ServerError.TooManyRequests, message: "" });
+      await expect(request).rejects.toMatchObject({ code: "TOO_MANY_REQUESTS" });
+    }
+    expect(connection.isOpen).toBe(true);
   });
 
   it("are counted per minute, excluding other errors", async () => {

@@ -1,4 +1,5 @@
 import type { Command, CommandBodies } from "@pulsewire/protocol";
+import { silentLogger } from "@pulsewire/protocol/internal";
 import { ClusterLink } from "../../src/failover/cluster-link.ts";
 import type { ServiceHosts } from "../../src/lookup/service-hosts.ts";
 import { Limiter } from "../../src/util/limiter.ts";
@@ -13,6 +14,7 @@ export type LookupResponse = Partial<CommandBodies["LOOKUP_RESPONSE"]> | { reado
 export class LookupFixture {
   readonly clock = new ManualClock();
   readonly broker = new FakeBroker();
+  readonly warnings: string[] = [];
   readonly hosts: ServiceHosts;
   readonly link: ClusterLink;
   readonly inFlight: Limiter;
@@ -48,6 +50,7 @@ export class LookupFixture {
     this.inFlight = new Limiter(concurrent);
     this.link = new ClusterLink(target, {
       ...defaults,
+      logger: { ...silentLogger, warn: (message) => void this.warnings.push(message) },
       connectionMaxIdleMs: 0,
       listenerName: options.listenerName,
       inFlight: this.inFlight,
