@@ -88,6 +88,26 @@ const otherNodeSteps = otherVersions.flatMap((node) =>
   })),
 );
 
+/** @type {TestStep} */
+const proxy = {
+  name: "proxy",
+  title: "a selection of the behaviour suite through the simulated Pulsar proxy, on both brokers",
+  folder: "packages/conformance",
+  args: conformance,
+  files: [
+    "test/behaviours/consumer-partitions.test.ts",
+    "test/behaviours/consumer-pattern.test.ts",
+    "test/behaviours/produce-consume.test.ts",
+    "test/behaviours/reader.test.ts",
+    "test/behaviours/recovery.test.ts",
+    "test/behaviours/scalable-names.test.ts",
+    "test/behaviours/schemas.test.ts",
+    "test/behaviours/seek.test.ts",
+    "test/behaviours/transactions.test.ts",
+  ],
+  env: { PULSEWIRE_PROXY: "1", PULSEWIRE_PEERS: "0" },
+};
+
 /** `conformance` includes `behaviours`. @type {readonly TestStep[]} */
 const defaultVersionSteps = [
   ...checks,
@@ -111,6 +131,7 @@ const defaultVersionSteps = [
     folder: "packages/conformance",
     args: conformance,
   },
+  proxy,
 ];
 
 const newerVersions = ["4.2.4", "5.0.1"];

@@ -17,8 +17,8 @@ export function createApachePulsarAdapter(state: SharedBrokerState): BrokerAdapt
 
 function sharedBroker(state: SharedBrokerState): BrokerUnderTest {
   if (state.kind === "missing") return missingBroker(name, state.version);
-  const { version, serviceUrl, adminUrl } = state;
-  return { name, version, serviceUrl, adminUrl, admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]) };
+  const { version, serviceUrl, directUrl, adminUrl } = state;
+  return { name, version, serviceUrl, directUrl, adminUrl, admin: createAdmin(adminUrl, process.env["PULSAR_TOKEN"]) };
 }
 
 function missing(state: SharedBrokerState, capability: Capability): string | undefined {

@@ -12,6 +12,8 @@ export interface BrokerUnderTest {
   readonly version: string;
   /** `pulsar://host:port`. */
   readonly serviceUrl: string;
+  /** The broker's own URL, if `serviceUrl` is a proxy's. */
+  readonly directUrl?: string | undefined;
   /** `http://host:port` of the admin REST API. */
   readonly adminUrl: string;
   readonly admin: PulsarAdmin;

@@ -21,8 +21,8 @@ export function createEmbeddedAdapter(state: SharedBrokerState): BrokerAdapter {
 
 function sharedBroker(state: SharedBrokerState): BrokerUnderTest {
   if (state.kind === "missing") return missingBroker(name, state.version);
-  const { version, serviceUrl, adminUrl } = state;
-  return { name, version, serviceUrl, adminUrl, admin: new PulsarAdmin({ serviceUrl: adminUrl }) };
+  const { version, serviceUrl, directUrl, adminUrl } = state;
+  return { name, version, serviceUrl, directUrl, adminUrl, admin: new PulsarAdmin({ serviceUrl: adminUrl }) };
 }
 
 function handleOf(cluster: EmbeddedCluster): OwnCluster {

@@ -9,11 +9,13 @@ import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-conte
 export async function serve(
   context: BehaviourContext<BehaviourBroker>,
   build: (app: Express, pulsar: ExpressPulsar, server: Server) => void,
+  options: { readonly serviceUrl?: string; readonly connectTimeoutMs?: number; readonly attachTimeoutMs?: number } = {},
 ): Promise<string> {
   const pulsar = createPulsar({
     serviceUrl: context.broker.serviceUrl,
     connectTimeoutMs: 30_000,
     attachTimeoutMs: 30_000,
+    ...options,
   });
   const app = express();
   const server = createServer(app);

@@ -7,3 +7,8 @@ export function report(line: string): void {
 export function hasPeers(env: NodeJS.ProcessEnv = process.env): boolean {
   return env["PULSEWIRE_PEERS"] !== "0";
 }
+
+/** Whether clients reach the brokers through the simulated Pulsar proxy. */
+export function usesProxy(env: NodeJS.ProcessEnv = process.env): boolean {
+  return env["PULSEWIRE_PROXY"] === "1";
+}

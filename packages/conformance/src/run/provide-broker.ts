@@ -9,7 +9,8 @@ import {
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
-import { report } from "./environment.ts";
+import { startPulsarProxy } from "../pulsar-proxy/pulsar-proxy.ts";
+import { report, usesProxy } from "./environment.ts";
 
 /** A broker that all test files share. */
 export interface ProvidedBroker {
@@ -19,12 +20,14 @@ export interface ProvidedBroker {
 
 /** Starts the named broker, unless the environment names an external one. */
 export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
-  switch (name) {
-    case "embedded":
-      return await provideEmbedded();
-    case "apache-pulsar":
-      return await provideApachePulsar();
-  }
+  const broker = await (name === "embedded" ? provideEmbedded() : provideApachePulsar());
+  const { state } = broker;
+  if (!usesProxy() || state.kind === "missing") return broker;
+  const proxy = await startPulsarProxy({ brokerUrl: state.serviceUrl });
+  return {
+    state: { ...state, serviceUrl: proxy.serviceUrl, directUrl: state.serviceUrl },
+    close: () => proxy.close().then(() => broker.close()),
+  };
 }
 
 async function provideEmbedded(): Promise<ProvidedBroker> {

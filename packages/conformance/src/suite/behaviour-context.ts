@@ -4,12 +4,15 @@ import { isAtLeast } from "@pulsewire/apache-pulsar";
 import { type ClientSettings, PulsarClient } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
+import { type PulsarProxy, type PulsarProxyOptions, startPulsarProxy } from "../pulsar-proxy/pulsar-proxy.ts";
 import { RawClient } from "../raw/raw-client.ts";
 import { reportLog } from "./log-report.ts";
 import { reportTopic } from "./topic-report.ts";
 
 export interface BehaviourBroker {
   readonly serviceUrl: string;
+  /** The broker's own URL, if `serviceUrl` is a proxy's. */
+  readonly directUrl?: string | undefined;
   readonly admin: PulsarAdmin;
   /** Set for an Apache Pulsar instance that the test file started. */
   readonly logFile?: string;
@@ -38,6 +41,11 @@ export class BehaviourContext<B extends BehaviourBroker> {
     return this.broker.admin;
   }
 
+  /** The broker's URL, also in a run through the simulated Pulsar proxy. */
+  get directUrl(): string {
+    return this.broker.directUrl ?? this.broker.serviceUrl;
+  }
+
   /** Returns whether the broker has this Pulsar version, such as `4.2`, or a newer one. */
   readonly since = (version: string): boolean => isAtLeast(this.version, version);
 
@@ -64,7 +72,7 @@ export class BehaviourContext<B extends BehaviourBroker> {
 
   /** Opens a raw connection without a handshake. */
   readonly openRaw = async (): Promise<RawClient> => {
-    const client = await RawClient.open(this.broker.serviceUrl);
+    const client = await RawClient.open(this.directUrl);
     this.onEnd(() => client.close());
     return client;
   };
@@ -72,6 +80,13 @@ export class BehaviourContext<B extends BehaviourBroker> {
   /** Starts a fault proxy in front of the broker. */
   async startProxy(): Promise<FaultProxy> {
     const proxy = await startFaultProxy({ target: this.broker.serviceUrl });
+    this.onEnd(() => proxy.close());
+    return proxy;
+  }
+
+  /** Starts a simulated Pulsar proxy in front of the broker. */
+  async startPulsarProxy(options: Partial<PulsarProxyOptions> = {}): Promise<PulsarProxy> {
+    const proxy = await startPulsarProxy({ brokerUrl: this.directUrl, ...options });
     this.onEnd(() => proxy.close());
     return proxy;
   }

@@ -12,6 +12,7 @@ import type {
 import { createAdapter } from "../broker/create-adapter.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
 import { knownFailure } from "../known-failures/known-failures.ts";
+import { whySkippedBehindProxy } from "../pulsar-proxy/skipped.ts";
 import { type BehaviourBroker, BehaviourContext } from "./behaviour-context.ts";
 
 /** Declares one test. `timeoutMs` defaults to 60,000. */
@@ -139,7 +140,9 @@ function declarer<B extends BehaviourBroker>(
       }, timeoutMs);
       await body(context);
     };
-    if (failure === undefined) it(name, { timeout: timeoutMs }, run);
+    const skipReason = whySkippedBehindProxy(title, name);
+    if (skipReason !== undefined) it.skip(`${name} (skipped: ${skipReason})`, run);
+    else if (failure === undefined) it(name, { timeout: timeoutMs }, run);
     else it.fails(`${name} (known failure: ${failure})`, { timeout: timeoutMs }, run);
   };
 }

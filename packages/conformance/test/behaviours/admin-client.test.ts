@@ -25,13 +25,13 @@ async function backlog({ admin, topic }: Context, subscription = "s"): Promise<s
   return (await admin.topics.peekMessages(topic, subscription, 10)).map(({ data }) => data.toString()).join("");
 }
 
-onEachBroker("the admin client", (behaviour, { serviceUrl }) => {
+onEachBroker("the admin client", (behaviour, { serviceUrl, directUrl = serviceUrl }) => {
   behaviour("reports health, the version, brokers, clusters and a topic's owner", async ({ admin, topic }) => {
     await admin.brokers.healthcheck();
     expect(await admin.brokers.getVersion()).toMatch(/^\d+\.\d+\.\d+/);
     expect(await admin.brokers.getActiveBrokers()).toEqual([expect.stringMatching(/^[^/]+:\d+$/)]);
     expect(await admin.clusters.getClusters()).toContain("standalone");
-    expect(new URL(await admin.lookups.lookupTopic(topic)).port).toBe(new URL(serviceUrl).port);
+    expect(new URL(await admin.lookups.lookupTopic(topic)).port).toBe(new URL(directUrl).port);
   });
 
   behaviour("manages a tenant and its namespaces", async ({ admin: { tenants, namespaces } }) => {

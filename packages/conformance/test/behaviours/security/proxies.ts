@@ -1,8 +1,10 @@
+import { TokenAuthentication } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import { errorName } from "../../../src/raw/error-name.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
+import { eventually } from "../../../src/suite/eventually.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
 function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string): CommandConnect {
@@ -38,6 +40,30 @@ export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(await errorName(alice.request("PRODUCER", { topic: withoutProxy, producerId: 9 }))).toBe(
       "AuthorizationError",
     );
+  });
+
+  behaviour("authenticates and authorizes a client of the simulated proxy", async (context) => {
+    const { broker, topic, connect } = context;
+    await createTopicFor(broker, topic, ["proxy", "alice"]);
+    const { serviceUrl } = await context.startPulsarProxy({ token: broker.token("proxy") });
+    const createWith = (token: string) =>
+      connect({ serviceUrl, authentication: new TokenAuthentication(token) }).createProducer({ topic });
+    await (await createWith(broker.token("alice"))).send({ value: Buffer.from("a") });
+    await expect(createWith(broker.token("bob"))).rejects.toMatchObject({ code: "AUTHORIZATION" });
+    await expect(createWith("invalid")).rejects.toMatchObject({ code: "AUTHENTICATION" });
+  });
+
+  behaviour("renews an expiring token on its lookup connection to the simulated proxy", async (context) => {
+    const { broker, topic, connect } = context;
+    await createTopicFor(broker, topic, ["proxy", "alice"]);
+    const proxy = await context.startPulsarProxy({ token: broker.token("proxy") });
+    let tokens = 0;
+    const getAuthData = async () => Buffer.from(broker.token("alice", tokens++ === 0 ? { expiresInMs: 3000 } : {}));
+    const client = connect({ serviceUrl: proxy.serviceUrl, authentication: { methodName: "token", getAuthData } });
+    await client.getPartitionsForTopic(topic);
+    await eventually(async () => expect(tokens).toBeGreaterThan(1));
+    await client.getPartitionsForTopic(topic);
+    expect(proxy.acceptedConnections).toBe(1);
   });
 
   behaviour("rejects a CONNECT whose proxy fields do not match its role", async ({ broker, openRaw }) => {

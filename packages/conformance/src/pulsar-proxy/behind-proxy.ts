@@ -1,0 +1,32 @@
+import type { BrokerAdapter } from "../broker/broker-adapter.ts";
+import { startPulsarProxy } from "./pulsar-proxy.ts";
+
+interface Started {
+  readonly serviceUrl: string;
+  close(): Promise<void>;
+}
+
+/** Puts a simulated proxy in front of each broker and cluster that a test starts, except those with credentials. */
+export function behindProxy(adapter: BrokerAdapter): BrokerAdapter {
+  return {
+    ...adapter,
+    startOwn: async (options = {}) => {
+      const broker = await adapter.startOwn(options);
+      return options.auth || options.tls || options.advertisedListeners ? broker : await withProxy(broker);
+    },
+    startCluster: async (options) => await withProxy(await adapter.startCluster(options)),
+  };
+}
+
+async function withProxy<T extends Started>(target: T): Promise<T> {
+  const proxy = await startPulsarProxy({ brokerUrl: target.serviceUrl });
+  const close = async (): Promise<void> => void (await Promise.all([proxy.close(), target.close()]));
+  const replaced: Record<PropertyKey, unknown> = { serviceUrl: proxy.serviceUrl, directUrl: target.serviceUrl, close };
+  // Brokers are class instances with getters and private fields, which a copy would lose.
+  return new Proxy(target, {
+    get: (_, name) => {
+      const value: unknown = Object.hasOwn(replaced, name) ? replaced[name] : Reflect.get(target, name);
+      return typeof value === "function" ? (value.bind(target) as unknown) : value;
+    },
+  });
+}
