@@ -1,28 +1,24 @@
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import { checkDescriptorSet } from "./descriptor-limits.ts";
-import { distinctFilesOf, nativeDefinitionOf } from "./file-descriptor-set.ts";
+import { type DescriptorFile, distinctFiles } from "./distinct-files.ts";
+import { nativeDefinitionOf } from "./file-descriptor-set.ts";
 import { createProtobufScanner } from "./protobuf-scanner.ts";
 
 /** Decodes 64-bit integers as bigints and enums as names, and fills in defaults. */
 const AS_DEFINED = { longs: BigInt, enums: String, defaults: true, bytes: Buffer };
 
-/** Field 1 of a FileDescriptorSet, length-delimited. */
-const FILE_TAG = 0x0a;
-
 /** Decodes messages with the descriptors registered for a topic. Rejects if they are invalid or over a limit. */
 export async function dynamicDecoder(
   info: SchemaInfo,
 ): Promise<{ readonly decoder: SchemaDecoder<unknown>; readonly fields: readonly string[] }> {
-  const { fileDescriptorSet: registered, messageType } = nativeDefinitionOf(info);
+  const { fileDescriptorSet, messageType } = nativeDefinitionOf(info);
   const { FileDescriptorSet } = exportsOf(await import("protobufjs/ext/descriptor.js"));
-  const { Reader, Root, Writer } = exportsOf(await import("protobufjs"));
-  const writer = Writer.create();
-  for (const file of distinctFilesOf(registered)) writer.uint32(FILE_TAG).bytes(file);
-  const fileDescriptorSet = writer.finish();
+  const { Reader, Root } = exportsOf(await import("protobufjs"));
   FileDescriptorSet.root.resolveAll();
   createProtobufScanner(FileDescriptorSet)(Reader.create(fileDescriptorSet));
-  checkDescriptorSet(FileDescriptorSet.decode(fileDescriptorSet));
-  const type = Root.fromDescriptor(fileDescriptorSet, { keepCase: true }).lookupType(messageType);
+  const set = { file: distinctFiles(FileDescriptorSet.decode(fileDescriptorSet)["file"] as DescriptorFile[]) };
+  checkDescriptorSet(set);
+  const type = Root.fromDescriptor(set, { keepCase: true }).lookupType(messageType);
   const scan = createProtobufScanner(type);
   const decode = (data: Uint8Array): unknown => {
     scan(Reader.create(data));

@@ -10,7 +10,6 @@ type Fields = readonly { readonly number: number; readonly bytes: Uint8Array }[]
 const FILE = 1;
 const NAME = 1;
 const FILE_PACKAGE = 2;
-const FILE_IMPORTS = 3;
 const FILE_MESSAGES = 4;
 const MESSAGE_NESTED = 3;
 
@@ -47,36 +46,6 @@ export function nativeDefinitionOf({ schemaData }: SchemaInfo): NativeDefinition
     throw new TypeError("the Protobuf definition must have fileDescriptorSet and rootMessageTypeName");
   }
   return { fileDescriptorSet: Buffer.from(fileDescriptorSet, "base64"), messageType };
-}
-
-/**
- * Returns the encoded files of a set, each once and after its imports, which protobufjs needs for extensions. The Go
- * client lists them in random order. The C++ client repeats a file for every import, and Java reads the last copy.
- *
- * @throws RangeError for a malformed set
- */
-export function distinctFilesOf(fileDescriptorSet: Uint8Array): Uint8Array[] {
-  const files = new Map<string | number, Uint8Array>();
-  const unvisited = new Map<string, { readonly key: string; readonly imports: string[] }>();
-  for (const [index, file] of partsOf(fieldsOf(fileDescriptorSet), FILE).entries()) {
-    const fields = fieldsOf(file);
-    const name = nameIn(fields, NAME);
-    // protobufjs writes one file per package, and their names need not differ.
-    const key = `${nameIn(fields, FILE_PACKAGE)}/${name}`;
-    files.set(name === "" ? index : key, file);
-    unvisited.set(name, { key, imports: partsOf(fields, FILE_IMPORTS).map((bytes) => textOf(bytes)) });
-  }
-  const order = new Set<string | number>();
-  const visit = (name: string): void => {
-    const file = unvisited.get(name);
-    if (file === undefined) return;
-    unvisited.delete(name);
-    for (const imported of file.imports) visit(imported);
-    order.add(file.key);
-  };
-  for (const name of unvisited.keys()) visit(name);
-  for (const key of files.keys()) order.add(key);
-  return [...order].flatMap((key) => files.get(key) ?? []);
 }
 
 function fileOf(messageType: string, fileDescriptorSet: Uint8Array): string {
