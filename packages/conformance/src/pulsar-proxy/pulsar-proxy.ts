@@ -34,6 +34,7 @@ export interface PulsarProxy {
   close(): Promise<void>;
 }
 
+const VERSION = "4.0.7";
 const PROTOCOL_VERSION = 21;
 const REFRESH = Buffer.from("PulsarAuthRefresh");
 
@@ -124,7 +125,7 @@ class ClientConnection {
   /** The proxy builds its own CONNECTED, and takes only these fields from the broker's. */
   #sendConnected({ protocolVersion, maxMessageSize, featureFlags = {} }: Partial<CommandConnected>): void {
     this.#client.send("CONNECTED", {
-      serverVersion: "Pulsar Server",
+      serverVersion: `Pulsar Server${VERSION}`,
       protocolVersion,
       maxMessageSize,
       featureFlags: {
@@ -173,7 +174,7 @@ class ClientConnection {
         ...handshake,
         ...own,
         ...this.#original,
-        proxyVersion: "4.0.7",
+        proxyVersion: VERSION,
       });
     });
   }
