@@ -1,4 +1,4 @@
-import { silentLogger, waitFor } from "@pulsewire/protocol/internal";
+import { partitionNameOf, silentLogger, waitFor } from "@pulsewire/protocol/internal";
 import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { ignoreTopicError } from "../monitoring/check-health.ts";
@@ -9,7 +9,7 @@ export const PROBE_TIMEOUT_MS = 10_000;
 
 // Every broker answers for any topic's partitions, but a lookup fails while that topic's own broker restarts.
 // Even an old broker does not create a topic with a partition's name.
-const ANY_TOPIC = "persistent://public/default/health-check-partition-0";
+const ANY_TOPIC = partitionNameOf("persistent://public/default/health-check", 0);
 // With `silentLogger` itself, warnings would go to the process.
 const NO_LOGGER = { ...silentLogger };
 /** A broker that is busy, or whose metadata store is, still serves the topics that it has. */
