@@ -31,6 +31,9 @@ function lookUp(core: BrokerCore, request: AdminRequest): HttpResponse {
   const advertised = Object.hasOwn(advertisedListeners, listener) ? advertisedListeners[listener] : undefined;
   if (listener !== "" && advertised === undefined) throw httpError(500, `the broker do not have ${listener} listener`);
   if (!core.catalog.hasNamespace(topic.namespace)) throw httpError(404, "Namespace not found");
+  // Unlike the binary lookup, this one checks the topic.
+  if (topic.isPersistent && !core.topics.isKnownOrAllowed(topic))
+    throw httpError(404, `Topic not found ${topic.toString()}`);
   const present = core.ownership.ownerOf(topic);
   if (present !== undefined) return found(present, present.brokerId === request.http.brokerId ? advertised : undefined);
   const owner = core.ownership.acquire(topic, request.http.brokerId);

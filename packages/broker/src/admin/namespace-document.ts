@@ -20,6 +20,7 @@ import {
   readQuota,
   readRetention,
   readSchemaStrategy,
+  readSubscriptionAuthMode,
   withQuota,
 } from "./policy-values.ts";
 
@@ -39,6 +40,7 @@ const FIELDS: readonly (readonly [name: string, key: keyof Policies, read: Polic
   ["retention_policies", "retentionPolicies", readRetention],
   ["deduplicationEnabled", "deduplicationEnabled", readBoolean("deduplicationEnabled")],
   ["encryption_required", "encryptionRequired", readBoolean("encryptionRequired")],
+  ["subscription_auth_mode", "subscriptionAuthMode", readSubscriptionAuthMode],
   ["delayed_delivery_policies", "delayedDelivery", readDelayedDelivery],
   ["inactive_topic_policies", "inactiveTopicPolicies", readInactiveTopicPolicies],
   ["max_producers_per_topic", "maxProducersPerTopic", limit("maxProducersPerTopic")],

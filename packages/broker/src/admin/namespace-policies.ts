@@ -25,7 +25,6 @@ const UNSET_POLICIES: Readonly<Record<string, JsonValue | undefined>> = {
   entryFilters: undefined,
   offloadThreshold: -1,
   maxTopicsPerNamespace: 0,
-  subscriptionAuthMode: "None",
   subscriptionTypesEnabled: [],
   properties: {},
 };

@@ -11,6 +11,7 @@ import {
   readPublishRate,
   readRetention,
   readSchemaStrategy,
+  readSubscriptionAuthMode,
 } from "./policy-values.ts";
 
 /** Describes the admin API routes for one policy. */
@@ -64,6 +65,10 @@ export const NAMESPACE_POLICY_FIELDS: readonly PolicyField[] = [
   field("encryptionRequired", "encryptionRequired", readBoolean("encryptionRequired"), {
     isRemovable: false,
     unset: false,
+  }),
+  field("subscriptionAuthMode", "subscriptionAuthMode", readSubscriptionAuthMode, {
+    isRemovable: false,
+    unset: "None",
   }),
   field("autoTopicCreation", "autoTopicCreation", readAutoTopicCreation),
   field("autoSubscriptionCreation", "autoSubscriptionCreation", readAutoSubscriptionCreation),

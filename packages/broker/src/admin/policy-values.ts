@@ -49,6 +49,10 @@ export const readSchemaStrategy: PolicyReader = (input) => {
   return { schemaCompatibilityStrategy: strategy === "UNDEFINED" ? undefined : strategy };
 };
 
+export const readSubscriptionAuthMode: PolicyReader = (input) => ({
+  subscriptionAuthMode: input.constant(["None", "Prefix"] as const),
+});
+
 export const readAutoTopicCreation: PolicyReader = readObject("autoTopicCreation", (input) => {
   const allowAutoTopicCreation = input.flag("allowAutoTopicCreation");
   const type = input.field("topicType").ifValid((field) => field.string());

@@ -1,7 +1,7 @@
 import { MAX_PARTITIONS, TOO_MANY_PARTITIONS } from "../catalog/partition-limit.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { AdminRequest } from "./admin-request.ts";
-import { httpError, topicNotFound } from "./http-errors.ts";
+import { httpError } from "./http-errors.ts";
 import { type HttpResponse, isObject, json, NO_CONTENT } from "./http-exchange.ts";
 import type { JsonInput } from "./json-input.ts";
 import type { Route } from "./router.ts";
@@ -26,7 +26,7 @@ function show({ catalog, topics }: BrokerCore, request: AdminRequest): HttpRespo
     return json({ partitions, deleted: false });
   }
   const partitions = catalog.partitions(topic);
-  if (partitions === undefined && !topics.has(topic)) throw topicNotFound(topic);
+  if (partitions === undefined) topics.partitionsOrCreate(topic, false);
   const properties = partitions === undefined ? undefined : catalog.topicProperties(topic);
   return json({ partitions: partitions ?? 0, deleted: false, ...(properties === undefined ? {} : { properties }) });
 }

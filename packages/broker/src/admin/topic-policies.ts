@@ -144,6 +144,7 @@ function brokerDefault(key: keyof Policies, config: BrokerConfig): JsonValue | u
     case "isAllowAutoUpdateSchema":
     case "maxMessageSize":
     case "publishMaxMessageRate":
+    case "subscriptionAuthMode":
     case "subscriptionExpirationTimeMinutes":
       return undefined;
   }

@@ -47,6 +47,9 @@ function create(core: BrokerCore, request: AdminRequest): HttpResponse {
 /** Auto-creates the topic if the policies allow it, as subscribing does. */
 function topicsToSubscribe(core: BrokerCore, request: AdminRequest): PersistentTopic[] {
   const name = topicOf(request);
+  if (core.catalog.hasNamespace(name.namespace) && !core.topics.isKnownOrAllowed(name)) {
+    throw httpError(412, "Topic does not exist and cannot be auto-created");
+  }
   const count = core.topics.partitionsOrCreate(name, true);
   const topics = count > 0 ? topicOrPartitions(core, name) : [core.topics.getOrCreate(name, true)];
   return topics.filter(isPersistent);

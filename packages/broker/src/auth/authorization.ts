@@ -35,6 +35,14 @@ export class Authorization {
     );
   }
 
+  /** Returns Pulsar's reason, from which clients learn their role, if the name lacks a prefix that the namespace demands. */
+  prefixProblem(role: string | undefined, topic: TopicName, subscription: string): string | undefined {
+    if (role === undefined || subscription === "" || subscription.startsWith(role)) return undefined;
+    if (this.mayAdminister(role, topic.tenant) || !this.#catalog.hasNamespace(topic.namespace)) return undefined;
+    if (this.#catalog.namespacePolicies(topic.namespace).subscriptionAuthMode !== "Prefix") return undefined;
+    return `Failed to create consumer - The subscription name needs to be prefixed by the authentication role, like ${role}-xxxx for topic: ${topic.toString()}`;
+  }
+
   /** Whether the role is a superuser or an admin of the tenant. */
   mayAdminister(role: string | undefined, tenant: string | undefined): boolean {
     if (this.#options === undefined || includesRole(this.#options.superUserRoles, role)) return true;

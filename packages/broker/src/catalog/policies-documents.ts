@@ -50,6 +50,7 @@ const TYPES: Record<keyof Policies, "boolean" | "number" | "string" | "object"> 
   schemaValidationEnforced: "boolean",
   isAllowAutoUpdateSchema: "boolean",
   encryptionRequired: "boolean",
+  subscriptionAuthMode: "string",
   autoTopicCreation: "object",
   autoSubscriptionCreation: "object",
   maxProducersPerTopic: "number",

@@ -52,6 +52,8 @@ export interface Policies {
   readonly publishMaxMessageRate?:
     | { readonly publishThrottlingRateInMsg: number; readonly publishThrottlingRateInByte: number }
     | undefined;
+  /** With `Prefix`, a subscription's name must start with the role that uses it. */
+  readonly subscriptionAuthMode?: "None" | "Prefix" | undefined;
   /** Permitted actions by role, such as `produce`, `consume` and `functions`. */
   readonly authPolicies?: Readonly<Record<string, readonly string[]>> | undefined;
 }

@@ -61,12 +61,7 @@ export class TopicRegistry {
     const present = this.get(topic);
     if (present !== undefined) return present;
     this.#checkNamespace(topic);
-    const partitionCount = topic.isPartition ? this.#core.catalog.partitions(topic.partitionedTopic) : undefined;
-    if (partitionCount !== undefined) {
-      if (topic.partitionIndex >= partitionCount) throw notFound(`Topic not found ${topic.toString()}`);
-    } else if (!mayCreate || autoCreationOf(this.#core, topic).kind === "refused") {
-      throw notFound(`Topic ${topic.toString()} does not exist`);
-    }
+    if (!this.#isUsable(topic, mayCreate)) throw notFound(`Topic not found ${topic.toString()}`);
     return this.#create(topic);
   }
 
@@ -87,15 +82,16 @@ export class TopicRegistry {
     this.#watchers.notify("created", created);
   }
 
-  allowsAutoCreation(topic: TopicName): boolean {
-    return autoCreationOf(this.#core, topic).kind !== "refused";
+  /** Whether the topic exists, is a partition of a topic that does, or may be created automatically. */
+  isKnownOrAllowed(topic: TopicName): boolean {
+    if (this.has(topic) || this.#core.catalog.partitions(topic) !== undefined) return true;
+    return this.#isUsable(topic, true) || autoCreationOf(this.#core, topic).kind !== "refused";
   }
 
   /**
    * Returns the partition count to report to a client, or 0 for a non-partitioned topic. With `mayCreate`, auto-creates
    * a missing topic if the policies call for a partitioned one.
-   * @throws ServerFailure TopicNotFound for a missing topic without `mayCreate`, a missing namespace or an out-of-range
-   * partition
+   * @throws ServerFailure TopicNotFound for a missing topic that may not be created, or a missing namespace
    */
   partitionsOrCreate(topic: TopicName, mayCreate: boolean): number {
     const { catalog } = this.#core;
@@ -103,17 +99,10 @@ export class TopicRegistry {
     const present = catalog.partitions(topic);
     if (present !== undefined) return present;
     if (this.has(topic)) return 0;
-    if (topic.isPartition) {
-      const partitionCount = catalog.partitions(topic.partitionedTopic);
-      if (partitionCount !== undefined && topic.partitionIndex >= partitionCount)
-        throw notFound(`Topic not found ${topic.toString()}`);
-      if (partitionCount !== undefined || mayCreate) return 0;
-      throw notFound(`Topic not found ${topic.toString()}`);
-    }
-    if (!mayCreate) throw notFound("");
+    if (!this.#isUsable(topic, mayCreate)) throw notFound(`Topic ${topic.toString()} not found`);
     const auto = autoCreationOf(this.#core, topic);
-    // A non-partitioned topic is created, or rejected, when its first producer or consumer connects.
-    if (auto.kind !== "partitioned") return 0;
+    // A non-partitioned topic is created when its first producer or consumer connects.
+    if (topic.isPartition || auto.kind !== "partitioned") return 0;
     catalog.setPartitions(topic, auto.partitions);
     return auto.partitions;
   }
@@ -193,6 +182,14 @@ export class TopicRegistry {
     // Do not force-delete a topic without subscriptions, so that one created in the meantime keeps it alive.
     this.delete(topic.name, topic.subscriptions.size > 0);
     this.#core.logger.info("Deleted inactive topic", { topic: topic.name.toString() });
+  }
+
+  /** Whether a request may use a topic that is neither loaded nor stored. */
+  #isUsable(topic: TopicName, mayCreate: boolean): boolean {
+    const count = topic.isPartition ? this.#core.catalog.partitions(topic.partitionedTopic) : undefined;
+    if (count === undefined) return mayCreate && autoCreationOf(this.#core, topic).kind !== "refused";
+    // The policy does not apply to a topic's partitions. Non-persistent ones are never stored, so they always exist.
+    return topic.partitionIndex < count && (mayCreate || !topic.isPersistent);
   }
 
   #isStored(topic: TopicName): boolean {

@@ -53,7 +53,7 @@ export function onPartitionedMetadata(session: Session, body: CommandPartitioned
 /** @throws ServerFailure TopicNotFound with an empty message */
 function partitionsOf({ core }: Session, topic: TopicName, mayCreate: boolean): number {
   try {
-    return core.topics.partitionsOrCreate(topic, mayCreate && core.topics.allowsAutoCreation(topic));
+    return core.topics.partitionsOrCreate(topic, mayCreate);
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.serverError !== ServerError.TopicNotFound) throw error;
     throw new ServerFailure(ServerError.TopicNotFound, "");

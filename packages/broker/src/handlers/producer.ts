@@ -10,7 +10,7 @@ import { ReadHold } from "../server/connection.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AccessMode, AttachedProducer, ProducerRequest } from "../topic/topic.ts";
 import type { ProducerSlot } from "./producer-slots.ts";
-import { checkConnectionLimit, checkMayUse, checkOwned } from "./request-checks.ts";
+import { checkConnectionLimit, checkMaySubscribe, checkMayUse, checkOwned } from "./request-checks.ts";
 import { propertiesOf, schemaOf } from "./request-fields.ts";
 import type { Session } from "./session.ts";
 
@@ -31,7 +31,7 @@ export async function onProducer(session: Session, body: CommandProducer): Promi
   const { core, producers } = session;
   const topicName = TopicName.parse(body.topic);
   checkMayUse(session, topicName, "produce");
-  if (body.initialSubscriptionName) checkMayUse(session, topicName, "consume");
+  if (body.initialSubscriptionName) checkMaySubscribe(session, topicName, body.initialSubscriptionName);
   const present = producers.get(body.producerId);
   if (present?.producer?.isClosed === true) {
     // The producer was fenced, so treat this as a new request.

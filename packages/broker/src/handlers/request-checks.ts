@@ -15,6 +15,15 @@ export function checkMayUse(session: Session, topic: TopicName, action: TopicAct
   }
 }
 
+/** @throws ServerFailure AuthorizationError */
+export function checkMaySubscribe(session: Session, topic: TopicName, subscription: string): void {
+  for (const role of session.roles) {
+    const problem = session.core.authorization.prefixProblem(role, topic, subscription);
+    if (problem !== undefined) throw new ServerFailure(ServerError.AuthorizationError, problem, 401);
+  }
+  checkMayUse(session, topic, "consume");
+}
+
 /** Listing requires lookup permission on the namespace. @throws ServerFailure AuthorizationError */
 export function checkMayList(session: Session, namespace: NamespaceName): void {
   const { core, roles } = session;

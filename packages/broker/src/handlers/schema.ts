@@ -54,9 +54,7 @@ function findSchema(
 export function onGetOrCreateSchema(session: Session, body: CommandGetOrCreateSchema): void {
   const topic = TopicName.parse(body.topic);
   checkMayUse(session, topic, "produce");
-  if (session.core.topics.get(topic) === undefined) {
-    throw new ServerFailure(ServerError.TopicNotFound, `Topic not found ${topic.toString()}`);
-  }
+  session.core.topics.getOrCreate(topic, false);
   const schema = schemaOf(body.schema);
   session.connection.send("GET_OR_CREATE_SCHEMA_RESPONSE", {
     requestId: body.requestId,

@@ -12,7 +12,7 @@ import { ServerFailure } from "../server-failure.ts";
 import type { AttachedConsumer } from "../subscription/subscription.ts";
 import type { SubscribeRequest, SubscriptionType, Topic } from "../topic/topic.ts";
 import type { ConsumerSlot } from "./consumer-slots.ts";
-import { checkConnectionLimit, checkMayUse, checkOwned } from "./request-checks.ts";
+import { checkConnectionLimit, checkMaySubscribe, checkOwned } from "./request-checks.ts";
 import { propertiesOf, schemaOf } from "./request-fields.ts";
 import type { Session } from "./session.ts";
 
@@ -27,7 +27,7 @@ const SUBSCRIPTION_TYPES: ReadonlyMap<number, SubscriptionType> = new Map([
 export async function onSubscribe(session: Session, body: CommandSubscribe): Promise<void> {
   const { consumers, connection } = session;
   const topicName = TopicName.parse(body.topic);
-  checkMayUse(session, topicName, "consume");
+  checkMaySubscribe(session, topicName, body.subscription);
   if (body.subscription === "") {
     throw new ServerFailure(ServerError.NotAllowedError, "The subscription name must not be empty");
   }
@@ -73,7 +73,6 @@ async function attach(
 
 function topicOf({ core }: Session, name: TopicName, mayCreate: boolean): Topic {
   try {
-    // A partition is created on first use even if topic creation is not allowed.
     return core.topics.getOrCreate(name, mayCreate);
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.serverError !== ServerError.TopicNotFound) throw error;

@@ -30,7 +30,7 @@ describe("subscriptions and messages over HTTP", () => {
     const { call } = await startAdmin();
     expect((await call("PUT", `${P}/new/subscription/s`)).status).toBe(204);
     await call("POST", "/admin/v2/namespaces/public/default/autoTopicCreation", { allowAutoTopicCreation: false });
-    expect((await call("PUT", `${P}/other/subscription/s`)).status).toBe(404);
+    expect((await call("PUT", `${P}/other/subscription/s`)).status).toBe(412);
   });
 
   it("creates a subscription on every partition that lacks it", async () => {

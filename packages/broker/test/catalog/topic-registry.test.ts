@@ -32,7 +32,7 @@ describe("topic registry", () => {
 
   it("does not auto-create a topic if the caller or namespace forbids it", () => {
     const { catalog, topics } = catalogFixture().core;
-    expect(failureOf(() => topics.getOrCreate(TOPIC, false)).reason).toBe(`Topic ${TOPIC.toString()} does not exist`);
+    expect(failureOf(() => topics.getOrCreate(TOPIC, false)).reason).toBe(`Topic not found ${TOPIC.toString()}`);
     catalog.setNamespacePolicies(PUBLIC_DEFAULT, { autoTopicCreation: { allowAutoTopicCreation: false } });
     expect(failureOf(() => topics.getOrCreate(TOPIC, true)).status).toBe(404);
     expect(topics.create(TOPIC).name).toEqual(TOPIC);
@@ -68,7 +68,7 @@ describe("topic registry", () => {
     const { catalog, topics } = catalogFixture().core;
     catalog.setPartitions(TOPIC, 2);
     expect(failureOf(() => topics.getOrCreate(TOPIC.partition(2), true)).status).toBe(404);
-    expect(failureOf(() => topics.partitionsOrCreate(TOPIC.partition(2), true)).reason).toContain("Topic not found");
+    expect(failureOf(() => topics.partitionsOrCreate(TOPIC.partition(2), true)).reason).toContain("not found");
     expect(topics.partitionsOrCreate(TOPIC.partition(1), false)).toBe(0);
     expect(failureOf(() => topics.create(TOPIC.partition(2))).status).toBe(412);
   });
@@ -78,7 +78,7 @@ describe("topic registry", () => {
     catalog.setPartitions(TOPIC, 2);
     topics.delete(TOPIC.partition(1), false);
     expect(topics.has(TOPIC.partition(1))).toBe(false);
-    expect(topics.getOrCreate(TOPIC.partition(1), false).name.partitionIndex).toBe(1);
+    expect(topics.getOrCreate(TOPIC.partition(1), true).name.partitionIndex).toBe(1);
   });
 
   it("auto-creates a partitioned topic on a metadata request if the policy says so", () => {

@@ -107,10 +107,9 @@ export class FakeCore {
     return {
       get: (name: TopicName) => this.topics.get(name.toString()),
       getOrCreate: (name: TopicName, mayCreate: boolean) => {
-        if (!mayCreate && !this.topics.has(name.toString())) throw notFound(`Topic ${name.toString()} does not exist`);
+        if (!mayCreate && !this.topics.has(name.toString())) throw notFound(`Topic not found ${name.toString()}`);
         return this.topic(name);
       },
-      allowsAutoCreation: () => true,
       partitionsOrCreate: (name: TopicName, mayCreate: boolean) => {
         const count = this.partitions.get(name.toString());
         if (count === undefined && !mayCreate && !this.topics.has(name.toString())) throw notFound("");
