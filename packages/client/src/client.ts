@@ -25,6 +25,7 @@ import { resolveConsumerOptions } from "./consumer/options/resolve-consumer-opti
 import { withCallerStack } from "./core/caller-stack.ts";
 import type { Closable } from "./core/client-context.ts";
 import { KeepAlive } from "./core/keep-alive.ts";
+import { withConsumeGrant, withLookupGrant } from "./core/missing-grant.ts";
 import { createConsumer } from "./create/create-consumer.ts";
 import { createProducer } from "./create/create-producer.ts";
 import { createReader } from "./create/create-reader.ts";
@@ -201,6 +202,7 @@ export class PulsarClient {
       clusterEpoch: () => clusters.epoch,
       serviceUrl: () => clusters.serviceUrl,
       createProducer,
+      rolePrefix: { role: undefined },
       nextProducerId: () => producerId++,
       nextConsumerId: () => consumerId++,
     };
@@ -369,7 +371,11 @@ export class PulsarClient {
       return segments.map((segment) => segment.topic);
     }
     const name = parseTopic(topic);
-    const count = await withCallerStack(call.signal, () => countPartitions(name.toString(), this.#context, { signal }));
+    const count = await withCallerStack(call.signal, () =>
+      countPartitions(name.toString(), this.#context, { signal }).catch((error: unknown) => {
+        throw withLookupGrant(error);
+      }),
+    );
     if (count === 0) return [name.toString()];
     return Array.from({ length: count }, (_, index) => name.partition(index).toString());
   }
@@ -467,7 +473,8 @@ export class PulsarClient {
       return closable;
     } catch (error) {
       await addMigrationHint(error, this.#context, this.#closing.signal);
-      throw await withConflictingVersion(error, this.#context.lookup);
+      // A producer's error already names its grant.
+      throw withConsumeGrant(await withConflictingVersion(error, this.#context.lookup));
     } finally {
       this.#creating.delete(creating);
       this.#keepAlive.release(creating);

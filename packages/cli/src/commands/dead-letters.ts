@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { type Consumer, type Message, type Producer, Schema } from "@pulsewire/client";
+import { temporarySubscription } from "@pulsewire/client/internal";
 import { TopicName } from "@pulsewire/protocol";
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { Properties } from "../arguments.ts";
@@ -168,8 +169,7 @@ async function subscribe(context: Context, topic: string, subscription: string |
     return await context.client.subscribe(
       {
         topic,
-        subscription: subscription ?? `pulsewire-list-${randomUUID()}`,
-        subscriptionMode: subscription === undefined ? "NonDurable" : "Durable",
+        ...(subscription === undefined ? temporarySubscription(`pulsewire-list-${randomUUID()}`) : { subscription }),
         subscriptionInitialPosition: "Earliest",
         schema: WRITER_CODECS,
         cryptoFailureAction: "CONSUME",

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
+import { temporarySubscription } from "@pulsewire/client/internal";
 import type { CompressionType } from "@pulsewire/protocol";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
@@ -42,8 +43,9 @@ export async function consume(context: Context, topic: string, flags: ConsumeFla
   const consumer = await context.client.subscribe(
     {
       topic,
-      subscription: flags.subscription ?? `pulsewire-perf-${randomUUID()}`,
-      subscriptionMode: flags.subscription === undefined ? "NonDurable" : "Durable",
+      ...(flags.subscription === undefined
+        ? temporarySubscription(`pulsewire-perf-${randomUUID()}`)
+        : { subscription: flags.subscription }),
       subscriptionType: flags.type,
       subscriptionInitialPosition: flags.from,
     },

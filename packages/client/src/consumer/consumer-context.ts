@@ -4,6 +4,8 @@ import type { ResolvedProducerOptions } from "../producer/producer-options.ts";
 
 /** The client's services, and a way to publish retries and dead letters to any kind of topic. */
 export interface ConsumerContext extends ClientContext {
+  /** The prefix of generated subscription names, once a broker has demanded one. */
+  readonly rolePrefix?: { role: string | undefined };
   createProducer<T>(
     options: ResolvedProducerOptions<T>,
     context: ClientContext,

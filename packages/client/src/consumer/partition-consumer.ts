@@ -379,7 +379,9 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     });
     const request = { ...partition.errorContext, timeoutMs, signal };
     const subscribe = toSubscribe(partition, this.#position.subscribeState, connection.protocolVersion);
-    await connection.request("SUBSCRIBE", subscribe, request);
+    await partition.subscriptionName.subscribe((subscription) =>
+      connection.request("SUBSCRIBE", { ...subscribe, subscription }, request),
+    );
     await this.#position.onSubscribed(connection, request);
   }
 

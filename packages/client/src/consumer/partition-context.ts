@@ -14,6 +14,7 @@ import type { ConsumerContext } from "./consumer-context.ts";
 import type { ResolvedConsumerOptions } from "./options/resolve-consumer-options.ts";
 import { EpochMark } from "./receiving/epoch-mark.ts";
 import { type EntrySource, ReceivedMessage } from "./receiving/received-message.ts";
+import { SubscriptionName } from "./subscription/role-prefix.ts";
 import type { StartPosition } from "./subscription/start-position.ts";
 
 export interface PartitionConsumerOptions<T> {
@@ -43,6 +44,7 @@ export class PartitionContext<T> {
   readonly clock: Clock;
   readonly consumerId: number;
   readonly session: Session;
+  readonly subscriptionName: SubscriptionName;
   readonly source: EntrySource<T>;
   readonly emitter: TypedEmitter<ConsumerEvents>;
   readonly totals: ConsumerTotals;
@@ -77,6 +79,7 @@ export class PartitionContext<T> {
     this.clock = context.clock;
     this.consumerId = context.nextConsumerId();
     this.session = new Session({ ...context, kind: "consumer", topic, attachment });
+    this.subscriptionName = new SubscriptionName(options, context.rolePrefix);
     const writers = createWriterSchemas({ ...context, schema, topic, signal: this.signal });
     this.source = { topic, partitionIndex, schema, writers, positionEpoch: {}, disconnects: 0 };
     this.emitter = emitter;

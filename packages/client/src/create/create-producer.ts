@@ -1,6 +1,6 @@
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
-import { AuthorizationError } from "../errors.ts";
+import { withMissingGrant } from "../core/missing-grant.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { PartitionedProducer } from "../producer/partitioned-producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "../producer/producer-options.ts";
@@ -20,16 +20,15 @@ export async function createProducer<T>(
   try {
     return await (isScalable(given.topic) ? createScalableProducer : createClassicProducer)(given, context, signal);
   } catch (error) {
-    throw explainDenial(error, given);
+    throw withMissingGrant(error, grantOf(given));
   }
 }
 
 /** Apache Pulsar reports a missing `consume` permission for the initial subscription as one to produce. */
-function explainDenial(error: unknown, { topic, initialSubscriptionName }: ProducerSettings): unknown {
-  if (!(error instanceof AuthorizationError) || initialSubscriptionName === undefined) return error;
+function grantOf({ topic, initialSubscriptionName }: ProducerSettings): string {
+  if (initialSubscriptionName === undefined) return '"produce" on the topic or its namespace';
   const reason = `because of the initial subscription "${initialSubscriptionName}", even if that exists`;
-  const message = `grant the role both "produce" and "consume" on ${topic}; it needs "consume" ${reason}: ${error.message}`;
-  return new AuthorizationError(message, { topic: error.topic, serverError: error.serverError, cause: error });
+  return `both "produce" and "consume" on ${topic}; it needs "consume" ${reason}`;
 }
 
 async function createClassicProducer<T>(

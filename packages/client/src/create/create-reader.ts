@@ -2,6 +2,7 @@ import { isScalable } from "@pulsewire/protocol/internal";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import { type ResolvedConsumerOptions, resolveConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
+import { temporarySubscription } from "../consumer/subscription/role-prefix.ts";
 import { ConsumerReader } from "../reader/consumer-reader.ts";
 import type { Reader } from "../reader/reader.ts";
 import { readerFactory } from "../reader/reader-factory.ts";
@@ -94,14 +95,25 @@ function toConsumerOptions<T>(
   context: ConsumerContext,
   reader: () => Reader<T>,
 ): ResolvedConsumerOptions<T> {
-  const { topics, isMultiTopic, title, start, readerName, subscriptionName, readerListener, keyHashRanges, ...shared } =
-    options;
+  const {
+    topics,
+    isMultiTopic,
+    title,
+    start,
+    readerName,
+    subscriptionName,
+    readerListener,
+    keyHashRanges,
+    hasGeneratedName,
+    ...shared
+  } = options;
   return resolveConsumerOptions<T>(
     {
       ...shared,
       topic,
-      subscription: subscriptionName,
-      subscriptionMode: "NonDurable",
+      ...(hasGeneratedName
+        ? temporarySubscription(subscriptionName)
+        : { subscription: subscriptionName, subscriptionMode: "NonDurable" }),
       consumerName: readerName,
       messageListener: readerListener && ((message) => readerListener(message, reader())),
     },

@@ -8,6 +8,8 @@ export { type ProxyRoute, proxyRouteOf } from "../connection/proxy-route.ts";
 export { type ServiceTarget, tlsContextOf } from "../connection/service-target.ts";
 export { failureReasonOf } from "../consumer/dead-letter/failure-reason.ts";
 export { neverCloses } from "../consumer/receiving/message-listener.ts";
+export { GENERATED_NAME, temporarySubscription } from "../consumer/subscription/role-prefix.ts";
+export { requiredPrefixOf } from "../core/missing-grant.ts";
 export { HttpRequester } from "../lookup/http-requester.ts";
 export { followRedirects, isPermissionDenied, reasonIn } from "../lookup/http-responses.ts";
 export { topicSchemaOfJson } from "../lookup/schema-json.ts";

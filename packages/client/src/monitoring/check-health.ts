@@ -1,5 +1,6 @@
 import { anySignal, type Clock, isScalable, MAX_TIMER_MS, waitFor } from "@pulsewire/protocol/internal";
 import type { ClientContext, Closable } from "../core/client-context.ts";
+import { withLookupGrant } from "../core/missing-grant.ts";
 import { ConnectError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import { fetchLayout } from "../topics/layout-watch.ts";
@@ -130,7 +131,10 @@ function attachmentOf({ topic, name, subscription, state }: Closable): Attachmen
 async function measure(clock: Clock, signal: AbortSignal, work: () => Promise<unknown>): Promise<HealthCheck> {
   const startedAt = clock.monotonicNow();
   const onTimeout = (): TimeoutError => new TimeoutError("the health check timed out");
-  const error = await waitFor(work(), { signal, clock, onTimeout }).then(() => undefined, toPulsarError);
+  const error = await waitFor(work(), { signal, clock, onTimeout }).then(
+    () => undefined,
+    (failure: unknown) => toPulsarError(withLookupGrant(failure)),
+  );
   return { isHealthy: error === undefined, latencyMs: clock.monotonicNow() - startedAt, error };
 }
 

@@ -4,6 +4,7 @@ import { type MessageLimits, readMessageLimits } from "../consumer/options/messa
 import { randomName, readSchema } from "../consumer/options/resolve-consumer-options.ts";
 import { readTopics } from "../consumer/options/topic-selection.ts";
 import { areHashRanges, type StickyHashRange } from "../consumer/subscription/key-shared-policy.ts";
+import { hasGeneratedName } from "../consumer/subscription/role-prefix.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import type { Schema } from "../schema/schema.ts";
 import type { CryptoKeyReader } from "../security/crypto/crypto-key-reader.ts";
@@ -51,7 +52,10 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly readerName?: string | undefined;
   /** The reader's subscription name. Defaults to `reader-` plus ten random hex digits. */
   readonly subscriptionName?: string | undefined;
-  /** Prefix for the generated subscription name, for prefix-based permissions. Conflicts with `subscriptionName`. */
+  /**
+   * Prefix for the generated subscription name. Conflicts with `subscriptionName`. Default: the role if the broker demands
+   * it, as with `subscriptionAuthMode=Prefix`, and otherwise none.
+   */
   readonly subscriptionRolePrefix?: string | undefined;
   /** Number of messages to prefetch per partition. Default 1000, minimum 1. A batch may exceed it. */
   readonly receiverQueueSize?: number | undefined;
@@ -100,6 +104,8 @@ export interface ResolvedReaderOptions<T>
   /** The placeholder topic name of a multi-topic reader. */
   readonly title: string;
   readonly start: ReaderStart;
+  /** Whether the user chose neither the subscription's name nor its prefix. */
+  readonly hasGeneratedName: boolean;
 }
 
 const SUBSCRIPTION_DIGITS = 10;
@@ -122,6 +128,8 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     startMessageIdInclusive: read.boolean("startMessageIdInclusive", false),
     readerName: read.text("readerName") ?? randomName(random),
     subscriptionName: readSubscriptionName(read, random),
+    hasGeneratedName:
+      hasGeneratedName(options) || !(read.has("subscriptionName") || read.has("subscriptionRolePrefix")),
     receiverQueueSize: read.integer("receiverQueueSize", { default: 1000, min: 1 }),
     receiverQueueSizeBytes: read.integer("receiverQueueSizeBytes", { default: 64 * 1024 * 1024, min: 1 }),
     autoUpdatePartitions: read.boolean("autoUpdatePartitions", true),

@@ -5,6 +5,7 @@ import type { Connection } from "../connection/connection.ts";
 import { supports } from "../connection/protocol-support.ts";
 import type { ResponseBody } from "../connection/request-types.ts";
 import type { ClientContext } from "../core/client-context.ts";
+import { withMissingGrant } from "../core/missing-grant.ts";
 import { AlreadyClosedError, NotAllowedError, PulsarError, TimeoutError, UnknownServerError } from "../errors.ts";
 import { retry } from "../session/retry.ts";
 import { hasCode } from "../util/has-code.ts";
@@ -65,7 +66,10 @@ export class TransactionCoordinators {
       return { txnidLeastBits, txnidMostBits };
     } catch (error) {
       this.#count = undefined;
-      throw error;
+      throw withMissingGrant(
+        error,
+        '"produce" on the namespace pulsar/system, where transactions look up their coordinator',
+      );
     }
   }
 

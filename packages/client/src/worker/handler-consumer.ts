@@ -216,10 +216,13 @@ export class HandlerConsumer<D extends Dispatch> {
     if (retry.mode !== "retryTopic" || !isRetryTopic(error.topic ?? "", subscription)) return error;
     const advice = 'and the dead letter topic, or set retry.mode to "inline" to need only the latter';
     if (error.code === "TOPIC_NOT_FOUND") {
-      return new TopicNotFoundError(`the retry topic does not exist: create it ${advice}`, context);
+      return new TopicNotFoundError(`the retry topic does not exist: create it ${advice}: ${error.message}`, context);
     }
     return error.code === "AUTHORIZATION"
-      ? new AuthorizationError(`the retry topic is not permitted: grant access to it ${advice}`, context)
+      ? new AuthorizationError(
+          `the retry topic is not permitted: grant access to it ${advice}: ${error.message}`,
+          context,
+        )
       : error;
   }
 

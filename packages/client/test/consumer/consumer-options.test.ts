@@ -23,6 +23,7 @@ describe("consumer options", () => {
       ...GIVEN,
       selection: { kind: "topic", topic: "t" },
       growsReceiverQueue: true,
+      hasGeneratedName: false,
       subscriptionType: "Exclusive",
       subscriptionInitialPosition: "Latest",
       subscriptionMode: "Durable",

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { MessageId, type Reader, type ReaderStartId } from "@pulsewire/client";
+import { GENERATED_NAME } from "@pulsewire/client/internal";
 import { partitionOf } from "@pulsewire/protocol/internal";
 import {
   type EndpointTopic,
@@ -30,6 +31,7 @@ export async function openReader(
   const options = {
     maxDecompressedSizeBytes: MAX_DECOMPRESSED_BYTES,
     subscriptionName,
+    [GENERATED_NAME]: true,
     topic: endpointTopicName(endpoint),
     startMessageId: start === "earliest" && startAfter ? startOfPartitions(startAfter) : start,
     receiverQueueSize: size,

@@ -36,6 +36,11 @@ export interface PulsarClientProxyOptions {
    */
   readonly replyTopic?: string | undefined;
   /**
+   * The durable subscription on `replyTopic`. Default `caller`. With `subscriptionAuthMode=Prefix` it must start with
+   * the role.
+   */
+  readonly replySubscription?: string | undefined;
+  /**
    * Creates `replyTopic` and the topics in `producers` before the first event or request. Implies `eagerConnect`, so
    * `connect()` waits for it. Default: relies on topic auto-creation.
    */
@@ -65,6 +70,8 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions): Resolved
   const producers =
     read.value("producers", undefined, areSettings, "an object of producer options keyed by topic") ?? {};
   const replyTopic = read.text("replyTopic");
+  // Not `replies`: that is the non-durable subscription, which Pulsar rejects if a durable one has its name.
+  const replySubscription = read.text("replySubscription") ?? "caller";
   read.finish();
   const { client } = options;
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
@@ -78,6 +85,7 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions): Resolved
     requestTimeoutMs,
     maxProducers,
     replyTopic,
+    replySubscription,
     declareTopics,
     producerTopics: [...byTopic.keys()],
     settingsOf,

@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { WritePacket } from "@nestjs/microservices";
 import {
   AlreadyClosedError,
+  AuthorizationError,
   type Consumer,
   type Message,
   type ProducerMessage,
@@ -10,12 +11,12 @@ import {
   TimeoutError,
   TopicNotFoundError,
 } from "@pulsewire/client";
-import { inRootContext, neverCloses } from "@pulsewire/client/internal";
+import { inRootContext, neverCloses, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
 import { isNonPersistent, now } from "@pulsewire/protocol/internal";
 import type { Attacher } from "../connection.ts";
 import { decodePayload } from "../wire/payload.ts";
 import { PROPERTIES } from "../wire/properties.ts";
-import { DURABLE_SUBSCRIPTION, type ReplyTopic } from "./reply-topic.ts";
+import type { ReplyTopic } from "./reply-topic.ts";
 import { StreamControl } from "./stream-control.ts";
 
 const MAX_ANSWERED_TOPICS = 1000;
@@ -159,7 +160,7 @@ export class ReplyConsumer {
       return consumer;
     } catch (error) {
       this.#consumer = undefined;
-      throw explainOpenError(error, this.topic);
+      throw explainOpenError(error, this.#replyTopic);
     }
   }
 
@@ -167,9 +168,8 @@ export class ReplyConsumer {
     return await this.#client.subscribe(
       {
         topic: this.topic,
-        subscription: isDurable ? DURABLE_SUBSCRIPTION : "replies",
+        ...(isDurable ? { subscription: this.#replyTopic.subscription } : temporarySubscription("replies")),
         subscriptionType: "Exclusive",
-        subscriptionMode: isDurable ? "Durable" : "NonDurable",
         messageListener: neverCloses<Uint8Array>((message, consumer) => {
           this.#onReply(message);
           // The promise lets callers send their next requests between replies. Otherwise a batch of replies would leave no
@@ -242,9 +242,18 @@ export class ReplyConsumer {
   }
 }
 
-function explainOpenError(error: unknown, topic: string): unknown {
-  if (!PulsarError.isPulsarError(error) || error.code !== "TOPIC_NOT_FOUND") return error;
-  const advice = `set replyTopic to a topic that exists and has the subscription "${DURABLE_SUBSCRIPTION}"`;
+function explainOpenError(error: unknown, { topic, subscription }: ReplyTopic): unknown {
+  if (!PulsarError.isPulsarError(error)) return error;
+  const context = { topic, serverError: error.serverError, cause: error };
+  const role = requiredPrefixOf(error);
+  if (role !== undefined) {
+    return new AuthorizationError(
+      `set replySubscription to a name that starts with "${role}": ${error.message}`,
+      context,
+    );
+  }
+  if (error.code !== "TOPIC_NOT_FOUND") return error;
+  const advice = `set replyTopic to a topic that exists and has the subscription "${subscription}"`;
   const message = `the reply topic ${topic} does not exist; ${advice}: ${error.message}`;
-  return new TopicNotFoundError(message, { topic, serverError: error.serverError, cause: error });
+  return new TopicNotFoundError(message, context);
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { type Consumer, type Message, type PulsarClient, PulsarError } from "@pulsewire/client";
-import { inRootContext } from "@pulsewire/client/internal";
+import { inRootContext, temporarySubscription } from "@pulsewire/client/internal";
 import { isNonPersistent, monotonicNow, withDomain, withoutDomain } from "@pulsewire/protocol/internal";
 import { isString, type OptionReader } from "../option-reader.ts";
 import { PROPERTIES } from "../wire/properties.ts";
@@ -122,8 +122,7 @@ export class ControlTopic {
       this.#consumer = await this.#client.subscribe(
         {
           topic: this.topic,
-          subscription: `cancellations-${randomUUID()}`,
-          subscriptionMode: "NonDurable",
+          ...temporarySubscription(`cancellations-${randomUUID()}`),
           messageListener,
         },
         { signal },

@@ -1,5 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { HandlerConsumer, type HandlingPlan, MessageStatistics, type RateLimiter } from "@pulsewire/client/internal";
+import {
+  HandlerConsumer,
+  type HandlingPlan,
+  MessageStatistics,
+  type RateLimiter,
+  temporarySubscription,
+} from "@pulsewire/client/internal";
 import { isNonPersistent, sharedDeadLetterTopicOf, systemClock } from "@pulsewire/protocol/internal";
 import { sourceOf } from "../wire/topics-pattern.ts";
 import { type DispatchServices, MessageDispatch } from "./message-dispatch.ts";
@@ -30,7 +36,7 @@ export function handlingPlanOf(plan: ConsumerPlan): HandlingPlan {
     options,
     consumer: {
       // A broadcast needs one subscription per instance. The client's metrics group them by this form of name.
-      ...(broadcast && { subscription: `${subscription}-broadcast-${randomUUID()}`, subscriptionMode: "NonDurable" }),
+      ...(broadcast && temporarySubscription(`${subscription}-broadcast-${randomUUID()}`)),
       schema,
       ...others,
       ...(isPattern ? { topicsPattern: topic, regexSubscriptionMode, patternAutoDiscoveryPeriodMs } : { topic }),

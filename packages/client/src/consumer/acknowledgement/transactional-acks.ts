@@ -74,7 +74,7 @@ export class TransactionalAcks<T> {
 
   #acknowledge(work: TransactionWork, ackType: number, locations: readonly MessageLocation[]): Promise<void> {
     const entries = entriesAt(locations);
-    const { topic, subscription, subscriptionType } = this.#partition.options;
+    const { topic, subscriptionType } = this.#partition.options;
     if (work.stateError !== undefined) {
       this.#deliveries.redeliver(entries);
       return Promise.reject(work.stateError);
@@ -94,7 +94,7 @@ export class TransactionalAcks<T> {
     const acknowledge = async (): Promise<void> => {
       try {
         // The topic includes the partition suffix, as the coordinator expects.
-        await work.enlistSubscription(topic, subscription);
+        await work.enlistSubscription(topic, this.#partition.subscriptionName.current);
         if (positionEpoch !== this.#partition.source.positionEpoch) throw this.#acknowledger.staleError();
         await request(isCumulative ? locations.map(toCumulativeId) : toIds(locations));
         if (isOrdered(subscriptionType)) this.#deliveries.redeliverOnAbort(work, entries);

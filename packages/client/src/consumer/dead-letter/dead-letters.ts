@@ -6,13 +6,7 @@ import {
   warnOnce,
   withoutSegment,
 } from "@pulsewire/protocol/internal";
-import {
-  AuthorizationError,
-  IncompatibleSchemaError,
-  InvalidMessageError,
-  PulsarError,
-  TopicNotFoundError,
-} from "../../errors.ts";
+import { IncompatibleSchemaError, InvalidMessageError, PulsarError, type PulsarErrorCode } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerOptions } from "../../producer/producer-options.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
@@ -239,11 +233,11 @@ export class DeadLetters<T> {
     });
   }
 
-  /** A missing permission or topic needs an operator, so it is reported even without a logger. */
+  /** A missing permission, topic, subscription or schema needs an operator, so it is reported even without a logger. */
   #logFailure(error: unknown): void {
     const { logger } = this.#partition.context;
     const { topic } = this.#partition.options;
-    if (logger === silentLogger && (error instanceof AuthorizationError || error instanceof TopicNotFoundError)) {
+    if (logger === silentLogger && error instanceof PulsarError && NEEDS_OPERATOR.includes(error.code)) {
       const text = `messages are redelivered until they can be stored in ${this.#deadLetterTopic}: ${error.message}`;
       warnOnce(logger, "PULSEWIRE_DEAD_LETTER_FAILED", text);
     } else logger.warn("failed to publish a dead letter", { topic, error: describeError(error) });
@@ -305,3 +299,10 @@ function isMessage<T>(value: Message<T>): boolean {
 function describeError(error: unknown): string {
   return error instanceof PulsarError ? `${error.code}: ${error.message}` : String(error);
 }
+
+const NEEDS_OPERATOR: readonly PulsarErrorCode[] = [
+  "AUTHORIZATION",
+  "TOPIC_NOT_FOUND",
+  "NOT_ALLOWED",
+  "INCOMPATIBLE_SCHEMA",
+];

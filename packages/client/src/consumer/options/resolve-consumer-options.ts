@@ -11,6 +11,7 @@ import type { ConsumerInterceptor } from "../interceptors.ts";
 import { type ResolvedBatchReceivePolicy, readBatchReceivePolicy } from "../receiving/batch-receive-policy.ts";
 import type { MessageListener } from "../receiving/message-listener.ts";
 import { isKeySharedPolicy, KEY_SHARED_POLICY_RULE } from "../subscription/key-shared-policy.ts";
+import { hasGeneratedName } from "../subscription/role-prefix.ts";
 import { isOrdered } from "../subscription/subscribe-command.ts";
 import type { ConsumerOptions, ConsumerSettings, SubscriptionType } from "./consumer-options.ts";
 import { readMessageLimits } from "./message-limits.ts";
@@ -35,6 +36,8 @@ interface Computed {
   readonly retriesUndecryptable?: boolean | undefined;
   /** Set if `receiverQueueSize` is the default, and a larger queue would keep no messages from other consumers. */
   readonly growsReceiverQueue?: boolean | undefined;
+  /** Set if Pulsewire made up the subscription's name. */
+  readonly hasGeneratedName?: boolean | undefined;
 }
 
 /** Consumer options with defaults applied. `deadLetterPolicy` is always set with `retryEnable`. */
@@ -63,6 +66,7 @@ export function resolveConsumerOptions<T>(options: ConsumerOptions<T>, random: R
     topic: selection.kind === "topic" ? selection.topic : `MultiTopicsConsumer-${randomName(random)}`,
     selection,
     subscription: read.requiredText("subscription"),
+    hasGeneratedName: hasGeneratedName(options),
     subscriptionType: read.oneOf("subscriptionType", SUBSCRIPTION_TYPES, "Exclusive"),
     subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], "Latest"),
     subscriptionMode: read.oneOf("subscriptionMode", ["Durable", "NonDurable"], "Durable"),

@@ -33,12 +33,11 @@ export function toSubscribe<T>(
   { options, consumerId, isDurable }: PartitionContext<T>,
   state: SubscribeState,
   protocolVersion: number,
-): Omit<CommandSubscribe, "requestId"> {
+): Omit<CommandSubscribe, "requestId" | "subscription"> {
   const { start, startMessageRollbackDurationSec } = state;
   const { info } = options.schema;
   return {
     topic: options.topic,
-    subscription: options.subscription,
     subType: SubType[options.subscriptionType],
     consumerId,
     consumerName: options.consumerName,
