@@ -149,7 +149,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     sse: Object.assign((given: SseOptions) => createSseRoute(resolveSseOptions(given), sse), {
       shared: (given: SharedSseOptions) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),
-    pull: (given) => createPullRoute(given, { client, availability, lifecycle }),
+    pull: (given) => createPullRoute(given, { client, availability, lifecycle }, logger),
     websocket: (given = {}) =>
       new ExpressGateway(given, { client: clientWithDeadlines(client, availability), lifecycle, logger }),
     liveness: () => createLiveness(health),

@@ -1,4 +1,5 @@
 import { STATUS_CODES } from "node:http";
+import { type Logger, PulsarError } from "@pulsewire/client";
 import type { ErrorRequestHandler, Request, RequestHandler, Response } from "express";
 import type { HttpProblem } from "./http-problem.ts";
 import { toJsonText } from "./json-text.ts";
@@ -18,13 +19,18 @@ export function sendProblem(request: Request, response: Response, problem: HttpP
 /**
  * Wraps an async handler, because Express 4 leaves the request hanging on a rejection. Known errors become problem
  * responses; the rest go to the application's error handlers.
+ *
+ * @param logger gets the broker's reason for a 403 or 404, which the response omits
  */
-export function handle(run: (request: Request, response: Response) => Promise<void>): RequestHandler {
+export function handle(run: (request: Request, response: Response) => Promise<void>, logger?: Logger): RequestHandler {
   return async (request, response, next) => {
     try {
       await run(request, response);
     } catch (error) {
       const problem = problemOf(error);
+      if ((problem?.status === 403 || problem?.status === 404) && PulsarError.isPulsarError(problem.cause)) {
+        logger?.warn(problem.message, { error: problem.cause });
+      }
       if (problem === undefined || response.headersSent) next(error);
       else sendProblem(request, response, problem);
     }

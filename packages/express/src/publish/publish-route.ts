@@ -28,7 +28,7 @@ const ROUNDED =
 /** Creates a route that publishes one message per request. @throws InvalidConfigurationError */
 export function createPublishRoute(options: PublishOptions, parts: PublishParts): RequestHandler {
   const route = new PublishRoute(resolvePublishOptions(options), parts);
-  return handle((request, response) => route.serve(request, response));
+  return handle((request, response) => route.serve(request, response), parts.logger);
 }
 
 class PublishRoute {

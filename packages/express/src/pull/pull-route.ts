@@ -1,4 +1,4 @@
-import type { Message } from "@pulsewire/client";
+import type { Logger, Message } from "@pulsewire/client";
 import { anySignal } from "@pulsewire/protocol/internal";
 import type { Request, RequestHandler, Response } from "express";
 import { requireAllowed } from "../http/authorization.ts";
@@ -20,9 +20,9 @@ const MAX_MESSAGES = 100;
  *
  * @throws InvalidConfigurationError
  */
-export function createPullRoute(options: PullOptions, parts: PullParts): RequestHandler {
+export function createPullRoute(options: PullOptions, parts: PullParts, logger: Logger): RequestHandler {
   const route = new PullRoute(resolvePullOptions(options), parts);
-  const serve = handle((request, response) => route.serve(request, response));
+  const serve = handle((request, response) => route.serve(request, response), logger);
   return (request, response, next) => {
     if (request.method === "POST") return serve(request, response, next);
     return next();

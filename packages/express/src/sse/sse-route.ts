@@ -40,7 +40,7 @@ export function createSseRoute(options: ResolvedSseOptions, parts: SseParts): Re
       if (problem === undefined || !shouldRetryLater(request, response, problem)) throw error;
       respondRetryLater(request, response, problem, options.retryMs);
     }
-  });
+  }, parts.logger);
 }
 
 class SseRoute {
