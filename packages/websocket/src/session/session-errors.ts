@@ -35,6 +35,7 @@ const BY_EXCEPTION: readonly (readonly [pattern: RegExp, error: ErrorClass])[] =
   [/InvalidMessageException|MessageTooLarge/, MessageTooBigError],
   [/PulsarClientException\$TimeoutException/, TimeoutError],
   [/Namespace not found|Topic (does not exist|not found)|TopicDoesNotExist/, TopicNotFoundError],
+  [/Subscription does not exist/, NotAllowedError],
 ];
 
 const BY_STATUS: Readonly<Record<number, ErrorClass>> = {
