@@ -141,6 +141,7 @@ const selection = [
   "test/behaviours/admin-client.test.ts",
   "test/behaviours/declared-topics.test.ts",
   "test/behaviours/express.test.ts",
+  "test/behaviours/least-privilege.test.ts",
   "test/behaviours/nestjs/requests.test.ts",
   "test/behaviours/produce-consume.test.ts",
   "test/behaviours/protocol/handshake.test.ts",

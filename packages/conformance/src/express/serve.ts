@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { createPulsar, type ExpressPulsar } from "@pulsewire/express";
+import { createPulsar, type ExpressPulsar, type ExpressPulsarOptions } from "@pulsewire/express";
 import express, { type Express } from "express";
 import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-context.ts";
 
@@ -9,7 +9,7 @@ import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-conte
 export async function serve(
   context: BehaviourContext<BehaviourBroker>,
   build: (app: Express, pulsar: ExpressPulsar, server: Server) => void,
-  options: { readonly serviceUrl?: string; readonly connectTimeoutMs?: number; readonly attachTimeoutMs?: number } = {},
+  options: Partial<ExpressPulsarOptions> = {},
 ): Promise<string> {
   const pulsar = createPulsar({
     serviceUrl: context.broker.serviceUrl,
