@@ -2,47 +2,62 @@ import { namespacePath } from "@pulsewire/admin";
 import type { Cluster } from "@pulsewire/apache-pulsar";
 import { type PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { describe, expect } from "vitest";
+import { startPulsarProxy } from "../../src/pulsar-proxy/pulsar-proxy.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { type ClusterUnderTest, onOwnCluster } from "../../src/suite/on-each-broker.ts";
 import { receive, subscribe } from "../../src/suite/receiving.ts";
 import { createScalable, numbersOf, sendNumbers } from "../../src/suite/scalable-traffic.ts";
 
-/** Connects over TLS, with every broker in the service URL. */
-function signIn(test: BehaviourContext<ClusterUnderTest>, role: string): PulsarClient {
+/** Connects over TLS, with every broker in the service URL, unless there is a proxy. */
+function signIn(test: BehaviourContext<ClusterUnderTest>, role: string, proxyUrl?: string): PulsarClient {
   const cluster = test.broker.cluster as Cluster;
   const authentication = new TokenAuthentication(cluster.token(role));
+  if (proxyUrl !== undefined) return test.connect({ serviceUrl: proxyUrl, authentication });
   return test.connect({ serviceUrl: cluster.serviceUrlTls ?? "", tls: { ca: cluster.tls?.caFile }, authentication });
 }
 
-const secured = { minVersion: "5.0", tls: true, auth: true, authorization: true };
+async function startProxy(test: BehaviourContext<ClusterUnderTest>): Promise<string> {
+  const cluster = test.broker.cluster as Cluster;
+  const brokerUrl = `pulsar://${cluster.brokers.map(({ serviceUrl }) => new URL(serviceUrl).host).join(",")}`;
+  const proxy = await startPulsarProxy({ brokerUrl, token: cluster.token("proxy") });
+  test.onEnd(() => proxy.close());
+  return proxy.serviceUrl;
+}
+
+const config = { proxyRoles: "proxy", superUserRoles: "admin,proxy" };
+const secured = { minVersion: "5.0", tls: true, auth: true, authorization: true, config };
 
 onOwnCluster("scalable topics on a secured cluster", secured, (behaviour) =>
-  describe.concurrent("over TLS", () => {
-    behaviour("finds the controller whichever broker owns the topic's bundle", async (test) => {
-      const { admin } = test;
-      const path = namespacePath("public/moved");
-      await admin.request("PUT", path, {
-        body: { bundles: { numBundles: 1, boundaries: ["0x00000000", "0xffffffff"] } },
+  describe.concurrent("in parallel", () => {
+    for (const route of ["over TLS", "through a proxy"]) {
+      behaviour(`finds the controller ${route}, whichever broker owns the bundle`, async (test) => {
+        const { admin } = test;
+        const namespace = `public/${test.topic.split("/").at(-1)}`;
+        const serviceUrl = route === "over TLS" ? undefined : await startProxy(test);
+        const path = namespacePath(namespace);
+        await admin.request("PUT", path, {
+          body: { bundles: { numBundles: 1, boundaries: ["0x00000000", "0xffffffff"] } },
+        });
+        const topic = await createScalable(admin, test.newTopic(namespace));
+        await admin.scalableTopics.createSubscription(topic, "s", "STREAM");
+        const owners = new Set<string>();
+        for (const destinationBroker of (await admin.request("GET", "/admin/v2/brokers")) as string[]) {
+          // Fails if that broker already owns the bundle.
+          await admin
+            .request("PUT", `${path}/0x00000000_0xffffffff/unload`, { query: { destinationBroker } })
+            .catch(() => {});
+          const client = signIn(test, "admin", serviceUrl);
+          const consumer = await subscribe(client, topic, { ackReceiptEnabled: true });
+          await sendNumbers(await client.createProducer({ topic }), owners.size, owners.size + 1);
+          const messages = await receive(consumer, 1);
+          expect(numbersOf(messages)).toEqual([owners.size]);
+          await consumer.acknowledge(messages);
+          await client.close();
+          owners.add(JSON.stringify(await admin.lookups.lookupTopic(test.newTopic(namespace))));
+        }
+        expect(owners.size).toBe(2);
       });
-      const topic = await createScalable(admin, test.newTopic("public/moved"));
-      await admin.scalableTopics.createSubscription(topic, "s", "STREAM");
-      const owners = new Set<string>();
-      for (const destinationBroker of (await admin.request("GET", "/admin/v2/brokers")) as string[]) {
-        // Fails if that broker already owns the bundle.
-        await admin
-          .request("PUT", `${path}/0x00000000_0xffffffff/unload`, { query: { destinationBroker } })
-          .catch(() => {});
-        const client = signIn(test, "admin");
-        const consumer = await subscribe(client, topic, { ackReceiptEnabled: true });
-        await sendNumbers(await client.createProducer({ topic }), owners.size, owners.size + 1);
-        const messages = await receive(consumer, 1);
-        expect(numbersOf(messages)).toEqual([owners.size]);
-        await consumer.acknowledge(messages);
-        await client.close();
-        owners.add(JSON.stringify(await admin.lookups.lookupTopic(test.newTopic("public/moved"))));
-      }
-      expect(owners.size).toBe(2);
-    });
+    }
 
     for (const partitions of [0, 2]) {
       behaviour(`follows a migration with a grant on a classic topic with ${partitions} partitions`, async (test) => {
