@@ -33,6 +33,14 @@ describe("fromServerError", () => {
     expect(fromServerError(ServerError.ServiceNotReady, serverMessage)).toMatchObject({ code, message, serverMessage });
   });
 
+  it.each(["TopicNotFound", "ServiceNotReady"] as const)(
+    "names a missing topic that the proxy reports as %s",
+    (name) => {
+      const error = fromServerError(ServerError[name], '{"errorMsg":"","reqId":7, "remote":"/a:1", "local":"/b:2"}');
+      expect(error).toMatchObject({ code: "TOPIC_NOT_FOUND", message: "TopicNotFound" });
+    },
+  );
+
   it.each(Object.entries(ServerError))("returns a typed error for %s", (name, code) => {
     const cause = new Error("below");
     const error = fromServerError(code, "why", { topic: "t", consumerName: "c", cause });

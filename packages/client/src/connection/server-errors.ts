@@ -83,10 +83,17 @@ export function fromServerError(
   const serverError = serverErrorName(code);
   const serverMessage = message || serverError;
   const relayed = relayedText(serverMessage);
-  // The proxy replaces this code with one that would be retried.
-  const name = relayed?.startsWith("Invalid topic name") === true ? "InvalidTopicName" : serverError;
+  const name = (serverError === "ServiceNotReady" ? hiddenError(relayed) : undefined) ?? serverError;
   const Class = CLASS_OF[name as keyof typeof ServerError] ?? UnknownServerError;
-  return new Class((relayed ?? serverMessage) + describeTarget(context), { ...context, serverError, serverMessage });
+  const text = (relayed ?? serverMessage) || name;
+  return new Class(text + describeTarget(context), { ...context, serverError, serverMessage });
+}
+
+/** Recognises the final errors that Pulsar's proxy may report as ServiceNotReady, which would be retried. */
+function hiddenError(relayed: string | undefined): keyof typeof ServerError | undefined {
+  // A broker gives no text when it is asked for the partitions of a missing topic.
+  if (relayed === "") return "TopicNotFound";
+  return relayed?.startsWith("Invalid topic name") === true ? "InvalidTopicName" : undefined;
 }
 
 /** Returns the suffix that names the topic and subscription, which brokers usually omit from their error texts. */

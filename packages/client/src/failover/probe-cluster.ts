@@ -1,4 +1,5 @@
 import { partitionNameOf, silentLogger, waitFor } from "@pulsewire/protocol/internal";
+import { reportsOutage } from "../connection/outage.ts";
 import { type ServiceInfo, toServiceTarget } from "../connection/service-target.ts";
 import { AlreadyClosedError, PulsarError, type PulsarErrorCode, TimeoutError } from "../errors.ts";
 import { ignoreTopicError } from "../monitoring/check-health.ts";
@@ -12,8 +13,17 @@ export const PROBE_TIMEOUT_MS = 10_000;
 const ANY_TOPIC = partitionNameOf("persistent://public/default/health-check", 0);
 // With `silentLogger` itself, warnings would go to the process.
 const NO_LOGGER = { ...silentLogger };
-/** A broker that is busy, or whose metadata store is, still serves the topics that it has. */
-const BUSY: ReadonlySet<PulsarErrorCode> = new Set(["BROKER_METADATA", "TOO_MANY_REQUESTS"] as const);
+/**
+ * A broker that is busy, or whose metadata store is, still serves the topics that it has. Pulsar's proxy may report
+ * both, and its own overload, as ServiceNotReady.
+ */
+const BUSY: ReadonlySet<PulsarErrorCode> = new Set([
+  "BROKER_METADATA",
+  "TOO_MANY_REQUESTS",
+  "SERVICE_NOT_READY",
+] as const);
+// Longer than any lookup timeout, so that TooManyRequests is not retried until the probe times out.
+const NO_RETRY = { initialMs: Number.MAX_SAFE_INTEGER, maxMs: Number.MAX_SAFE_INTEGER, policy: undefined };
 
 /**
  * Resolves with whether a broker answers a request on a new connection. An open socket is no proof: a load balancer or
@@ -30,6 +40,7 @@ export async function probeCluster(
     const options: ClusterLinkOptions = {
       ...client,
       logger: NO_LOGGER,
+      backoff: { ...client.backoff, ...NO_RETRY },
       inFlight: new Limiter(target.hosts.length),
       onOpened: () => {},
       onClosed: () => {},
@@ -53,6 +64,6 @@ async function ask({ lookup }: ClusterLink): Promise<void> {
   try {
     await lookup.partitions(ANY_TOPIC, { autoCreate: false });
   } catch (error) {
-    if (!PulsarError.isPulsarError(error) || !BUSY.has(error.code)) ignoreTopicError(error);
+    if (!PulsarError.isPulsarError(error) || !BUSY.has(error.code) || reportsOutage(error)) ignoreTopicError(error);
   }
 }

@@ -166,6 +166,7 @@ it.each([
 
 it.each([
   [412, "Namespace missing local cluster name in clusters list", "primary"],
+  [429, "Too many requests", "primary"],
   [503, "no healthy upstream", "secondary"],
 ])("after the response %i (%s), uses the %s", async (status, reason, expected) => {
   let probes = 0;
@@ -185,7 +186,8 @@ it.each([
     failoverDelayMs: 0,
     checkIntervalMs: 1,
   });
-  const client = new PulsarClient({ serviceUrlProvider });
+  // A retry would count as a probe.
+  const client = new PulsarClient({ serviceUrlProvider, backoff: { initialMs: 20_000 } });
   await expect.poll(() => probes, { timeout: 10_000 }).toBeGreaterThan(3);
   await client.close();
   server.close();

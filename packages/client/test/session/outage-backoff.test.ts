@@ -13,6 +13,11 @@ const http = (status: number) => new LookupError("failed", { serverMessage: `HTT
 describe.each([
   ["a refused connection", new ConnectError("refused"), true],
   ["a proxy without brokers", notReady("Connection refused: /10.0.0.1:6650"), true],
+  [
+    "a proxy whose broker is starting",
+    notReady('{"errorMsg":"Failed due to pulsar service is not ready","reqId":1}'),
+    true,
+  ],
   ["HTTP 502", http(502), true],
   ["HTTP 504", http(504), true],
   ["HTTP 500", http(500), false],

@@ -1,3 +1,4 @@
+import { AutoClusterFailover, PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { expect } from "vitest";
 import { post, serve } from "../../src/express/serve.ts";
@@ -42,9 +43,9 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
     expect(proxy.acceptedConnections).toBe(2);
   });
 
-  for (const [proxyKind, keepsMetadataErrors, status] of [
-    ["a current proxy", true, 404],
-    ["a proxy that hides the error", false, 503],
+  for (const [proxyKind, keepsMetadataErrors] of [
+    ["a current proxy", true],
+    ["a proxy that hides the error", false],
   ] as const) {
     behaviour(`Express stays ready when a request names a missing topic, behind ${proxyKind}`, async (context) => {
       const topic = context.newTopic(await createLockedNamespace(context.admin));
@@ -55,11 +56,48 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
           app.post("/", express.json(), pulsar.publish({ topic }));
           app.get("/ready", pulsar.readiness());
         },
-        { serviceUrl: proxy.serviceUrl, connectTimeoutMs: 2000, attachTimeoutMs: keepsMetadataErrors ? 30_000 : 2100 },
+        { serviceUrl: proxy.serviceUrl, connectTimeoutMs: 2000, attachTimeoutMs: 30_000 },
       );
-      expect((await post(url, [1])).status).toBe(status);
+      expect((await post(url, [1])).status).toBe(404);
       expect(await (await fetch(`${url}/ready`)).json()).toMatchObject({ status: "ready", connections: 1 });
       expect(proxy.acceptedConnections).toBe(1);
+    });
+
+    behaviour(`fails over only while no broker is reachable, behind ${proxyKind}`, async (context) => {
+      const network = await startFaultProxy({ target: context.directUrl });
+      context.onEnd(() => network.close());
+      const proxy = await context.startPulsarProxy({ via: network.serviceUrl, keepsMetadataErrors });
+      const [primary, secondary] = [{ serviceUrl: proxy.serviceUrl }, { serviceUrl: context.directUrl }];
+      const serviceUrlProvider = new AutoClusterFailover({
+        primary,
+        secondary: [secondary],
+        failoverDelayMs: 0,
+        switchBackDelayMs: 0,
+        checkIntervalMs: 50,
+      });
+      const switches: unknown[] = [];
+      const warn = (_: string, fields?: Readonly<Record<string, unknown>>): void => {
+        if (fields?.["to"] !== undefined) switches.push(fields["to"]);
+      };
+      const client = new PulsarClient({ serviceUrlProvider, logger: { debug() {}, info() {}, warn, error() {} } });
+      context.onEnd(() => client.close());
+      for (const isThrottling of [true, false]) {
+        proxy.isThrottling = isThrottling;
+        const before = proxy.acceptedConnections;
+        await eventually(async () => expect(proxy.acceptedConnections).toBeGreaterThan(before + 2));
+        expect(switches).toEqual([]);
+      }
+      const producer = await client.createProducer({ topic: context.topic });
+      for (const [isDown, expected] of [
+        [true, secondary],
+        [false, primary],
+      ] as const) {
+        network.refuse(isDown);
+        network.cutAll();
+        await eventually(async () => expect(serviceUrlProvider.current).toBe(expected));
+        await producer.send({ value });
+      }
+      expect(switches).toEqual([secondary.serviceUrl, primary.serviceUrl]);
     });
   }
 
