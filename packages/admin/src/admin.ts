@@ -55,7 +55,7 @@ export class PulsarAdmin {
 
   /**
    * Creates the topics, partitions and subscriptions that are missing, and returns what it changed. Never deletes
-   * anything or moves a subscription, and only reads if everything exists. Several instances may call it at once.
+   * anything or moves a subscription, and changes nothing if everything exists. Several instances may call it at once.
    * After a failure the changes so far remain, and another call completes them.
    *
    * @throws InvalidConfigurationError before any change, if a declaration is invalid or `partitions` does not fit the

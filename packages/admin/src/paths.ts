@@ -1,7 +1,7 @@
 // Turns names and numbers into path segments, so that no argument can select another route.
 import { InvalidConfigurationError, InvalidTopicNameError } from "@pulsewire/client";
 import { NamespaceName, ProtocolError, TopicName } from "@pulsewire/protocol";
-import { classicNameOf, invalidOption, isScalable } from "@pulsewire/protocol/internal";
+import { classicNameOf, invalidOption, isScalable, partitionNameOf } from "@pulsewire/protocol/internal";
 
 /**
  * Returns a topic's escaped REST path, such as `/admin/v2/persistent/public/default/orders`. Accepts short names.
@@ -50,6 +50,11 @@ export function parseTopic(topic: string): TopicName {
 /** Also accepts `topic://` names, for routes that have no domain. */
 export function parseAnyTopic(topic: string): TopicName {
   return parseName("topic", topic, (text) => TopicName.parse(isScalable(text) ? classicNameOf(text) : text));
+}
+
+/** Returns the names of a topic's partitions, or its own name if it has none. */
+export function partitionsOf(topic: string, count: number): string[] {
+  return count === 0 ? [topic] : Array.from({ length: count }, (_, index) => partitionNameOf(topic, index));
 }
 
 /** URL parsers and proxies resolve "." and ".." even when they are percent-encoded. */

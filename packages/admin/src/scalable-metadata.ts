@@ -52,6 +52,8 @@ export interface ScalableSubscriptionStats {
   readonly msgRateOut: number;
   /** By segment id. */
   readonly segments: Readonly<Record<string, { readonly msgBacklog: number; readonly [field: string]: unknown }>>;
+  /** The active segments that do not retain messages for this subscription. `createSubscription` adds them. */
+  readonly uncoveredSegmentIds?: readonly number[];
   readonly consumers: readonly {
     readonly consumerName?: string;
     readonly address?: string;

@@ -1,5 +1,6 @@
 import type { CallOptions } from "@pulsewire/client";
 import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
+import { isScalable } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import type { DeleteOptions } from "./options.ts";
 import {
@@ -7,6 +8,7 @@ import {
   invalidArgument,
   namespacePath,
   namespaceSegments,
+  parseAnyTopic,
   parseTopic,
   segment,
   subscriptionPath,
@@ -14,6 +16,9 @@ import {
 } from "./paths.ts";
 import { messagesOfEntry, type PeekedMessage } from "./peek.ts";
 import type { AuthAction, Permissions } from "./policies.ts";
+import { unlessMissing } from "./requests.ts";
+import { escapedPath } from "./scalable/names.ts";
+import { hasScalable, requireNoScalable } from "./scalable/same-name.ts";
 import type {
   LongRunningProcessStatus,
   PartitionedTopicMetadata,
@@ -21,7 +26,7 @@ import type {
   PersistentTopicInternalStats,
   TopicStats,
 } from "./stats.ts";
-import { type Content, forced, type WebService } from "./web-service.ts";
+import { type Content, forced, type HttpMethod, type WebService } from "./web-service.ts";
 
 /** A position in a topic. A subscription at a message id receives that message next. */
 export type Position = MessageId | "earliest" | "latest";
@@ -74,19 +79,24 @@ export class Topics {
 
   /** Creates a non-partitioned topic. */
   async createNonPartitionedTopic(topic: string, options?: CallOptions): Promise<void> {
-    await this.#service.send("PUT", topicPath(topic), options);
+    await this.#create("PUT", topic, "", options);
   }
 
   /** Creates a partitioned topic. */
   async createPartitionedTopic(topic: string, partitions: number, options?: CallOptions): Promise<void> {
     const body = checkInteger("partitions", partitions, 32);
-    await this.#service.send("PUT", `${topicPath(topic)}/partitions`, options, { body });
+    await this.#create("PUT", topic, "/partitions", options, { body });
   }
 
   /** Increases the number of partitions. */
   async updatePartitionedTopic(topic: string, partitions: number, options?: CallOptions): Promise<void> {
     const body = checkInteger("partitions", partitions, 32);
-    await this.#service.send("POST", `${topicPath(topic)}/partitions`, options, { body });
+    await this.#create("POST", topic, "/partitions", options, { body });
+  }
+
+  /** Creates the partitions that a partitioned topic lacks. */
+  async createMissedPartitions(topic: string, options?: CallOptions): Promise<void> {
+    await this.#create("POST", topic, "/createMissedPartitions", options);
   }
 
   /** Returns the number of partitions. Rejects with `NOT_FOUND` if the topic does not exist. */
@@ -227,25 +237,62 @@ export class Topics {
     return messages.slice(0, count);
   }
 
-  /** Returns the permissions on a topic, including those granted on its namespace. */
+  /** Returns the permissions on a topic, including those granted on its namespace. Accepts `topic://` names. */
   async getPermissions(topic: string, options?: CallOptions): Promise<Permissions> {
-    return await this.#service.json("GET", `${topicPath(topic)}/permissions`, options);
+    const call = this.#service.callOptions(options);
+    const isOnSegments =
+      typeof topic === "string" && isScalable(topic) && (await hasScalable(this.#service, topic, call));
+    const path = isOnSegments ? escapedPath(topic) : topicPath(parseAnyTopic(topic).toString());
+    return await this.#service.json("GET", `${path}/permissions`, call);
   }
 
-  /** Replaces a role's permissions on the topic. */
+  /** Replaces a role's permissions on the topic. Accepts `topic://` names, and covers both names of a migrated topic. */
   async grantPermission(
     topic: string,
     role: string,
     actions: readonly AuthAction[],
     options?: CallOptions,
   ): Promise<void> {
-    const path = `${topicPath(topic)}/permissions/${segment("role", role)}`;
-    await this.#service.send("POST", path, options, { body: actions });
+    await this.#changePermissions("POST", topic, role, options, { body: actions });
   }
 
-  /** Removes a role's permissions on the topic. Those granted on the namespace remain. */
+  /** Removes a role's permissions on the topic, under both names if it was migrated. Those granted on the namespace remain. */
   async revokePermissions(topic: string, role: string, options?: CallOptions): Promise<void> {
-    await this.#service.send("DELETE", `${topicPath(topic)}/permissions/${segment("role", role)}`, options);
+    await this.#changePermissions("DELETE", topic, role, options);
+  }
+
+  async #create(
+    method: HttpMethod,
+    topic: string,
+    route: string,
+    given?: CallOptions,
+    content?: Content,
+  ): Promise<void> {
+    const path = `${topicPath(topic)}${route}`;
+    const call = this.#service.callOptions(given);
+    await requireNoScalable(this.#service, topic, call);
+    await this.#service.send(method, path, call, content);
+  }
+
+  /** The broker checks a segment against the `topic://` name, and a former partition against the classic one. */
+  async #changePermissions(
+    method: HttpMethod,
+    topic: string,
+    role: string,
+    given?: CallOptions,
+    content?: Content,
+  ): Promise<void> {
+    const route = `/permissions/${segment("role", role)}`;
+    const name = parseAnyTopic(topic);
+    const classicPath = topicPath(name.toString());
+    const call = this.#service.callOptions(given);
+    const send = (path: string) => this.#service.send(method, `${path}${route}`, call, content);
+    if (!name.isPartition && (await hasScalable(this.#service, topic, call))) {
+      await send(escapedPath(topic));
+      await unlessMissing(send(classicPath));
+    }
+    // Until a migration, which copies the permissions, clients reach the classic topic by either name.
+    else await send(classicPath);
   }
 }
 

@@ -8,7 +8,7 @@ import {
   tlsContextOf,
 } from "@pulsewire/client/internal";
 import { formatServiceHost, formatServiceUrl } from "@pulsewire/protocol";
-import { anySignal, formatJson, parseJson, readCallOptions } from "@pulsewire/protocol/internal";
+import { anySignal, formatJson, parseJson, readCallOptions, reportEach } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "./errors.ts";
 import { checkNumbers } from "./numbers.ts";
 import type { RequestOptions, ResolvedOptions } from "./options.ts";
@@ -99,6 +99,11 @@ export class WebService {
   /** Reads the options of a public call. @param takes its options besides `signal` */
   callOptions(given: CallOptions | undefined, takes: readonly string[] = []): CallOptions {
     return { signal: readCallOptions("an admin call", [...takes, "signal"], given, this.#options.logger).signal };
+  }
+
+  /** Reports the part of a call that was left out. */
+  warn(message: string): void {
+    reportEach(this.#options.logger, "warn", "PULSEWIRE_ADMIN_INCOMPLETE", message);
   }
 
   close(): void {

@@ -39,6 +39,7 @@ describe("paths", () => {
     await admin.request("GET", "/x?a=1", { query: { b: "c&d", unset: undefined } });
     expect(requests.map(({ line }) => line)).toEqual([
       "DELETE /admin/v2/tenants/a%2F..%2Fb%3Fforce%3Dtrue",
+      "GET /admin/v2/scalable/public/default/t",
       `DELETE ${TOPICS}/t/permissions/CN%3Da%2Fb`,
       "GET /x?a=1&b=c%26d",
     ]);
@@ -91,6 +92,8 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   [/named with ASCII letters/, ({ scalableTopics }) => scalableTopics.deleteScalableTopic("topic://t/ns/..")],
   [/segmentId must be/, ({ scalableTopics }) => scalableTopics.splitSegment("t", Number.NaN)],
   [/subscription must be/, ({ scalableTopics }) => scalableTopics.clearBacklog("t", "a%2Fb")],
+  [/named with ASCII letters/, ({ scalableTopics }) => scalableTopics.getMetadata("%2e%2E")],
+  [/named like a partition/, ({ scalableTopics }) => scalableTopics.migrateToScalable("t-partition-0")],
   [/type must be/, ({ scalableTopics }) => scalableTopics.createSubscription("t", "s", "Shared" as never)],
   [/path must be/, (admin) => admin.request("GET", "admin/v2/tenants")],
 ])("rejects an invalid argument without sending a request: %s", async (message, call) => {
@@ -102,6 +105,9 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   expect(requests).toEqual([]);
 });
 
+const bodiesOf = (requests: readonly { readonly body: string }[]): unknown[] =>
+  requests.flatMap(({ body }) => (body === "" ? [] : [JSON.parse(body)]));
+
 it("sends fractions where the broker stores them, and no limit for a missing one", async () => {
   const { url, requests } = await serve();
   const admin = adminOf(url);
@@ -110,7 +116,7 @@ it("sends fractions where the broker stores them, and no limit for a missing one
   await admin.namespaces.createNamespace("t/ns", {
     policies: { backlog_quota_map: { message_age: { policy, limitTime: 9 } } },
   });
-  expect(requests.map(({ body }) => JSON.parse(body))).toEqual([
+  expect(bodiesOf(requests)).toEqual([
     { mergeMsgRateInThreshold: 0.5 },
     { cpu: 0.5 },
     { backlog_quota_map: { message_age: { policy, limitSize: -1, limitTime: 9 } } },
@@ -118,12 +124,12 @@ it("sends fractions where the broker stores them, and no limit for a missing one
 });
 
 it("sends -1, a bigint, a large size with a fraction, and a property named like a policy field", async () => {
-  const { url, requests } = await serve();
+  const { url, requests } = await serve((response) => reply(response.req.method === "GET" ? 404 : 204)(response));
   const admin = adminOf(url);
   await admin.namespaces.setRetention("t/ns", { retentionTimeInMinutes: -1, retentionSizeInMB: 5n });
   await admin.namespaces.setBacklogQuota("t/ns", { policy, limitSize: 0.1 * 1024 ** 3 });
   await admin.scalableTopics.createScalableTopic("t", 1, { properties: { limitTime: "5m" } });
-  expect(requests.map(({ body }) => JSON.parse(body))).toEqual([
+  expect(bodiesOf(requests)).toEqual([
     { retentionTimeInMinutes: -1, retentionSizeInMB: 5 },
     { policy, limitSize: 107374182.4, limitTime: -1 },
     { limitTime: "5m" },

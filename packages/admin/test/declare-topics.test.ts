@@ -33,7 +33,7 @@ describe("declareTopics", () => {
     [[{ topic: "a", subscriptions: [{ name: "s", initialPosition: "latest" }] }], "initialPosition must be"],
     [[{ topic: "non-persistent://a/b/c", subscriptions: ["s"] }], "omitted for a non-persistent topic"],
     [[{ topic: "topic://a/b/c", subscriptions: [{ name: "s", initialPosition: "Latest" }] }], "for a scalable topic"],
-    [[{ topic: "a" }, { topic: "topic://a/b/c", subscriptions: ["100%"] }], 'a name without "%"'],
+    [[{ topic: "a" }, { topic: "topic://a/b/c", subscriptions: ["a/b"] }], "a name without"],
     [[{ topic: "a" }, { topic: "a/b" }], "invalid topic name"],
   ])("rejects %j before any request", async (topics, message) => {
     const { url, requests } = await serve();

@@ -157,10 +157,10 @@ function addAdminCommands(program: Command): void {
   })
     .argument("<first>", 'an active segment, as listed by "topics show"', wholeNumber)
     .argument("<second>", "an active segment next to it", wholeNumber);
-  define(topics, "migrate <topic>", "turn a topic into a scalable topic, permanently", {
+  define(topics, "migrate <topic>", "permanently make a topic and its subscriptions scalable", {
     run: async () => (await loadScalable()).migrate,
     examples: ["topics migrate orders"],
-  }).option("--force", "migrate even while clients use the old name");
+  }).option("--force", "migrate even while clients use the old name, or a subscription must be left behind");
 
   const subscriptions = group(program, "subscriptions", "manage subscriptions and their backlog");
   const loadSubscriptions = () => import("./commands/subscriptions.ts");
@@ -185,7 +185,7 @@ function addAdminCommands(program: Command): void {
   define(subscriptions, "delete <topic> <subscription>", "delete a subscription with its backlog", {
     run: async () => (await loadSubscriptions()).remove,
     examples: ["subscriptions delete orders billing"],
-  }).option("--force", "disconnect its consumers");
+  }).option("--force", "disconnect its consumers; not possible on a scalable topic");
   define(subscriptions, "backlog <topic> [subscription]", "count unacknowledged entries; a batch is one entry", {
     run: async () => (await loadSubscriptions()).backlog,
     examples: ["subscriptions backlog orders", "subscriptions backlog orders billing"],

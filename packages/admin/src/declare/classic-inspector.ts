@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type CallOptions, InvalidConfigurationError } from "@pulsewire/client";
-import { invalidOption, isNonPersistent, partitionNameOf } from "@pulsewire/protocol/internal";
+import { invalidOption, isNonPersistent } from "@pulsewire/protocol/internal";
 import type { PulsarAdmin } from "../admin.ts";
-import { topicPath } from "../paths.ts";
+import { partitionsOf } from "../paths.ts";
+import { mapLimited, unlessMissing } from "../requests.ts";
 import { type Inspector, type Step, subscriptionCreated, topicCreated } from "./changes.ts";
 import { type DeclaredTopic, SUBJECT } from "./declarations.ts";
-import { mapLimited, unlessMissing } from "./requests.ts";
 
 /** Time for another instance to finish creating a subscription on all partitions. */
 const SETTLE_MS = 1000;
@@ -82,7 +82,7 @@ export class ClassicInspector implements Inspector {
     const description = `created the missing partitions ${indexes.join(", ")} of ${topic}`;
     return {
       change: { kind: "partitionsRestored", topic, indexes, description },
-      apply: () => this.#admin.request("POST", `${topicPath(topic)}/createMissedPartitions`, this.#call),
+      apply: () => this.#admin.topics.createMissedPartitions(topic, this.#call),
     };
   }
 
@@ -90,7 +90,7 @@ export class ClassicInspector implements Inspector {
   async #inspectPartitions(count: number): Promise<Step[]> {
     const { topic, subscriptions } = this.#declared;
     if (count === 0 && subscriptions.size === 0) return [];
-    const names = count === 0 ? [topic] : Array.from({ length: count }, (_, index) => partitionNameOf(topic, index));
+    const names = partitionsOf(topic, count);
     const found = await mapLimited(names, (name) => unlessMissing(this.#subscriptionsOf(name)));
     const missing = [...found.keys()].filter((index) => found[index] === undefined);
     if (missing.length > 0) return [count === 0 ? this.#create() : this.#restore(missing)];

@@ -3,8 +3,8 @@ import { InvalidConfigurationError, type OptionProblem, type TopicDeclaration } 
 import { OptionReader } from "@pulsewire/client/internal";
 import { invalidOption, isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
 import { parseTopic, subscriptionPath, topicPath } from "../paths.ts";
+import { checkNewName, subscriptionRoute } from "../scalable/names.ts";
 import type { ScalableSubscriptionType } from "../scalable-metadata.ts";
-import { scalablePath, subscriptionRoute } from "../scalable-topics.ts";
 
 export interface DeclaredTopic {
   /** The full name. */
@@ -62,7 +62,7 @@ export function readDeclarations(given: readonly TopicDeclaration[]): DeclaredTo
 function topicNamed(topic: string): DeclaredTopic {
   const empty = { partitions: undefined, segments: undefined, subscriptions: new Map() };
   if (isScalable(topic)) {
-    scalablePath(topic);
+    checkNewName(topic);
     return { topic, kind: "scalable", ...empty };
   }
   const name = parseTopic(topic);

@@ -4,10 +4,10 @@ import type { CallOptions, TopicDeclaration } from "@pulsewire/client";
 import type { PulsarAdmin } from "../admin.ts";
 import { PulsarAdminError, type PulsarAdminErrorCode } from "../errors.ts";
 import { invalidArgument } from "../paths.ts";
+import { mapLimited } from "../requests.ts";
 import type { DeclareTopicsOptions, Inspector, Step, TopicChange } from "./changes.ts";
 import { ClassicInspector } from "./classic-inspector.ts";
 import { readDeclarations } from "./declarations.ts";
-import { mapLimited } from "./requests.ts";
 import { scalableInspector } from "./scalable-inspector.ts";
 
 /** The pauses after a topic's failed attempts. */

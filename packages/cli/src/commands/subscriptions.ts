@@ -5,6 +5,7 @@ import type { Context } from "../context.ts";
 import { CommandError, EXIT } from "../errors.ts";
 import { fullName, parseId, partitionOf } from "../messages/receiving.ts";
 import { aligned, table } from "../terminal/text.ts";
+import * as scalable from "./scalable-subscriptions.ts";
 import { type AnySubscriptionStats, statsOf, subscriptionRow } from "./topics.ts";
 
 export async function list(context: Context, topic: string): Promise<void> {
@@ -52,14 +53,8 @@ export async function create(
 ): Promise<void> {
   const { admin, signal, terminal } = context;
   if (isScalable(topic)) {
-    // The broker accepts an existing name, and the next step would clear that subscription's backlog.
-    if (Object.hasOwn((await statsOf(context, topic)).subscriptions, subscription)) {
-      throw new CommandError(`${describe(topic, subscription)} already exists`);
-    }
-    await admin.scalableTopics.createSubscription(topic, subscription, type === "Shared" ? "QUEUE" : "STREAM", {
-      signal,
-    });
-    if (from === "latest") await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
+    const isNew = await scalable.createSubscription(context, topic, subscription, from, type);
+    if (!isNew) throw new CommandError(`${describe(topic, subscription)} already exists`);
   } else await admin.topics.createSubscription(topic, subscription, from, { signal });
   await terminal.result({ topic: fullName(topic), subscription }, `Created ${describe(topic, subscription)}`);
 }
@@ -71,11 +66,7 @@ export async function remove(
   { force }: { readonly force?: boolean },
 ): Promise<void> {
   const { admin, signal, terminal } = context;
-  const { msgBacklog, consumers } = await subscriptionStats(context, topic, subscription);
-  // The broker makes this check only for classic topics.
-  if (isScalable(topic) && consumers.length > 0 && !force) {
-    throw new CommandError(`${describe(topic, subscription)} has consumers; stop them or pass --force`);
-  }
+  const { msgBacklog } = await subscriptionStats(context, topic, subscription);
   await context.confirm(`Delete ${describe(topic, subscription)} (backlog: ${msgBacklog})`);
   if (isScalable(topic)) await admin.scalableTopics.deleteSubscription(topic, subscription, { signal });
   else await admin.topics.deleteSubscription(topic, subscription, { force, signal });
@@ -101,8 +92,7 @@ export async function seek(context: Context, topic: string, subscription: string
   if (isScalable(topic)) {
     if (typeof target === "object") throw new CommandError("a scalable topic cannot seek to a message id", EXIT.usage);
     if (target === "latest") await admin.scalableTopics.clearBacklog(topic, subscription, { signal });
-    else
-      await admin.scalableTopics.seekSubscription(topic, subscription, target === "earliest" ? 0 : target, { signal });
+    else await scalable.seek(context, topic, subscription, target === "earliest" ? 0 : target);
     return await printBacklog(context, "Moved", topic, subscription);
   }
   const { partitions: count } = await admin.topics.getPartitionedTopicMetadata(topic, { signal });

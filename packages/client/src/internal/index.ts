@@ -16,6 +16,7 @@ export { topicSchemaOfJson } from "../lookup/schema-json.ts";
 export { ServiceHosts } from "../lookup/service-hosts.ts";
 export { OptionReader } from "../options/option-reader.ts";
 export { BY_FIRST_MESSAGE } from "../producer/producer-options.ts";
+export { QUEUE_MEMBER } from "../scalable/segment-set.ts";
 export type { HttpResponse } from "../security/http-exchange.ts";
 export { workOf } from "../transaction/transaction-work.ts";
 export type { RateLimiter } from "../util/rate-limiter.ts";

@@ -64,7 +64,7 @@ interface Slot<T> {
 }
 
 /** All consumers of a Shared subscription register under this name, because the controller scales by their number. */
-const QUEUE_MEMBER = "shared-subscription";
+export const QUEUE_MEMBER = "shared-subscription";
 
 /**
  * Keeps a consumer attached to the right segments of one scalable topic:

@@ -93,6 +93,31 @@ onEachBroker(
       await receiving;
     });
 
+    behaviour("a Java producer on the topic:// name hides a classic topic", async ({ admin, topic }) => {
+      await admin.topics.createPartitionedTopic(topic, 2);
+      await admin.topics.createSubscription(topic, "s", "earliest");
+      await sendFromJava(topic.replace("persistent:", "topic:"), 0);
+      expect((await admin.topics.getPartitionedStats(topic)).msgInCounter).toBe(0);
+      expect((await admin.scalableTopics.getStats(topic)).subscriptions).toEqual({});
+      await expect(admin.scalableTopics.migrateToScalable(topic)).rejects.toMatchObject({ code: "CONFLICT" });
+    });
+
+    behaviour("a Java producer that keeps the persistent:// name follows a migration", async (context) => {
+      const { admin, topic } = context;
+      await admin.topics.createPartitionedTopic(topic, 2);
+      await admin.topics.createSubscription(topic, "s", "earliest");
+      await sendFromJava(topic, 0);
+      await admin.scalableTopics.migrateToScalable(topic);
+      await sendFromJava(topic, 1);
+      const client = context.connect();
+      const ours: Note[] = [];
+      const options = { topic: topic.replace("persistent:", "topic:"), subscription: "s", schema };
+      const receiving = receiveInto(ours, await client.subscribe(options));
+      await eventually(async () => expect(byKey(ours)).toEqual(byKey(notesUpTo(2))), TIMEOUT_MS);
+      await client.close();
+      await receiving;
+    });
+
     behaviour("a stream consumer of each client shares one segment, with batches from both", async (context) => {
       const topic = await createScalable(context.admin, context.topic);
       const client = context.connect();

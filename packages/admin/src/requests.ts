@@ -1,4 +1,4 @@
-import { PulsarAdminError } from "../errors.ts";
+import { PulsarAdminError } from "./errors.ts";
 
 const CONCURRENCY = 8;
 
@@ -10,6 +10,15 @@ export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefin
     if (error instanceof PulsarAdminError && error.code === "NOT_FOUND") return undefined;
     throw error;
   }
+}
+
+/** Returns whether the broker refused a request because of the role. */
+export function isDenied(error: unknown): error is PulsarAdminError {
+  // The last is a server error for a name that `subscriptionAuthMode=Prefix` forbids.
+  return (
+    error instanceof PulsarAdminError &&
+    (error.code === "AUTHORIZATION" || error.reason.includes("prefixed by the authentication role"))
+  );
 }
 
 /** Maps a few items at a time. After a failure it starts no more, and rejects once those that run have ended. */
