@@ -52,3 +52,16 @@ it.each([
 ])("rejects the line %s", async (line, message) => {
   await expect(new Parser(RAW).fromJson(Buffer.from(line, "latin1"))).rejects.toThrow(message);
 });
+
+it("publishes a record that was printed without a schema as its original bytes", async () => {
+  const payloadOf = async ({ info }: Schema<unknown>, value: string): Promise<string> => {
+    const line = Buffer.from(JSON.stringify({ messageId: "1:0:-1", value }));
+    return Buffer.from((await new Parser(await createCodec(info)).fromJson(line)).value ?? []).toString();
+  };
+  expect(await payloadOf(json, '{"f": 1.0}')).toBe('{"f": 1.0}');
+  expect(await payloadOf(Schema.json(), '{"f":1}')).toBe('{"f":1}');
+  expect(await payloadOf(avro("string"), "\u0002a")).toBe("\u0002a");
+  await expect(payloadOf(json, '{"f":"1"}')).rejects.toThrow("f must be");
+  await expect(payloadOf(avro("string"), "test")).rejects.toThrow("must be");
+  await expect(payloadOf(Schema.int32, "test")).rejects.toThrow();
+});

@@ -53,7 +53,7 @@ export class Parser {
     const key = bytesOf(fields, "keyBase64") ?? scalarOf("key", fields["key"]);
     const codec = this.#topicCodec === RAW ? await this.#inputCodec(fields["schema"]) : this.#topicCodec;
     return {
-      value: payloadOf(fields, key, codec),
+      value: versionlessRecordOf(fields, codec) ?? payloadOf(fields, key, codec),
       schema: codec === this.#topicCodec ? undefined : codec.schema,
       key,
       orderingKey: bytesOf(fields, "orderingKeyBase64"),
@@ -75,6 +75,22 @@ export class Parser {
         'copy it first with "pulsewire schemas show SOURCE | pulsewire schemas create TARGET"',
     );
   }
+}
+
+/** A message without a schema version is printed as text, even if its producer encoded a record of the topic's schema. */
+function versionlessRecordOf({ messageId, schema, value }: Fields, codec: Codec): Buffer | undefined {
+  if (codec === RAW || messageId === undefined || schema !== undefined || typeof value !== "string") return undefined;
+  const bytes = Buffer.from(value);
+  let record: unknown;
+  try {
+    record = codec.decode(bytes, undefined);
+  } catch {
+    // Encoding reports what is wrong.
+  }
+  if (typeof record !== "object" || record === null) return undefined;
+  // Decoding JSON does not check it against the definition.
+  if (codec.schema.info?.type === "JSON") codec.encode(record);
+  return bytes;
 }
 
 function payloadOf(fields: Fields, key: string | Buffer | undefined, codec: Codec): Uint8Array | null {
