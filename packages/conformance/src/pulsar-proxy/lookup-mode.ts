@@ -142,7 +142,7 @@ export class LookupMode {
       };
       broker.socket.on("close", () => {
         this.#backends.delete(url);
-        for (const done of pending.values()) done(undefined);
+        for (const settle of pending.values()) settle(undefined);
       });
       return { broker, pending };
     });
