@@ -32,5 +32,7 @@ export function withConsumeGrant(error: unknown): unknown {
 export function withMissingGrant(error: unknown, grant: string): unknown {
   if (!hasCode(error, "AUTHORIZATION") || error.topic === undefined) return error;
   if (requiredPrefixOf(error) !== undefined || error.message.includes(ADVICE)) return error;
-  return new AuthorizationError(error.message + ADVICE + grant, { ...error, cause: error });
+  const { topic, subscription, producerName, consumerName, serverError, serverMessage } = error;
+  const context = { topic, subscription, producerName, consumerName, serverError, serverMessage, cause: error };
+  return new AuthorizationError(error.message + ADVICE + grant, context);
 }

@@ -161,7 +161,9 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
     context.onEnd(async () => warn.mockRestore());
     const expectWarning = (text: string): Promise<void> =>
       eventually(async () =>
-        expect(warn.mock.calls.join("\n")).toMatch(new RegExp(`${deadLetterTopic}: .*${text}`, "u")),
+        expect(warn.mock.calls.map(([warning]) => String(warning)).join("\n")).toMatch(
+          new RegExp(`${deadLetterTopic}: .*${text}`, "u"),
+        ),
       );
     const consumer = await client.subscribe({
       topic,
@@ -221,7 +223,11 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
         const stored = new Deferred<unknown>();
         worker.on("deadLetter", (event) => stored.resolve(event));
         await scene.publish(topic, "tea");
-        await Promise.race([stored.promise, scene.failure.promise]).finally(() => worker.close());
+        try {
+          await Promise.race([stored.promise, scene.failure.promise]);
+        } finally {
+          await worker.close();
+        }
       },
     };
   });

@@ -4,7 +4,7 @@ import { PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
 import { Deferred } from "@pulsewire/protocol/internal";
 import express from "express";
 import { finalize, firstValueFrom, interval, type Observable } from "rxjs";
-import { afterAll, beforeAll, expect, vi } from "vitest";
+import { beforeAll, expect, vi } from "vitest";
 import type { OwnBroker } from "../../../../src/broker/broker-adapter.ts";
 import { runCli } from "../../../../src/cli/run-cli.ts";
 import { readEvents } from "../../../../src/express/event-stream.ts";
@@ -57,11 +57,11 @@ export function integrationRows(behaviour: DeclareBehaviour<OwnBroker>): void {
   // Nest's logger is global, so its errors go to the scene whose role they name.
   const services = new Set<Scene>();
   beforeAll(() => {
-    vi.spyOn(Logger.prototype, "error").mockImplementation((text: unknown) => {
+    const spy = vi.spyOn(Logger.prototype, "error").mockImplementation((text: unknown) => {
       for (const scene of services) if (String(text).includes(scene.role)) scene.fail(String(text));
     });
+    return () => spy.mockRestore();
   });
-  afterAll(() => vi.mocked(Logger.prototype.error).mockRestore());
 
   row(behaviour, "NestJS events", (scene) => {
     services.add(scene);
@@ -90,7 +90,11 @@ export function integrationRows(behaviour: DeclareBehaviour<OwnBroker>): void {
         const stored = new Deferred<unknown>();
         server.on("deadLetter", (event) => stored.resolve(event));
         await firstValueFrom(connectNestClient(context, { client: scene.settings() }).emit(topic, 7));
-        await Promise.race([stored.promise, scene.failure.promise]).finally(() => app.close());
+        try {
+          await Promise.race([stored.promise, scene.failure.promise]);
+        } finally {
+          await app.close();
+        }
       },
     };
   });
