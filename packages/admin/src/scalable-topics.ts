@@ -141,7 +141,7 @@ export class ScalableTopics {
 
   /**
    * Moves a subscription to the first message published at or after a time (a Date, or milliseconds since the epoch).
-   * Rejects with `PRECONDITION_FAILED` if it has consumers and a segment was sealed after that time.
+   * Rejects with `PRECONDITION_FAILED` if a segment was sealed after that time and it has consumers that would skip it.
    */
   async seekSubscription(
     topic: string,

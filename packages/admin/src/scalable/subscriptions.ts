@@ -1,4 +1,5 @@
 // Pulsar 5.0.1 creates cursors only on active segments, and reports success for a segment that has no cursor.
+import { QUEUE_MEMBER } from "@pulsewire/client/internal";
 import { withoutDomain } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "../errors.ts";
 import { isDenied } from "../requests.ts";
@@ -66,8 +67,10 @@ export async function seekSubscription(topic: TopicCall, name: string, timestamp
   const found = await topic.inspect();
   if (found !== undefined) {
     const isReplayed = ({ sealedAt }: Segment): boolean => sealedAt !== undefined && Date.parse(sealedAt) > timestamp;
+    const subscription = requireSubscription(topic, name, found, action);
     // The broker does not assign a drained segment again until the last consumer has left.
-    if (consumersOf(requireSubscription(topic, name, found, action)).length > 0 && found.segments.some(isReplayed)) {
+    const isSkipped = (segment: Segment): boolean => isReplayed(segment) && !staysAttached(subscription, segment);
+    if (consumersOf(subscription).length > 0 && found.segments.some(isSkipped)) {
       const reason = "the position is in a sealed segment, to which consumers do not return; close them all first";
       throw topic.error(action, 412, reason);
     }
@@ -138,6 +141,13 @@ async function createCursor({ classic, service, options }: TopicCall, name: stri
 
 function hasCursor(subscription: ScalableSubscriptionStats | undefined, { id }: Segment): boolean {
   return subscription?.segments[id] !== undefined && !subscription.uncoveredSegmentIds?.includes(id);
+}
+
+/** Pulsewire's Shared consumers stay attached to a drained segment. Java's queue consumers leave it. */
+function staysAttached({ consumers, segments }: ScalableSubscriptionStats, { id }: Segment): boolean {
+  return (
+    consumers.some(({ consumerName }) => consumerName === QUEUE_MEMBER) && Boolean(segments[id]?.["consumerCount"])
+  );
 }
 
 function describeDenied(name: string, segments: readonly Segment[]): string {

@@ -246,6 +246,19 @@ onEachBroker(
       expect(byKey(numbersOf([...sealed, ...(await receive(second, 6))]))).toEqual(byKey(range(0, 11)));
     });
 
+    behaviour("seeks into a sealed segment that a Shared consumer is attached to", async (context) => {
+      const { scalableTopics } = context.admin;
+      const topic = await splitTopic(context);
+      const consumer = await context.connect().subscribe({ topic, subscription: "s", subscriptionType: "Shared" });
+      await eventually(async () => {
+        const { subscriptions } = await scalableTopics.getStats(topic);
+        expect(subscriptions["s"]?.consumers.map(({ consumerName }) => consumerName)).toContain("shared-subscription");
+      });
+      await scalableTopics.seekSubscription(topic, "s", 0);
+      const missing = new Set(range(0, 10));
+      while (missing.size > 0) missing.delete(Number((await consumer.receive({ timeoutMs: 20_000 })).data));
+    });
+
     behaviour("keeps a declared subscription that a consumer created through a split", async (context) => {
       const topic = await createScalable(context.admin, context.topic);
       await (await context.connect().subscribe({ topic, subscription: "s", subscriptionType: "Shared" })).close();
