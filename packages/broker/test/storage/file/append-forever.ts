@@ -10,7 +10,8 @@ const CONCURRENCY = 40;
 
 const storage = await openFileStorage({ dataDir: process.argv[2] ?? "", segmentBytes: 50_000, logger: silentLogger });
 for (let i = 0; i < LEDGERS; i++) appendTo(storage.ledgers.newLedgerId());
-churn();
+// Far more deleted bytes than live ones, so that compaction always has work.
+for (let i = 0; i < 4; i++) churn();
 
 function appendTo(ledgerId: number): void {
   storage.metadata.put(`/ledgers/${ledgerId}`, true);
