@@ -3,15 +3,23 @@ import type { Authorization } from "../auth/authorization.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { AdminRequest } from "./admin-request.ts";
-import { topicOf } from "./topic-target.ts";
+import { namespaceOf, topicOf } from "./topic-target.ts";
 
 /**
- * The permission a route requires: none, any authenticated role, superuser, admin of the tenant in the path, or an
- * action on the topic in the path.
+ * The permission a route requires: none, any authenticated role, superuser, admin of the tenant in the path, a grant on
+ * the namespace in the path (`list`), or an action on the topic in the path.
  */
-export type Access = "public" | "authenticated" | "superuser" | "tenant-admin" | "lookup" | "produce" | "consume";
+export type Access =
+  | "public"
+  | "authenticated"
+  | "superuser"
+  | "tenant-admin"
+  | "list"
+  | "lookup"
+  | "produce"
+  | "consume";
 
-/** @throws ServerFailure 401 if the role lacks the route's permission */
+/** @throws ServerFailure 401 or 403 if the role lacks the route's permission */
 export function checkAccess(
   { authorization }: Pick<BrokerCore, "authorization">,
   access: Access,
@@ -45,6 +53,14 @@ function checkRole(
         throw unauthorized("Don't have permission to administrate resources on this tenant");
       }
       return;
+    case "list": {
+      const namespace = namespaceOf(request);
+      if (!authorization.mayList(role, namespace)) {
+        const reason = `the role needs a grant on the namespace ${namespace.toString()} to list its topics`;
+        throw new ServerFailure(ServerError.AuthorizationError, reason, 403);
+      }
+      return;
+    }
     case "lookup":
     case "produce":
     case "consume": {

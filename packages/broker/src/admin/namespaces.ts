@@ -59,7 +59,7 @@ export function namespaceRoutes(core: BrokerCore): Route[] {
     { method: "GET", pattern: PATTERN, access: "tenant-admin", handle: show },
     { method: "PUT", pattern: PATTERN, access: "tenant-admin", handle: create },
     { method: "DELETE", pattern: PATTERN, access: "tenant-admin", handle: remove },
-    { method: "GET", pattern: `${PATTERN}/topics`, access: "tenant-admin", handle: listTopics },
+    { method: "GET", pattern: `${PATTERN}/topics`, access: "list", handle: listTopics },
   ];
 }
 

@@ -77,8 +77,8 @@ function listRoutes(core: BrokerCore, domain: TopicName["domain"]): Route[] {
   };
   const pattern = `/admin/v2/${domain}/:tenant/:namespace`;
   return [
-    { method: "GET", pattern, access: "tenant-admin", handle: list },
-    { method: "GET", pattern: `${pattern}/partitioned`, access: "tenant-admin", handle: listPartitioned },
+    { method: "GET", pattern, access: "list", handle: list },
+    { method: "GET", pattern: `${pattern}/partitioned`, access: "list", handle: listPartitioned },
   ];
 }
 

@@ -1,4 +1,4 @@
-import type { TopicName } from "@pulsewire/protocol";
+import { type NamespaceName, TopicName } from "@pulsewire/protocol";
 import type { Catalog } from "../catalog/catalog.ts";
 import type { AuthorizationOptions } from "./authorization-options.ts";
 
@@ -33,6 +33,12 @@ export class Authorization {
     return [this.#catalog.namespacePolicies(topic.namespace), this.#catalog.topicPolicies(topic.partitionedTopic)].some(
       ({ authPolicies = {} }) => actions.some((each) => grantsAction(authPolicies, role, each, allowsWildcards)),
     );
+  }
+
+  /** Listing topics requires lookup permission on the namespace. */
+  mayList(role: string | undefined, namespace: NamespaceName): boolean {
+    // A topic without grants inherits those of its namespace.
+    return this.mayUse(role, TopicName.of("persistent", namespace, "__any"), "lookup");
   }
 
   /** Returns Pulsar's reason, from which clients learn their role, if the name lacks a prefix that the namespace demands. */

@@ -1,4 +1,4 @@
-import { type NamespaceName, ServerError, TopicName } from "@pulsewire/protocol";
+import { type NamespaceName, ServerError, type TopicName } from "@pulsewire/protocol";
 import type { TopicAction } from "../auth/authorization.ts";
 import { ServerFailure } from "../server-failure.ts";
 import type { Session } from "./session.ts";
@@ -24,12 +24,10 @@ export function checkMaySubscribe(session: Session, topic: TopicName, subscripti
   checkMayUse(session, topic, "consume");
 }
 
-/** Listing requires lookup permission on the namespace. @throws ServerFailure AuthorizationError */
+/** @throws ServerFailure AuthorizationError */
 export function checkMayList(session: Session, namespace: NamespaceName): void {
   const { core, roles } = session;
-  // A topic without grants inherits those of its namespace.
-  const anyTopic = TopicName.of("persistent", namespace, "__any");
-  if (roles.every((role) => core.authorization.mayUse(role, anyTopic, "lookup"))) return;
+  if (roles.every((role) => core.authorization.mayList(role, namespace))) return;
   throw new ServerFailure(ServerError.AuthorizationError, `not allowed to list ${namespace.toString()}`, 401);
 }
 

@@ -4,6 +4,7 @@ import { clientRows } from "./security/least-privilege/client-rows.ts";
 import { integrationRows } from "./security/least-privilege/integration-rows.ts";
 import { missingTopics } from "./security/least-privilege/missing-topics.ts";
 import { subscriptionPrefix } from "./security/least-privilege/subscription-prefix.ts";
+import { topicLists } from "./security/least-privilege/topic-lists.ts";
 
 const locked = {
   authorization: true,
@@ -24,5 +25,6 @@ onOwnBroker("a broker with authorization and without auto-creation", locked, (be
     integrationRows(behaviour);
     subscriptionPrefix(behaviour);
     missingTopics(behaviour);
+    topicLists(behaviour);
   });
 });
