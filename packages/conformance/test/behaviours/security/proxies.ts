@@ -1,3 +1,4 @@
+import { namespacePath } from "@pulsewire/admin";
 import { TokenAuthentication } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { expect } from "vitest";
@@ -51,6 +52,27 @@ export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
     await (await createWith(broker.token("alice"))).send({ value: Buffer.from("a") });
     await expect(createWith(broker.token("bob"))).rejects.toMatchObject({ code: "AUTHORIZATION" });
     await expect(createWith("invalid")).rejects.toMatchObject({ code: "AUTHENTICATION" });
+  });
+
+  behaviour("demands the proxy's role as a subscription prefix too, unless it is a tenant admin", async (context) => {
+    const { broker, admin, connect } = context;
+    const { serviceUrl } = await context.startPulsarProxy({ token: broker.token("proxy") });
+    const client = connect({ serviceUrl, authentication: new TokenAuthentication(broker.token("alice")) });
+    const createTopic = async (tenant: string, adminRoles: string[]): Promise<string> => {
+      const [namespace, topic] = [`${tenant}/prefixed`, `${tenant}/prefixed/orders`];
+      const allowedClusters = await admin.request("GET", "/admin/v2/clusters");
+      await admin.request("PUT", `/admin/v2/tenants/${tenant}`, { body: { adminRoles, allowedClusters } });
+      await admin.namespaces.createNamespace(namespace);
+      await admin.request("POST", `${namespacePath(namespace)}/subscriptionAuthMode`, { body: "Prefix" });
+      await admin.topics.createNonPartitionedTopic(topic);
+      for (const role of ["proxy", "alice"]) await admin.topics.grantPermission(topic, role, ["consume"]);
+      return topic;
+    };
+    const refused = client.subscribe({ topic: await createTopic("proxy-is-user", []), subscription: "alice" });
+    await expect(refused).rejects.toThrow("like proxy-xxxx");
+    const topic = await createTopic("proxy-is-admin", ["proxy"]);
+    await client.subscribe({ topic, subscription: "alice" });
+    await client.createReader({ topic, startMessageId: "latest" });
   });
 
   behaviour("renews an expiring token on its lookup connection to the simulated proxy", async (context) => {
