@@ -24,7 +24,8 @@ async function startProxy(test: BehaviourContext<ClusterUnderTest>): Promise<str
   return proxy.serviceUrl;
 }
 
-const config = { proxyRoles: "proxy", superUserRoles: "admin,proxy" };
+// With ZooKeeper, a load report in the middle of a migration breaks the topic on Pulsar 5.0.1.
+const config = { proxyRoles: "proxy", superUserRoles: "admin,proxy", scalableTopicLoadReportIntervalSeconds: 3600 };
 const secured = { minVersion: "5.0", tls: true, auth: true, authorization: true, config };
 
 onOwnCluster("scalable topics on a secured cluster", secured, (behaviour) =>
