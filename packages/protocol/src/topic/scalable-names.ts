@@ -1,7 +1,7 @@
 // Pulsar 5.0.1 manages segments through its own REST API, and puts names into those paths without escaping them
 // consistently. It accepts the names below and fails later.
 
-/** What a URL path segment can hold without escaping, except `;`, which starts a matrix parameter. */
+/** The characters that need no escaping in a URL path segment, except `;`, which starts a matrix parameter. */
 const TOPIC = /^(?!\.\.?$)(?:[\w!$&'()*+,.:=@~-]|%[\dA-Fa-f]{2})+$/;
 const BROKEN_SUBSCRIPTION = /^\.\.?$|[/;{}]|%[\dA-Fa-f]{2}/;
 

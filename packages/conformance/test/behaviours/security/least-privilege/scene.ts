@@ -12,7 +12,7 @@ export type Context = BehaviourContext<OwnBroker>;
 
 type Action = "produce" | "consume";
 
-/** What an operator creates and grants for one topic and role. */
+/** The subscriptions and grants that a role needs on one topic. */
 interface TopicNeeds {
   readonly topic: string;
   readonly partitions?: number;
