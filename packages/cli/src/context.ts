@@ -14,6 +14,7 @@ import {
   type UrlName,
 } from "./settings.ts";
 import { Terminal } from "./terminal/terminal.ts";
+import type { Row } from "./terminal/text.ts";
 
 /** How long a stopped command may wait for a slow broker or a full pipe. */
 const GRACE_MS = 5000;
@@ -72,10 +73,21 @@ export class Context {
     this.settings = { ...settings, [name]: url, unconfirmed: undefined };
   }
 
+  /** How messages name the cluster. */
+  get cluster(): string {
+    const { adminUrl, serviceUrl } = this.settings;
+    return (this.#admin && adminUrl) ?? serviceUrl;
+  }
+
+  /** Prints the result of a change, and names the cluster. */
+  reportChange(json: Row, text: string): Promise<void> {
+    return this.terminal.result({ ...json, cluster: this.cluster }, `${text} on ${this.cluster}`);
+  }
+
   /** Asks before a destructive admin request, and names the cluster. */
   async confirm(action: string): Promise<void> {
     void this.admin;
-    if (!this.flags.yes) await this.terminal.confirm(`${action} on ${this.settings.adminUrl}`);
+    if (!this.flags.yes) await this.terminal.confirm(`${action} on ${this.cluster}`);
   }
 
   /** Runs work that only ends when the user stops it, so stopping is not a failure. */

@@ -1,0 +1,46 @@
+import type { Command } from "commander";
+import { oneOf } from "../arguments.ts";
+import type { Context } from "../context.ts";
+import type { UrlName } from "../settings.ts";
+
+export const POSITION = "earliest, latest, a time (2025-03-01T09:30Z), an age (15m) or a message id";
+export const SCALABLE = "topic://public/default/orders";
+export const SUBSCRIPTION_TYPE: (text: string) => string = oneOf("Exclusive", "Failover", "Shared", "Key_Shared");
+
+/** Takes the command's arguments in order, then its flags. */
+type Implementation = (context: Context, ...args: never[]) => Promise<void>;
+
+export function group(program: Command, name: string, description: string): Command {
+  return program.command(name).description(description).helpCommand(false).configureHelp({});
+}
+
+export function define(
+  parent: Command,
+  usage: string,
+  description: string,
+  definition: { readonly run: () => Promise<Implementation>; readonly examples: readonly string[] },
+): Command {
+  const command = parent.command(usage).description(description).addHelpText("after", examples(definition.examples));
+  return command.configureHelp({ showGlobalOptions: true }).action(async (...args: unknown[]) => {
+    const [{ Context }, run] = await Promise.all([import("../context.ts"), definition.run()]);
+    const context = new Context(command.optsWithGlobals());
+    try {
+      for (const url of urlsNeededBy(parent.parent === null ? command : parent)) await context.confirmUrl(url);
+      await run(context, ...(args as never[]));
+    } finally {
+      await context.close();
+    }
+  });
+}
+
+function urlsNeededBy(topLevel: Command): UrlName[] {
+  const name = topLevel.name();
+  // It confirms the admin URL itself, after the checks that explain a failed connection.
+  if (name === "doctor") return [];
+  if (name === "dead-letters") return ["serviceUrl", "adminUrl"];
+  return ["produce", "consume", "read", "perf"].includes(name) ? ["serviceUrl"] : ["adminUrl"];
+}
+
+export function examples(lines: readonly string[]): string {
+  return `\nExamples:${lines.map((line) => `\n  pulsewire ${line}`).join("")}`;
+}

@@ -1,0 +1,42 @@
+import type { Command } from "commander";
+import { oneOf, position } from "../arguments.ts";
+import { define, group, POSITION, SUBSCRIPTION_TYPE } from "./define.ts";
+
+export function addSubscriptionCommands(program: Command): void {
+  const subscriptions = group(program, "subscriptions", "manage subscriptions and their backlog");
+  const loadSubscriptions = () => import("../commands/subscriptions.ts");
+  define(subscriptions, "list <topic>", "list a topic's subscriptions", {
+    run: async () => (await loadSubscriptions()).list,
+    examples: ["subscriptions list orders"],
+  });
+  define(subscriptions, "show <topic> <subscription>", "show a subscription's statistics and consumers", {
+    run: async () => (await loadSubscriptions()).show,
+    examples: ["subscriptions show orders billing"],
+  });
+  define(subscriptions, "create <topic> <subscription>", "create a subscription", {
+    run: async () => (await loadSubscriptions()).create,
+    examples: ["subscriptions create orders billing --from earliest"],
+  })
+    .option("--from <end>", "earliest or latest (default)", oneOf("earliest", "latest"))
+    .option(
+      "-t, --type <type>",
+      "the consumers' type, which only a scalable topic stores (default: Exclusive)",
+      SUBSCRIPTION_TYPE,
+    );
+  define(subscriptions, "delete <topic> <subscription>", "delete a subscription with its backlog", {
+    run: async () => (await loadSubscriptions()).remove,
+    examples: ["subscriptions delete orders billing"],
+  }).option("--force", "disconnect its consumers; not possible on a scalable topic");
+  define(subscriptions, "backlog <topic> [subscription]", "count unacknowledged entries; a batch is one entry", {
+    run: async () => (await loadSubscriptions()).backlog,
+    examples: ["subscriptions backlog orders", "subscriptions backlog orders billing"],
+  });
+  define(subscriptions, "seek <topic> <subscription>", "move a subscription back or forward", {
+    run: async () => (await loadSubscriptions()).seek,
+    examples: ["subscriptions seek orders billing earliest", "subscriptions seek orders billing 2h"],
+  }).argument("<position>", POSITION, position);
+  define(subscriptions, "clear <topic> <subscription>", "acknowledge a subscription's whole backlog", {
+    run: async () => (await loadSubscriptions()).clear,
+    examples: ["subscriptions clear orders billing"],
+  });
+}
