@@ -5,6 +5,9 @@ const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h
 const MAX_TIMER_MS = 2 ** 31 - 1;
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 
+/** The flag of every command that discards messages. */
+export const DRY_RUN = ["--dry-run", "only report how much it would discard"] as const;
+
 export type Properties = Readonly<Record<string, string>>;
 
 /** A place in a topic. A number is a publish time. */

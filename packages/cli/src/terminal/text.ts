@@ -9,8 +9,8 @@ export function textOf(value: unknown): string {
 }
 
 /** Returns "1 message", "2,000 messages" and so on. */
-export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
+export function counted(count: number, noun: string, plural = `${noun}s`): string {
+  return `${count.toLocaleString("en-US")} ${count === 1 ? noun : plural}`;
 }
 
 /** Lays out rows under their field names. */
