@@ -30,6 +30,7 @@ function describe(error: unknown): string {
   const { reason, status } = error as { readonly reason?: string; readonly status?: number };
   // For an unexpected error, Apache Pulsar wraps the message in a Java stack trace.
   const cause = /\nMessage: (.*)\n\nStacktrace:/.exec(reason ?? "")?.[1] ?? reason;
-  const message = cause ? `${cause} (HTTP ${status})` : messageOf(error);
+  // Other errors have a reason too, such as that for an invalid topic name.
+  const message = cause && status !== undefined ? `${cause} (HTTP ${status})` : messageOf(error);
   return `${escapeControls(message)}${needsDoctor ? '\nRun "pulsewire doctor" to check the connection.' : ""}`;
 }

@@ -44,6 +44,14 @@ it("reports a usage error without control characters or the value of an unknown 
   expect([status, stderr.split("\n")[0]]).toEqual([2, String.raw`error: unknown option '--tokn\u001b'`]);
 });
 
+it("names an invalid topic, and no HTTP status", () => {
+  const { status, stderr } = run(["topics", "show", "shop/orders", "--admin-url", "http://broker.invalid"]);
+  expect([status, stderr]).toEqual([
+    2,
+    expect.stringMatching(/^pulsewire: invalid topic name "shop\/orders"(?!.*HTTP)/),
+  ]);
+});
+
 it("says when the host does not resolve", () => {
   const preload = `import dns from "node:dns/promises";
     dns.lookup = () => Promise.reject(Object.assign(new Error(), { code: "ENOTFOUND" }))`;
