@@ -46,10 +46,7 @@ it("reports a usage error without control characters or the value of an unknown 
 
 it("names an invalid topic, and no HTTP status", () => {
   const { status, stderr } = run(["topics", "show", "shop/orders", "--admin-url", "http://broker.invalid"]);
-  expect([status, stderr]).toEqual([
-    2,
-    expect.stringMatching(/^pulsewire: invalid topic name "shop\/orders"(?!.*HTTP)/),
-  ]);
+  expect([status, stderr]).toEqual([2, expect.stringMatching(/^pulsewire: "shop\/orders": a short name(?!.*HTTP)/)]);
 });
 
 it("says when the host does not resolve", () => {
