@@ -1,4 +1,5 @@
 // The commonly used statistics. Responses also contain every other field that the broker reports.
+// Numeric times are milliseconds since the epoch.
 import type { Long } from "./policies.ts";
 
 /** A topic's partition count. */
@@ -20,6 +21,8 @@ export interface TopicStats {
   readonly averageMsgSize: number;
   readonly storageSize: Long;
   readonly backlogSize: Long;
+  /** The publish time of the oldest message in any backlog. Needs `getEarliestTimeInBacklog`; 0 or -1 if unknown. */
+  readonly earliestMsgPublishTimeInBacklogs?: number;
   readonly publishers: readonly PublisherStats[];
   /** By subscription name. */
   readonly subscriptions: Readonly<Record<string, SubscriptionStats>>;
@@ -39,6 +42,8 @@ export interface PublisherStats {
   readonly producerName?: string;
   readonly address?: string;
   readonly clientVersion?: string;
+  /** An ISO 8601 time. */
+  readonly connectedSince?: string;
   readonly msgRateIn: number;
   readonly msgThroughputIn: number;
   readonly [field: string]: unknown;
@@ -55,6 +60,18 @@ export interface SubscriptionStats {
   readonly msgRateOut: number;
   readonly msgRateRedeliver: number;
   readonly msgOutCounter: number;
+  /** Acknowledged messages per second. */
+  readonly messageAckRate?: number;
+  /** The publish time of the oldest message in the backlog. Needs `getEarliestTimeInBacklog`; 0 or -1 if unknown. */
+  readonly earliestMsgPublishTimeInBacklog?: number;
+  /** The time of the last acknowledgement, or 0 if there was none since the topic was loaded. */
+  readonly lastAckedTimestamp?: number;
+  /** The time of the last delivery, or 0 if there was none since the topic was loaded. */
+  readonly lastConsumedTimestamp?: number;
+  /** True while the broker stops delivery because the subscription has too many unacknowledged messages. */
+  readonly blockedSubscriptionOnUnackedMsgs?: boolean;
+  /** The consumer that receives the messages of an Exclusive or Failover subscription. */
+  readonly activeConsumerName?: string;
   /** The subscription type, such as `Shared`. */
   readonly type?: string;
   readonly isDurable: boolean;
@@ -67,10 +84,20 @@ export interface ConsumerStats {
   readonly consumerName?: string;
   readonly address?: string;
   readonly clientVersion?: string;
+  /** An ISO 8601 time. */
+  readonly connectedSince?: string;
   readonly availablePermits: number;
   readonly unackedMessages: number;
   readonly msgRateOut: number;
   readonly msgOutCounter: number;
+  /** Acknowledged messages per second. */
+  readonly messageAckRate?: number;
+  /** The time of the last acknowledgement, or 0 if there was none. */
+  readonly lastAckedTimestamp?: number;
+  /** The time of the last delivery, or 0 if there was none. */
+  readonly lastConsumedTimestamp?: number;
+  /** True while the broker stops delivery because the consumer has too many unacknowledged messages. */
+  readonly blockedConsumerOnUnackedMsgs?: boolean;
   readonly [field: string]: unknown;
 }
 
