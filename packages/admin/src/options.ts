@@ -11,7 +11,7 @@ import {
 } from "@pulsewire/client/internal";
 import { MAX_TIMER_MS } from "@pulsewire/protocol/internal";
 
-/** Admin client options. They have the same names and meanings as the client's. */
+/** Admin client options. Those that the client also has mean the same there. */
 export interface PulsarAdminOptions extends Socks5ProxyOptions {
   /**
    * The web service URL: `http://host:8080`, or `https://` for TLS. Separate multiple hosts with commas. The default
@@ -22,8 +22,10 @@ export interface PulsarAdminOptions extends Socks5ProxyOptions {
   readonly authentication?: Authentication | undefined;
   /** TLS settings for an `https://` URL. By default, trusts Node's CAs and verifies the host name. */
   readonly tls?: TlsOptions | undefined;
-  /** Timeout for each request, including redirects and attempts on other hosts. Default 30,000, minimum 1. */
+  /** Timeout for each request, including queueing, redirects and other hosts. Default 30,000, minimum 1. */
   readonly operationTimeoutMs?: number | undefined;
+  /** Maximum connections to each host. Further requests are queued. Default 16; 0 means unlimited. */
+  readonly maxConnectionsPerHost?: number | undefined;
   /** Receives warnings about the TLS settings and ignored options. By default they are process warnings. */
   readonly logger?: Logger | undefined;
 }
@@ -45,6 +47,7 @@ export interface RequestOptions extends CallOptions {
 export interface ResolvedOptions {
   readonly target: ServiceTarget;
   readonly operationTimeoutMs: number;
+  readonly maxConnectionsPerHost: number;
   readonly logger: Logger;
   readonly route: ProxyRoute | undefined;
 }
@@ -57,8 +60,9 @@ export function resolveOptions(given: PulsarAdminOptions): ResolvedOptions {
   const target = readServiceUrl(options, readCredentials(options), URL_FORMAT);
   if (target.hosts.length > 0 && !target.scheme.startsWith("http")) options.reject("serviceUrl", URL_FORMAT);
   const operationTimeoutMs = options.integer("operationTimeoutMs", { default: 30_000, min: 1, max: MAX_TIMER_MS });
+  const maxConnectionsPerHost = options.integer("maxConnectionsPerHost", { default: 16, min: 0 });
   const logger = readLogger(options);
   const route = proxyRouteOf({ ...readSocks5Options(options), socks5ProxyScope: "HTTP_ONLY" }, "http");
   options.finish();
-  return { target, operationTimeoutMs, logger, route };
+  return { target, operationTimeoutMs, maxConnectionsPerHost, logger, route };
 }

@@ -39,13 +39,14 @@ export class WebService {
   #isClosed = false;
 
   constructor(options: ResolvedOptions) {
-    const { target, logger, route } = options;
+    const { target, logger, route, maxConnectionsPerHost } = options;
     this.#options = options;
     this.#hosts = new ServiceHosts(target.hosts, Math.random);
     this.#requester = new HttpRequester({
       authentication: target.authentication,
       tls: tlsContextOf(target, logger),
       route,
+      maxConnectionsPerHost,
     });
   }
 

@@ -2,17 +2,20 @@ import type { ClientRequestArgs, Agent as HttpAgent } from "node:http";
 import type { ConnectionOptions } from "node:tls";
 import { toConnectFailure } from "../connection/connect-failure.ts";
 import type { ProxyRoute } from "../connection/proxy-route.ts";
-import { LookupError, type PulsarError, TimeoutError } from "../errors.ts";
+import { ConnectError, LookupError, type PulsarError, TimeoutError } from "../errors.ts";
 import type { Authentication, AuthenticationRequest } from "../security/auth/authentication.ts";
 import { notifyRejected, requestHttpHeaders } from "../security/auth/request-credentials.ts";
 import { BodyTooLargeError, exchange, type HttpResponse } from "../security/http-exchange.ts";
 import type { TlsContext } from "../security/tls/tls-context.ts";
+import { Limiter } from "../util/limiter.ts";
 import { http, https, tls, util } from "../util/on-demand.cjs";
 
 // A list of a million topics takes about 60 MB.
 const MAX_BODY_BYTES = 128 * 1024 * 1024;
 // A request fails if the server closes its idle connection at the same moment. Many servers do so after 5 s.
 const MAX_IDLE_MS = 4000;
+// A broker accepts 2,048 HTTP connections from all clients by default, and a client may run 5,000 lookups at once.
+const MAX_LOOKUP_CONNECTIONS = 64;
 
 /** Sends authenticated requests over keep-alive connections with `node:http` and `node:https`. */
 export class HttpRequester {
@@ -24,12 +27,19 @@ export class HttpRequester {
     // A resumed TLS session would keep using the old certificate after a renewal.
     https: new (https().Agent)({ keepAlive: true, timeout: MAX_IDLE_MS, maxCachedSessions: 0 }),
   } as const;
+  readonly #maxConnectionsPerHost: number;
+  /** By origin. An agent's `maxSockets` does not count connections that are still opening through a proxy. */
+  readonly #connections = new Map<string, Limiter>();
+  #isClosed = false;
 
   constructor(options: {
     readonly authentication: Authentication;
     readonly tls: TlsContext;
     readonly route?: ProxyRoute | undefined;
+    /** 0 means unlimited. */
+    readonly maxConnectionsPerHost?: number;
   }) {
+    this.#maxConnectionsPerHost = options.maxConnectionsPerHost ?? MAX_LOOKUP_CONNECTIONS;
     this.#authentication = options.authentication;
     this.#tls = options.tls;
     const { route } = options;
@@ -42,10 +52,35 @@ export class HttpRequester {
   }
 
   /**
-   * Rejects with ConnectError or TlsError on a network failure, AuthenticationError if credentials are unavailable, or
-   * the signal's reason.
+   * Waits for a free connection to the host. Rejects with ConnectError or TlsError on a network failure,
+   * AuthenticationError if credentials are unavailable, or the signal's reason.
    */
   async send(method: string, url: URL, json: string | undefined, signal: AbortSignal): Promise<HttpResponse> {
+    const connections = this.#connections.get(url.origin) ?? new Limiter(this.#maxConnectionsPerHost);
+    this.#connections.set(url.origin, connections);
+    if (!connections.tryAcquire(1)) {
+      await connections.acquire(1, signal).catch((reason: unknown) => {
+        if (!(reason instanceof TimeoutError)) throw reason;
+        const busy = `it was still waiting for a connection to ${url.host} (${connections.limit} in use)`;
+        throw new TimeoutError(`${reason.message}; ${busy}`, { cause: reason });
+      });
+    }
+    try {
+      if (this.#isClosed) throw new ConnectError(`request to ${url.origin} failed: the connections are closed`);
+      return await this.#exchange(method, url, json, signal);
+    } finally {
+      connections.release(1);
+      if (connections.used === 0) this.#connections.delete(url.origin);
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#agents.http.destroy();
+    this.#agents.https.destroy();
+  }
+
+  async #exchange(method: string, url: URL, json: string | undefined, signal: AbortSignal): Promise<HttpResponse> {
     const { ca } = this.#tls;
     const request: AuthenticationRequest = { host: url.hostname, challenge: undefined, connection: {}, ca, signal };
     const credentials = await requestHttpHeaders(this.#authentication, request);
@@ -64,11 +99,6 @@ export class HttpRequester {
       const reason: unknown = signal.reason;
       throw this.#via !== "" && reason instanceof TimeoutError ? new TimeoutError(reason.message + this.#via) : reason;
     }
-  }
-
-  close(): void {
-    this.#agents.http.destroy();
-    this.#agents.https.destroy();
   }
 }
 

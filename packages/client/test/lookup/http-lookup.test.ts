@@ -11,6 +11,7 @@ import { noAuthentication } from "../../src/security/auth/authentication.ts";
 import { TokenAuthentication } from "../../src/security/auth/token-authentication.ts";
 import { TlsContext } from "../../src/security/tls/tls-context.ts";
 import type { TlsOptions } from "../../src/security/tls/tls-options.ts";
+import { Limiter } from "../../src/util/limiter.ts";
 import { pem } from "../security/tls/tls-peer.ts";
 import { testOptions } from "../test-kit.ts";
 
@@ -64,6 +65,7 @@ function lookupWith(given: Given = {}): HttpLookup {
     {
       ...testOptions(systemClock, () => Promise.reject(new Error("unexpected dial"))),
       hosts: new ServiceHosts(hosts, () => 0),
+      inFlight: new Limiter(5000),
       usesTls: given.tls !== undefined,
       listenerName: given.listenerName,
       maxLookupRedirects: given.maxLookupRedirects ?? 20,
@@ -83,6 +85,26 @@ function fail(status: number, reason: string): void {
 function redirect(location: string): void {
   answer = (_request, response) => void response.writeHead(307, { location }).end();
 }
+
+describe("many lookups", () => {
+  it("share 64 connections", async () => {
+    const lookup = lookupWith();
+    await Promise.all(Array.from({ length: 200 }, () => lookup.lookup(TOPIC)));
+    expect(new Set(requests.map(({ socket }) => socket)).size).toBe(64);
+  });
+
+  it("fail with a retryable error when the connections close, and those in the queue are not sent", async () => {
+    const lookup = lookupWith();
+    answer = () => {
+      if (requests.length === 64) requesters[0]?.close();
+    };
+    const errors = await Promise.all(
+      Array.from({ length: 100 }, () => lookup.lookup(TOPIC).catch((error: unknown) => error)),
+    );
+    for (const error of errors) expect(error).toMatchObject({ code: "CONNECT", retryable: true });
+    expect(requests).toHaveLength(64);
+  });
+});
 
 describe("a lookup", () => {
   it("URL-encodes the topic and returns the broker's address", async () => {

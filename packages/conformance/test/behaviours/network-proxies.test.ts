@@ -189,7 +189,8 @@ onEachBroker("a client behind a SOCKS5 or SNI proxy", (behaviour) => {
   behaviour("sends admin requests over one tunnel, with and without TLS", async (context) => {
     const { socks, viaSocks } = await hideBroker(context);
     for (const service of [{ serviceUrl: `http://${HIDDEN}` }, { serviceUrl: `https://${HIDDEN}`, tls }]) {
-      const admin = closing(context, new PulsarAdmin({ ...viaSocks, ...service }));
+      const admin = closing(context, new PulsarAdmin({ ...viaSocks, ...service, maxConnectionsPerHost: 1 }));
+      await Promise.all(Array.from({ length: 5 }, () => admin.clusters.getClusters()));
       const topic = context.newTopic();
       await admin.topics.createPartitionedTopic(topic, 2);
       expect(await admin.topics.getPartitionedTopicMetadata(topic)).toMatchObject({ partitions: 2 });
