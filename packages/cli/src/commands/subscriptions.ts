@@ -5,8 +5,9 @@ import type { Context } from "../context.ts";
 import { CommandError, EXIT } from "../errors.ts";
 import { fullName, parseId, partitionOf } from "../messages/receiving.ts";
 import { aligned, table } from "../terminal/text.ts";
+import { type AnySubscriptionStats, statsOf } from "../topic-stats.ts";
 import * as scalable from "./scalable-subscriptions.ts";
-import { type AnySubscriptionStats, statsOf, subscriptionRow } from "./topics.ts";
+import { subscriptionRow } from "./topics.ts";
 
 export async function list(context: Context, topic: string): Promise<void> {
   const { subscriptions } = await statsOf(context, topic);

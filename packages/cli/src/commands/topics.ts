@@ -1,14 +1,11 @@
-import type { ScalableSubscriptionStats, ScalableTopicStats, SubscriptionStats, TopicStats } from "@pulsewire/admin";
 import { TopicName } from "@pulsewire/protocol";
 import { isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import * as scalable from "./scalable-topics.ts";
-
-export type AnySubscriptionStats = SubscriptionStats | ScalableSubscriptionStats;
-
 import { CommandError, codeOf, EXIT } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
 import { aligned, counted, type Row, table } from "../terminal/text.ts";
+import { type AnySubscriptionStats, statsOf } from "../topic-stats.ts";
+import * as scalable from "./scalable-topics.ts";
 
 export async function list({ admin, signal, terminal }: Context, namespace = "public/default"): Promise<void> {
   const partitioned = await admin.topics.getPartitionedTopicList(namespace, { signal });
@@ -85,17 +82,7 @@ export async function remove(context: Context, name: string, { force }: { readon
   await terminal.result({ topic, deleted: true }, `Deleted ${topic}`);
 }
 
-/** Returns the statistics of any topic, summed over its partitions or segments. */
-export async function statsOf(
-  { admin: { topics, scalableTopics }, signal }: Context,
-  topic: string,
-): Promise<TopicStats | ScalableTopicStats> {
-  if (isScalable(topic)) return await scalableTopics.getStats(topic, { signal });
-  const options = { getPreciseBacklog: true, signal };
-  const { partitions } = await topics.getPartitionedTopicMetadata(topic, { signal });
-  const stats = await (partitions === 0 ? topics.getStats(topic, options) : topics.getPartitionedStats(topic, options));
-  return { partitionCount: partitions, ...stats };
-}
+export { statsOf };
 
 export function subscriptionRow([subscription, stats]: [string, AnySubscriptionStats]): Row {
   const { type, msgBacklog: backlog, unackedMessages: unacknowledged, consumers } = stats;
