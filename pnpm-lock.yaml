@@ -288,12 +288,21 @@ importers:
 
   bench/cli:
     dependencies:
+      '@pulsewire/admin':
+        specifier: workspace:*
+        version: link:../../packages/admin
+      '@pulsewire/apache-pulsar':
+        specifier: workspace:*
+        version: link:../../tools/apache-pulsar
       '@pulsewire/broker':
         specifier: workspace:*
         version: link:../../packages/broker
       '@pulsewire/cli':
         specifier: workspace:*
         version: link:../../packages/cli
+      '@pulsewire/client':
+        specifier: workspace:*
+        version: link:../../packages/client
       tsx:
         specifier: 4.23.15
         version: 4.23.15

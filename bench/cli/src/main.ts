@@ -1,13 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { parseArgs } from "node:util";
 import { EmbeddedBroker } from "@pulsewire/broker";
+import { BIN, median, timeMs } from "./timing.ts";
 
-const BIN = join(dirname(createRequire(import.meta.url).resolve("@pulsewire/cli/package.json")), "bin/pulsewire.mjs");
 // On Linux, maxRSS starts at the size of the parent process, which holds the broker's messages.
 const REPORT_MEMORY = `data:text/javascript,import { readFileSync } from "node:fs";
   process.on("exit", () => console.error(/VmHWM:\\s+(\\d+)/.exec(readFileSync("/proc/self/status", "utf8"))[1]))`;
@@ -37,16 +35,6 @@ for (const count of values.lines.split(",").map(Number)) {
     await peakMb(["consume", ...common, "--subscription", "s", "--count", String(count)]),
   ];
   console.log(`| ${count} | ${peaks.join(" | ")} |`);
-}
-
-async function timeMs(args: readonly string[]): Promise<number> {
-  const startedMs = performance.now();
-  await once(spawn(process.execPath, args, { stdio: "ignore" }), "exit");
-  return performance.now() - startedMs;
-}
-
-function median(samples: readonly number[]): number {
-  return samples.toSorted((a, b) => a - b)[samples.length >> 1] ?? 0;
 }
 
 async function peakMb(args: readonly string[], input: Iterable<string> = []): Promise<number> {

@@ -7,6 +7,7 @@ import { examples } from "./program/define.ts";
 import { addMessageCommands } from "./program/messages.ts";
 import { addNamespaceCommands } from "./program/namespaces.ts";
 import { addSchemaCommands } from "./program/schemas.ts";
+import { addStatusCommand } from "./program/status.ts";
 import { addSubscriptionCommands } from "./program/subscriptions.ts";
 import { addToolCommands } from "./program/tools.ts";
 import { addTopicCommands } from "./program/topics.ts";
@@ -44,7 +45,8 @@ export function createProgram(version: string): Command {
   addSubscriptionCommands(program);
   addNamespaceCommands(program);
   addSchemaCommands(program);
-  addToolCommands(program.commandsGroup("Tools:"));
+  addStatusCommand(program.commandsGroup("Tools:"));
+  addToolCommands(program);
   program.helpCommand("help [command]", "show the help of a command");
   return program.addHelpText(
     "after",

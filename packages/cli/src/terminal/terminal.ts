@@ -46,6 +46,11 @@ export class Terminal {
     else this.note(ifEmpty);
   }
 
+  /** Makes room for a refreshed screen. In a pipe, a blank line separates the screens. */
+  clearScreen(): Promise<void> {
+    return this.write(process.stdout.isTTY ? "\x1b[H\x1b[J" : "\n");
+  }
+
   note(text: string): void {
     this.#clearProgress();
     process.stderr.write(`${escapeControls(text)}\n`);

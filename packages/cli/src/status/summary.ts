@@ -1,0 +1,72 @@
+// Picks the subscriptions that need a look, adds their dead letters, and puts the worst first.
+import { classicNameOf } from "@pulsewire/protocol/internal";
+import { deadLetterTopicsAmong } from "../messages/dead-letter-topics.ts";
+import type { Part, Snapshot } from "./collect.ts";
+import { type Diagnosis, diagnose, isStuck, STATES } from "./diagnose.ts";
+
+export interface SubscriptionStatus extends Diagnosis {
+  readonly topic: string;
+  readonly subscription: string;
+  /** Null if a dead letter topic stores some, but has no subscription to count them. */
+  readonly deadLetters: number | null;
+  readonly deadLetterTopics: readonly string[];
+}
+
+export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStatus[] {
+  const names = new Set(topics.keys());
+  /** By dead letter topic, the subscription whose backlog was counted as dead letters. */
+  const counted = new Map<string, string | undefined>();
+  const all = [...topics].flatMap(([topic, parts]) =>
+    subscriptionsOf(parts).map((subscription) => {
+      const partitions = (parts.at(-1)?.index ?? -1) + 1;
+      const deadLetterTopics = [...new Set([topic, classicNameOf(topic)])]
+        .flatMap((source) => deadLetterTopicsAmong(names, source, subscription, partitions))
+        // A retry topic comes after its source, which has counted their dead letters already.
+        .filter((name) => !counted.has(name));
+      let count = 0;
+      let isUncounted = false;
+      for (const name of deadLetterTopics) {
+        const stored = topics.get(name) ?? [];
+        const holder = holderOf(stored, subscription, nowMs);
+        counted.set(name, holder?.name);
+        count += holder?.backlog ?? 0;
+        isUncounted ||= holder === undefined && stored.some(({ stats }) => stats.storageSize > 0);
+      }
+      const deadLetters = isUncounted && count === 0 ? null : count;
+      return { topic, subscription, ...diagnose(parts, subscription, nowMs), deadLetters, deadLetterTopics };
+    }),
+  );
+  return all
+    .filter(({ backlog, deadLetters }) => backlog > 0 || deadLetters !== 0)
+    .filter(({ topic, subscription, consumers }) => counted.get(topic) !== subscription || consumers.length > 0)
+    .sort(
+      (a, b) =>
+        rankOf(a) - rankOf(b) ||
+        (b.oldestAgeMs ?? 0) - (a.oldestAgeMs ?? 0) ||
+        b.backlog - a.backlog ||
+        (b.deadLetters ?? 0) - (a.deadLetters ?? 0),
+    );
+}
+
+/** Dead letters need a person, so they rank above a backlog that is being consumed. */
+function rankOf({ state, deadLetters }: SubscriptionStatus): number {
+  return deadLetters === 0 || isStuck(state) ? STATES.indexOf(state) : STATES.indexOf("consuming") - 0.5;
+}
+
+/** The broker's compaction subscription has a backlog between any two compactions. */
+function subscriptionsOf(parts: readonly Part[]): string[] {
+  const names = new Set(parts.flatMap(({ stats }) => Object.keys(stats.subscriptions)));
+  return [...names].filter((name) => name !== "__compaction").sort();
+}
+
+/** Returns the dead letter topic's subscription with the source's name, or else the one with the largest backlog. */
+function holderOf(
+  parts: readonly Part[],
+  source: string,
+  nowMs: number,
+): { name: string; backlog: number } | undefined {
+  const holders = subscriptionsOf(parts)
+    .filter((name) => parts.every(({ stats }) => stats.subscriptions[name]?.isDurable !== false))
+    .map((name) => ({ name, backlog: diagnose(parts, name, nowMs).backlog }));
+  return holders.find(({ name }) => name === source) ?? holders.sort((a, b) => b.backlog - a.backlog)[0];
+}
