@@ -1,8 +1,12 @@
-import type { ScalableTopicMetadata } from "@pulsewire/admin";
-import { withDomain } from "@pulsewire/protocol/internal";
+import { PulsarAdminError, type ScalableTopicMetadata, topicPath } from "@pulsewire/admin";
+import { classicNameOf, expectedStreamSubscription, withDomain } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
+import { type DiscardFlags, discard, type Loss } from "../discard.ts";
 import { fullName } from "../messages/receiving.ts";
+import { cursorsOf } from "../partitions.ts";
+import { mapLimited, unless } from "../requests.ts";
 import { counted, table } from "../terminal/text.ts";
+import { type AnySubscriptionStats, inspectTopic, type TopicState } from "../topic-stats.ts";
 
 export async function split(context: Context, topic: string, segment: number): Promise<void> {
   await context.admin.scalableTopics.splitSegment(topic, segment, { signal: context.signal });
@@ -14,10 +18,70 @@ export async function merge(context: Context, topic: string, first: number, seco
   await printLayout(context, topic, `Merged segments ${first} and ${second} of`);
 }
 
-export async function migrate(context: Context, topic: string, { force }: { readonly force?: boolean }): Promise<void> {
-  await context.confirm(`Permanently migrate ${fullName(topic)} to a scalable topic`);
-  await context.admin.scalableTopics.migrateToScalable(topic, { force, signal: context.signal });
-  await printLayout(context, topic, "Migrated to");
+export async function migrate(
+  context: Context,
+  name: string,
+  flags: DiscardFlags & { readonly force?: boolean },
+): Promise<void> {
+  const { admin, signal } = context;
+  const topic = withDomain("topic", fullName(name));
+  const action = `Permanently migrate ${fullName(name)} to a scalable topic`;
+  const isMigrated =
+    (await unless(admin.scalableTopics.getMetadata(topic, { signal }), "NOT_FOUND", "AUTHORIZATION")) !== undefined;
+  // Repeating a migration completes it, and the former topic may be gone by then.
+  const state = await unless(
+    inspectTopic(context, classicNameOf(fullName(name))),
+    "AUTHORIZATION",
+    ...(isMigrated ? ["NOT_FOUND"] : []),
+  );
+  // Without force, the admin client refuses to leave a subscription behind.
+  const stranded =
+    state === undefined || !(flags.force || flags.dryRun) ? [] : await strandedSubscriptions(context, state);
+  for (const [subscription] of stranded) {
+    const problem = `subscription "${subscription}" cannot be migrated`;
+    if (flags.force) context.terminal.note(`warning: ${problem}, and will miss all later messages`);
+    else context.terminal.note(`warning: ${problem}, so the migration needs --force`);
+  }
+  const count = stranded.reduce((sum, [, { msgBacklog }]) => sum + msgBacklog, 0);
+  // Its consumers can still drain the former topic, until the broker deletes it.
+  const bound = count > 0 ? "up to" : undefined;
+  const loss: Loss = {
+    count,
+    unit: "entries",
+    bound: state === undefined && !isMigrated && flags.force ? "at least" : bound,
+  };
+  let layout: ScalableTopicMetadata | undefined;
+  await discard(context, flags, { action, target: { topic }, loss }, async () => {
+    await admin.scalableTopics.migrateToScalable(name, { force: flags.force, signal });
+    layout = await admin.scalableTopics.getMetadata(topic, { signal });
+    return { text: `Migrated to ${topic}`, json: layout };
+  });
+  if (layout !== undefined) await printSegments(context, layout);
+}
+
+/** Returns the subscriptions whose name a scalable topic does not allow, or that this role may not create. */
+async function strandedSubscriptions(
+  { admin, signal }: Context,
+  state: TopicState,
+): Promise<[string, AnySubscriptionStats][]> {
+  const all = Object.entries<AnySubscriptionStats>(state.stats.subscriptions).filter(
+    ([name, { isDurable }]) => isDurable && name !== "__compaction",
+  );
+  const isStranded = await mapLimited(all, async ([name]) => {
+    if (expectedStreamSubscription(name)) return true;
+    const partition = cursorsOf(state, name)[0]?.partition ?? state.topic;
+    // This needs the same permission as creating the subscription. Brokers decode the name twice.
+    const path = `${topicPath(partition)}/subscription/${encodeURIComponent(encodeURIComponent(name))}/properties`;
+    return await admin.request("GET", path, { signal }).then(
+      () => false,
+      (error: unknown) => {
+        if (!PulsarAdminError.isPulsarAdminError(error)) throw error;
+        // A name that `subscriptionAuthMode=Prefix` forbids is a server error.
+        return error.code !== "NOT_FOUND";
+      },
+    );
+  });
+  return all.filter((_, index) => isStranded[index]);
 }
 
 export async function create(context: Context, topic: string, segments: number): Promise<void> {
@@ -37,8 +101,13 @@ export function segmentTable({ segments }: ScalableTopicMetadata): string[] {
   );
 }
 
-async function printLayout({ admin, signal, terminal }: Context, name: string, action: string): Promise<void> {
+async function printLayout(context: Context, name: string, action: string): Promise<void> {
   const topic = withDomain("topic", fullName(name));
-  const layout = await admin.scalableTopics.getMetadata(topic, { signal });
-  await terminal.result({ topic, ...layout }, `${action} ${topic}`, "", ...segmentTable(layout));
+  const layout = await context.admin.scalableTopics.getMetadata(topic, { signal: context.signal });
+  await context.reportChange({ topic, ...layout }, `${action} ${topic}`);
+  await printSegments(context, layout);
+}
+
+async function printSegments({ terminal }: Context, layout: ScalableTopicMetadata): Promise<void> {
+  if (!terminal.isJson) await terminal.lines(["", ...segmentTable(layout)]);
 }

@@ -1,37 +1,56 @@
-import { TopicName } from "@pulsewire/protocol";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isNonPersistent, isScalable, parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
-import { CommandError, codeOf, EXIT } from "../errors.ts";
+import { type DiscardFlags, discard, type Loss, refuse, totalLoss } from "../discard.ts";
+import { CommandError, codeOf, EXIT, exitCodeOf, messageOf } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
-import { aligned, counted, type Row, table } from "../terminal/text.ts";
-import { type AnySubscriptionStats, statsOf } from "../topic-stats.ts";
+import { describePartitions, missingPartitions, partitionsWithout } from "../partitions.ts";
+import { mapLimited, unless } from "../requests.ts";
+import { aligned, counted, table } from "../terminal/text.ts";
+import { type AnySubscriptionStats, inspectTopic, partitionNames, statsOf, type TopicState } from "../topic-stats.ts";
 import * as scalable from "./scalable-topics.ts";
+import { createOn, rowsOf } from "./subscriptions.ts";
+
+export { statsOf };
 
 export async function list({ admin, signal, terminal }: Context, namespace = "public/default"): Promise<void> {
-  const partitioned = await admin.topics.getPartitionedTopicList(namespace, { signal });
-  const partitions = new Map<string, number>();
-  for (const topic of partitioned) {
-    partitions.set(topic, (await admin.topics.getPartitionedTopicMetadata(topic, { signal })).partitions);
-  }
-  const others = (await admin.topics.getList(namespace, { signal })).filter(
-    (topic) => !partitions.has(TopicName.parse(topic).partitionedTopic.toString()),
-  );
-  const scalableTopics = await admin.scalableTopics.listScalableTopics(namespace, { signal }).catch((error) => {
-    if (codeOf(error) !== "NOT_SUPPORTED") throw error;
-    return [];
+  const [partitioned, names, scalableTopics = []] = await Promise.all([
+    admin.topics.getPartitionedTopicList(namespace, { signal }),
+    admin.topics.getList(namespace, { signal }),
+    unless(admin.scalableTopics.listScalableTopics(namespace, { signal }), "NOT_SUPPORTED"),
+  ]);
+  const counts = await mapLimited(partitioned, async (topic) => {
+    // The topic may have been deleted since it was listed.
+    const metadata = await unless(admin.topics.getPartitionedTopicMetadata(topic, { signal }), "NOT_FOUND");
+    return metadata === undefined ? [] : [{ topic, partitions: metadata.partitions }];
   });
-  const rows = [...partitioned, ...others, ...scalableTopics]
-    .sort()
-    .map((topic) => ({ topic, partitions: partitions.get(topic) ?? 0 }));
-  await terminal.list(rows, `No topics in ${namespace}.`);
+  const parents = new Set(partitioned);
+  const others = [...names.filter((topic) => !parents.has(parentTopicOf(topic))), ...scalableTopics];
+  const rows = [...counts.flat(), ...others.map((topic) => ({ topic, partitions: 0 }))];
+  await terminal.list(
+    rows.sort((a, b) => (a.topic < b.topic ? -1 : 1)),
+    `No topics in ${namespace}.`,
+  );
 }
 
 export async function show(context: Context, name: string): Promise<void> {
   const { admin, signal, terminal } = context;
-  const topic = fullName(name);
-  const stats = await statsOf(context, topic);
+  const state = await inspectTopic(context, name);
+  const { topic, stats } = state;
   const layout = isScalable(topic) ? await admin.scalableTopics.getMetadata(topic, { signal }) : undefined;
-  const subscriptions = Object.entries(stats.subscriptions).map(subscriptionRow);
+  const missing = missingPartitions(state);
+  if (missing.length > 0) {
+    const advice = `"topics add-partitions --total ${state.partitions.length}" creates what is missing`;
+    terminal.note(`warning: ${topic} lacks ${describePartitions(missing)}; ${advice}`);
+  }
+  const subscriptions = rowsOf(context, state);
+  const partitions = (state.isPartitioned ? state.partitions : []).map(({ stats: own }, partition) => ({
+    partition,
+    storageBytes: own?.storageSize,
+    backlogBytes: own?.backlogSize,
+    rateIn: own?.msgRateIn.toFixed(1),
+    rateOut: own?.msgRateOut.toFixed(1),
+    producers: own?.publishers.length,
+  }));
   const traffic = (rate: number, count: unknown): string =>
     `${rate.toFixed(1)} msg/s${typeof count === "number" ? `, ${counted(count, "message")} since loading` : ""}`;
   const summary = aligned([
@@ -41,14 +60,14 @@ export async function show(context: Context, name: string): Promise<void> {
     ["Backlog", counted(Number(stats.backlogSize), "byte")],
     ["In", traffic(stats.msgRateIn, stats.msgInCounter)],
     ["Out", traffic(stats.msgRateOut, stats.msgOutCounter)],
-    ["Producers", ((stats.publishers ?? stats.producers) as readonly unknown[]).length],
+    ["Producers", producerCount(state)],
     ["Subscriptions", subscriptions.length],
   ]);
   await terminal.result(
     { topic, ...stats, ...(layout && { metadata: layout }) },
     ...summary,
     ...(layout === undefined ? [] : ["", ...scalable.segmentTable(layout)]),
-    ...(subscriptions.length === 0 ? [] : ["", ...table(subscriptions)]),
+    ...[partitions, subscriptions].flatMap((rows) => (rows.length === 0 ? [] : ["", ...table(rows)])),
   );
 }
 
@@ -57,7 +76,7 @@ export async function create(
   name: string,
   { partitions = 0, segments }: { readonly partitions?: number; readonly segments?: number },
 ): Promise<void> {
-  const { admin, signal, terminal } = context;
+  const { admin, signal } = context;
   const topic = fullName(name);
   if (isScalable(topic) ? partitions > 0 : segments !== undefined) {
     throw new CommandError("use --segments with a topic:// name, and --partitions with any other", EXIT.usage);
@@ -66,31 +85,117 @@ export async function create(
   if (partitions === 0) await admin.topics.createNonPartitionedTopic(topic, { signal });
   else await admin.topics.createPartitionedTopic(topic, partitions, { signal });
   const detail = partitions === 0 ? "" : ` with ${counted(partitions, "partition")}`;
-  await terminal.result({ topic, partitions }, `Created ${topic}${detail}`);
+  await context.reportChange({ topic, partitions }, `Created ${topic}${detail}`);
 }
 
-export async function remove(context: Context, name: string, { force }: { readonly force?: boolean }): Promise<void> {
+export async function addPartitions(
+  context: Context,
+  name: string,
+  { total }: { readonly total: number },
+): Promise<void> {
   const { admin, signal, terminal } = context;
+  if (isScalable(name)) throw new CommandError(`${name} is a scalable topic; use "topics split"`, EXIT.usage);
+  const before = await inspectTopic(context, name);
+  const { topic } = before;
+  if (!before.isPartitioned) throw new CommandError(`${topic} is not a partitioned topic, and cannot become one`);
+  const current = before.partitions.length;
+  if (total < current) throw new CommandError(`${topic} has ${current} partitions, and none can be removed`);
+  const added = [...missingPartitions(before), ...partitionNames(topic, total).slice(current)];
+  if (total > current) {
+    terminal.note("warning: most keys move to another partition, so new messages may overtake a key's backlog");
+    await context.confirm(`Permanently grow ${topic} from ${current} to ${total} partitions`);
+    await admin.topics.updatePartitionedTopic(topic, total, { signal });
+  } else if (added.length > 0) await admin.topics.createMissedPartitions(topic, { signal });
+
+  // The broker copies only the subscriptions of the first partition.
+  const after = await inspectTopic(context, topic);
+  const failures: string[] = [];
+  let exitCode: number = EXIT.failed;
+  for (const [subscription, { isDurable }] of Object.entries<AnySubscriptionStats>(after.stats.subscriptions)) {
+    if (!isDurable || subscription === "__compaction") continue;
+    const missing = partitionsWithout(after, subscription).filter((partition) => added.includes(partition));
+    await createOn(context, missing, subscription, "earliest").catch((error: unknown) => {
+      signal.throwIfAborted();
+      failures.push(`"${subscription}" (${messageOf(error)})`);
+      exitCode = exitCodeOf(error);
+    });
+  }
+  if (failures.length > 0) {
+    const advice = 'run "subscriptions create --from earliest" now for';
+    throw new CommandError(
+      `added the partitions without some subscriptions; ${advice} ${failures.join(", ")}`,
+      exitCode,
+    );
+  }
+  const text =
+    added.length === 0
+      ? `${topic} already has ${counted(total, "partition")}`
+      : `Added ${describePartitions(added)} to ${topic}`;
+  await context.reportChange({ topic, partitions: total, addedPartitions: added.map(partitionOf) }, text);
+}
+
+export async function remove(
+  context: Context,
+  name: string,
+  flags: DiscardFlags & { readonly force?: boolean },
+): Promise<void> {
+  const { admin, signal, terminal } = context;
+  const { force } = flags;
   const topic = fullName(name);
   const { partitions } = await (isScalable(topic)
     ? admin.scalableTopics.getMetadata(topic, { signal })
     : admin.topics.getPartitionedTopicMetadata(topic, { signal }));
-  await context.confirm(`Delete ${topic} and all its messages`);
-  if (isScalable(topic)) await admin.scalableTopics.deleteScalableTopic(topic, { force, signal });
-  else if (partitions === 0) await admin.topics.delete(topic, { force, signal });
-  else await admin.topics.deletePartitionedTopic(topic, { force, signal });
-  await terminal.result({ topic, deleted: true }, `Deleted ${topic}`);
+  const inspect = async (): Promise<{ clients: number; loss: Loss }> => {
+    try {
+      const state = await inspectTopic(context, topic);
+      const subscriptions = Object.values<AnySubscriptionStats>(state.stats.subscriptions);
+      const clients = subscriptions.reduce((sum, { consumers }) => sum + consumers.length, producerCount(state));
+      // Apache Pulsar would delete the idle partitions before it refuses to delete the others.
+      if (clients > 0 && !force && (state.isPartitioned || flags.dryRun)) {
+        refuse(context, flags, `${topic} has ${counted(clients, "connected client")}; stop them, or pass --force`);
+      }
+      return { clients, loss: await storedEntries(context, state) };
+    } catch (error) {
+      // A topic that the broker cannot load must still be deletable.
+      const isUnreadable = ["SERVER_ERROR", "SERVICE_NOT_READY", "TIMEOUT", "AUTHORIZATION"].includes(
+        codeOf(error) ?? "",
+      );
+      if (!isUnreadable || (partitions && !force)) throw error;
+      return { clients: 0, loss: { count: 0, unit: "entries", bound: "at least" } };
+    }
+  };
+  const planned = await inspect();
+  await discard(
+    context,
+    flags,
+    { action: `Delete ${topic}`, target: { topic }, loss: planned.loss },
+    async (wasAsked) => {
+      const { clients, loss } = wasAsked ? await inspect() : planned;
+      if (isScalable(topic)) await admin.scalableTopics.deleteScalableTopic(topic, { force, signal });
+      else if (partitions === 0) await admin.topics.delete(topic, { force, signal });
+      else await admin.topics.deletePartitionedTopic(topic, { force, signal });
+      if (clients > 0) terminal.note("warning: a client that reconnects may create the topic again");
+      return { text: `Deleted ${topic}`, json: { deleted: true }, loss };
+    },
+  );
 }
 
-export { statsOf };
+/** Includes acknowledged entries, which a reader or a seek can still reach. */
+async function storedEntries({ admin, signal }: Context, { topic, stats, partitions }: TopicState): Promise<Loss> {
+  if (isScalable(topic)) {
+    // Brokers do not report the entries of a segment.
+    const backlogs = Object.values<AnySubscriptionStats>(stats.subscriptions).map(({ msgBacklog }) => msgBacklog);
+    return { count: Math.max(0, ...backlogs), unit: "entries", bound: stats.storageSize > 0 ? "at least" : undefined };
+  }
+  const stored = isNonPersistent(topic) ? [] : partitions.filter((partition) => partition.stats !== undefined);
+  return totalLoss(
+    await mapLimited(stored, async ({ name }) => {
+      const { numberOfEntries } = await admin.topics.getInternalStats(name, { signal });
+      return { count: numberOfEntries, unit: "entries" } as const;
+    }),
+  );
+}
 
-export function subscriptionRow([subscription, stats]: [string, AnySubscriptionStats]): Row {
-  const { type, msgBacklog: backlog, unackedMessages: unacknowledged, consumers } = stats;
-  return {
-    subscription,
-    type: type === "None" ? null : (type ?? null),
-    backlog,
-    unacknowledged,
-    consumers: consumers.length,
-  };
+function producerCount({ stats }: TopicState): number {
+  return ((stats.publishers ?? stats.producers) as readonly unknown[]).length;
 }

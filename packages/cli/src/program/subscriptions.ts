@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { oneOf, position } from "../arguments.ts";
+import { DRY_RUN, oneOf, position, positiveInteger, wholeNumber } from "../arguments.ts";
 import { define, group, POSITION, SUBSCRIPTION_TYPE } from "./define.ts";
 
 export function addSubscriptionCommands(program: Command): void {
@@ -13,7 +13,7 @@ export function addSubscriptionCommands(program: Command): void {
     run: async () => (await loadSubscriptions()).show,
     examples: ["subscriptions show orders billing"],
   });
-  define(subscriptions, "create <topic> <subscription>", "create a subscription", {
+  define(subscriptions, "create <topic> <subscription>", "create a subscription, or add the partitions that it lacks", {
     run: async () => (await loadSubscriptions()).create,
     examples: ["subscriptions create orders billing --from earliest"],
   })
@@ -26,7 +26,9 @@ export function addSubscriptionCommands(program: Command): void {
   define(subscriptions, "delete <topic> <subscription>", "delete a subscription with its backlog", {
     run: async () => (await loadSubscriptions()).remove,
     examples: ["subscriptions delete orders billing"],
-  }).option("--force", "disconnect its consumers; not possible on a scalable topic");
+  })
+    .option("--force", "disconnect its consumers; not possible on a scalable topic")
+    .option(...DRY_RUN);
   define(subscriptions, "backlog <topic> [subscription]", "count unacknowledged entries; a batch is one entry", {
     run: async () => (await loadSubscriptions()).backlog,
     examples: ["subscriptions backlog orders", "subscriptions backlog orders billing"],
@@ -34,9 +36,18 @@ export function addSubscriptionCommands(program: Command): void {
   define(subscriptions, "seek <topic> <subscription>", "move a subscription back or forward", {
     run: async () => (await loadSubscriptions()).seek,
     examples: ["subscriptions seek orders billing earliest", "subscriptions seek orders billing 2h"],
-  }).argument("<position>", POSITION, position);
+  })
+    .argument("<position>", POSITION, position)
+    .option(...DRY_RUN);
+  define(subscriptions, "skip <topic> <subscription>", "acknowledge the oldest entries of a backlog", {
+    run: async () => (await loadSubscriptions()).skip,
+    examples: ["subscriptions skip orders billing 1", "subscriptions skip orders billing 10 --partition 2 --dry-run"],
+  })
+    .argument("<entries>", "how many; a batch is one entry, and so is each chunk", positiveInteger)
+    .option("--partition <n>", "the partition, which a partitioned topic requires", wholeNumber)
+    .option(...DRY_RUN);
   define(subscriptions, "clear <topic> <subscription>", "acknowledge a subscription's whole backlog", {
     run: async () => (await loadSubscriptions()).clear,
     examples: ["subscriptions clear orders billing"],
-  });
+  }).option(...DRY_RUN);
 }

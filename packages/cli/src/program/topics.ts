@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { positiveInteger, wholeNumber } from "../arguments.ts";
+import { DRY_RUN, positiveInteger, wholeNumber } from "../arguments.ts";
 import { define, group, SCALABLE } from "./define.ts";
 
 export function addTopicCommands(program: Command): void {
@@ -23,10 +23,16 @@ export function addTopicCommands(program: Command): void {
   })
     .option("--partitions <n>", "make it a partitioned topic", positiveInteger)
     .option("--segments <n>", "the initial segments of a topic:// name (default: 1)", positiveInteger);
+  define(topics, "add-partitions <topic>", "permanently add partitions; most keys move to another one", {
+    run: async () => (await loadTopics()).addPartitions,
+    examples: ["topics add-partitions orders --total 8"],
+  }).requiredOption("--total <n>", "the number of partitions afterwards", positiveInteger);
   define(topics, "delete <topic>", "delete a topic with its messages, subscriptions and schema", {
     run: async () => (await loadTopics()).remove,
-    examples: ["topics delete orders", "topics delete orders --force --yes"],
-  }).option("--force", "disconnect its producers and consumers");
+    examples: ["topics delete orders --dry-run", "topics delete orders --force --yes"],
+  })
+    .option("--force", "disconnect its producers and consumers")
+    .option(...DRY_RUN);
   const loadScalable = () => import("../commands/scalable-topics.ts");
   define(topics, "split <topic>", "split a segment of a scalable topic in two", {
     run: async () => (await loadScalable()).split,
@@ -41,5 +47,7 @@ export function addTopicCommands(program: Command): void {
   define(topics, "migrate <topic>", "permanently make a topic and its subscriptions scalable", {
     run: async () => (await loadScalable()).migrate,
     examples: ["topics migrate orders"],
-  }).option("--force", "migrate even while clients use the old name, or a subscription must be left behind");
+  })
+    .option("--force", "migrate even while clients use the old name, or a subscription must be left behind")
+    .option(...DRY_RUN);
 }

@@ -43,7 +43,7 @@ onEachBroker("pulsewire administration", (behaviour) => {
     expect((await runCli(context, remove, { isTerminal: true, input: "\n" })).code).toBe(1);
     expect(await runCli(context, remove, { isTerminal: true, input: "y\n" })).toMatchObject({
       code: 0,
-      stdout: `Deleted ${topic}\n`,
+      stdout: expect.stringContaining(`Deleted ${topic} (discarded 0 entries) on ${context.broker.adminUrl}`),
     });
     expect((await runCli(context, ["topics", "show", topic])).code).toBe(4);
     await cliJson(context, "namespaces", "delete", namespace, "--yes");
