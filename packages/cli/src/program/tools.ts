@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { duration, oneOf, positiveInteger } from "../arguments.ts";
+import { DRY_RUN, duration, oneOf, positiveInteger } from "../arguments.ts";
 import { define, group, SUBSCRIPTION_TYPE } from "./define.ts";
 
 export function addToolCommands(program: Command): void {
@@ -23,7 +23,11 @@ export function addToolCommands(program: Command): void {
     run: async () => (await load()).consume,
     examples: ["perf consume load --duration 30s", "perf consume load --from earliest --count 100000"],
   })
-    .option("-s, --subscription <name>", "a durable subscription (default: a temporary one)")
+    .option(
+      "-s, --subscription <name>",
+      "a durable subscription, whose messages it discards (default: a temporary one)",
+    )
+    .option(...DRY_RUN)
     .option("-t, --type <type>", "Exclusive (default), Failover, Shared or Key_Shared", SUBSCRIPTION_TYPE)
     .option(
       "--from <end>",
