@@ -3,10 +3,13 @@ import { PulsarAdmin } from "@pulsewire/admin";
 import { type Logger, PulsarClient } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { CommandError, EXIT, messageOf, Stopped } from "./errors.ts";
-import { isSameCluster } from "./same-cluster.ts";
+import { type Comparison, compareClusters, lookupTopicOf, type Target } from "./same-cluster.ts";
 import {
   clientOptionsFor,
+  contextOf,
+  credentialsWarning,
   type GlobalFlags,
+  isEvidentPair,
   optionsFor,
   resolveSettings,
   SET_ADMIN_URL,
@@ -22,17 +25,21 @@ const GRACE_MS = 5000;
 /** Owns what one run of a command needs: its settings, terminal, connections and cancellation. */
 export class Context {
   readonly flags: GlobalFlags;
-  settings: Settings;
   readonly terminal: Terminal;
   /** Aborts on Ctrl-C, and when no broker listens. */
   readonly signal: AbortSignal;
   readonly #controller = new AbortController();
+  readonly #warnings = new Set<string>();
+  #settings: Settings | undefined;
+  readonly #usedUrls = new Set<UrlName>();
+  readonly #target: Target;
+  #comparison: Promise<Comparison> | undefined;
   #client: PulsarClient | undefined;
   #admin: PulsarAdmin | undefined;
 
-  constructor(flags: GlobalFlags) {
+  constructor(flags: GlobalFlags, target: Target = {}) {
+    this.#target = target;
     this.flags = flags;
-    this.settings = resolveSettings(flags, process.env);
     this.signal = this.#controller.signal;
     this.terminal = new Terminal(flags.json, this.signal);
     for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
@@ -46,8 +53,18 @@ export class Context {
     }
   }
 
+  /** Resolved on first use, so that `pulsewire context` can repair broken settings. */
+  get settings(): Settings {
+    if (this.#settings === undefined) {
+      this.#settings = resolveSettings(this.flags, process.env);
+      for (const warning of this.#settings.warnings) this.#warnOnce(warning);
+    }
+    return this.#settings;
+  }
+
   get client(): PulsarClient {
     const { settings } = this;
+    this.warnAboutCredentials(settings.serviceUrl);
     this.#client ??= new PulsarClient({ ...clientOptionsFor(settings.serviceUrl, settings), logger: this.#logger });
     return this.#client;
   }
@@ -57,26 +74,61 @@ export class Context {
     if (adminUrl === undefined) {
       throw new CommandError(`the admin API of ${serviceUrl} is unknown; ${SET_ADMIN_URL}`, EXIT.usage);
     }
+    this.warnAboutCredentials(adminUrl);
     this.#admin ??= new PulsarAdmin({ ...optionsFor(adminUrl, this.settings), logger: this.#logger });
     return this.#admin;
   }
 
-  /** Call before using a URL. Rejects if it comes from another source and may belong to another cluster. */
+  /** Call before connecting to a URL without {@link client} or {@link admin}. */
+  warnAboutCredentials(url: string): void {
+    this.#warnOnce(credentialsWarning(this.settings, url));
+  }
+
+  /**
+   * Call before using a URL. Rejects if it comes from another source and may belong to another cluster, or if the
+   * command uses both URLs and they name different clusters.
+   */
   async confirmUrl(name: UrlName): Promise<void> {
-    const { settings } = this;
-    if (settings.unconfirmed?.name !== name) return;
-    const { url, chosenUrl } = settings.unconfirmed;
-    if (!(await isSameCluster([chosenUrl, url], settings, this.signal))) {
-      const problem = `cannot confirm that ${chosenUrl} and ${url} are the same cluster`;
-      throw new CommandError(`${problem}; pass both --service-url and --admin-url`, EXIT.usage);
+    const { unconfirmed } = this.settings;
+    this.#usedUrls.add(name);
+    if (unconfirmed?.name === name) {
+      if ((await this.compareUrls()) !== "same") {
+        const problem = `cannot confirm that ${unconfirmed.chosenUrl} and ${unconfirmed.url} are the same cluster`;
+        throw new CommandError(`${problem}; pass both --service-url and --admin-url`, EXIT.usage);
+      }
+      this.#settings = { ...this.settings, [name]: unconfirmed.url, unconfirmed: undefined };
+    } else if (unconfirmed === undefined && this.#usedUrls.size === 2) {
+      const comparison = await this.compareUrls();
+      const mismatch = this.describeMismatch(comparison);
+      if (comparison === "different") throw new CommandError(`${mismatch}; correct one of them`, EXIT.usage);
+      this.#warnOnce(mismatch);
     }
-    this.settings = { ...settings, [name]: url, unconfirmed: undefined };
+  }
+
+  /** Compares the clusters of the two URLs, once. */
+  async compareUrls(): Promise<Comparison> {
+    const { unconfirmed } = this.settings;
+    const settings = { ...this.settings, ...(unconfirmed && { [unconfirmed.name]: unconfirmed.url }) };
+    const { serviceUrl, adminUrl } = settings;
+    if (adminUrl === undefined || isEvidentPair(settings)) return "same";
+    for (const url of [serviceUrl, adminUrl]) this.warnAboutCredentials(url);
+    this.#comparison ??= compareClusters({ ...settings, adminUrl }, lookupTopicOf(this.#target), this.signal);
+    return await this.#comparison;
+  }
+
+  /** Returns undefined if nothing suggests two clusters. */
+  describeMismatch(comparison: Comparison): string | undefined {
+    const urls = `${this.settings.serviceUrl} and ${this.settings.adminUrl}`;
+    if (comparison === "different") return `${urls} are different clusters`;
+    return comparison === "doubtful" ? `${urls} lead to different brokers, and may be different clusters` : undefined;
   }
 
   /** How messages name the cluster. */
   get cluster(): string {
     const { adminUrl, serviceUrl } = this.settings;
-    return (this.#admin && adminUrl) ?? serviceUrl;
+    const url = (this.#admin && adminUrl) ?? serviceUrl;
+    const name = contextOf(this.settings, url);
+    return name === undefined ? url : `${name} (${url})`;
   }
 
   /** Prints the result of a change, and names the cluster. */
@@ -87,6 +139,11 @@ export class Context {
   /** Asks before a destructive admin request, and names the cluster. */
   async confirm(action: string): Promise<void> {
     void this.admin;
+    // The user may have changed only the service URL. A script that never used it must keep working, so this only warns.
+    if (this.settings.unconfirmed === undefined) {
+      this.#warnOnce(this.describeMismatch(await this.compareUrls().catch(() => "unknown" as const)));
+      this.signal.throwIfAborted();
+    }
     if (!this.flags.yes) await this.terminal.confirm(`${action} on ${this.cluster}`);
   }
 
@@ -101,6 +158,12 @@ export class Context {
   async close(): Promise<void> {
     this.terminal.close();
     await Promise.all([this.#client?.close({ timeoutMs: this.settings.timeoutMs }), this.#admin?.close()]);
+  }
+
+  #warnOnce(warning: string | undefined): void {
+    if (warning === undefined || this.#warnings.has(warning)) return;
+    this.#warnings.add(warning);
+    this.terminal.note(`warning: ${warning}`);
   }
 
   readonly #warn: Logger["warn"] = (message, { code, error } = {}) => {

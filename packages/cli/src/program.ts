@@ -2,6 +2,7 @@
 
 import { Command } from "commander";
 import { duration } from "./arguments.ts";
+import { addContextCommands } from "./program/contexts.ts";
 import { addDeadLetterCommands } from "./program/dead-letters.ts";
 import { examples } from "./program/define.ts";
 import { addMessageCommands } from "./program/messages.ts";
@@ -25,6 +26,7 @@ export function createProgram(version: string): Command {
     .showHelpAfterError("Add --help for usage and examples.")
     .option("--service-url <url>", "the broker (PULSAR_SERVICE_URL, or pulsar://localhost:6650)")
     .option("--admin-url <url>", "its admin API (PULSAR_ADMIN_URL, or port 8080 of the broker)")
+    .option("--context <name>", "a saved context (PULSEWIRE_CONTEXT, or the selected one)")
     .option("--config <file>", "Pulsar's client.conf (PULSAR_CLIENT_CONF)")
     .option("--token <token>", "a token, file:PATH or env:NAME (PULSAR_TOKEN)")
     .option("--auth-plugin <name>", "token, tls, basic, oauth2 or a Java class name")
@@ -46,6 +48,7 @@ export function createProgram(version: string): Command {
   addNamespaceCommands(program);
   addSchemaCommands(program);
   addStatusCommand(program.commandsGroup("Tools:"));
+  addContextCommands(program.commandsGroup("Tools:"));
   addToolCommands(program);
   program.helpCommand("help [command]", "show the help of a command");
   return program.addHelpText(

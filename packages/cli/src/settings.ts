@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { PulsarAdminOptions } from "@pulsewire/admin";
 import {
@@ -9,15 +9,16 @@ import {
   type TlsOptions,
 } from "@pulsewire/client";
 import { formatServiceHost, formatServiceUrl, parseServiceUrl, type ServiceHost } from "@pulsewire/protocol";
-import { parse as parseProperties } from "dot-properties";
-import { CommandError, EXIT, messageOf } from "./errors.ts";
-import { decodeTextFile } from "./text-file.ts";
+import { booleanOf, readClientConf, type Values, withoutBlanks } from "./client-conf.ts";
+import { CommandError, EXIT } from "./errors.ts";
+import { NamedContexts } from "./named-contexts.ts";
 
 /** The flags that every command accepts. */
 export interface GlobalFlags {
   readonly serviceUrl?: string;
   readonly adminUrl?: string;
   readonly config?: string;
+  readonly context?: string;
   readonly token?: string;
   readonly authPlugin?: string;
   readonly authParams?: string;
@@ -39,7 +40,20 @@ interface UnconfirmedUrl {
   readonly chosenUrl: string;
 }
 
+/** The client.conf or named context that settings come from. */
+interface SettingsFile {
+  /** How messages name it. */
+  readonly label: string;
+  readonly context?: string;
+  readonly conf: Values;
+}
+
 export interface Settings {
+  readonly file: SettingsFile | undefined;
+  /** Whether `authentication` comes from the file. */
+  readonly hasFileAuthentication: boolean;
+  /** Settings that were overridden in a way that the user may not expect. */
+  readonly warnings: readonly string[];
   readonly serviceUrl: string;
   /** Undefined if it is not set and cannot be derived. */
   readonly adminUrl: string | undefined;
@@ -58,26 +72,28 @@ export const SET_ADMIN_URL = "set --admin-url, or both PULSAR_SERVICE_URL and PU
 
 const LOCAL_HOST = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1\]?)$/i;
 
-type Values = Readonly<Record<string, string | undefined>>;
+const CLUSTER_VARIABLES = ["PULSAR_SERVICE_URL", "PULSAR_ADMIN_URL", "PULSAR_CLIENT_CONF"];
 
 interface Urls {
   readonly serviceUrl?: string | undefined;
   readonly adminUrl?: string | undefined;
-  readonly unconfirmed?: UnconfirmedUrl;
+  readonly unconfirmed?: UnconfirmedUrl | undefined;
 }
 
-/** Takes each setting from a flag, or else the environment, or else client.conf. */
+/** Takes each setting from a flag, or else a named context, or else the environment, or else client.conf. */
 export function resolveSettings(flags: GlobalFlags, environment: Values): Settings {
-  const env = withoutBlanks(environment);
-  const conf = readClientConf(flags.config ?? env["PULSAR_CLIENT_CONF"] ?? installedConf(env["PULSAR_HOME"]));
+  const variables = withoutBlanks(environment);
+  const file = fileOf(flags, variables);
+  const conf = file?.conf ?? {};
+  const env = file?.context === undefined ? variables : credentialsMissingFrom(conf, variables);
   const {
     adminUrl,
     unconfirmed,
     serviceUrl = adminUrl ?? "pulsar://localhost:6650",
   } = urlsOfOneCluster([
     { serviceUrl: flags.serviceUrl, adminUrl: flags.adminUrl },
-    { serviceUrl: env["PULSAR_SERVICE_URL"], adminUrl: env["PULSAR_ADMIN_URL"] },
-    { serviceUrl: conf["brokerServiceUrl"], adminUrl: conf["webServiceUrl"] ?? conf["serviceUrl"] },
+    urlsOfVariables(env),
+    urlsOfConf(conf),
   ]);
   if (
     flags.tlsTrustCerts !== undefined &&
@@ -86,6 +102,9 @@ export function resolveSettings(flags: GlobalFlags, environment: Values): Settin
     throw new CommandError("--tls-trust-certs needs a pulsar+ssl:// or https:// URL", EXIT.usage);
   }
   return {
+    file,
+    hasFileAuthentication: conf["authParams"] !== undefined && (tokenOf(flags, env) ?? flags.authParams) === undefined,
+    warnings: file === undefined ? [] : warningsOf(flags, env, file),
     serviceUrl,
     adminUrl: adminUrl ?? adminUrlOf(serviceUrl),
     unconfirmed,
@@ -121,6 +140,105 @@ export function clientOptionsFor(serviceUrl: string, settings: Settings): Client
   };
 }
 
+/** Returns a warning if a connection to the URL would take the file's credentials to a cluster that it does not name. */
+export function credentialsWarning({ file, hasFileAuthentication, tls }: Settings, url: string): string | undefined {
+  const hasCredentials = hasFileAuthentication || (tls.cert !== undefined && usesTls(url));
+  if (file === undefined || !hasCredentials || !isForeign(url, file.conf)) return undefined;
+  return `the credentials in ${file.label} go to ${addressOf(url)}, but it names ${addressIn(file.conf)}`;
+}
+
+/** Returns the name of the context that a URL belongs to. */
+export function contextOf({ file }: Settings, url: string): string | undefined {
+  return file === undefined || isForeign(url, file.conf) ? undefined : file.context;
+}
+
+/** Returns a variable that takes precedence over the context that `context use` selected. */
+export function overridingVariable(env: Values): string | undefined {
+  const name = ["PULSEWIRE_CONTEXT", ...CLUSTER_VARIABLES].find((each) => env[each] !== undefined);
+  return name ?? (installedConf(env) === undefined ? undefined : "PULSAR_HOME");
+}
+
+function fileOf(flags: GlobalFlags, env: Values): SettingsFile | undefined {
+  const contexts = new NamedContexts(env);
+  const context = contextNameOf(flags, env, contexts);
+  if (context !== undefined) return { label: `context "${context}"`, context, conf: contexts.load(context) };
+  const path = flags.config ?? env["PULSAR_CLIENT_CONF"] ?? installedConf(env);
+  return path === undefined ? undefined : { label: path, conf: readClientConf(path) };
+}
+
+/** Only --context applies to a command that names its own cluster, so no context redirects a script. */
+function contextNameOf(flags: GlobalFlags, env: Values, contexts: NamedContexts): string | undefined {
+  if (flags.context !== undefined) {
+    if (flags.config !== undefined) throw new CommandError("pass either --context or --config", EXIT.usage);
+    return flags.context;
+  }
+  if ((flags.serviceUrl ?? flags.adminUrl ?? flags.config) !== undefined) return undefined;
+  const name = env["PULSEWIRE_CONTEXT"];
+  if (name === undefined) return overridingVariable(env) === undefined ? contexts.selected() : undefined;
+  // Either of them may be the one that was left in the shell.
+  const rival = CLUSTER_VARIABLES.find((each) => env[each] !== undefined);
+  if (rival === undefined) return name;
+  throw new CommandError(`both PULSEWIRE_CONTEXT and ${rival} are set; unset one, or pass --context`, EXIT.usage);
+}
+
+/** Returns the variables that apply beside a context: credentials that it lacks, unless they are another cluster's. */
+function credentialsMissingFrom(conf: Values, env: Values): Values {
+  const urls = Object.values(urlsOfVariables(env));
+  if (env["PULSAR_CLIENT_CONF"] !== undefined || urls.some((url) => url && isForeign(url, conf))) return {};
+  const { PULSAR_TOKEN, PULSAR_SOCKS5_USERNAME, PULSAR_SOCKS5_PASSWORD } = env;
+  return {
+    ...((conf["authPlugin"] ?? conf["tlsCertificateFilePath"]) === undefined && { PULSAR_TOKEN }),
+    ...(conf["socks5ProxyPassword"] === undefined && { PULSAR_SOCKS5_USERNAME, PULSAR_SOCKS5_PASSWORD }),
+  };
+}
+
+function warningsOf(flags: GlobalFlags, env: Values, { label, conf }: SettingsFile): string[] {
+  const warnings: string[] = [];
+  const { serviceUrl, adminUrl } = urlsOfVariables(env);
+  const url = (flags.serviceUrl ?? flags.adminUrl) === undefined ? (serviceUrl ?? adminUrl) : undefined;
+  if (flags.config !== undefined && url !== undefined && isForeign(url, conf)) {
+    const variable = serviceUrl === undefined ? "PULSAR_ADMIN_URL" : "PULSAR_SERVICE_URL";
+    warnings.push(`${variable} (${addressOf(url)}) overrides ${addressIn(conf)} in ${label}`);
+  }
+  const [proxy, named] = [socks5Of(flags, env, conf).socks5ProxyAddress, conf["socks5ProxyAddress"]];
+  const usesPassword = conf["socks5ProxyPassword"] !== undefined && env["PULSAR_SOCKS5_PASSWORD"] === undefined;
+  if (usesPassword && named !== undefined && proxy !== named) {
+    warnings.push(`the proxy password in ${label} goes to another proxy than it names`);
+  }
+  return warnings;
+}
+
+function urlsOfVariables(env: Values): Omit<Urls, "unconfirmed"> {
+  return { serviceUrl: env["PULSAR_SERVICE_URL"], adminUrl: env["PULSAR_ADMIN_URL"] };
+}
+
+function urlsOfConf(conf: Values): Urls {
+  return { serviceUrl: conf["brokerServiceUrl"], adminUrl: conf["webServiceUrl"] ?? conf["serviceUrl"] };
+}
+
+/** Whether a file names a cluster, and nothing shows that the URL belongs to it. */
+function isForeign(url: string, conf: Values): boolean {
+  const { serviceUrl, adminUrl } = urlsOfConf(conf);
+  if ((serviceUrl ?? adminUrl) === undefined) return false;
+  if (sharesAddress(url, serviceUrl) || sharesAddress(url, adminUrl)) return false;
+  return !isOneServer(/^\s*http/i.test(url) ? { serviceUrl, adminUrl: url } : { serviceUrl: url, adminUrl });
+}
+
+/** Whether the addresses alone show that two URLs name one cluster. */
+export function isEvidentPair(urls: Urls): boolean {
+  return sharesAddress(urls.serviceUrl, urls.adminUrl) || isOneServer(urls);
+}
+
+/** Unlike the URL itself, this never includes credentials. */
+function addressOf(url: string | undefined): string {
+  return hostsOf(url).map(formatServiceHost).join(",") || "an invalid URL";
+}
+
+function addressIn(conf: Values): string {
+  const { serviceUrl, adminUrl } = urlsOfConf(conf);
+  return addressOf(serviceUrl ?? adminUrl);
+}
+
 /** The first source with a URL chooses the cluster. A later one may add the other URL. */
 function urlsOfOneCluster(sources: readonly Urls[]): Urls {
   const first = sources.findIndex(({ serviceUrl, adminUrl }) => (serviceUrl ?? adminUrl) !== undefined);
@@ -142,7 +260,7 @@ function urlsOfOneCluster(sources: readonly Urls[]): Urls {
 }
 
 /** Whether two URLs have a host and port in common. */
-function sharesAddress(url: string, other: string | undefined): boolean {
+function sharesAddress(url: string | undefined, other: string | undefined): boolean {
   const addresses = hostsOf(other).map(formatServiceHost);
   return hostsOf(url).some((host) => addresses.includes(formatServiceHost(host)));
 }
@@ -191,9 +309,12 @@ function adminUrlOf(serviceUrl: string): string | undefined {
   return formatServiceUrl({ scheme: usesTls ? "https" : "http", hosts: hosts.map(({ host }) => ({ host, port })) });
 }
 
+function tokenOf(flags: GlobalFlags, env: Values): string | undefined {
+  return flags.token ?? ((flags.authPlugin ?? flags.authParams) === undefined ? env["PULSAR_TOKEN"] : undefined);
+}
+
 function authenticationOf(flags: GlobalFlags, env: Values, conf: Values): Authentication | undefined {
-  const hasPluginFlags = flags.authPlugin !== undefined || flags.authParams !== undefined;
-  const token = flags.token ?? (hasPluginFlags ? undefined : env["PULSAR_TOKEN"]);
+  const token = tokenOf(flags, env);
   if (token !== undefined) return createAuthentication("token", token);
   const plugin = flags.authPlugin ?? conf["authPlugin"];
   const params = flags.authParams ?? conf["authParams"];
@@ -201,48 +322,7 @@ function authenticationOf(flags: GlobalFlags, env: Values, conf: Values): Authen
   return createAuthentication(plugin ?? "", params ?? "");
 }
 
-function installedConf(home: string | undefined): string | undefined {
+function installedConf({ PULSAR_HOME: home }: Values): string | undefined {
   const file = home === undefined ? undefined : join(home, "conf", "client.conf");
   return file !== undefined && existsSync(file) ? file : undefined;
-}
-
-function readClientConf(file: string | undefined): Values {
-  if (file === undefined) return {};
-  let conf: Values;
-  try {
-    conf = withoutBlanks(parseProperties(decodeTextFile(readFileSync(file))) as Values);
-  } catch (error) {
-    throw new CommandError(`cannot read the configuration file: ${messageOf(error)}`, EXIT.usage);
-  }
-  // Otherwise the wrong file would silently mean localhost.
-  if (
-    !Object.keys(conf).some((name) =>
-      /^((broker|web)ServiceUrl|serviceUrl|authPlugin|(tls|proxy|socks5)[A-Z]\w+)$/.test(name),
-    )
-  ) {
-    throw new CommandError(`${file} has no client.conf setting, such as brokerServiceUrl=pulsar://host`, EXIT.usage);
-  }
-  if (booleanOf(conf, "useKeyStoreTls")) {
-    throw new CommandError(
-      `${file}: key stores are not supported; use PEM files and tlsTrustCertsFilePath`,
-      EXIT.usage,
-    );
-  }
-  return conf;
-}
-
-/** Pulsar's client.conf lists unset settings with empty values. Quotes are a habit from shell scripts. */
-function withoutBlanks(values: Values): Values {
-  const trimmed = Object.entries(values).map(([name, text = ""]) => [
-    name,
-    text.trim().replace(/^(["'])(.*)\1$/, "$2"),
-  ]);
-  return Object.fromEntries(trimmed.filter(([, text]) => text !== ""));
-}
-
-function booleanOf(conf: Values, name: string): boolean | undefined {
-  const text = conf[name]?.toLowerCase();
-  if (text === undefined) return undefined;
-  if (text === "true" || text === "false") return text === "true";
-  throw new CommandError(`${name} in client.conf must be true or false, got ${JSON.stringify(conf[name])}`, EXIT.usage);
 }

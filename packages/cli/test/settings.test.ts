@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { resolveSettings } from "../src/settings.ts";
+import { NamedContexts } from "../src/named-contexts.ts";
+import { contextOf, credentialsWarning, resolveSettings } from "../src/settings.ts";
 
 const home = mkdtempSync(join(tmpdir(), "pulsewire-settings-"));
 mkdirSync(join(home, "conf"));
@@ -102,4 +103,69 @@ it("does not let PULSAR_ADMIN_URL alone redirect messages from the cluster in cl
   const config = conf("brokerServiceUrl=pulsar://staging\nwebServiceUrl=http://staging:8080");
   const { unconfirmed } = resolveSettings({ config }, { PULSAR_ADMIN_URL: "https://admin.prod" });
   expect(unconfirmed).toMatchObject({ name: "serviceUrl", url: "pulsar://staging" });
+});
+
+const TOKEN = "authPlugin=token\nauthParams=secret";
+
+it.each([
+  [TOKEN, {}, "pulsar://staging", true],
+  [TOKEN, {}, "pulsar://prod:7000", true],
+  [TOKEN, {}, "pulsar://prod", false],
+  [TOKEN, {}, "http://prod:8080", false],
+  [TOKEN, { token: "own" }, "pulsar://staging", false],
+  [TOKEN, { authPlugin: "token" }, "pulsar://staging", true],
+  ["tlsCertificateFilePath=a.pem", {}, "pulsar+ssl://staging", true],
+  ["tlsCertificateFilePath=a.pem", {}, "pulsar://staging", false],
+])("with %j and %o, warns that the file's credentials go to %s: %s", (lines, flags, serviceUrl, warns) => {
+  const config = conf(`brokerServiceUrl=pulsar://prod\n${lines}`);
+  const warning = credentialsWarning(resolveSettings({ ...flags, config, serviceUrl }, {}), serviceUrl);
+  expect(warning).toEqual(warns ? expect.stringMatching(/^the credentials in .* it names prod:6650$/) : undefined);
+});
+
+it("warns when a variable overrides --config, and when its proxy password goes to another proxy", () => {
+  const config = conf("brokerServiceUrl=pulsar://staging\nsocks5ProxyAddress=a:1\nsocks5ProxyPassword=secret");
+  expect(resolveSettings({ config }, {}).warnings).toEqual([]);
+  expect(resolveSettings({ config, socks5Proxy: "b:1" }, PRODUCTION).warnings).toEqual([
+    `PULSAR_SERVICE_URL (prod:6650) overrides staging:6650 in ${config}`,
+    `the proxy password in ${config} goes to another proxy than it names`,
+  ]);
+});
+
+const FOLDER = { XDG_CONFIG_HOME: home };
+const contexts = new NamedContexts(FOLDER);
+contexts.save("staging", {
+  brokerServiceUrl: "pulsar://staging",
+  authPlugin: "basic",
+  authParams: "userId:a,password:b",
+});
+contexts.save("open", { brokerServiceUrl: "pulsar://open" });
+contexts.save("empty", { authPlugin: "token" });
+contexts.select("open");
+
+it.each([
+  [{}, {}, "open", "pulsar://open", undefined],
+  [{}, { PULSAR_TOKEN: "t" }, "open", "pulsar://open", "token"],
+  [{}, { PULSEWIRE_CONTEXT: "staging", PULSAR_TOKEN: "t", PULSAR_HOME: home }, "staging", "pulsar://staging", "basic"],
+  [{}, PRODUCTION, undefined, "pulsar://prod:6650", undefined],
+  [{}, { PULSAR_HOME: home }, undefined, "pulsar://installed", undefined],
+  [{ adminUrl: "http://own" }, { PULSEWIRE_CONTEXT: "staging" }, undefined, "http://own", undefined],
+  [{ context: "open" }, { ...PRODUCTION, PULSAR_TOKEN: "t" }, "open", "pulsar://open", undefined],
+  [{ context: "staging" }, { ...PRODUCTION, PULSEWIRE_CONTEXT: "open" }, "staging", "pulsar://staging", "basic"],
+  [{ context: "staging", serviceUrl: "pulsar://own" }, {}, undefined, "pulsar://own", "basic"],
+])("with a selected context, %o and %o, uses the context %s", (flags, env, name, serviceUrl, methodName) => {
+  conf("brokerServiceUrl=pulsar://installed");
+  const settings = resolveSettings(flags, { ...FOLDER, ...env });
+  const found = [contextOf(settings, serviceUrl), settings.serviceUrl, settings.authentication?.methodName];
+  expect(found).toEqual([name, serviceUrl, methodName]);
+});
+
+it.each([
+  [{ context: "typo" }, {}, 'context "typo" does not exist; choose one of empty, open, staging'],
+  [{ context: "empty" }, {}, "has no URL"],
+  [{ context: "" }, {}, "invalid context name"],
+  [{ context: "../../conf/client" }, {}, "invalid context name"],
+  [{ context: "open", config: "client.conf" }, {}, "either --context or --config"],
+  [{}, { ...PRODUCTION, PULSEWIRE_CONTEXT: "open" }, "both PULSEWIRE_CONTEXT and PULSAR_SERVICE_URL"],
+])("rejects the context of %o and %o", (flags, env, message) => {
+  expect(() => resolveSettings(flags, { ...FOLDER, ...env })).toThrow(message);
 });

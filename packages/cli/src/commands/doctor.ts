@@ -1,17 +1,21 @@
+import { randomUUID } from "node:crypto";
 import dns from "node:dns/promises";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { type HealthReport, PulsarClient } from "@pulsewire/client";
-import { parseSniProxy, parseSocks5Proxy } from "@pulsewire/client/internal";
-import { formatServiceHost, parseServiceUrl, type ServiceHost } from "@pulsewire/protocol";
-import { anySignal, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
+import { parseSniProxy, parseSocks5Proxy, requiredPrefixOf, temporarySubscription } from "@pulsewire/client/internal";
+import { formatServiceHost, parseServiceUrl, type ServiceHost, TopicName } from "@pulsewire/protocol";
+import { anySignal, isScalable, silentLogger, untilAborted } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
 import { codeOf, EXIT, exitCodeOf, messageOf, Stopped } from "../errors.ts";
 import { fullName } from "../messages/receiving.ts";
-import { ANY_TOPIC } from "../same-cluster.ts";
+import { lookupTopicOf } from "../same-cluster.ts";
 import { clientOptionsFor, SET_ADMIN_URL } from "../settings.ts";
 
 const CREDENTIALS = "Pass valid credentials with --token, or with --auth-plugin and --auth-params.";
+// Without a grant on the namespace, a missing topic looks the same as a missing grant.
+const GRANT_ADVICE =
+  "Check the topic's name. If it is right, ask an administrator to grant your role produce or consume on it.";
 const DEFAULT_ADVICE = {
   TLS: "Use a host name that the broker's certificate lists, and check that no certificate has expired.",
   CONNECT: "Check that this is a Pulsar port, and read the broker's log.",
@@ -37,6 +41,8 @@ class Checks {
   async run(topic: string | undefined): Promise<void> {
     const { settings } = this.#context;
     const { hosts, scheme, usesTls } = parseServiceUrl(settings.serviceUrl);
+    if (settings.file !== undefined) await this.#print("ok", "settings", `from ${settings.file.label}`);
+    this.#context.warnAboutCredentials(settings.serviceUrl);
     // Rejects invalid proxy settings before any check could bypass the proxy.
     if (settings.proxyUrl ?? settings.socks5.socks5ProxyAddress) void this.#context.client;
     const sni = scheme === "pulsar+ssl" ? parseSniProxy(settings.proxyUrl) : undefined;
@@ -55,7 +61,11 @@ class Checks {
     try {
       const options = { timeoutMs: this.#timeoutMs, signal: this.#context.signal };
       if (!(await this.#handshake(await client.checkHealth(options), usesTls))) return;
-      const health = await client.checkHealth({ ...options, topics: [topic ?? ANY_TOPIC], allowMissingTopics: true });
+      const health = await client.checkHealth({
+        ...options,
+        topics: [topic ?? lookupTopicOf({})],
+        allowMissingTopics: true,
+      });
       if (await this.#advertisedAddress(health, topic)) await this.#permission(client, topic);
       await this.#adminApi(topic);
     } finally {
@@ -138,8 +148,7 @@ class Checks {
       await this.#print("skip", check, "public/default is not available", 'Name a topic: "pulsewire doctor TOPIC".');
       return false;
     }
-    if (error.code === "AUTHORIZATION")
-      return this.#fail("permission", error.message, grantAdvice("produce or consume"), EXIT.denied);
+    if (error.code === "AUTHORIZATION") return this.#fail("permission", error.message, GRANT_ADVICE, EXIT.denied);
     return this.#fail(
       "namespace",
       error.message,
@@ -153,38 +162,38 @@ class Checks {
       return this.#print("skip", "permission", 'name a topic to check it: "pulsewire doctor TOPIC"');
     const { signal } = this.#context;
     // Attaching would create the topic.
-    const { isHealthy } = await client.checkHealth({ topics: [topic], timeoutMs: this.#timeoutMs, signal });
-    if (!isHealthy)
+    const { topics } = await client.checkHealth({ topics: [topic], timeoutMs: this.#timeoutMs, signal });
+    if (topics.some(({ error }) => error?.code === "TOPIC_NOT_FOUND"))
       return this.#print(
         "warn",
         "permission",
         `may look up ${topic}, but it does not exist`,
         "Create it, or correct its name.",
       );
-    const errorOf = (opening: Promise<{ close(): Promise<void> }>): Promise<unknown> =>
-      opening.then(
-        (opened) => opened.close(),
-        (error: unknown) => error,
-      );
-    const errors = {
-      produce: await errorOf(client.createProducer({ topic }, { signal })),
-      consume: await errorOf(client.createReader({ topic, startMessageId: "latest" }, { signal })),
-    };
+    const partitions = isScalable(topic) ? [topic] : topics.map((each) => each.topic);
+    const { produce, consume, missing, errors } = await probePermissions(client, partitions, signal);
     signal.throwIfAborted();
-    // Brokers check the permission before anything else, such as the schema.
-    const denied = Object.entries(errors).flatMap(([action, error]) =>
-      codeOf(error) === "AUTHORIZATION" ? [action] : [],
-    );
-    const failure = Object.values(errors).find(
-      (error) => error !== undefined && exitCodeOf(error) === EXIT.unreachable,
-    );
+    const failure = errors.find((error) => exitCodeOf(error) === EXIT.unreachable);
     if (failure !== undefined) return this.#fail("permission", messageOf(failure), "Read the broker's log.");
-    if (denied.length === 0) return this.#print("ok", "permission", `may produce and consume on ${topic}`);
-    const problem = `may not ${denied.join(" or ")} on ${topic}`;
-    return this.#fail("permission", problem, grantAdvice(denied.join(" and ")), EXIT.denied);
+    if (produce === false && consume === false) {
+      return this.#fail("permission", `may not produce or consume on ${topic}`, GRANT_ADVICE, EXIT.denied);
+    }
+    const actions = Object.entries({ produce, consume });
+    const named = (result: boolean): string =>
+      actions.flatMap(([name, may]) => (may === result ? [name] : [])).join(" and ");
+    const detail = `may ${named(true) || "look up partitions"} on ${topic}${named(false) && `, but not ${named(false)}`}`;
+    if (consume === undefined) {
+      const advice =
+        "Behind a proxy, make the proxy's role an admin of the tenant. Otherwise no prefix suits both roles.";
+      return this.#print("warn", "permission", `${detail}; the broker refuses the subscription's prefix`, advice);
+    }
+    if (missing.length === 0) return this.#print("ok", "permission", detail);
+    const names = missing.map((name) => TopicName.parse(name).localName).join(", ");
+    const advice = "Create them, unless the broker creates topics on first use.";
+    return this.#print("warn", "permission", `${detail}; missing partitions: ${names}`, advice);
   }
 
-  /** Only a warning, because messaging works without it. */
+  /** A missing admin API is only a warning, because messaging works without it. */
   async #adminApi(topic: string | undefined): Promise<void> {
     try {
       await this.#context.confirmUrl("adminUrl");
@@ -197,7 +206,7 @@ class Checks {
     const signal = anySignal(this.#context.signal, AbortSignal.timeout(this.#timeoutMs));
     const advice = `Administration and dead-letters need it: ${SET_ADMIN_URL}.`;
     try {
-      await this.#context.admin.topics.getPartitionedTopicMetadata(topic ?? ANY_TOPIC, { signal });
+      await this.#context.admin.topics.getPartitionedTopicMetadata(lookupTopicOf({ topic }), { signal });
     } catch (error) {
       this.#context.signal.throwIfAborted();
       const code = codeOf(error);
@@ -207,7 +216,12 @@ class Checks {
         return;
       }
     }
-    await this.#print("ok", "admin API", `${settings.adminUrl} responds`);
+    const comparison = await this.#context.compareUrls();
+    const mismatch = this.#context.describeMismatch(comparison);
+    const correction = "Give both URLs of one cluster.";
+    if (mismatch === undefined) await this.#print("ok", "admin API", `${settings.adminUrl} responds`);
+    else if (comparison === "different") await this.#fail("admin API", mismatch, correction, EXIT.usage);
+    else await this.#print("warn", "admin API", mismatch, correction);
   }
 
   async #fail(check: string, problem: string, advice: string, exitCode: number = EXIT.unreachable): Promise<false> {
@@ -231,6 +245,43 @@ function adviceOf(hint: string): string {
   return `${hint.charAt(0).toUpperCase()}${hint.slice(1)}.`;
 }
 
-function grantAdvice(actions: string): string {
-  return `Ask an administrator to grant your role ${actions} on the topic or its namespace.`;
+/** Each permission is undefined if it cannot be checked. */
+interface Permissions {
+  readonly produce: boolean | undefined;
+  readonly consume: boolean | undefined;
+  readonly missing: readonly string[];
+  readonly errors: readonly unknown[];
+}
+
+/**
+ * Attaches to a topic that the role may look up, without creating a partition. Brokers check the permission first, so
+ * any other refusal, such as for a schema or an exclusive producer, proves it.
+ */
+async function probePermissions(
+  client: PulsarClient,
+  partitions: readonly string[],
+  signal: AbortSignal,
+): Promise<Permissions> {
+  const errorOf = (opening: Promise<{ close(): Promise<void> }>): Promise<unknown> =>
+    opening.then(
+      (opened) => opened.close(),
+      (error: unknown) => error,
+    );
+  const options = { ...temporarySubscription(`pulsewire-doctor-${randomUUID()}`), forceTopicCreation: false };
+  const subscribe = (topic: string) =>
+    isScalable(topic)
+      ? client.createReader({ topic, startMessageId: "latest" }, { signal })
+      : client.subscribe({ topic, ...options, receiverQueueSize: 1 }, { signal });
+  const errors = await Promise.all(partitions.map((topic) => errorOf(subscribe(topic))));
+  const denial = errors.find((error) => codeOf(error) === "AUTHORIZATION");
+  const consume = requiredPrefixOf(denial) === undefined ? denial === undefined : undefined;
+  const missing = partitions.filter((_, at) => codeOf(errors[at]) === "TOPIC_NOT_FOUND");
+  // A producer would create a missing partition, and only a consumer can tell that one exists.
+  const topic = partitions.find(
+    (name) => isScalable(name) || !TopicName.parse(name).isPartition || (consume && !missing.includes(name)),
+  );
+  // The lookup needed one of the two permissions.
+  if (topic === undefined) return { produce: consume === false || undefined, consume, missing, errors };
+  const error = await errorOf(client.createProducer({ topic }, { signal }));
+  return { produce: codeOf(error) !== "AUTHORIZATION", consume, missing, errors: [...errors, error] };
 }

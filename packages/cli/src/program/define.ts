@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { oneOf } from "../arguments.ts";
 import type { Context } from "../context.ts";
+import type { Target } from "../same-cluster.ts";
 import type { UrlName } from "../settings.ts";
 
 export const POSITION = "earliest, latest, a time (2025-03-01T09:30Z), an age (15m) or a message id";
@@ -23,7 +24,7 @@ export function define(
   const command = parent.command(usage).description(description).addHelpText("after", examples(definition.examples));
   return command.configureHelp({ showGlobalOptions: true }).action(async (...args: unknown[]) => {
     const [{ Context }, run] = await Promise.all([import("../context.ts"), definition.run()]);
-    const context = new Context(command.optsWithGlobals());
+    const context = new Context(command.optsWithGlobals(), targetOf(command));
     try {
       for (const url of urlsNeededBy(parent.parent === null ? command : parent)) await context.confirmUrl(url);
       await run(context, ...(args as never[]));
@@ -35,10 +36,19 @@ export function define(
 
 function urlsNeededBy(topLevel: Command): UrlName[] {
   const name = topLevel.name();
-  // It confirms the admin URL itself, after the checks that explain a failed connection.
-  if (name === "doctor") return [];
+  // doctor confirms the admin URL itself, after the checks that explain a failed connection.
+  if (name === "doctor" || name === "context") return [];
   if (name === "dead-letters") return ["serviceUrl", "adminUrl"];
   return ["produce", "consume", "read", "perf"].includes(name) ? ["serviceUrl"] : ["adminUrl"];
+}
+
+/** Returns the topic or namespace that a command works on. */
+function targetOf(command: Command): Target {
+  const [kind = "", value] = [command.registeredArguments[0]?.name(), command.args[0]];
+  if (kind === "namespace") return { namespace: value };
+  return {
+    topic: (kind.endsWith("topic") ? value : undefined) ?? command.opts<{ sourceTopic?: string }>().sourceTopic,
+  };
 }
 
 export function examples(lines: readonly string[]): string {

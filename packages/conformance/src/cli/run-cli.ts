@@ -1,7 +1,9 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
+import { rm } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
 import { parseJson } from "@pulsewire/protocol/internal";
 import type { BehaviourBroker, BehaviourContext } from "../suite/behaviour-context.ts";
 
@@ -30,9 +32,13 @@ const FAKE_TERMINAL =
   "data:text/javascript,for (const each of [process.stdin, process.stdout, process.stderr]) each.isTTY = true";
 
 /** Points the command at the broker under test, whatever the developer's own settings are. */
-export function cliEnvironment({ broker }: CliContext): NodeJS.ProcessEnv {
-  const unset = { PULSAR_HOME: "", PULSAR_CLIENT_CONF: "" };
-  return { ...process.env, ...unset, PULSAR_SERVICE_URL: broker.serviceUrl, PULSAR_ADMIN_URL: broker.adminUrl };
+export function cliEnvironment(context: CliContext): NodeJS.ProcessEnv {
+  const { broker, topic } = context;
+  // Each test has its own named contexts.
+  const XDG_CONFIG_HOME = join(tmpdir(), `pulsewire-${basename(topic)}`);
+  context.onEnd(() => rm(XDG_CONFIG_HOME, { recursive: true, force: true }));
+  const own = { PULSAR_HOME: "", PULSAR_CLIENT_CONF: "", PULSEWIRE_CONTEXT: "", XDG_CONFIG_HOME };
+  return { ...process.env, ...own, PULSAR_SERVICE_URL: broker.serviceUrl, PULSAR_ADMIN_URL: broker.adminUrl };
 }
 
 export function startCli(

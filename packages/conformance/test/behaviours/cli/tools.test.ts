@@ -5,6 +5,7 @@ import { expect } from "vitest";
 import { WebSocket } from "ws";
 import { cliJson, jsonLines, runCli, startCli } from "../../../src/cli/run-cli.ts";
 import { pass } from "../../../src/fault-proxy/frame-hook.ts";
+import { eventually } from "../../../src/suite/eventually.ts";
 import { keepMessages } from "../../../src/suite/keep-messages.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
@@ -25,6 +26,26 @@ onEachBroker("pulsewire perf", (behaviour) => {
     const reports = jsonLines(stdout) as { period: string; messages: number; seconds: number }[];
     expect([code, reports[0]?.period, reports.at(-1)?.period]).toEqual([0, "interval", "total"]);
     expect(reports.at(-1)?.messages).toBeLessThanOrEqual(50 * (reports.at(-1)?.seconds ?? 0) + 2);
+  });
+
+  behaviour("says when it creates a subscription, and asks before it discards a backlog", async (context) => {
+    const { admin, broker, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.createSubscription(topic, "billing", "earliest");
+    const produced = await cliJson(context, "perf", "produce", topic, "--count", "4", "--no-batch");
+    expect(produced.at(-1)).toMatchObject({ messages: 4, cluster: broker.serviceUrl });
+    const consume = (name: string) => ["perf", "consume", topic, "-s", name, "--from", "earliest", "--count", "4"];
+    const [created, dryRun, declined] = await Promise.all([
+      runCli(context, consume("load")),
+      cliJson(context, ...consume("billing"), "--dry-run"),
+      runCli(context, consume("billing"), { isTerminal: true, input: "n\n" }),
+    ]);
+    expect(created).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Created durable subscription "load"/) });
+    expect(dryRun).toMatchObject([{ dryRun: true, discarded: { count: 4 } }]);
+    expect(declined).toMatchObject({ code: 1, stderr: expect.stringContaining("backlog of 4 entries") });
+    const { stdout, stderr } = await runCli(context, consume("billing"));
+    expect(stderr).toMatch(/^warning: .* backlog of 4 entries/);
+    expect(jsonLines(stdout).at(-1)).toMatchObject({ period: "total", discarded: { count: 4 } });
   });
 });
 
@@ -47,6 +68,20 @@ onEachBroker("pulsewire doctor", (behaviour) => {
       expect.objectContaining({ check: "permission", status: "warn" }),
     );
     expect(await admin.topics.getList("public/default")).not.toContain(missing);
+  });
+
+  behaviour("reports a missing partition, and leaves it missing", async (context) => {
+    const { admin, connect, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.delete(`${topic}-partition-0`);
+    // Its refusal of other producers is not a missing grant.
+    await connect().createProducer({ topic: `${topic}-partition-1`, accessMode: "Exclusive" });
+    expect((await cliJson(context, "doctor", topic)).find(({ check }) => check === "permission")).toMatchObject({
+      status: "warn",
+      detail: expect.stringMatching(/^may produce and consume on .*; missing partitions: \S+-0$/),
+    });
+    expect(await admin.topics.getList("public/default")).not.toContain(`${topic}-partition-0`);
+    await eventually(async () => expect(await admin.topics.getSubscriptions(`${topic}-partition-1`)).toEqual([]));
   });
 
   behaviour("names the right scheme for the port", async (context) => {

@@ -8,6 +8,7 @@ import { AuthenticationToken, MessageId } from "@pulsewire/pulsar-client";
 import { firstValueFrom } from "rxjs";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../../src/broker/broker-adapter.ts";
+import { jsonLines, runCli } from "../../../../src/cli/run-cli.ts";
 import { connectClient } from "../../../../src/pulsar-client/connect-client.ts";
 import { connectNestClient, squaresController, startNestService } from "../../../../src/suite/nest-service.ts";
 import type { DeclareBehaviour } from "../../../../src/suite/on-each-broker.ts";
@@ -69,6 +70,26 @@ export function subscriptionPrefix(behaviour: DeclareBehaviour<OwnBroker>): void
     const { scene, topic } = await prepare(context);
     expect(await command(scene, "doctor", topic)).toContain(`may produce and consume on ${topic}`);
   });
+
+  for (const [action, other, partitions] of [
+    ["produce", "consume", undefined],
+    ["produce", "consume", 2],
+    ["consume", "produce", 2],
+  ] as const) {
+    behaviour(`passes pulsewire doctor with only ${action} on ${partitions ?? "no"} partitions`, async (context) => {
+      const scene = new Scene(context, await Scene.createNamespace(context));
+      const topic = scene.topic("orders");
+      await scene.create({ topic, partitions, grants: [action] });
+      // URLs from two sources must be compared, and the role has no grant in public/default.
+      const flags = ["--service-url", context.broker.serviceUrl, "--token", context.broker.token(scene.role)];
+      const { code, stdout } = await runCli(context, ["doctor", topic, ...flags], { env: { PULSAR_SERVICE_URL: "" } });
+      expect([code, ...jsonLines(stdout).slice(-2)]).toEqual([
+        0,
+        { check: "permission", status: "ok", detail: `may ${action} on ${topic}, but not ${other}` },
+        expect.objectContaining({ check: "admin API", status: "ok" }),
+      ]);
+    });
+  }
 
   behaviour("prefixes the subscriptions of NestJS broadcasts and temporary reply topics", async (context) => {
     const { scene, topic } = await prepare(context);

@@ -1,0 +1,40 @@
+// @module-tag slow
+import { EmbeddedBroker } from "@pulsewire/broker";
+import { expect } from "vitest";
+import { type CliContext, cliJson, jsonLines, runCli } from "../../../src/cli/run-cli.ts";
+import { keepMessages } from "../../../src/suite/keep-messages.ts";
+import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
+
+async function otherCluster(context: CliContext): Promise<EmbeddedBroker> {
+  const other = await EmbeddedBroker.start();
+  context.onEnd(() => other.close());
+  return other;
+}
+
+onEachBroker("pulsewire with two clusters", (behaviour) => {
+  behaviour("refuses or warns when the variables name one each", async (context) => {
+    const { admin, connect, topic } = context;
+    const other = await otherCluster(context);
+    await admin.topics.createPartitionedTopic(topic, 2);
+    const run = (...args: string[]) => runCli(context, args, { env: { PULSAR_SERVICE_URL: other.serviceUrl } });
+    const different = expect.stringContaining("are different clusters");
+    expect(await run("dead-letters", "replay", topic)).toMatchObject({ code: 2, stderr: different });
+    await keepMessages(connect({ serviceUrl: other.serviceUrl }), topic);
+    expect(await run("doctor", topic)).toMatchObject({ code: 2, stdout: different });
+    expect(await run("topics", "delete", topic, "--yes")).toMatchObject({ code: 0, stderr: different });
+  });
+
+  behaviour("prefers a named context to the variables, and warns when its token goes elsewhere", async (context) => {
+    const { broker, topic } = context;
+    const other = await otherCluster(context);
+    const urls = ["--service-url", other.serviceUrl, "--admin-url", other.webServiceUrl];
+    await cliJson(context, "context", "add", "staging", ...urls, "--token", "secret");
+    const { stdout, stderr } = await runCli(context, ["perf", "produce", topic, "--count", "1", "--context", "staging"]);
+    expect([jsonLines(stdout), stderr]).toMatchObject([[{ cluster: `staging (${other.serviceUrl})` }], ""]);
+    const redirected = ["topics", "show", topic, "--context", "staging", "--admin-url", broker.adminUrl];
+    expect(await runCli(context, redirected)).toMatchObject({
+      code: 4,
+      stderr: expect.stringContaining('warning: the credentials in context "staging" go to'),
+    });
+  });
+});
