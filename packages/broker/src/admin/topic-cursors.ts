@@ -65,7 +65,8 @@ function resetToPosition(core: BrokerCore, request: AdminRequest): HttpResponse 
   for (const { topic, subscription } of subscriptionsOf(core, name, subscriptionNameOf(core, request))) {
     const target = toPosition(named);
     const isExcluded = named === target && (body.flag("excluded") || body.flag("isExcluded")) && isPersistent(topic);
-    subscription.reset(isExcluded ? topic.ledger.next(target) : target);
+    if (isExcluded) subscription.reset(topic.ledger.next(target));
+    else subscription.reset(target, named === target ? body.field("batchIndex").integer() : undefined);
   }
   return NO_CONTENT;
 }

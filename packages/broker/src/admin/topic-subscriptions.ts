@@ -6,7 +6,7 @@ import { type HttpResponse, isObject, json, NO_CONTENT } from "./http-exchange.t
 import { positionFromJson } from "./position-json.ts";
 import type { Route } from "./router.ts";
 import { topicRoute } from "./topic-routes.ts";
-import { subscriptionNameOf, subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
+import { partitionNames, subscriptionNameOf, subscriptionsOf, topicOf, topicOrPartitions } from "./topic-target.ts";
 
 export function topicSubscriptionRoutes(core: BrokerCore): Route[] {
   const one = "/subscription/:subscription";
@@ -51,8 +51,8 @@ function topicsToSubscribe(core: BrokerCore, request: AdminRequest): PersistentT
     throw httpError(412, "Topic does not exist and cannot be auto-created");
   }
   const count = core.topics.partitionsOrCreate(name, true);
-  const topics = count > 0 ? topicOrPartitions(core, name) : [core.topics.getOrCreate(name, true)];
-  return topics.filter(isPersistent);
+  const names = count > 0 ? partitionNames(name, count) : [name];
+  return names.map((one) => core.topics.getOrCreate(one, true)).filter(isPersistent);
 }
 
 function remove(core: BrokerCore, request: AdminRequest): HttpResponse {

@@ -261,10 +261,12 @@ export class PersistentSubscription implements ConsumerOwner, DispatchHost, Ackn
     this.#jumpTo(kept === undefined ? ledger.lastConfirmed : ledger.previous(kept.position));
   }
 
-  reset(target: Position | { readonly publishTimeMs: number }): void {
-    this.#resetTo(
-      "publishTimeMs" in target ? (firstPublishedFrom(this.topic.ledger, target.publishTimeMs) ?? LATEST) : target,
-    );
+  reset(target: Position | { readonly publishTimeMs: number }, batchIndex = 0): void {
+    const position =
+      "publishTimeMs" in target ? (firstPublishedFrom(this.topic.ledger, target.publishTimeMs) ?? LATEST) : target;
+    const batch = batchIndex > 0 ? this.cursor.newAckSet(position.ledgerId, position.entryId) : undefined;
+    batch?.ackCumulative(batchIndex - 1);
+    this.#resetTo(position, batch?.toWords());
   }
 
   expireBefore(publishTimeMs: number): boolean {

@@ -64,7 +64,7 @@ export interface Subscription {
   skip(count: number): void;
   /** Acknowledges everything up to and including this position. */
   skipTo(position: Position): void;
-  reset(target: Position | { readonly publishTimeMs: number }): void;
+  reset(target: Position | { readonly publishTimeMs: number }, batchIndex?: number): void;
   /** Acknowledges everything published before this time. Returns true if any messages expired. */
   expireBefore(publishTimeMs: number): boolean;
   /** Sends CLOSE_CONSUMER to all consumers and removes them. */
