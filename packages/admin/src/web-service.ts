@@ -133,7 +133,7 @@ export class WebService {
         if (error instanceof TimeoutError) this.#hosts.onFailed(host);
         if (signal.aborted || !(error instanceof ConnectError || error instanceof TlsError)) throw error;
         this.#hosts.onFailed(host);
-        if (untried > 0 && (method === "GET" || error instanceof TlsError || isUnreachable(error.cause))) continue;
+        if (untried > 0 && (method === "GET" || isUnsent(error))) continue;
         if (portAdvice !== undefined) error.message += `. ${portAdvice}`;
         throw error;
       }
@@ -151,6 +151,13 @@ function parseBody<T>(request: string, { status, body }: HttpResponse): T {
       "the response is not JSON; check that serviceUrl is a broker's web port",
     );
   }
+}
+
+function isUnsent(error: ConnectError | TlsError): boolean {
+  if (error instanceof ConnectError) return isUnreachable(error.cause);
+  // OpenSSL also reports a damaged response, which follows the handshake and the request.
+  const { code = "" } = (error.cause ?? {}) as { readonly code?: string };
+  return !/^ERR_SSL_(?!.*(CERT|HANDSHAKE|UNKNOWN_CA))/.test(code);
 }
 
 function isUnreachable(cause: unknown): boolean {
