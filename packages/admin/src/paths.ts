@@ -70,6 +70,14 @@ export function checkInteger<T extends number | bigint>(name: string, value: T, 
   throw invalidArgument(name, value, `a non-negative ${bits}-bit integer`);
 }
 
+/** Returns milliseconds since the epoch. Today's time in seconds would replay a topic, and in microseconds skip it. */
+export function checkTime(time: Date | number): number {
+  const ms = checkInteger("time", time?.valueOf());
+  const isOtherUnit = !(time instanceof Date) && ((ms >= 1e9 && ms < 4e9) || (ms >= 1e15 && ms < 4e15));
+  if (!isOtherUnit) return ms;
+  throw invalidArgument("time", time, `a Date or milliseconds since the epoch, not ${ms < 1e15 ? "" : "micro"}seconds`);
+}
+
 export function invalidArgument(option: string, given: unknown, expected: string): Error {
   return new InvalidConfigurationError("argument", [invalidOption(option, given, expected)]);
 }

@@ -1,8 +1,13 @@
+// Reads messages without consuming them.
 import type { Message } from "@pulsewire/client";
 import type { HttpResponse } from "@pulsewire/client/internal";
 import { BatchReader, MessageId } from "@pulsewire/protocol";
+import type { ClassicCall } from "./classic-call.ts";
+import { PulsarAdminError } from "./errors.ts";
+import { checkInteger, invalidArgument, parseTopic, subscriptionPath, topicPath } from "./paths.ts";
+import { checkPartition } from "./subscriptions.ts";
 
-/** A message in a subscription's backlog. `data` is decompressed, but neither decrypted nor decoded. */
+/** A stored message. `data` is decompressed, but neither decrypted nor decoded. */
 export type PeekedMessage = Pick<
   Message<Buffer>,
   | "messageId"
@@ -16,8 +21,67 @@ export type PeekedMessage = Pick<
   | "schemaVersion"
 >;
 
+/** A missing topic has the same status as the end of the backlog, and as an empty topic. */
+const NO_MORE = /^(Message not found|Could not examine messages due to the total message is zero)$/;
+
+export async function peekMessages(topic: ClassicCall, subscription: string, count: number): Promise<PeekedMessage[]> {
+  let path = `${subscriptionPath(topic.name, subscription)}/position/`;
+  checkInteger("count", count);
+  // A replicator is not listed. The broker would create any other subscription that is missing.
+  const isReplicator = subscription.startsWith("pulsar.repl.");
+  if (!isReplicator && !(await topic.get<string[]>("/subscriptions")).includes(subscription)) {
+    topic.service.warn(`${topic.name} has no subscription "${subscription}"; peeking from the start of the topic`);
+    path = `${topicPath(topic.name)}/examinemessage?initialPosition=earliest&messagePosition=`;
+  }
+  const messages: PeekedMessage[] = [];
+  try {
+    for (let position = 1, previous: unknown; messages.length < count; position++) {
+      const entry = await readEntry(topic, `${path}${position}`);
+      // Beyond the end of the topic, the broker repeats its last entry.
+      if (path.endsWith("=") && entry.headers["x-pulsar-message-id"] === previous) break;
+      previous = entry.headers["x-pulsar-message-id"];
+      for (const message of messagesOfEntry(entry, topic.partitionIndex)) messages.push(message);
+    }
+  } catch (error) {
+    if (!(error instanceof PulsarAdminError && NO_MORE.test(error.reason))) throw error;
+  }
+  return messages.slice(0, count);
+}
+
+/** Returns the messages of an id's entry, and among them the one at its batch index. */
+export async function readById(
+  topic: ClassicCall,
+  id: MessageId,
+): Promise<{ readonly all: PeekedMessage[]; readonly one: PeekedMessage | undefined }> {
+  if (!MessageId.isMessageId(id) || id.ledgerId < 0n || id.entryId < 0n) {
+    throw invalidArgument("messageId", MessageId.isMessageId(id) ? String(id) : id, "the MessageId of a message");
+  }
+  checkPartition(topic, id);
+  const name = (id.partitionIndex < 0 ? undefined : (await topic.partitions())[id.partitionIndex]) ?? topic.name;
+  const path = `${topicPath(name)}/ledger/${id.ledgerId}/entry/${id.entryId}`;
+  const entry = await readEntry(topic, path).catch((error: unknown) => {
+    // Apache Pulsar reports an entry beyond the end of its ledger as a server error.
+    const isBeyondEnd = error instanceof PulsarAdminError && error.reason.includes("LastConfirmedEntry is");
+    throw isBeyondEnd ? new PulsarAdminError(`GET ${path}`, 404, "Message id not found") : error;
+  });
+  const all = messagesOfEntry(entry, parseTopic(name).partitionIndex);
+  const isEncrypted = entry.headers["x-pulsar-is-encrypted"] === "true";
+  if (isEncrypted || Number(entry.headers["x-pulsar-num-chunks-from-msg"]) > 1) {
+    const state = isEncrypted ? "encrypted" : "one chunk of a message";
+    topic.service.warn(`entry ${String(id)} of ${name} is ${state}, and is returned as stored; use a reader`);
+    return { all, one: all[0] };
+  }
+  return { all, one: all[Math.max(id.batchIndex, 0)] };
+}
+
+async function readEntry({ service, options }: ClassicCall, path: string): Promise<HttpResponse> {
+  const entry = await service.send("GET", path, options);
+  if (entry.headers["x-pulsar-message-id"] !== undefined) return entry;
+  throw new PulsarAdminError(`GET ${path}`, entry.status, "the response is not a message");
+}
+
 /** Splits a peeked entry into messages. The headers hold its metadata, and the body its payload. */
-export function messagesOfEntry({ headers, bytes }: HttpResponse, partitionIndex: number): PeekedMessage[] {
+function messagesOfEntry({ headers, bytes }: HttpResponse, partitionIndex: number): PeekedMessage[] {
   const header = (name: string): string | undefined => headers[`x-pulsar-${name}`]?.toString();
   const isSet = (name: string): boolean => header(name) === "true";
   // Apache Pulsar also flags plain entries as uncommitted, behind an open transaction and while it loads a topic.

@@ -1,4 +1,5 @@
 import { PulsarAdminError } from "./errors.ts";
+import type { WebService } from "./web-service.ts";
 
 const CONCURRENCY = 8;
 
@@ -19,6 +20,21 @@ export function isDenied(error: unknown): error is PulsarAdminError {
     error instanceof PulsarAdminError &&
     (error.code === "AUTHORIZATION" || error.reason.includes("prefixed by the authentication role"))
   );
+}
+
+/** Returns undefined and logs a warning if the role may not make a request that only serves a check. */
+export async function ifPermitted<T>(
+  service: WebService,
+  subject: string,
+  request: Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (!isDenied(error)) throw error;
+    service.warn(`skipped a check of ${subject}: ${error.message}`);
+    return undefined;
+  }
 }
 
 /** Maps a few items at a time. After a failure it starts no more, and rejects once those that run have ended. */

@@ -1,6 +1,8 @@
 import type { CallOptions } from "@pulsewire/client";
+import { isRecord } from "@pulsewire/protocol/internal";
+import { checkNumbers } from "./numbers.ts";
 import type { DeleteOptions } from "./options.ts";
-import { checkInteger, invalidArgument } from "./paths.ts";
+import { checkInteger, checkTime, invalidArgument } from "./paths.ts";
 import type { Long } from "./policies.ts";
 import { createTopic, deleteTopic } from "./scalable/lifecycle.ts";
 import { migrateTopic } from "./scalable/migration.ts";
@@ -100,19 +102,22 @@ export class ScalableTopics {
 
   /** Replaces the topic's scaling policy. `{ enabled: false }` leaves splits and merges to you. */
   async setAutoScalePolicy(topic: string, policy: AutoScalePolicy, options?: CallOptions): Promise<void> {
+    // The broker would remove the policy.
+    if (!isRecord(policy)) throw invalidArgument("policy", policy, "an object");
+    checkNumbers("policy", policy, false);
     const call = this.#call(topic, options);
+    const read = () => call.ifPermitted(call.policy<AutoScalePolicy>("/autoScalePolicy"));
+    const before = await read();
     await call.send("POST", "/autoScalePolicy", { body: policy });
     // The broker drops the fields that it does not know.
-    const stored = await call.ifPermitted(call.policy<AutoScalePolicy>("/autoScalePolicy"));
-    const ignored = Object.keys(policy ?? {}).filter(
+    const stored = await read();
+    const ignored = Object.keys(policy).filter(
       (field) => (policy[field] ?? null) !== null && stored?.[field] === undefined,
     );
     if (stored === undefined || ignored.length === 0) return;
-    throw call.error(
-      "setting the policy of",
-      400,
-      `the broker stored it without the unknown fields ${ignored.join(", ")}`,
-    );
+    await call.send(before === undefined ? "DELETE" : "POST", "/autoScalePolicy", { body: before });
+    const reason = `the broker does not know the fields ${ignored.join(", ")}; the previous policy is restored`;
+    throw call.error("setting the policy of", 400, reason);
   }
 
   /** Removes the topic's scaling policy, so that the namespace's or broker's applies. */
@@ -149,7 +154,7 @@ export class ScalableTopics {
     time: Date | number,
     options?: CallOptions,
   ): Promise<void> {
-    await seekSubscription(this.#call(topic, options), subscription, checkInteger("time", time?.valueOf()));
+    await seekSubscription(this.#call(topic, options), subscription, checkTime(time));
   }
 
   /** Clears the subscription's backlog in every segment. */

@@ -1,13 +1,15 @@
 import type { CallOptions } from "@pulsewire/client";
+import { OptionReader } from "@pulsewire/client/internal";
+import { isText } from "@pulsewire/protocol/internal";
 import type { DeleteOptions } from "./options.ts";
-import { segment } from "./paths.ts";
+import { invalidArgument, segment } from "./paths.ts";
 import { forced, type WebService } from "./web-service.ts";
 
 /** A tenant's settings. */
 export interface TenantInfo {
   /** The clusters that the tenant's namespaces may use. */
   readonly allowedClusters: readonly string[];
-  /** The roles that may manage the tenant. None by default. */
+  /** The roles that may manage the tenant. None by default; an update must list them if the tenant has any. */
   readonly adminRoles?: readonly string[] | undefined;
 }
 
@@ -32,22 +34,35 @@ export class Tenants {
 
   /** Creates a tenant. */
   async createTenant(tenant: string, info: TenantInfo, options?: CallOptions): Promise<void> {
-    await this.#service.send("PUT", tenantPath(tenant), options, {
-      body: { ...info, adminRoles: info.adminRoles ?? [] },
-    });
+    await this.#service.send("PUT", tenantPath(tenant), options, { body: { adminRoles: [], ...readInfo(info) } });
   }
 
-  /** Replaces a tenant's settings. */
+  /** Replaces a tenant's settings. To remove its admin roles, pass `adminRoles: []`. */
   async updateTenant(tenant: string, info: TenantInfo, options?: CallOptions): Promise<void> {
-    await this.#service.send("POST", tenantPath(tenant), options, {
-      body: { ...info, adminRoles: info.adminRoles ?? [] },
-    });
+    const [path, given] = [tenantPath(tenant), readInfo(info)];
+    const call = this.#service.callOptions(options);
+    if (given.adminRoles === undefined) {
+      const { adminRoles = [] } = await this.getTenantInfo(tenant, call);
+      const expected = `an array, because it replaces the roles ${adminRoles.join(", ")}; pass [] to remove them`;
+      if (adminRoles.length > 0) throw invalidArgument("adminRoles", undefined, expected);
+    }
+    await this.#service.send("POST", path, call, { body: { adminRoles: [], ...given } });
   }
 
   /** Deletes a tenant that has no namespaces. `force` needs the broker's `forceDeleteTenantAllowed`. */
   async deleteTenant(tenant: string, options?: DeleteOptions): Promise<void> {
     await this.#service.send("DELETE", tenantPath(tenant), options, forced(options));
   }
+}
+
+/** The broker ignores an unknown field, and empties a missing one. */
+function readInfo(info: TenantInfo): TenantInfo {
+  const read = new OptionReader("tenant settings", info);
+  const isNames = (value: unknown): value is string[] => Array.isArray(value) && [...value].every(isText);
+  const allowedClusters = read.required("allowedClusters", [], isNames, "an array of non-empty strings");
+  const adminRoles = read.value("adminRoles", undefined, isNames, "an array of non-empty strings");
+  read.finish();
+  return adminRoles === undefined ? { allowedClusters } : { allowedClusters, adminRoles };
 }
 
 function tenantPath(tenant: string): string {

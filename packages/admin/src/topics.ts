@@ -1,20 +1,21 @@
 import type { CallOptions } from "@pulsewire/client";
 import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
-import { isScalable } from "@pulsewire/protocol/internal";
-import { PulsarAdminError } from "./errors.ts";
+import { isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
+import { checkActions } from "./actions.ts";
+import { ClassicCall } from "./classic-call.ts";
 import type { DeleteOptions } from "./options.ts";
 import {
   checkInteger,
-  invalidArgument,
+  checkTime,
   namespacePath,
   namespaceSegments,
   parseAnyTopic,
-  parseTopic,
+  partitionsOf,
   segment,
   subscriptionPath,
   topicPath,
 } from "./paths.ts";
-import { messagesOfEntry, type PeekedMessage } from "./peek.ts";
+import { type PeekedMessage, peekMessages, readById } from "./peek.ts";
 import type { AuthAction, Permissions } from "./policies.ts";
 import { unlessMissing } from "./requests.ts";
 import { escapedPath } from "./scalable/names.ts";
@@ -26,10 +27,17 @@ import type {
   PersistentTopicInternalStats,
   TopicStats,
 } from "./stats.ts";
+import {
+  copySubscriptions,
+  createSubscription,
+  deleteSubscription,
+  type Position,
+  resetCursor,
+  skipAllMessages,
+} from "./subscriptions.ts";
 import { type Content, forced, type HttpMethod, type WebService } from "./web-service.ts";
 
-/** A position in a topic. A subscription at a message id receives that message next. */
-export type Position = MessageId | "earliest" | "latest";
+export type { Position };
 
 /** Options for listing topics. */
 export interface ListTopicsOptions extends CallOptions {
@@ -88,10 +96,14 @@ export class Topics {
     await this.#create("PUT", topic, "/partitions", options, { body });
   }
 
-  /** Increases the number of partitions. */
+  /** Increases the number of partitions. The new ones get the topic's subscriptions. */
   async updatePartitionedTopic(topic: string, partitions: number, options?: CallOptions): Promise<void> {
     const body = checkInteger("partitions", partitions, 32);
-    await this.#create("POST", topic, "/partitions", options, { body });
+    const call = this.#call(topic, options);
+    const before = isNonPersistent(call.name) ? partitions : (await call.partitions()).length;
+    await this.#create("POST", topic, "/partitions", call.options, { body });
+    // With one partition, the broker has copied every subscription.
+    if (before > 1 && before < partitions) await copySubscriptions(call, partitionsOf(call.name, body).slice(before));
   }
 
   /** Creates the partitions that a partitioned topic lacks. */
@@ -111,12 +123,22 @@ export class Topics {
 
   /** Deletes a partitioned topic. `force` disconnects its producers and consumers. */
   async deletePartitionedTopic(topic: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", `${topicPath(topic)}/partitions`, options, forced(options));
+    const call = this.#call(topic, options, ["force"]);
+    // The broker would refuse only after it has deleted the topic's permissions and its idle partitions.
+    if (
+      options?.force !== true &&
+      call.partitionIndex < 0 &&
+      [...(await call.partitionStats()).values()].some(isInUse)
+    ) {
+      throw call.error("deleting", 412, "the topic has producers or consumers; stop them, or use force");
+    }
+    await call.send("DELETE", `${topicPath(topic)}/partitions`, forced(options));
   }
 
   /** Closes the topic on its broker. Clients reconnect. */
   async unload(topic: string, options?: CallOptions): Promise<void> {
-    await this.#service.send("PUT", `${topicPath(topic)}/unload`, options);
+    const call = this.#call(topic, options);
+    await call.changeEach((one) => call.send("PUT", `${topicPath(one)}/unload`));
   }
 
   /** Permanently closes a non-partitioned topic to new messages, and returns the id of its last entry. */
@@ -127,13 +149,19 @@ export class Topics {
   /** Terminates every partition, and returns the id of each one's last entry by partition index. */
   async terminatePartitionedTopic(topic: string, options?: CallOptions): Promise<Map<number, MessageId>> {
     const path = `${topicPath(topic)}/terminate/partitions`;
-    const ids = await this.#service.json<Record<string, MessageIdFields>>("POST", path, options);
+    const call = this.#call(topic, options);
+    // The broker fails on a missing partition, which a producer could also create later.
+    if ((await call.missingOf(await call.partitions())).length > 0 && !isNonPersistent(call.name)) {
+      await this.createMissedPartitions(topic, call.options);
+    }
+    const ids = await this.#service.json<Record<string, MessageIdFields>>("POST", path, call.options);
     return new Map(Object.entries(ids).map(([index, id]) => [Number(index), MessageId.of(id)]));
   }
 
   /** Starts compaction. Poll {@link Topics.compactionStatus} for the result. */
   async triggerCompaction(topic: string, options?: CallOptions): Promise<void> {
-    await this.#service.send("PUT", `${topicPath(topic)}/compaction`, options);
+    const call = this.#call(topic, options);
+    await call.changeEach((one) => call.send("PUT", `${topicPath(one)}/compaction`));
   }
 
   /** Returns the state of the latest compaction of a non-partitioned topic or a partition. */
@@ -146,7 +174,7 @@ export class Topics {
     return await this.#service.json("GET", `${topicPath(topic)}/stats`, options, statsContent(options));
   }
 
-  /** Returns the statistics of a partitioned topic, in total and per partition. */
+  /** Returns the statistics of a partitioned topic, in total and per partition. The broker omits those it cannot read. */
   async getPartitionedStats(topic: string, options?: GetStatsOptions): Promise<PartitionedTopicStats> {
     return await this.#service.json("GET", `${topicPath(topic)}/partitioned-stats`, options, statsContent(options));
   }
@@ -166,19 +194,22 @@ export class Topics {
     return await this.#service.json("GET", `${topicPath(topic)}/subscriptions`, options);
   }
 
-  /** Creates a durable subscription, which retains messages from that position until they are acknowledged. */
+  /**
+   * Creates a durable subscription, which retains messages from that position until they are acknowledged. A message id
+   * needs its own topic or partition. A broker without batch index acknowledgement starts at the id's whole batch.
+   */
   async createSubscription(
     topic: string,
     subscription: string,
     position: Position,
     options?: CallOptions,
   ): Promise<void> {
-    await this.#service.send("PUT", subscriptionPath(topic, subscription), options, { body: positionJson(position) });
+    await createSubscription(this.#call(topic, options), subscription, position);
   }
 
   /** Deletes a subscription and its backlog. `force` disconnects its consumers. */
   async deleteSubscription(topic: string, subscription: string, options?: DeleteOptions): Promise<void> {
-    await this.#service.send("DELETE", subscriptionPath(topic, subscription), options, forced(options));
+    await deleteSubscription(this.#call(topic, options, ["force"]), subscription, options?.force);
   }
 
   /** Acknowledges the first `count` entries of the backlog, on a non-partitioned topic or a partition. */
@@ -189,12 +220,12 @@ export class Topics {
 
   /** Clears the subscription's backlog. */
   async skipAllMessages(topic: string, subscription: string, options?: CallOptions): Promise<void> {
-    await this.#service.send("POST", `${subscriptionPath(topic, subscription)}/skip_all`, options);
+    await skipAllMessages(this.#call(topic, options), subscription);
   }
 
   /**
    * Moves a subscription to a position, or to the first message published at or after a time (a Date, or milliseconds
-   * since the epoch). A partitioned topic accepts only a time.
+   * since the epoch). A message id needs its own topic or partition. Partitions that lack the subscription get it.
    */
   async resetCursor(
     topic: string,
@@ -202,15 +233,13 @@ export class Topics {
     to: Position | Date | number,
     options?: CallOptions,
   ): Promise<void> {
-    const path = `${subscriptionPath(topic, subscription)}/resetcursor`;
-    if (typeof to === "string" || MessageId.isMessageId(to)) {
-      await this.#service.send("POST", path, options, { body: positionJson(to) });
-    } else await this.#service.send("POST", `${path}/${checkInteger("time", to?.valueOf())}`, options);
+    await resetCursor(this.#call(topic, options), subscription, to);
   }
 
   /**
    * Returns up to `count` messages from the start of the backlog without consuming them, on a non-partitioned topic or
-   * a partition. Sends one request per entry. The broker creates the subscription if it does not exist.
+   * a partition. Sends one request per entry. If the subscription does not exist, warns and reads from the start of
+   * the topic.
    */
   async peekMessages(
     topic: string,
@@ -218,23 +247,31 @@ export class Topics {
     count: number,
     options?: CallOptions,
   ): Promise<PeekedMessage[]> {
-    const path = `${subscriptionPath(topic, subscription)}/position`;
-    const { partitionIndex } = parseTopic(topic);
-    checkInteger("count", count);
-    const messages: PeekedMessage[] = [];
-    try {
-      for (let position = 1; messages.length < count; position++) {
-        const entry = await this.#service.send("GET", `${path}/${position}`, options);
-        if (entry.headers["x-pulsar-message-id"] === undefined) {
-          throw new PulsarAdminError(`GET ${path}/${position}`, entry.status, "the response is not a message");
-        }
-        for (const message of messagesOfEntry(entry, partitionIndex)) messages.push(message);
-      }
-    } catch (error) {
-      // A missing topic has the same status as the end of the backlog.
-      if (!(error instanceof PulsarAdminError && error.reason === "Message not found")) throw error;
-    }
-    return messages.slice(0, count);
+    return await peekMessages(this.#call(topic, options), subscription, count);
+  }
+
+  /**
+   * Returns a message, without a subscription. On a partitioned topic, the id selects the partition. An id without a
+   * batch index means the first message of its batch. Rejects with `NOT_FOUND` if the topic does not have it.
+   */
+  async getMessageById(topic: string, messageId: MessageId, options?: CallOptions): Promise<PeekedMessage> {
+    const call = this.#call(topic, options);
+    const { one } = await readById(call, messageId);
+    if (one !== undefined) return one;
+    throw call.error(`reading ${String(messageId)} of`, 404, "the entry has no committed message with this id");
+  }
+
+  /** Like {@link Topics.getMessageById}, but returns every message of the id's batch. */
+  async getMessagesById(topic: string, messageId: MessageId, options?: CallOptions): Promise<PeekedMessage[]> {
+    return (await readById(this.#call(topic, options), messageId)).all;
+  }
+
+  /**
+   * Returns the position of the first entry published at or after a time, on a non-partitioned topic or a partition. It
+   * is past the end if there is none. For a time before the first entry, Pulsar 5 returns `MessageId.earliest`.
+   */
+  async getMessageIdByTimestamp(topic: string, time: Date | number, options?: CallOptions): Promise<MessageId> {
+    return MessageId.of(await this.#service.json("GET", `${topicPath(topic)}/messageid/${checkTime(time)}`, options));
   }
 
   /** Returns the permissions on a topic, including those granted on its namespace. Accepts `topic://` names. */
@@ -253,12 +290,19 @@ export class Topics {
     actions: readonly AuthAction[],
     options?: CallOptions,
   ): Promise<void> {
-    await this.#changePermissions("POST", topic, role, options, { body: actions });
+    await this.#changePermissions("POST", topic, role, options, { body: checkActions(actions) });
   }
 
-  /** Removes a role's permissions on the topic, under both names if it was migrated. Those granted on the namespace remain. */
+  /**
+   * Removes a role's permissions on the topic, under both names if it was migrated. Those granted on the namespace, or
+   * on a partition's partitioned topic, remain.
+   */
   async revokePermissions(topic: string, role: string, options?: CallOptions): Promise<void> {
     await this.#changePermissions("DELETE", topic, role, options);
+  }
+
+  #call(topic: string, options: CallOptions | undefined, takes?: readonly string[]): ClassicCall {
+    return new ClassicCall(this.#service, topic, options, takes);
   }
 
   async #create(
@@ -302,10 +346,6 @@ function statsContent(options: GetStatsOptions | undefined): Content {
   return { query, takes: Object.keys(query) };
 }
 
-function positionJson(position: Position): MessageIdFields {
-  const id = position === "earliest" || position === "latest" ? MessageId[position] : position;
-  // The broker would read anything else as the earliest position.
-  if (!MessageId.isMessageId(id)) throw invalidArgument("position", id, 'a MessageId, "earliest" or "latest"');
-  const { ledgerId, entryId, batchIndex } = id.firstChunkMessageId ?? id;
-  return { ledgerId, entryId, batchIndex };
+function isInUse({ publishers, subscriptions }: TopicStats): boolean {
+  return publishers.length > 0 || Object.values(subscriptions).some(({ consumers }) => consumers.length > 0);
 }

@@ -1,7 +1,7 @@
 import { MessageId, Schema } from "@pulsewire/client";
 import { describe, expect, it } from "vitest";
 import { namespacePath, type PulsarAdmin, topicPath } from "../src/index.ts";
-import { adminOf, reply, serve } from "./fake-service.ts";
+import { adminOf, nothingFound, reply, serve } from "./fake-service.ts";
 
 const TOPICS = "/admin/v2/persistent/public/default";
 const policy = "consumer_backlog_eviction";
@@ -26,9 +26,9 @@ describe("paths", () => {
     [".", "%252E"],
     ["..", "%252E%252E"],
   ])("escapes the subscription %j twice", async (name, segment) => {
-    const { url, requests } = await serve();
+    const { url, requests } = await serve(nothingFound);
     await adminOf(url).topics.deleteSubscription("t", name);
-    expect(requests).toMatchObject([{ line: `DELETE ${TOPICS}/t/subscription/${segment}` }]);
+    expect(requests.at(-1)?.line).toBe(`DELETE ${TOPICS}/t/subscription/${segment}`);
   });
 
   it("escapes tenants, roles and query parameters", async () => {
@@ -61,6 +61,21 @@ it.each<[RegExp, (admin: PulsarAdmin) => Promise<unknown>]>([
   [/time must be/, ({ topics }) => topics.resetCursor("t", "s", new Date("never"))],
   [/position must be/, ({ topics }) => topics.resetCursor("t", "s", "Latest" as never)],
   [/position must be/, ({ topics }) => topics.createSubscription("t", "s", undefined as never)],
+  [/not seconds/, ({ topics }) => topics.resetCursor("t", "s", 1_790_000_000)],
+  [/not microseconds/, ({ topics }) => topics.resetCursor("t", "s", 1_790_000_000_000_000)],
+  [/not seconds/, ({ scalableTopics }) => scalableTopics.seekSubscription("t", "s", 1_790_000_000)],
+  [/not of partition 1/, ({ topics }) => topics.resetCursor("t-partition-0", "s", MessageId.parse("3:0:1"))],
+  [/not of partition 1/, ({ topics }) => topics.createSubscription("t-partition-0", "s", MessageId.parse("3:0:1"))],
+  [/not of partition 1/, ({ topics }) => topics.getMessageById("t-partition-0", MessageId.parse("3:0:1"))],
+  [/messageId must be/, ({ topics }) => topics.getMessageById("t", MessageId.earliest)],
+  [/messageId must be/, ({ topics }) => topics.getMessagesById("t", 3 as never)],
+  [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", [])],
+  [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", ["Consume" as never])],
+  [/actions must be/, ({ topics }) => topics.grantPermission("t", "r", undefined as never)],
+  [/adminRole\b/, ({ tenants }) => tenants.updateTenant("t", { allowedClusters: ["c"], adminRole: ["r"] } as never)],
+  [/allowedClusters must be/, ({ tenants }) => tenants.updateTenant("t", { adminRoles: ["r"] } as never)],
+  [/adminRoles must be/, ({ tenants }) => tenants.createTenant("t", { allowedClusters: [], adminRoles: "r" as never })],
+  [/policy must be/, ({ scalableTopics }) => scalableTopics.setAutoScalePolicy("t", undefined as never)],
   [/seconds must be/, ({ namespaces }) => namespaces.setNamespaceMessageTTL("t/ns", Number.NaN)],
   [/seconds must be/, ({ namespaces }) => namespaces.setNamespaceMessageTTL("t/ns", 2 ** 31)],
   [/limitSize must be/, ({ namespaces }) => namespaces.setBacklogQuota("t/ns", { policy, limitSize: Number.NaN })],
@@ -124,7 +139,7 @@ it("sends fractions where the broker stores them, and no limit for a missing one
 });
 
 it("sends -1, a bigint, a large size with a fraction, and a property named like a policy field", async () => {
-  const { url, requests } = await serve((response) => reply(response.req.method === "GET" ? 404 : 204)(response));
+  const { url, requests } = await serve(nothingFound);
   const admin = adminOf(url);
   await admin.namespaces.setRetention("t/ns", { retentionTimeInMinutes: -1, retentionSizeInMB: 5n });
   await admin.namespaces.setBacklogQuota("t/ns", { policy, limitSize: 0.1 * 1024 ** 3 });
@@ -147,11 +162,11 @@ describe("64-bit numbers", () => {
   });
 
   it("are written without rounding", async () => {
-    const { url, requests } = await serve();
+    const { url, requests } = await serve(nothingFound);
     const admin = adminOf(url);
     await admin.topics.resetCursor("t", "s", MessageId.of({ ledgerId, entryId: 7, batchIndex: 2 }));
     await admin.request("DELETE", "/", { body: [ledgerId] });
-    expect(requests.map(({ body }) => body)).toEqual([
+    expect(requests.map(({ body }) => body).filter(Boolean)).toEqual([
       `{"ledgerId":${ledgerId},"entryId":7,"batchIndex":2}`,
       `[${ledgerId}]`,
     ]);
@@ -159,8 +174,8 @@ describe("64-bit numbers", () => {
 });
 
 it("positions a subscription at the first chunk of a chunked message", async () => {
-  const { url, requests } = await serve();
+  const { url, requests } = await serve(nothingFound);
   const id = MessageId.of({ ledgerId: 3, entryId: 9, firstChunkMessageId: { ledgerId: 3, entryId: 5 } });
   await adminOf(url).topics.resetCursor("t", "s", id);
-  expect(JSON.parse(requests[0]?.body ?? "")).toMatchObject({ ledgerId: 3, entryId: 5 });
+  expect(JSON.parse(requests.at(-1)?.body ?? "")).toMatchObject({ ledgerId: 3, entryId: 5 });
 });

@@ -19,6 +19,9 @@ export const reply =
   (response) =>
     response.writeHead(status).end(body);
 
+/** Accepts every change, and finds nothing to read. */
+export const nothingFound: Respond = (response) => reply(response.req.method === "GET" ? 404 : 204)(response);
+
 export const never: Respond = () => {};
 
 /** Starts an HTTP server for the current test. */

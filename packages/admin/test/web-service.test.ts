@@ -1,8 +1,10 @@
 import { once } from "node:events";
-import type { Socket } from "node:net";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:https";
+import type { AddressInfo, Socket } from "node:net";
 import { inspect } from "node:util";
-import { Schema, TokenAuthentication } from "@pulsewire/client";
-import { describe, expect, it, vi } from "vitest";
+import { MessageId, Schema, TokenAuthentication } from "@pulsewire/client";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { PulsarAdmin, PulsarAdminOptions } from "../src/index.ts";
 import { adminOf, type FakeService, never, type Respond, reply, serve } from "./fake-service.ts";
 
@@ -65,7 +67,19 @@ it("sends nothing if the signal is already aborted, in every method", async () =
   expect(methods.length).toBeGreaterThan(50);
   // Each method accepts at least one of these combinations.
   const retention = { retentionTimeInMinutes: 1, retentionSizeInMB: 1 };
-  const others = [[retention], [1], [1, 2], [true], [Schema.string], ["s", 1], ["s", "latest"], ["s", "STREAM"]];
+  const others = [
+    [retention],
+    [{ allowedClusters: ["c"] }],
+    [MessageId.parse("1:1")],
+    ["r", ["consume"]],
+    [1],
+    [1, 2],
+    [true],
+    [Schema.string],
+    ["s", 1],
+    ["s", "latest"],
+    ["s", "STREAM"],
+  ];
   const combinations = ["t", "t/ns"].flatMap((first) => others.map((more) => [first, ...more]));
   for (const { name, method } of methods) {
     const attempts = combinations.map((all) =>
@@ -101,7 +115,7 @@ describe("a redirect", () => {
 
 describe("with several hosts", () => {
   /** Starts at the first host. */
-  function adminOfAll(services: FakeService[], options?: Partial<PulsarAdminOptions>): PulsarAdmin {
+  function adminOfAll(services: Pick<FakeService, "url">[], options?: Partial<PulsarAdminOptions>): PulsarAdmin {
     const random = vi.spyOn(Math, "random").mockReturnValue(0);
     const admin = adminOf(services.map(({ url }) => url).join(), options);
     random.mockRestore();
@@ -141,6 +155,30 @@ describe("with several hosts", () => {
     expect(working.requests).toHaveLength(1);
   });
 
+  it("does not repeat a change whose TLS response is damaged", async () => {
+    const pem = (name: string): Buffer =>
+      readFileSync(new URL(`../../client/test/connection/certificates/${name}`, import.meta.url));
+    let connection: Socket | undefined;
+    let requests = 0;
+    const server = createServer({ cert: pem("localhost.pem"), key: pem("localhost.key") }, () => {
+      requests++;
+      connection?.end("not a TLS record");
+    });
+    server.on("connection", (socket: Socket) => {
+      connection = socket;
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    const { port } = server.address() as AddressInfo;
+    const hosts = ["localhost", "127.0.0.1"].map((host) => ({ url: `https://${host}:${port}` }));
+    const admin = adminOfAll(hosts, { tls: { ca: pem("ca.pem").toString() } });
+    await expect(admin.topics.skipMessages("t", "s", 1)).rejects.toMatchObject({
+      code: "TLS",
+      message: expect.stringContaining("https://localhost"),
+    });
+    expect(requests).toBe(1);
+  });
+
   it("uses the next host after a timeout", async () => {
     const working = await serve(never);
     const admin = adminOfAll([await serve(never), working], { operationTimeoutMs: 20 });
@@ -162,7 +200,7 @@ it("reuses a connection, and closes it before the server would", async () => {
   const sockets: Socket[] = [];
   server.on("connection", (socket) => void sockets.push(socket));
   const admin = adminOf(url);
-  for (let round = 0; round < 2; round++) await admin.topics.unload("t");
+  for (let round = 0; round < 2; round++) await admin.topics.delete("t");
   expect(sockets).toHaveLength(1);
   await Promise.all(sockets.map((socket) => once(socket, "end")));
 });

@@ -3,7 +3,7 @@ import { QUEUE_MEMBER } from "@pulsewire/client/internal";
 import { withDomain } from "@pulsewire/protocol/internal";
 import { PulsarAdminError } from "../errors.ts";
 import { parseAnyTopic } from "../paths.ts";
-import { isDenied, mapLimited, unlessMissing } from "../requests.ts";
+import { ifPermitted, mapLimited, unlessMissing } from "../requests.ts";
 import type { ScalableSubscriptionStats, ScalableTopicStats } from "../scalable-metadata.ts";
 import { Topics } from "../topics.ts";
 import type { Content, HttpMethod, WebService } from "../web-service.ts";
@@ -83,15 +83,8 @@ export class TopicCall {
     };
   }
 
-  /** Returns undefined and logs a warning if the role may not make a request that only serves a check. */
-  async ifPermitted<T>(request: Promise<T>): Promise<T | undefined> {
-    try {
-      return await request;
-    } catch (error) {
-      if (!isDenied(error)) throw error;
-      this.service.warn(`skipped a check of ${this.name}: ${error.message}`);
-      return undefined;
-    }
+  ifPermitted<T>(request: Promise<T>): Promise<T | undefined> {
+    return ifPermitted(this.service, this.name, request);
   }
 
   /** Returns an error for a problem that the broker does not report, with the status it uses for classic topics. */

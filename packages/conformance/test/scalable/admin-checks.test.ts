@@ -294,9 +294,11 @@ onEachBroker(
 
     behaviour("rejects a scaling policy with a field that the broker drops", async ({ admin, topic }) => {
       await createScalable(admin, topic);
+      await admin.scalableTopics.setAutoScalePolicy(topic, { maxSegments: 9 });
       await expect(admin.scalableTopics.setAutoScalePolicy(topic, { maxSegment: 4 })).rejects.toMatchObject(
         refusal("BAD_REQUEST", "maxSegment"),
       );
+      expect(await admin.scalableTopics.getAutoScalePolicy(topic)).toEqual({ maxSegments: 9 });
     });
 
     behaviour("manages subscriptions whose names need escaping", async (context) => {
