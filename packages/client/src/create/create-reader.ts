@@ -22,7 +22,8 @@ export async function createReader<T>(
   if (scalable !== undefined) return readScalable(options, scalable, context, signal);
   const names = options.topics.map(parseTopic);
   await loadSchema(options, context, signal);
-  const found = await Promise.all(names.map((name) => findPartitions(name, context, { signal })));
+  const request = { signal, autoCreate: options.forceTopicCreation };
+  const found = await Promise.all(names.map((name) => findPartitions(name, context, request)));
   const [first] = found;
   if (options.isMultiTopic || first === undefined) return readMany(options, options.title, found, context, signal);
   return first.count === 0

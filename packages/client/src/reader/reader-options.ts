@@ -85,6 +85,8 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
    * still encrypted, like the consumer option.
    */
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
+  /** Creates a missing topic or partition if the broker allows it. Default true. */
+  readonly forceTopicCreation?: boolean | undefined;
 }
 
 /** Options that are resolved into `start` and `subscriptionName`. */
@@ -143,6 +145,7 @@ export function resolveReaderOptions<T>(options: ReaderOptions<T>, random: Rando
     properties: read.properties("properties"),
     cryptoKeyReader: readCryptoKeyReader(read),
     cryptoFailureAction: readCryptoFailureAction(read),
+    forceTopicCreation: read.boolean("forceTopicCreation", true),
     ...readMessageLimits(read),
   };
   const topic = isMultiTopic ? read.text("topic") : undefined;
