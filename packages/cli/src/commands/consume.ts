@@ -1,8 +1,10 @@
-import type { SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
+import type { MessageId, SubscriptionInitialPosition, SubscriptionType } from "@pulsewire/client";
+import { isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
 import type { Context } from "../context.ts";
+import { messageOf } from "../errors.ts";
 import { WRITER_CODECS } from "../messages/codec.ts";
 import { Printer } from "../messages/printer.ts";
-import { receiveGroup } from "../messages/receiving.ts";
+import { existingPartitions, fullName, receiveGroup, unlessMissing } from "../messages/receiving.ts";
 
 interface Flags {
   readonly subscription: string;
@@ -12,9 +14,13 @@ interface Flags {
   readonly raw?: boolean;
 }
 
+/** The command works without the admin API, so it does not wait long for one. */
+const ADMIN_TIMEOUT_MS = 5000;
+
 export async function consume(context: Context, topic: string, flags: Flags): Promise<void> {
   const { subscription, count = Number.POSITIVE_INFINITY } = flags;
-  const { terminal, signal } = context;
+  const { terminal, signal, cluster } = context;
+  const creations = await describeCreations(context, fullName(topic), flags, cluster);
   const consumer = await context.client.subscribe(
     {
       topic,
@@ -23,16 +29,59 @@ export async function consume(context: Context, topic: string, flags: Flags): Pr
       subscriptionInitialPosition: flags.from,
       schema: WRITER_CODECS,
       receiverQueueSize: Math.min(count, 1000),
+      ackReceiptEnabled: true,
+      acknowledgmentGroupTimeMs: 1,
     },
     { signal },
   );
-  terminal.hint(`Consuming ${consumer.topic} as "${subscription}". Press Ctrl-C to stop.`);
+  for (const line of creations) terminal.note(line);
+  terminal.hint(`Consuming ${consumer.topic} as "${subscription}" on ${cluster}. Press Ctrl-C to stop.`);
   const printer = new Printer(terminal, flags.raw);
+  const lastPrinted = new Map<string, MessageId>();
   await context.untilStopped(async () => {
     while (printer.count < count) {
       const messages = await receiveGroup(consumer, () => consumer.receive({ signal }), count - printer.count);
       await printer.print(messages);
       await consumer.acknowledge(messages);
+      for (const message of messages) lastPrinted.set(message.topic, message.messageId);
     }
   });
+  if (!isNonPersistent(topic) && [...lastPrinted.values()].some((id) => id.batchIndex < id.batchSize - 1)) {
+    terminal.note(
+      "warning: stopped inside a batch, so the broker may redeliver the printed part of it; " +
+        "without acknowledgmentAtBatchIndexLevelEnabled, as in Apache Pulsar 4.0, it always does",
+    );
+  }
+}
+
+/** Returns the notes to print once the consumer has subscribed. The broker does not report what a SUBSCRIBE created. */
+async function describeCreations(context: Context, topic: string, flags: Flags, cluster: string): Promise<string[]> {
+  const start = `starting at the ${flags.from === "Earliest" ? "earliest" : "next"} message`;
+  const subscription = `subscription "${flags.subscription}"`;
+  const partitions = await unlessMissing(existingPartitions(context, topic));
+  if (partitions === undefined) return [`Created ${topic} and its ${subscription} on ${cluster}`];
+  try {
+    await context.confirmUrl("adminUrl");
+    const found = await Promise.all(partitions.map((partition) => unlessMissing(subscriptionsOf(context, partition))));
+    if (found.every((names) => names?.includes(flags.subscription) === false)) {
+      return [`Created ${subscription} of ${topic} on ${cluster}, ${start}`];
+    }
+    return partitions.flatMap((partition, at) => {
+      if (found[at] === undefined) return [`Created ${partition} and its ${subscription} on ${cluster}`];
+      return found[at].includes(flags.subscription)
+        ? []
+        : [`Created ${subscription} of ${partition} on ${cluster}, ${start}`];
+    });
+  } catch (error) {
+    context.signal.throwIfAborted();
+    return [
+      `If ${subscription} did not exist, it was created on ${cluster}, ${start}; cannot check: ${messageOf(error)}`,
+    ];
+  }
+}
+
+async function subscriptionsOf({ admin, signal }: Context, topic: string): Promise<string[]> {
+  const options = { signal: AbortSignal.any([signal, AbortSignal.timeout(ADMIN_TIMEOUT_MS)]) };
+  if (!isScalable(topic)) return await admin.topics.getSubscriptions(topic, options);
+  return Object.keys((await admin.scalableTopics.getStats(topic, options)).subscriptions);
 }

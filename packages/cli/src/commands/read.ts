@@ -1,77 +1,146 @@
-import type { Message, Reader } from "@pulsewire/client";
-import { isScalable } from "@pulsewire/protocol/internal";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { MessageId, Reader, ReaderSettings } from "@pulsewire/client";
+import { Deferred, isScalable, untilAborted } from "@pulsewire/protocol/internal";
 import type { Position } from "../arguments.ts";
 import type { Context } from "../context.ts";
-import { CommandError, EXIT } from "../errors.ts";
-import { type Codec, WRITER_CODECS } from "../messages/codec.ts";
+import { CommandError, EXIT, exitCodeOf } from "../errors.ts";
+import type { Codec } from "../messages/codec.ts";
 import { Printer } from "../messages/printer.ts";
-import { compareEntries, existingPartitions, parseId, partitionOf, receiveGroup } from "../messages/receiving.ts";
+import { openReader, storedMessages } from "../messages/reading.ts";
+import {
+  existingPartitions,
+  fullName,
+  isIdOf,
+  parseId,
+  partitionOf,
+  receiveGroup,
+  unlessMissing,
+} from "../messages/receiving.ts";
 
 interface Flags {
   readonly from?: Position;
+  readonly id?: string;
   readonly count?: number;
   readonly follow?: boolean;
+  readonly compacted?: boolean;
   readonly raw?: boolean;
 }
 
+interface Plan {
+  readonly topic: string;
+  /** The partition that a message id selects. */
+  readonly only: string | undefined;
+  readonly settings: ReaderSettings<Codec>;
+  readonly count: number;
+  readonly printer: Printer;
+}
+
+const MISSING_POLL_MS = 500;
+const PARTITIONS_POLL_MS = 10_000;
+/** Shared by the partitions that are followed. */
+const PREFETCH_BYTES = 64 * 1024 * 1024;
+
 export async function read(context: Context, topic: string, flags: Flags): Promise<void> {
-  const { from = "earliest", count = Number.POSITIVE_INFINITY } = flags;
-  const { client, terminal, signal } = context;
+  const { id, count = Number.POSITIVE_INFINITY } = flags;
+  const from = id === undefined ? (flags.from ?? "earliest") : { id };
   const start = typeof from === "object" ? parseId(from.id) : from;
-  if (typeof start === "object" && isScalable(topic)) {
-    throw new CommandError("a scalable topic cannot be read from a message id", EXIT.usage);
+  if (isScalable(topic) && (typeof start === "object" || flags.compacted)) {
+    const how = flags.compacted ? "with --compacted" : "from a message id";
+    throw new CommandError(`a scalable topic cannot be read ${how}`, EXIT.usage);
   }
   const only = typeof start === "object" ? partitionOf(start, await existingPartitions(context, topic)) : undefined;
-  const open = (name: string): Promise<Reader<Codec>> =>
-    client.createReader(
-      {
-        topic: name,
-        ...(typeof start === "number" ? { startTimestamp: start } : { startMessageId: start }),
-        startMessageIdInclusive: only !== undefined,
-        schema: WRITER_CODECS,
-        cryptoFailureAction: "CONSUME",
-      },
-      { signal },
-    );
-  const printer = new Printer(terminal, flags.raw);
+  const settings = {
+    ...(typeof start === "number" ? { startTimestamp: start } : { startMessageId: start }),
+    startMessageIdInclusive: only !== undefined,
+    readCompacted: flags.compacted,
+  };
+  const plan = { topic: fullName(topic), only, settings, count, printer: new Printer(context.terminal, flags.raw) };
+  if (id !== undefined) await printById(context, plan, parseId(id));
+  else if (flags.follow) await context.untilStopped(() => follow(context, plan));
+  else await printStored(context, plan);
+}
 
-  if (flags.follow) {
-    // A follower may start before the topic exists.
-    const reader = await open(only ?? topic);
-    terminal.hint(`Following ${reader.topic}. Press Ctrl-C to stop.`);
-    return context.untilStopped(async () => {
-      while (printer.count < count) {
-        await printer.print(await receiveGroup(reader, () => reader.readNext({ signal }), count - printer.count));
-      }
-    });
-  }
+async function printStored(context: Context, { topic, only, settings, count, printer }: Plan): Promise<void> {
   for (const partition of only === undefined ? await existingPartitions(context, topic) : [only]) {
-    const reader = await open(partition);
-    for await (const messages of storedMessages(context, reader)) {
+    for await (const messages of storedMessages(context, partition, settings)) {
       await printer.print(messages.slice(0, count - printer.count));
       if (printer.count >= count) return;
     }
-    await reader.close();
   }
-  if (printer.count === 0) terminal.hint("No messages. Add --follow to wait for new ones.");
+  if (printer.count === 0) context.terminal.hint("No messages. Add --follow to wait for new ones.");
 }
 
-/** Stops at the current end of each partition or segment, so that reading a busy topic finishes. */
-async function* storedMessages({ signal, settings }: Context, reader: Reader<Codec>): AsyncGenerator<Message<Codec>[]> {
-  if (!(await reader.hasMessageAvailable({ signal }))) return;
-  const ends = new Map((await reader.getLastMessageIds({ signal })).map((id) => [id.topic, id]));
-  const unfinished = new Set([...ends.values()].filter(({ entryId }) => entryId >= 0n).map(({ topic }) => topic));
-  const isStored = ({ topic, messageId }: Message<Codec>): boolean => {
-    const end = ends.get(topic);
-    const order = end === undefined ? 1 : compareEntries(messageId, end);
-    if (order >= 0) unfinished.delete(topic);
-    return order <= 0;
+/** A reader starts at the next message if the id does not exist, so each message is checked. */
+async function printById(context: Context, plan: Plan, id: MessageId): Promise<void> {
+  const { topic, only = topic, settings, count, printer } = plan;
+  for await (const messages of storedMessages(context, only, { ...settings, receiverQueueSize: 10 })) {
+    await printer.print(messages.filter((message) => isIdOf(id, message)).slice(0, count - printer.count));
+    // Other messages can lie between the chunks of one, whose id ends with its last chunk.
+    if (messages.some((message) => message.messageId.isAfter(id) && !isIdOf(id, message))) break;
+  }
+  if (printer.count === 0) throw new CommandError(`${only} has no message ${id.toString()}`, EXIT.notFound);
+}
+
+/** Follows each partition with its own reader, because one reader for all would need every partition to exist. */
+async function follow(context: Context, { topic, only, settings, count, printer }: Plan): Promise<void> {
+  const { terminal, signal } = context;
+  const ended = new Deferred<void>();
+  const watching = new AbortController();
+  const followed = new Set<string>();
+  let remaining = count;
+
+  const print = async (reader: Reader<Codec>): Promise<void> => {
+    while (remaining > 0) {
+      const group = await receiveGroup(reader, () => reader.readNext({ signal }), remaining);
+      const messages = group.slice(0, remaining);
+      remaining -= messages.length;
+      await printer.print(messages);
+    }
+    if (printer.count >= count) ended.resolve();
   };
-  const next = () => reader.readNext({ signal, timeoutMs: settings.timeoutMs });
-  do {
-    const messages = await receiveGroup(reader, next, Number.POSITIVE_INFINITY);
-    const stored = messages.filter(isStored);
-    yield stored;
-    if (stored.length < messages.length && unfinished.size === 0) return;
-  } while (await reader.hasMessageAvailable({ signal }));
+
+  /** Resolves with the names that do not exist. */
+  const attach = async (start: ReaderSettings<Codec>): Promise<string[]> => {
+    const partitions = only === undefined ? await unlessMissing(existingPartitions(context, topic)) : [only];
+    if (partitions === undefined) return [topic];
+    const receiverQueueSizeBytes = Math.ceil(PREFETCH_BYTES / partitions.length);
+    const unfollowed = (): string[] => partitions.filter((partition) => !followed.has(partition));
+    await Promise.all(
+      unfollowed().map(async (partition) => {
+        const reader = await openReader(context, partition, { ...start, receiverQueueSizeBytes });
+        if (reader === undefined) return;
+        followed.add(partition);
+        // A partition that is deleted is waited for again.
+        unlessMissing(print(reader)).then(
+          () => remaining > 0 && followed.delete(partition),
+          (error: unknown) => ended.reject(error),
+        );
+      }),
+    );
+    return unfollowed();
+  };
+
+  const watch = async (): Promise<void> => {
+    let missing = await attach(settings);
+    if (missing.length > 0) terminal.note(`Waiting for ${missing.join(", ")} to be created.`);
+    terminal.hint(`Following ${only ?? topic}. Press Ctrl-C to stop.`);
+    // Every message of a partition that appears later is new.
+    const later =
+      settings.startTimestamp === undefined ? { ...settings, startMessageId: "earliest" as const } : settings;
+    for (;;) {
+      await sleep(missing.length > 0 ? MISSING_POLL_MS : PARTITIONS_POLL_MS, undefined, { signal: watching.signal });
+      try {
+        missing = await attach(later);
+      } catch (error) {
+        // The readers outlast an outage, and so must the search for partitions.
+        if (exitCodeOf(error) !== EXIT.unreachable) throw error;
+      }
+    }
+  };
+
+  try {
+    await untilAborted(signal, () => Promise.race([ended.promise, watch()]));
+  } finally {
+    watching.abort();
+  }
 }

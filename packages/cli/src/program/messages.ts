@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { oneOf, position, positiveInteger, property } from "../arguments.ts";
 import { define, POSITION, SUBSCRIPTION_TYPE } from "./define.ts";
 
@@ -18,11 +18,18 @@ export function addMessageCommands(program: Command): void {
 
   define(program, "read <topic>", "print messages without a subscription", {
     run: async () => (await import("../commands/read.ts")).read,
-    examples: ["read orders --count 10", "read orders --from 15m --json", "read orders --from latest --follow"],
+    examples: [
+      "read orders --count 10",
+      "read orders --from 15m --json",
+      "read orders --from latest --follow",
+      "read orders --id 12:7:-1",
+    ],
   })
     .option("--from <position>", `${POSITION} (default: earliest)`, position)
     .option("-n, --count <n>", "stop after this many messages", positiveInteger)
-    .option("-f, --follow", "wait for new messages")
+    .option("-f, --follow", "wait for new messages, and for a topic that does not exist yet")
+    .option("--compacted", "read the compacted topic, which has the latest message of each key")
+    .addOption(new Option("--id <id>", "print only the message with this id").conflicts(["from", "follow"]))
     .option("--raw", "print only the values");
 
   define(program, "consume <topic>", "print and acknowledge the messages of a subscription", {

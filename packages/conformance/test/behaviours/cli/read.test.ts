@@ -3,13 +3,15 @@ import { once } from "node:events";
 import { Schema } from "@pulsewire/client";
 import { expect } from "vitest";
 import { type CliContext, cliJson, jsonLines, runCli, startCli } from "../../../src/cli/run-cli.ts";
+import { pass } from "../../../src/fault-proxy/frame-hook.ts";
 import { backlogOf } from "../../../src/suite/backlog.ts";
+import { compact } from "../../../src/suite/compact.ts";
 import { eventually } from "../../../src/suite/eventually.ts";
 import { keepMessages } from "../../../src/suite/keep-messages.ts";
 import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
 
 /** Publishes each value as one entry, to a topic with the subscription "keeper". Returns the ids. */
-async function fill({ connect, topic }: CliContext, ...values: string[]): Promise<string[]> {
+async function fill({ connect, topic }: Pick<CliContext, "connect" | "topic">, ...values: string[]): Promise<string[]> {
   await keepMessages(connect(), topic);
   const producer = await connect().createProducer({ topic, batchingEnabled: false });
   const ids: string[] = [];
@@ -27,6 +29,7 @@ onEachBroker("pulsewire read", (behaviour) => {
     const { admin, topic } = context;
     const [, second = ""] = await fill(context, "a", "b", "c");
     expect(await values(context, "read", topic, "--from", second, "--count", "1")).toEqual(["b"]);
+    expect(await values(context, "read", topic, "--id", second)).toEqual(["b"]);
     expect(await values(context, "read", topic, "--from", "1h")).toEqual(["a", "b", "c"]);
     expect(await values(context, "read", topic, "--from", "2999-01-01")).toEqual([]);
     await eventually(async () => expect(await admin.topics.getSubscriptions(topic)).toEqual(["keeper"]));
@@ -68,6 +71,72 @@ onEachBroker("pulsewire read", (behaviour) => {
     await eventually(async () => expect(await admin.topics.getSubscriptions(topic)).toEqual(["keeper"]));
   });
 
+  behaviour("waits for a missing topic without creating it", async (context) => {
+    const { admin, topic } = context;
+    const { child, result } = startCli(context, ["read", topic, "--follow", "--from", "latest", "--raw", "-n", "1"]);
+    expect(String(await once(child.stderr, "data"))).toBe(`Waiting for ${topic} to be created.\n`);
+    expect(await admin.topics.getList("public/default")).not.toContain(topic);
+    await fill(context, "first");
+    expect(await result).toMatchObject({ code: 0, stdout: "first\n" });
+  });
+
+  behaviour("reads around a missing partition without creating it, and follows it once it exists", async (context) => {
+    const { admin, connect, topic } = context;
+    const missing = `${topic}-partition-0`;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await admin.topics.delete(missing);
+    await fill({ connect, topic: `${topic}-partition-1` }, "a");
+    expect(await values(context, "read", topic)).toEqual(["a"]);
+    const { child, result } = startCli(context, ["read", topic, "--follow", "--raw", "-n", "2"]);
+    const [note] = await Promise.all([once(child.stderr, "data"), once(child.stdout, "data")]);
+    expect(String(note)).toContain(`Waiting for ${missing}`);
+    expect(await admin.topics.getList("public/default")).not.toContain(missing);
+    await fill({ connect, topic: missing }, "b");
+    expect(await result).toMatchObject({ code: 0, stdout: "a\nb\n" });
+  });
+
+  behaviour("reads the compacted partitions of a topic", async (context) => {
+    const { admin, connect, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 1);
+    await keepMessages(connect(), topic);
+    const producer = await connect().createProducer({ topic, schema: Schema.string, batchingEnabled: false });
+    for (const value of ["a1", "b1", "a2"]) await producer.send({ key: value.charAt(0), value });
+    await producer.send({ key: "b", value: "" });
+    await compact(admin, `${topic}-partition-0`);
+    expect(await values(context, "read", topic, "--compacted")).toEqual(["a2"]);
+  });
+
+  behaviour("prints the message with an id, and never the next one", async (context) => {
+    const { admin, connect, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 2);
+    await keepMessages(connect(), topic);
+    const common = { topic: `${topic}-partition-1`, schema: Schema.string };
+    const batching = await connect().createProducer({
+      ...common,
+      batchingMaxMessages: 3,
+      batchingMaxPublishDelayMs: 60_000,
+    });
+    const [, second] = await Promise.all(["a", "b", "c"].map((value) => batching.send({ value })));
+    const chunking = await connect().createProducer({
+      ...common,
+      batchingEnabled: false,
+      chunkingEnabled: true,
+      chunkMaxMessageSizeBytes: 2,
+    });
+    const chunked = await chunking.send({ value: "chunked" });
+    const entry = `${second?.ledgerId}:${second?.entryId}:1`;
+    const ids = [`${entry}:1`, entry, String(chunked), `${entry}:3`, "0:0:1", `${second?.ledgerId}:99:1`];
+    const results = await Promise.all(ids.map((id) => runCli(context, ["read", topic, "--id", id, "--raw"])));
+    expect(results.map(({ code, stdout }) => `${code} ${stdout}`)).toEqual([
+      "0 b\n",
+      "0 a\nb\nc\n",
+      "0 chunked\n",
+      "4 ",
+      "4 ",
+      "4 ",
+    ]);
+  });
+
   behaviour("escapes control characters in values, keys and errors", async (context) => {
     const text = "\x1b[2J\u009b\u202e\x7f\r\n";
     await fill(context, text);
@@ -90,6 +159,53 @@ onEachBroker("pulsewire consume", (behaviour) => {
     const { code, stdout } = await result;
     expect([code, jsonLines(stdout)]).toMatchObject([0, [{ value: "c" }]]);
     await eventually(async () => expect(await backlogOf(context, topic, "keeper")).toBe(0));
+  });
+
+  behaviour("says which topic, partition or subscription it creates, and on which cluster", async (context) => {
+    const { admin, broker, newTopic, topic } = context;
+    const [missing, plain] = [newTopic(), newTopic()];
+    await admin.topics.createNonPartitionedTopic(plain);
+    await admin.topics.createPartitionedTopic(topic, 3);
+    await admin.topics.createSubscription(`${topic}-partition-0`, "s", "earliest");
+    await admin.topics.delete(`${topic}-partition-2`);
+    const notes = [missing, plain, topic].map(async (name) => {
+      const { child, result } = startCli(context, ["consume", name, "-s", "s"]);
+      await once(child.stderr, "data");
+      child.kill("SIGINT");
+      return (await result).stderr.replaceAll(broker.serviceUrl, "CLUSTER");
+    });
+    expect(await Promise.all(notes)).toEqual([
+      `Created ${missing} and its subscription "s" on CLUSTER\n`,
+      `Created subscription "s" of ${plain} on CLUSTER, starting at the next message\n`,
+      `Created subscription "s" of ${topic}-partition-1 on CLUSTER, starting at the next message\n` +
+        `Created ${topic}-partition-2 and its subscription "s" on CLUSTER\n`,
+    ]);
+  });
+
+  behaviour("works without the admin API, and warns when it stops inside a batch", async (context) => {
+    const { connect, topic } = context;
+    await keepMessages(connect(), topic);
+    const producer = await connect().createProducer({
+      topic,
+      batchingMaxMessages: 2,
+      batchingMaxPublishDelayMs: 60_000,
+    });
+    await Promise.all(["a", "b"].map((text) => producer.send({ value: Buffer.from(text) })));
+    // No admin URL can be derived from the proxy's port.
+    const env = { PULSAR_SERVICE_URL: (await context.startProxy()).serviceUrl, PULSAR_ADMIN_URL: "" };
+    expect(await runCli(context, ["consume", topic, "-s", "keeper", "-n", "1", "--raw"], { env })).toMatchObject({
+      code: 0,
+      stdout: "a\n",
+      stderr: expect.stringMatching(/cannot check.*warning: stopped inside a batch/s),
+    });
+  });
+
+  behaviour("fails if the broker does not confirm an acknowledgement", async (context) => {
+    await fill(context, "a");
+    const proxy = await context.startProxy();
+    proxy.onFrame(({ type }) => (type === "ACK" ? { kind: "drop" } : pass));
+    const urls = ["--service-url", proxy.serviceUrl, "--admin-url", context.broker.adminUrl, "--timeout", "2s"];
+    expect((await runCli(context, ["consume", context.topic, "-s", "keeper", "-n", "1", ...urls])).code).toBe(3);
   });
 
   behaviour(

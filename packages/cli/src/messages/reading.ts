@@ -1,0 +1,47 @@
+// Owns how commands look at a topic: they create nothing, and stop at its current end.
+import type { Message, Reader, ReaderSettings } from "@pulsewire/client";
+import type { Context } from "../context.ts";
+import { type Codec, WRITER_CODECS } from "./codec.ts";
+import { compareEntries, receiveGroup, unlessMissing } from "./receiving.ts";
+
+/** Resolves with undefined if the topic or partition does not exist. */
+export function openReader(
+  { client, signal }: Context,
+  topic: string,
+  settings: ReaderSettings<Codec>,
+): Promise<Reader<Codec> | undefined> {
+  const fixed = { schema: WRITER_CODECS, cryptoFailureAction: "CONSUME", forceTopicCreation: false } as const;
+  return unlessMissing(client.createReader({ topic, ...settings, ...fixed }, { signal }));
+}
+
+/** Yields the messages of a partition or scalable topic up to its current end, so that reading a busy topic finishes. */
+export async function* storedMessages(
+  context: Context,
+  partition: string,
+  settings: ReaderSettings<Codec>,
+): AsyncGenerator<Message<Codec>[]> {
+  const { signal } = context;
+  const reader = await openReader(context, partition, settings);
+  if (reader === undefined) return;
+  try {
+    if (!(await reader.hasMessageAvailable({ signal }))) return;
+    const ends = new Map((await reader.getLastMessageIds({ signal })).map((id) => [id.topic, id]));
+    const unfinished = new Set([...ends.values()].filter(({ entryId }) => entryId >= 0n).map(({ topic }) => topic));
+    const isStored = ({ topic, messageId }: Message<Codec>): boolean => {
+      const end = ends.get(topic);
+      const order = end === undefined ? 1 : compareEntries(messageId, end);
+      if (order >= 0) unfinished.delete(topic);
+      return order <= 0;
+    };
+    const next = () => reader.readNext({ signal, timeoutMs: context.settings.timeoutMs });
+    do {
+      const messages = await receiveGroup(reader, next, Number.POSITIVE_INFINITY);
+      const stored = messages.filter(isStored);
+      yield stored;
+      if (stored.length < messages.length && unfinished.size === 0) return;
+    } while (await reader.hasMessageAvailable({ signal }));
+  } finally {
+    // After a signal, the command closes the whole client.
+    if (!signal.aborted) await reader.close();
+  }
+}
